@@ -1,5 +1,5 @@
 // rto: how long users were cut off, as an interval that the samples prove. Definition, assumptions
-// and a drawing: docs/explanation/rto.md.
+// and a drawing: docs/explanation/measurement.md.
 #pragma once
 
 #include <optional>

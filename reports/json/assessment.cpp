@@ -1,4 +1,4 @@
-// assessment: assessment.json, schema version 1; docs/reference/assessment-json.md describes
+// assessment: assessment.json, schema version 1; docs/reference/json.md describes
 // every field. Sentences are English, whatever language other reports have.
 #include "reports/json/parts.h"
 #include "reports/pages/assessment_words.h"

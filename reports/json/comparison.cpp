@@ -1,4 +1,4 @@
-// comparison: a comparison as JSON, schema version 1; docs/reference/compare-json.md.
+// comparison: a comparison as JSON, schema version 1; docs/reference/json.md.
 #include "reports/json/parts.h"
 #include "reports/render.h"
 

@@ -1,4 +1,4 @@
-// suite: suite.json and threshold.json, see docs/reference/suite-json.md.
+// suite: suite.json and threshold.json, see docs/reference/json.md.
 #include "reports/json/parts.h"
 #include "reports/pages/suite_words.h"
 #include "reports/render.h"
