@@ -28,6 +28,9 @@ inline constexpr std::string_view kPodsConfirmedBy =
 inline constexpr std::string_view kPodsUndoneBy =
     "their controllers; proven by as many Ready pods of the same controllers as before";
 
+// From the parameters `namespace` and `selector`.
+Result<PodSelection> pods_of(const FaultType& type, const FaultStep& step);
+
 // With the grace period of the pods, or none at all.
 Result<FaultPlan> plan_pods(const FaultType& type, const FaultTarget& target, const FaultStep& step,
                             bool at_once);

@@ -95,5 +95,34 @@ TEST_F(K8s, WordsThatAreNoSelectorAreUsageErrors) {
   }
 }
 
+TEST_F(K8s, PodPauseFreezesOnlyTheContainersOfTheChosenPods) {
+  const std::string cloud_id(64, 'a');
+  const std::string other_id(64, 'b');
+  bench.write("pods", "NS=default NODE=prod LABEL=app=cloud CONTAINERS=containerd://" + cloud_id +
+                          "\nNS=default NODE=prod LABEL=app=log CONTAINERS=containerd://" +
+                          other_id + "\n");
+  bench.replace("root=/sys/fs/cgroup", "root=" + bench.path("groups"));
+  const std::string ours = "groups/pod1/cri-containerd-" + cloud_id + ".scope/";
+  const std::string others = "groups/pod2/" + other_id + "/";
+  for (const std::string& group : {ours, others}) {
+    std::filesystem::create_directories(bench.path(group));
+    bench.write(group + "cgroup.events", "populated 1\nfrozen 0\n");
+    bench.write(group + "cgroup.freeze", "0\n");
+  }
+  EXPECT_FALSE(bench.apply(*plan("k8s.pod-pause", {{"selector", "app=none"}})).ok);
+
+  const auto pause = plan("k8s.pod-pause", cloud);
+  ASSERT_TRUE(bench.apply(*pause).ok);
+  EXPECT_EQ(bench.read(ours + "cgroup.freeze"), "1\n");
+  EXPECT_EQ(bench.read(others + "cgroup.freeze"), "0\n");
+  EXPECT_FALSE(bench.confirm(*pause).ok) << "the kernel has not frozen it";
+
+  bench.write("down", "");
+  EXPECT_TRUE(bench.fire(*pause).ok) << "the undo needs no API";
+  EXPECT_EQ(bench.read(ours + "cgroup.freeze"), "0\n");
+  std::filesystem::remove_all(bench.path(ours));
+  EXPECT_TRUE(bench.fire(*pause).ok) << "the kubelet has restarted the container";
+}
+
 }  // namespace
 }  // namespace ernstfall
