@@ -12,7 +12,7 @@ MESSAGE(wait_label, "telling Kubernetes where the volume is", "die Nachricht an 
 MESSAGE(wait_scheduler, "scheduling the pod", "die Zuteilung des Pods")
 MESSAGE(wait_ready, "{0} not being Ready for the pod", "die Zeit, bis {0} wieder Ready für den Pod war")
 MESSAGE(wait_fault, "the fault lasting", "die Dauer der Störung")
-MESSAGE(wait_reaction, "the operator's reaction", "die Reaktion des Administrators")
+MESSAGE(wait_reaction, "waiting for a human", "das Warten auf einen Menschen")
 MESSAGE(wait_steps, "the operator's steps", "die Schritte des Administrators")
 MESSAGE(wait_failure, "before the first failure", "die Zeit vor dem ersten Fehler")
 MESSAGE(wait_until, "until {0}", "die Zeit bis „{0}“")

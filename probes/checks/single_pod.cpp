@@ -3,6 +3,7 @@
 
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
+#include "probes/checks/drbd_timeline.h"
 #include "probes/checks/pod_runs.h"
 
 namespace ernstfall {
@@ -22,7 +23,25 @@ Evidence account(const PodRun& run) {
   return {run.begin, run.source, {Msg::pod_ran, {run.pod, run.node, span(run.begin, run.end)}}};
 }
 
-void compare(const PodRun& first, const PodRun& second, CheckResult& result) {
+// The pod had the replicated volume, and DRBD is known to have refused its node's writes for the
+// whole time from `begin` to `end`.
+bool lost_the_volume(const DrbdTimeline& drbd, const PodRun& pod, TimeNs begin, TimeNs end) {
+  const DrbdNodeTimeline* node = drbd.find(pod.node);
+  if (node == nullptr) return false;
+  bool had_it = false;
+  for (const RoleSegment& role : node->segments) {
+    if (role.end <= begin)
+      had_it = had_it || (role.primary() && role.end > pod.begin);
+    else if (role.begin < end &&
+             (role.primary() || role.knowledge == RoleSegment::Knowledge::blind))
+      return false;
+  }
+  return had_it;
+}
+
+// `first` began first.
+void compare(const DrbdTimeline& drbd, const PodRun& first, const PodRun& second,
+             CheckResult& result) {
   if (first.uid == second.uid) return;
   const TimeNs begin = std::max(first.begin, second.begin);
   const TimeNs surely = std::min(first.end, second.end);
@@ -33,6 +52,11 @@ void compare(const PodRun& first, const PodRun& second, CheckResult& result) {
   else if (maybe - begin > kBlindMax)
     verdict = Verdict::unknown;
   if (verdict == Verdict::pass) return;
+  if (lost_the_volume(drbd, first, begin, maybe)) {
+    if (result.verdict == Verdict::pass)
+      result.message = {Msg::pod_outvoted, {first.pod, first.node, span(begin, maybe)}};
+    return;
+  }
   if (verdict > result.verdict)
     result.message = {verdict == Verdict::fail ? Msg::pod_both : Msg::pod_maybe_both,
                       {first.pod, first.node, second.pod, second.node,
@@ -45,18 +69,20 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const PodRuns pods = service_pod_runs(context.history, read_facts(context.history));
+  const RunFacts facts = read_facts(context.history);
+  const PodRuns pods = service_pod_runs(context.history, facts);
   CheckResult result;
   if (pods.runs.empty()) {
     result.message = Msg::pod_none_heard;
     return result;
   }
+  const DrbdTimeline drbd =
+      context.cluster.drbd ? fold_drbd(context.history, context.cluster, facts) : DrbdTimeline();
   result.verdict = Verdict::pass;
+  result.message = {Msg::pod_never_two, {plain_number(pods.nodes)}};
   for (std::size_t i = 0; i < pods.runs.size(); ++i)
     for (std::size_t k = i + 1; k < pods.runs.size(); ++k)
-      compare(pods.runs[i], pods.runs[k], result);
-  if (result.verdict == Verdict::pass)
-    result.message = {Msg::pod_never_two, {plain_number(pods.nodes)}};
+      compare(drbd, pods.runs[i], pods.runs[k], result);
   for (const PodRun& run : pods.runs) result.evidence.push_back(account(run));
   return result;
 }

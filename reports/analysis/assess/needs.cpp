@@ -98,6 +98,16 @@ bool is_pair_of(const AssessedRun& run, const FaultNeed& need) {
   return false;
 }
 
+// The guard `last-quorum` lets no run take a majority of DRBD's members away. Cutting off the
+// Primary leaves it just as alone.
+bool leaves_primary_alone(const AssessedRun& run) {
+  if (!is_single(run)) return false;
+  const FaultResult& fault = run.run.report.faults.front();
+  const Node* node = run.cluster.find_node(fault.node);
+  return fault.traits.has(FaultTrait::node_isolated) && node != nullptr &&
+         node->has_role("drbd-primary");
+}
+
 // No disk of its own, no replica that could be behind.
 std::vector<FaultNeed> needs_of_moving_pod(const Cluster& cluster) {
   std::vector<FaultNeed> needs;
@@ -225,6 +235,7 @@ Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster) {
 }
 
 bool is_run_of(const AssessedRun& run, const FaultNeed& need) {
+  if (need.kind == NeedKind::quorum_pair && leaves_primary_alone(run)) return true;
   if (need.is_pair()) return is_pair_of(run, need);
   if (!is_single(run)) return false;
   const FaultResult& fault = run.run.report.faults.front();

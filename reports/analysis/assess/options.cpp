@@ -59,9 +59,14 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
   switch (need.kind) {
     case NeedKind::data_power:
     case NeedKind::data_isolated:
-    case NeedKind::data_hang:
     case NeedKind::restart:
       return take_over(rule, need.node, other_data_node(cluster, need.node));
+    case NeedKind::data_hang: {
+      // DRBD runs on in the kernel, so a quorum alone notices nothing.
+      auto options = take_over(rule, need.node, other_data_node(cluster, need.node));
+      options.push_back(option(Msg::opt_self_fencing, Msg::opt_self_fencing_cost, {need.node}));
+      return options;
+    }
     case NeedKind::node_lost:
       return node == nullptr ? std::vector<GapOption>{} : for_node(*node);
     case NeedKind::link:

@@ -85,11 +85,12 @@ FoundStep noticed_by_drbd(const StepSearch& search) {
   return {std::nullopt, Msg::gap_stayed_connected};
 }
 
-// The first node that becomes Primary after the effect, and was not before.
+// The last promotion before users were served again, for the volume may have moved twice by then;
+// without one, the first after the effect.
 FoundStep promoted_by_drbd(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   if (!input.cluster.drbd) return {std::nullopt, Msg::gap_no_drbd};
-  std::optional<Milestone> first;
+  std::vector<Milestone> promotions;
   for (const DrbdNodeTimeline& node : input.drbd.nodes) {
     std::string role;
     bool heard_before = false;
@@ -102,15 +103,17 @@ FoundStep promoted_by_drbd(const StepSearch& search) {
                     [](const DrbdNodeState& state) { return state.role == "Primary"; });
         milestone.step = &step::kPromoted;
         milestone.proof = {Msg::proof_role_primary, {node.source}};
-        if (!first || milestone.at < first->at) first = milestone;
-        break;
+        promotions.push_back(std::move(milestone));
       }
       heard_before = true;
       role = now.state.role;
     }
   }
-  if (first) return {first, {}};
-  return {std::nullopt, Msg::gap_no_primary};
+  if (promotions.empty()) return {std::nullopt, Msg::gap_no_primary};
+  std::ranges::sort(promotions, {}, &Milestone::at);
+  while (promotions.size() > 1 && promotions.back().at > search.answered_at().value_or(0))
+    promotions.pop_back();
+  return {promotions.back(), {}};
 }
 
 // The runner looks now and then; DRBD's own lines say since when it was so.

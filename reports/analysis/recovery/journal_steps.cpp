@@ -178,6 +178,13 @@ FoundStep started_on_node(const StepSearch& search) {
   return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_start};
 }
 
+Text eviction_governed_by(const RecoveryInput& run) {
+  const auto effect = effect_of(run.facts);
+  const auto evicted = effect ? pod_told_to_end({run, effect->lower}) : std::nullopt;
+  const bool forced = evicted && evicted->proof.id == Msg::proof_pod_forced;
+  return forced ? Msg::gov_pod_forced : Msg::gov_kubernetes_toleration;
+}
+
 }  // namespace
 
 const StepType step::kKubernetes{
@@ -193,7 +200,7 @@ const StepType step::kEvicted{
     .words = Msg::step_evicted,
     .waited_for = Msg::wait_eviction,
     .find = evicted_by_kubernetes,
-    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_kubernetes_toleration; },
+    .governed_by = eviction_governed_by,
 };
 
 const StepType step::kMounted{

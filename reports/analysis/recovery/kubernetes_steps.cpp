@@ -71,9 +71,16 @@ std::optional<Milestone> pod_told_to_end(const StepSearch& search) {
     return pod.value("leaving", false) && pod.value("service", false);
   });
   if (!found) return std::nullopt;
-  return told(step::kEvicted, found->first,
-              {Msg::proof_pod_leaves, {found->second.value("pod", "")}},
-              found->second.value("node", ""));
+  // An evicted pod stays in the API until its kubelet has ended it, and is no longer Running then.
+  const auto gone = first_change(search, kinds::kKubernetesPod, [&found](const Json& pod) {
+    return pod.value("gone", false) && pod.value("uid", "") == found->second.value("uid", "");
+  });
+  const bool forced = gone && gone->first - found->first < kToldWithin &&
+                      gone->second.value("phase", "") == "Running";
+  return told(
+      step::kEvicted, found->first,
+      {forced ? Msg::proof_pod_forced : Msg::proof_pod_leaves, {found->second.value("pod", "")}},
+      found->second.value("node", ""));
 }
 
 std::optional<Milestone> pod_runs(const StepSearch& search, TimeNs after,

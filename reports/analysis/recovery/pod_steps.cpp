@@ -24,6 +24,7 @@ void for_each_change(const StepSearch& search, std::string_view kind, const Seen
   }
 }
 
+// The last one before users were served again.
 std::vector<Milestone> node_labelled(const StepSearch& search) {
   std::vector<Milestone> found;
   std::map<std::string, Json> known;  // node -> labels
@@ -31,7 +32,7 @@ std::vector<Milestone> node_labelled(const StepSearch& search) {
     if (!change.contains("labels")) return;  // an older run
     const std::string node = change.value("node", "");
     const auto before = known.find(node);
-    if (at >= search.effect && before != known.end() && found.empty())
+    if (at >= search.effect && before != known.end())
       for (const auto& [label, value] : change["labels"].items())
         if (value.is_string() && before->second.value(label, Json()) != value)
           found = {told(step::kLabelled, at,

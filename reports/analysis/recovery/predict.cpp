@@ -10,11 +10,8 @@
 namespace ernstfall {
 namespace {
 
-constexpr double kKubeGraceOldMs = 40'000;
-constexpr double kKubeGraceNewMs = 50'000;  // from Kubernetes 1.32 on
 constexpr double kLeaseRenewMs = 10'000;
 constexpr double kKubePeriodMs = 5'000;
-constexpr double kTolerationMs = 300'000;
 constexpr double kHandshakeMs = 10'000;
 constexpr double kPromotionTries = 4;
 constexpr double kLateTimer = 9.0 / 8;  // how long a wait of Linux' kernel may take, as a ratio
@@ -143,13 +140,12 @@ class Predictor {
   }
 
   void kubernetes() {
-    if (std::all_of(input_.facts.faults.begin(), input_.facts.faults.end(),
+    // A cut link leaves the node there, and Kubernetes may lose it all the same.
+    if (seen(recovery_, step::kKubernetes) == nullptr &&
+        std::all_of(input_.facts.faults.begin(), input_.facts.faults.end(),
                     [](const FaultFacts& fault) { return fault.node_fate == NodeFate::stays; }))
       return;
-    const bool newer = kubernetes_minor(input_.facts) >= 32;
-    const SettingValue grace = kubernetes_setting(
-        settings_, "node-monitor-grace-period", newer ? kKubeGraceNewMs : kKubeGraceOldMs,
-        newer ? Msg::pred_grace_new : Msg::pred_grace_old);
+    const SettingValue grace = node_grace(settings_, input_.facts.versions);
     Prediction notice;
     notice.name = Msg::pred_kubernetes;
     notice.formula = "[grace - 10 s, grace + 5 s]";
@@ -159,8 +155,7 @@ class Predictor {
     notice.inputs = {grace.input};
     measure(notice, step::kEffect, step::kKubernetes);
     judge(std::move(notice));
-    const SettingValue patience = kubernetes_setting(
-        settings_, "default-unreachable-toleration-seconds", kTolerationMs, Msg::pred_admission);
+    const SettingValue patience = pod_toleration(settings_);
     Prediction evict;
     evict.name = Msg::pred_evicts;
     evict.formula = "[tolerationSeconds, tolerationSeconds + 5 s]";
@@ -168,7 +163,11 @@ class Predictor {
     evict.lower_ms = patience.value;
     evict.upper_ms = patience.value + kKubePeriodMs;
     evict.inputs = {patience.input};
-    measure(evict, step::kKubernetes, step::kEvicted);
+    if (const Boundary* evicted = seen(recovery_, step::kEvicted);
+        evicted != nullptr && evicted->proof.id == Msg::proof_pod_forced)
+      evict.why = Msg::pred_pod_forced;
+    else
+      measure(evict, step::kKubernetes, step::kEvicted);
     judge(std::move(evict));
   }
 

@@ -110,15 +110,9 @@ bool is_of_kubernetes(const std::string& version_of) {
   return version_of.starts_with("k3s@") || version_of.starts_with("kubernetes@");
 }
 
-}  // namespace
-
-bool runs_kubernetes(const RunFacts& facts) {
-  return std::any_of(facts.versions.begin(), facts.versions.end(),
-                     [](const auto& version) { return is_of_kubernetes(version.first); });
-}
-
-int kubernetes_minor(const RunFacts& facts) {
-  for (const auto& [name, version] : facts.versions) {
+// Of the first node whose version was recorded: "v1.32.1+k3s1" -> 32; 0: of none.
+int kubernetes_minor(const std::map<std::string, std::string>& versions) {
+  for (const auto& [name, version] : versions) {
     if (!is_of_kubernetes(name)) continue;
     const std::size_t dot = version.find('.');
     std::string_view rest;
@@ -129,6 +123,7 @@ int kubernetes_minor(const RunFacts& facts) {
   return 0;
 }
 
+// Without the flag `fallback`, and `why` says where that comes from.
 SettingValue kubernetes_setting(const Settings& settings, std::string_view flag, double fallback,
                                 const Text& why) {
   for (const auto& [key, value] : settings) {
@@ -140,6 +135,25 @@ SettingValue kubernetes_setting(const Settings& settings, std::string_view flag,
                {Msg::pred_k3s, {key.substr(12, key.size() - 13 - flag.size())}}}};
   }
   return {fallback, {flag, shown(fallback, false), why}, true};
+}
+
+}  // namespace
+
+bool runs_kubernetes(const RunFacts& facts) {
+  return std::any_of(facts.versions.begin(), facts.versions.end(),
+                     [](const auto& version) { return is_of_kubernetes(version.first); });
+}
+
+SettingValue node_grace(const Settings& settings,
+                        const std::map<std::string, std::string>& versions) {
+  const bool newer = kubernetes_minor(versions) >= 32;
+  return kubernetes_setting(settings, "node-monitor-grace-period", newer ? 50'000 : 40'000,
+                            newer ? Msg::pred_grace_new : Msg::pred_grace_old);
+}
+
+SettingValue pod_toleration(const Settings& settings) {
+  return kubernetes_setting(settings, "default-unreachable-toleration-seconds", 300'000,
+                            Msg::pred_admission);
 }
 
 SettingValue drbd_setting(const Settings& settings, const Cluster& cluster, std::string_view name) {

@@ -28,13 +28,12 @@ std::string_view resync_speed_setting(const Settings& settings, const Cluster& c
 Text drbd_setting_text(const RecoveryInput& run, std::string_view name);
 Text drbd_governs(const RecoveryInput& run, std::initializer_list<std::string_view> names);
 
-// One of Kubernetes' flags, in ms; without it `fallback`, and `why` says where that comes from.
-SettingValue kubernetes_setting(const Settings& settings, std::string_view flag, double fallback,
-                                const Text& why);
+// In ms: until Kubernetes calls a silent node NotReady, and from then until it evicts its pods.
+SettingValue node_grace(const Settings& settings,
+                        const std::map<std::string, std::string>& versions);
+SettingValue pod_toleration(const Settings& settings);
 // On any node, by the versions that were recorded: of K3s, or of Kubernetes by another name.
 bool runs_kubernetes(const RunFacts& facts);
-// Of the first node whose version was recorded: "v1.32.1+k3s1" -> 32; 0: of none.
-int kubernetes_minor(const RunFacts& facts);
 // "1min 30s", "100ms", "infinity" as systemd prints spans.
 std::optional<double> systemd_span_ms(std::string_view text);
 

@@ -128,6 +128,8 @@ const Milestone* StepSearch::found(const StepType& step) const {
 
 bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
   if (phase.until != &step::kKubernetes && phase.until != &step::kEvicted) return false;
+  const auto is_forced = [](const PhaseSpan& one) { return one.proof.id == Msg::proof_pod_forced; };
+  if (phase.until == &step::kKubernetes && std::ranges::any_of(phases, is_forced)) return true;
   const auto comes_later = [&](const StepType& step) {
     return std::any_of(phases.begin(), phases.end(), [&](const PhaseSpan& later) {
       return later.begin >= phase.end && later.until == &step;

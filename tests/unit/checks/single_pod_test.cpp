@@ -76,6 +76,31 @@ TEST_F(SinglePod, AnOldOneThatGoesOnBesideTheNewOneFails) {
   EXPECT_THAT(result.message.english(), HasSubstr("from 35.0 s to 47.0 s"));
 }
 
+TEST_F(SinglePod, AnOldOneIsNoWriterOnlyWhileItsNodeHasNoQuorum) {
+  const HistoryBuilder begun = out_;
+  for (const auto& [lost_s, verdict] : {std::pair{30, Verdict::pass}, {40, Verdict::fail}}) {
+    out_ = begun;
+    out_.drbd_open("prod", 0.5, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
+    out_.drbd_change("prod", lost_s, "device name:r0 volume:0 minor:0 disk:UpToDate quorum:no");
+    out_.drbd_role("prod", 50, "Secondary");
+    same("prod", 1, 47);
+    change("prod", 47, "ended", "old");
+    change("mirror", 35, "running", "new");
+    same("mirror", 36, 90);
+    EXPECT_EQ(judge().verdict, verdict) << lost_s;
+  }
+}
+
+// It serves from the empty folder below the mount point.
+TEST_F(SinglePod, OneThatNeverHadTheVolumeIsASecondWriter) {
+  out_.drbd_open("prod", 0.5, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");
+  out_.drbd_role("prod", 50, "Secondary");
+  same("prod", 1, 47);
+  change("mirror", 35, "running", "new");
+  same("mirror", 36, 90);
+  EXPECT_EQ(judge().verdict, Verdict::fail);
+}
+
 TEST_F(SinglePod, ASilentNodeIsNoPass) {
   same("prod", 1, 20);
   close("prod", 30);
