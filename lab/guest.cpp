@@ -349,7 +349,8 @@ Status Guests::wait_until_healthy(Deadline deadline, const std::stop_token& stop
     // A check that the end of our patience cut short tells nothing: the one before it does.
     if (last || !deadline.expired()) last = std::move(now);
     if (deadline.expired()) return last;
-    if (!sleep_until(deadline.at_most(milliseconds(500)), stop))
+    // Each look takes the processor from a control plane that is starting.
+    if (!sleep_until(deadline.at_most(milliseconds(topology_.k3s ? 2000 : 500)), stop))
       return fail(Errc::cancelled, "stopped");
   }
 }

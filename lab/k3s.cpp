@@ -7,17 +7,21 @@ namespace ernstfall {
 Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
   std::vector<Script> all{
       {topology_.ingress, "ingress", "enable haproxy.service\nsystemctl start haproxy.service\n"}};
-  // One node has the volume, at every boot.
-  if (!topology_.drbd_resource.empty())
-    all.push_back(
-        {topology_.drbd_primary, "volume", "enable cloud-primary.service srv-cloud.mount\n"});
+  const auto start = [&all](const std::string& node, const std::string& unit) {
+    all.push_back({node, unit, fmt::format("enable {0}\nsystemctl start {0}\n", unit)});
+  };
+  for (const std::string& node : topology_.drbd_members()) {
+    const bool managed = !topology_.service_manager.empty();
+    if (node == topology_.drbd_primary)
+      all.push_back({node, "volume",
+                     managed ? "systemctl stop srv-cloud.mount cloud-primary.service\n"
+                             : "enable cloud-primary.service srv-cloud.mount\n"});
+    if (managed) start(node, topology_.service_manager);
+  }
   for (const LabNode& node : topology_.nodes) {
-    if (!topology_.runs_k3s(node.name)) continue;
-    const char* const units = node.name == topology_.k3s->server
-                                  ? "k3s.service"
-                                  : "volume-label.service k3s-agent.service";
-    all.push_back(
-        {node.name, "Kubernetes", fmt::format("enable {0}\nsystemctl start {0}\n", units)});
+    if (topology_.serves(node.name)) start(node.name, "volume-label.service");
+    if (topology_.runs_k3s(node.name))
+      start(node.name, node.name == topology_.k3s->server ? "k3s.service" : "k3s-agent.service");
   }
   return scripts(all, deadline, stop);
 }

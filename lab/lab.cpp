@@ -290,7 +290,7 @@ Result<fs::path> topology_file(const LabUpOptions& options) {
 
 Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
   ERNSTFALL_TRY(const fs::path file, topology_file(options));
-  ERNSTFALL_TRY(Topology topology, load_topology(file));
+  ERNSTFALL_TRY(Topology topology, load_topology(file, programs_in_environment()));
   const std::string name = options.name.empty() ? topology.name : options.name;
   ERNSTFALL_TRY(const Fd lock, lock_lab(name, "up"));
   ERNSTFALL_TRY(const std::string text, read_file(file));
@@ -304,12 +304,16 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
     if (!options.fresh && known && known_text && *known_text != text)
       return fail(Errc::refused, "lab {} was made from another topology; first: {}", name,
                   lab_command("down --purge", name));
+    if (has_machines) {
+      ERNSTFALL_TRY(topology, load_topology(file, existing->given_programs()));
+    }
   }
   if (!has_machines) {
     ERNSTFALL_CHECK(check_this_machine(topology, stop));
     ERNSTFALL_CHECK(find_drbd_modules(topology));
   }
   ERNSTFALL_TRY(LabStore store, LabStore::create(name, text));
+  ERNSTFALL_CHECK(store.remember(topology.given));
   if (file != store.file("topology.yaml"))
     ERNSTFALL_CHECK(write_file_atomic(store.file(kTopologyPath), fs::absolute(file).string()));
   ERNSTFALL_CHECK(BringUp(store, topology, options, stop).execute());

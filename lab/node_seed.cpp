@@ -134,6 +134,9 @@ class NodeSeed {
 
   void add_names() {
     add("etc/hosts", hosts_file(topology_));
+    std::string targets = "- targets:\n";
+    for (const LabNode& node : topology_.nodes) targets += "    - '" + node.name + ":9100'\n";
+    add("etc/prometheus/nodes.yaml", targets);
     add_identity("etc/hostname", node_.name + "\n");
     add_identity("etc/node-address", node_.address + "/" + topology_.prefix_length() + "\n");
     add_identity("etc/machine-id",
@@ -156,7 +159,10 @@ class NodeSeed {
     const std::string url =
         node_.name == server ? "" : "https://" + topology_.find(server)->address + ":6443";
     add("etc/k3s.env",
-        fmt::format("K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\n", trim(token), url, node_.address),
+        fmt::format(
+            "K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\nNODE_GRACE_S={}\nPOD_TOLERATION_S={}\n",
+            trim(token), url, node_.address, topology_.k3s->node_grace / std::chrono::seconds(1),
+            topology_.k3s->pod_toleration / std::chrono::seconds(1)),
         0600);
     return {};
   }
@@ -177,6 +183,10 @@ class NodeSeed {
     ERNSTFALL_TRY(const std::string certificate, read_file(store_.file("server.pem")));
     ERNSTFALL_TRY(const std::string key, read_file(store_.file("server.key")));
     add("etc/ssl/cloud/ingress.pem", certificate + key, 0600);
+    if (topology_.k3s && !topology_.drbd_resource.empty())
+      add("etc/haproxy/active", fmt::format("ACTIVE_ADDRESS={}\nOTHER_ADDRESS={}\n",
+                                            topology_.find(topology_.drbd_primary)->address,
+                                            topology_.find(topology_.drbd_secondary)->address));
     return {};
   }
 

@@ -77,6 +77,14 @@ fs::path named_program(const ForeignProgram& program, const fs::path& named) {
 
 }  // namespace
 
+GivenPrograms programs_in_environment() {
+  const auto named = [](const char* variable) {
+    const char* value = std::getenv(variable);
+    return value != nullptr && *value != '\0';
+  };
+  return {named("ERNSTFALL_DRBD9"), named("ERNSTFALL_OPENCLOUD")};
+}
+
 Status keep_program(const ForeignProgram& program, fs::path named, const fs::path& kept,
                     const std::string& lab) {
   named = named_program(program, named);
@@ -116,6 +124,12 @@ Result<fs::path> kubernetes_programs(const LabStore& store, const Topology& topo
   if (fs::exists(fs::symlink_status(kept, ec))) argv.push_back(kept.string());
   ERNSTFALL_TRY(const std::string folder, run_lab_script(argv, say, stop));
   return folder;
+}
+
+bool can_get_kubernetes() {
+  for (const char* client : {"micromamba", "mamba", "conda"})
+    if (need_tools(std::vector<Tool>{{client, client}})) return true;
+  return !named_program(kK3s, {}).empty();
 }
 
 bool has_k3s_program(const Topology& topology) {

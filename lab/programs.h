@@ -43,6 +43,8 @@ class LabStore;
 // else of conda-forge.
 Result<std::filesystem::path> kubernetes_programs(const LabStore& store, const Topology& topology,
                                                   const Say& say, const std::stop_token& stop);
+// Whether the environment names them, or a conda client can fetch them.
+bool can_get_kubernetes();
 // K3s itself, and not the programs that it is made of.
 bool has_k3s_program(const Topology& topology);
 

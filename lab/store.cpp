@@ -71,7 +71,17 @@ Result<LabStore> LabStore::create(const std::string& lab, const std::string& top
 }
 
 Result<Topology> LabStore::topology() const {
-  return load_kept_topology(file("topology.yaml"));
+  return load_kept_topology(file("topology.yaml"), given_programs());
+}
+
+GivenPrograms LabStore::given_programs() const {
+  const std::string names = read_file(file("given")).value_or("");
+  return {names.find("drbd9") != std::string::npos, names.find("opencloud") != std::string::npos};
+}
+
+Status LabStore::remember(GivenPrograms given) const {
+  return write_file_atomic(file("given"), fmt::format("{}{}", given.drbd_nine ? "drbd9\n" : "",
+                                                      given.opencloud ? "opencloud\n" : ""));
 }
 
 Result<LabState> LabStore::state() const {

@@ -70,6 +70,9 @@ class LabStore {
   }
 
   Result<Topology> topology() const;
+  // What the lab was made with: later commands may run in another environment.
+  GivenPrograms given_programs() const;
+  Status remember(GivenPrograms given) const;
   Result<LabState> state() const;
   Status save(const LabState& state) const;
   // Process of a machine ("NODE.machine"), of its controller ("NODE.bmc") or of the namespace

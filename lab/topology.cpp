@@ -26,6 +26,12 @@ constexpr std::uint64_t kMinMemory = 128U << 20U;
 constexpr std::uint64_t kMaxMemory = 64ULL << 30U;
 constexpr std::uint64_t kMinDisk = 16U << 20U;
 constexpr std::uint64_t kMaxDisk = 1ULL << 40U;
+constexpr std::uint64_t kOpenCloudMemory = 2ULL << 30U;
+constexpr std::uint64_t kOpenCloudDisk = 768U << 20U;
+
+std::filesystem::path shipped_topologies() {
+  return data_folder() / "lab/topologies";
+}
 
 bool is_lab_name(const std::string& name) {
   return !name.empty() && name.size() <= 32 &&
@@ -135,10 +141,23 @@ class TopologyKeys {
         keys.refuse("packages", fmt::format("packages: \"{}\" is not the name of a Debian package",
                                             elide(package, 80)));
     overlays(keys, lab);
+    if (runs_ == Runs::automatic && lab.runs_opencloud) make_room_for_opencloud(lab);
     twin_key(keys, lab.twin);
   }
 
  private:
+  enum class Runs { apache, opencloud, automatic };
+
+  void make_room_for_opencloud(Topology& lab) const {
+    lab.service_user = "admin";
+    lab.drbd_bytes = std::max(lab.drbd_bytes, kOpenCloudDisk);
+    for (LabNode& node : lab.nodes)
+      if (lab.serves(node.name)) node.memory_bytes = std::max(node.memory_bytes, kOpenCloudMemory);
+    if (!with_overlays_) return;
+    lab.overlays.insert(lab.overlays.begin(), shipped_topologies() / "opencloud/root");
+    if (lab.k3s) lab.overlays.push_back(shipped_topologies() / "k3s-opencloud/root");
+  }
+
   void node(Keys& keys, LabNode& node, const Topology& lab) {
     node.machine = machines_;
     keys.choice("machine", node.machine, kMachineKinds,
@@ -237,6 +256,10 @@ class TopologyKeys {
                  {"the program `k3s`, or a folder with Kubernetes' own programs",
                   "as `ERNSTFALL_K3S` says, see below"});
       value.program = program;
+      inner.duration("node_grace", value.node_grace, std::chrono::seconds(1),
+                     "a silent node is NotReady after this time (`node-monitor-grace-period`)");
+      inner.duration("pod_toleration", value.pod_toleration, Nanos(),
+                     "its pods are evicted this much later (`tolerationSeconds`)");
     };
     keys.mapping("k3s", lab.k3s, visit,
                  {"Kubernetes; without `drbd` only with `machines: container`", "none"});
@@ -286,13 +309,15 @@ class TopologyKeys {
           "\"k3s\"");
     keys.text("name", lab.service_name, required("host name that users call"));
     keys.text("user", lab.service_user, required("the one that the lab makes"));
-    static const std::vector<std::string> kPrograms{"apache", "opencloud"};
-    keys.choice("runs", lab.runs_opencloud, kPrograms,
-                "what serves: `apache`, a WebDAV server of Debian's, or `opencloud`, whose program "
-                "the environment variable `ERNSTFALL_OPENCLOUD` names");
-    if (lab.runs_opencloud && lab.service_user != "admin")
+    static const std::vector<std::string> kPrograms{"apache", "opencloud", "auto"};
+    keys.choice("runs", runs_, kPrograms,
+                "`apache`, Debian's WebDAV server; `opencloud`, the program that "
+                "`ERNSTFALL_OPENCLOUD` names; or `auto`: OpenCloud if that variable is set, with "
+                "the user `admin` and enough memory and disk");
+    lab.runs_opencloud = runs_ == Runs::automatic ? lab.given.opencloud : runs_ == Runs::opencloud;
+    if (runs_ == Runs::opencloud && lab.service_user != "admin")
       keys.refuse("user", "user: the first user of OpenCloud is \"admin\"");
-    const bool floating = keys.given("address") || keys.given("manager");
+    const bool floating = keys.given("address") || (keys.given("manager") && !lab.k3s);
     if (floating)
       keys.refuse("ingress",
                   "service: users reach it through an \"ingress\", or at an \"address\" that its "
@@ -300,15 +325,14 @@ class TopologyKeys {
     About ingress{"the node that users reach it through, with TLS", "needed without `address`"};
     ingress.is_required = keys.reading();
     if (!floating) node_name(keys, "ingress", lab.ingress, lab, ingress);
-    if (!floating && !keys.describing()) return;
     About address{
         "instead: IPv4 address in `network` that whoever serves holds. Without TLS, at port 9200: "
         "one emulated processor that serves has no time for it"};
     About manager{
         "a service of systemd that the overlay brings, as `cluster.service`: it gives the address "
-        "to the node that serves",
+        "to the node that serves. With `k3s` it runs on every DRBD member and moves the volume",
         "needed with `address`"};
-    address.is_required = manager.is_required = keys.reading();
+    address.is_required = manager.is_required = floating && keys.reading();
     keys.text("address", lab.service_address, {yaml::text_like(kAddresses)}, address);
     check_address(keys, "address", lab.service_address, lab);
     keys.text("manager", lab.service_manager, manager);
@@ -321,10 +345,13 @@ class TopologyKeys {
   void overlays(Keys& keys, Topology& lab) {
     std::vector<std::string> names;
     keys.words("overlay", names, yaml::any_text(),
-               "folders beside this file, copied over the root of the image");
+               "folders beside this file, or shipped ones such as `k3s/root`, copied over the root "
+               "of the image");
     if (!with_overlays_) names.clear();
     for (const std::string& name : names) {
       lab.overlays.push_back((folder_ / name).lexically_normal());
+      if (!std::filesystem::is_directory(lab.overlays.back()))
+        lab.overlays.back() = shipped_topologies() / name;
       if (!std::filesystem::is_directory(lab.overlays.back()))
         keys.refuse("overlay",
                     fmt::format("overlay: there is no folder \"{}\" beside this file", name));
@@ -333,6 +360,7 @@ class TopologyKeys {
 
   std::filesystem::path folder_;
   bool with_overlays_;
+  Runs runs_ = Runs::apache;
   MachineKind machines_ = MachineKind::automatic;
   std::optional<Network> network_;
   std::set<std::string> addresses_;
@@ -344,53 +372,12 @@ std::string_view machine_kind_name(MachineKind kind) {
   return kMachineKinds.at(static_cast<std::size_t>(kind));
 }
 
-const LabNode* Topology::find(std::string_view node) const {
-  for (const LabNode& candidate : nodes)
-    if (candidate.name == node) return &candidate;
-  return nullptr;
-}
-
-bool Topology::runs_k3s(std::string_view node) const {
-  return k3s && (node == k3s->server || k3s->agents.empty() ||
-                 std::find(k3s->agents.begin(), k3s->agents.end(), node) != k3s->agents.end());
-}
-
-bool Topology::serves(std::string_view node) const {
-  if (!drbd_resource.empty()) return in_pair(node);
-  return runs_k3s(node) && node != k3s->server;
-}
-
-std::string Topology::users_reach() const {
-  if (!service_address.empty()) return service_address;
-  const LabNode* node = find(ingress);
-  return node == nullptr ? std::string() : node->address;
-}
-
-std::string Topology::service_url(const std::string& host) const {
-  return has_tls() ? "https://" + host + "/" : "http://" + host + ":9200/";
-}
-
-std::string Topology::direct_url(const LabNode& node) const {
-  return runs_opencloud ? "http://" + node.address + ":9200/" : service_url(node.address);
-}
-
-bool Topology::has_bmc() const {
-  return std::any_of(nodes.begin(), nodes.end(), [](const LabNode& n) { return !n.bmc.empty(); });
-}
-
-std::string Topology::gateway() const {
-  return network.substr(0, network.rfind('.')) + ".1";
-}
-
-std::string Topology::prefix_length() const {
-  return network.substr(network.find('/') + 1);
-}
-
 namespace {
 
-Result<Topology> load(const std::filesystem::path& path, bool with_overlays) {
+Result<Topology> load(const std::filesystem::path& path, bool with_overlays, GivenPrograms given) {
   ERNSTFALL_TRY(const std::string text, yaml::read_config(path));
   Topology lab;
+  lab.given = given;
   TopologyKeys all(path, with_overlays);
   const auto visit = [&](Keys& keys) { all.topology(keys, lab); };
   ERNSTFALL_CHECK(yaml::read_keys(text, path, "the topology", visit));
@@ -406,8 +393,8 @@ FileFormat topology_format() {
   });
 }
 
-Result<Topology> load_topology(const std::filesystem::path& path) {
-  return load(path, true);
+Result<Topology> load_topology(const std::filesystem::path& path, GivenPrograms given) {
+  return load(path, true, given);
 }
 
 Result<std::filesystem::path> named_topology(const std::filesystem::path& named) {
@@ -416,7 +403,7 @@ Result<std::filesystem::path> named_topology(const std::filesystem::path& named)
       std::filesystem::is_regular_file(named, ec))
     return named;
   std::vector<std::string> names;
-  const std::filesystem::path shipped = data_folder() / "lab/topologies";
+  const std::filesystem::path shipped = shipped_topologies();
   for (const auto& entry : std::filesystem::directory_iterator(shipped, ec))
     if (entry.path().extension() == ".yaml") names.push_back(entry.path().stem().string());
   if (std::find(names.begin(), names.end(), named) != names.end())
@@ -427,8 +414,8 @@ Result<std::filesystem::path> named_topology(const std::filesystem::path& named)
               join(names, ", "));
 }
 
-Result<Topology> load_kept_topology(const std::filesystem::path& path) {
-  return load(path, false);
+Result<Topology> load_kept_topology(const std::filesystem::path& path, GivenPrograms given) {
+  return load(path, false, given);
 }
 
 }  // namespace ernstfall

@@ -33,7 +33,17 @@ struct LabK3s {
   std::vector<std::string> agents;  // none: every other node
   // K3s, or a folder with Kubernetes' own programs; empty: as $ERNSTFALL_K3S says at `lab up`
   std::filesystem::path program;
+  // Kubernetes' defaults, 40 s and 5 min, would make every test slow.
+  Nanos node_grace = std::chrono::seconds(16);
+  Nanos pod_toleration = std::chrono::seconds(5);
 };
+
+// Programs that Debian lacks and the user supplies. They decide what `auto` means in a topology.
+struct GivenPrograms {
+  bool drbd_nine = false;
+  bool opencloud = false;
+};
+GivenPrograms programs_in_environment();
 
 struct LabNode {
   std::string name;
@@ -67,7 +77,8 @@ struct Topology {
   std::map<std::string, std::string> drbd_net;
   std::map<std::string, std::string> drbd_disk;
   // The service, on the pair or in a pod. Users reach it through a node (`ingress`), or at an address that
-  // `service_manager`, a unit on both nodes of the pair, gives to the one that serves.
+  // `service_manager`, a unit on both nodes of the pair, gives to the one that serves. With
+  // Kubernetes the manager moves only the volume.
   std::string service_name;
   std::string service_user;
   bool runs_opencloud = false;  // else a web server of Debian's
@@ -77,6 +88,7 @@ struct Topology {
   std::vector<std::filesystem::path> overlays;
   std::vector<std::string> packages;  // of Debian, besides the lab's own
   std::optional<TwinOf> twin;
+  GivenPrograms given;
 
   const LabNode* find(std::string_view node) const;
   bool in_pair(std::string_view node) const {
@@ -104,14 +116,14 @@ struct Topology {
   std::string prefix_length() const;  // "24"
 };
 
-// Errors as those of cluster files. Overlays are folders beside the file, and an error when
-// missing.
-Result<Topology> load_topology(const std::filesystem::path& path);
+// Errors as those of cluster files. Overlays are folders beside the file or shipped ones, and an
+// error when missing.
+Result<Topology> load_topology(const std::filesystem::path& path, GivenPrograms given = {});
 // A file, or one that ships by its name: "owner".
 Result<std::filesystem::path> named_topology(const std::filesystem::path& named);
 // The copy that a lab keeps of the file it was made from: beside it are no overlays, and the image
 // holds them by now; none are given.
-Result<Topology> load_kept_topology(const std::filesystem::path& path);
+Result<Topology> load_kept_topology(const std::filesystem::path& path, GivenPrograms given = {});
 FileFormat topology_format();
 
 }  // namespace ernstfall

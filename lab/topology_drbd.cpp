@@ -17,14 +17,18 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
     keys.choice(key, index, names, about);
     value = names.at(static_cast<std::size_t>(index));
   };
+  bool automatic = false;
   const auto version = [&](const std::string& text) -> Status {
+    automatic = text == "auto";
     lab.drbd_nine = text == "9";
-    if (lab.drbd_nine || text == "8.4") return {};
-    return fail(Errc::usage, "\"{}\"; expected 8.4 or 9", elide(text, 80));
+    if (automatic || lab.drbd_nine || text == "8.4") return {};
+    return fail(Errc::usage, "\"{}\"; expected 8.4, 9 or auto", elide(text, 80));
   };
   // Numbers for YAML, unless they are quoted.
-  keys.value("version", lab.drbd_nine ? "9" : "8.4", {{"enum", {8.4, 9, "8.4", "9"}}}, version,
-             "`8.4`, which Debian's kernels bring, or `9`, whose modules are yours, see below");
+  keys.value("version", lab.drbd_nine ? "9" : "8.4", {{"enum", {8.4, 9, "8.4", "9", "auto"}}},
+             version,
+             "`8.4`, which Debian's kernels bring; `9`, whose modules you supply; or `auto`: 9 if "
+             "modules are given, else 8.4 without `diskless` and `quorum`");
   keys.path(
       "modules", lab.drbd_modules,
       {"folder with the modules of DRBD 9", "that of the environment variable `ERNSTFALL_DRBD9`"});
@@ -46,12 +50,17 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
          "`version: 9`");
   choice("on_no_quorum", lab.drbd_on_no_quorum, kPolicies,
          "`io-error` or `suspend-io`: what then becomes of writes");
-  if (!lab.drbd_nine)
+  if (!lab.drbd_nine && !automatic)
     for (const std::string_view key : {"modules", "diskless", "quorum", "on_no_quorum"})
       keys.refuse(key,
                   fmt::format("{}: of DRBD 9 alone, and this is 8.4; add \"version: 9\"", key));
   else if (lab.drbd_quorum == "off")
     keys.refuse("on_no_quorum", "on_no_quorum: \"quorum\" is off, and is never lost");
+  if (!automatic) return;
+  lab.drbd_nine = lab.given.drbd_nine || !lab.drbd_modules.empty();
+  if (lab.drbd_nine) return;
+  lab.drbd_diskless.clear();
+  lab.drbd_quorum = "off";
 }
 
 std::vector<std::string> Topology::drbd_members() const {

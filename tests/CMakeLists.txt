@@ -78,7 +78,7 @@ set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(lab 260 night night)
 lab_test(lab 120 own_cluster own_cluster)
-lab_test(lab 250 owner owner)  # skipped without micromamba, mamba or conda
+lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
 lab_test(long 600 every_fault faults --table ${CMAKE_BINARY_DIR}/faults-tested.md)
 lab_test(long 200 lab_up lab test_killed_lab_up test_two_labs test_overlay)
@@ -93,6 +93,9 @@ endforeach()
 lab_test(long 900 libvirt libvirt)
 lab_test(long 900 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
 lab_test(long 900 quorum quorum)  # skipped without ERNSTFALL_DRBD9
+lab_test(long 400 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DRBD9
+lab_test(long 400 pods_twin pods_twin)
+set_tests_properties(e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 8)
 # Labs whose class is known.
 lab_test(long 600 check_every_rule check)
 lab_test(long 600 gate gate)

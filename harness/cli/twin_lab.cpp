@@ -3,6 +3,8 @@
 
 #include <fmt/core.h>
 
+#include <cmath>
+
 #include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/lab_command.h"
 #include "harness/cli/base/signals.h"
@@ -11,12 +13,35 @@
 #include "harness/lint/gather.h"
 #include "harness/process/process.h"
 #include "harness/run/cluster_state.h"
+#include "harness/run/settings.h"
 #include "harness/twin/twin.h"
 #include "lab/lab.h"
+#include "lab/programs.h"
 #include "lab/store.h"
+#include "reports/analysis/recovery/settings.h"
 
 namespace ernstfall::cli {
 namespace {
+
+// None: there is no Kubernetes to copy, or this machine cannot get its programs.
+std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const LintFacts& facts,
+                                          const std::map<std::string, std::string>& versions,
+                                          const std::stop_token& stop) {
+  if (!nodes.cluster().serves_from_pods() || !can_get_kubernetes()) return std::nullopt;
+  std::set<std::string> control;
+  for (const Node& node : nodes.cluster().nodes)
+    if (node.has_role("control")) control.insert(node.name);
+  const Deadline deadline = Deadline::after(nodes.cluster().scaled(std::chrono::seconds(20)));
+  const auto settings = read_settings(nodes, {}, control, deadline, stop);
+  const auto from_ms = [](double ms) { return std::chrono::milliseconds(std::llround(ms)); };
+  LabK3s timeouts;
+  timeouts.node_grace = from_ms(node_grace(settings, versions).value);
+  timeouts.pod_toleration = from_ms(pod_toleration(settings).value);
+  if (const K8sFacts* api = facts.k8s_that_answers(); api != nullptr && api->pods)
+    for (const K8sPod& pod : *api->pods)
+      if (pod.serves && pod.stays_s) timeouts.pod_toleration = from_ms(*pod.stays_s * 1000);
+  return timeouts;
+}
 
 Status print_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster cluster, open_cluster({cluster_file.string(), {}}));
@@ -28,7 +53,9 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   const LintFacts facts = gather_facts(
       cluster, [&nodes](const std::string& node) { return nodes->remote(node); }, deadline, stop);
   ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
-  ERNSTFALL_TRY(const Topology lab, twin_of(cluster, facts.drbd, versions, programs_at_hand()));
+  ERNSTFALL_TRY(const Topology lab,
+                twin_of(cluster, facts.drbd, versions, programs_in_environment(),
+                        kubernetes_timeouts(*nodes, facts, versions, stop)));
   fmt::print("{}", topology_text(lab));
   return {};
 }

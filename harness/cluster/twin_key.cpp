@@ -7,8 +7,8 @@
 namespace ernstfall {
 
 const std::vector<std::string>& twin_lacks() {
-  static const std::vector<std::string> kLacks{"kubernetes", "service", "members", "quorum",
-                                               "fencing"};
+  static const std::vector<std::string> kLacks{"kubernetes", "service",   "members",      "quorum",
+                                               "fencing",    "manifests", "control-plane"};
   return kLacks;
 }
 

@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <array>
 #include <cctype>
-#include <cstdlib>
 
 #include "harness/drbd/members.h"
 
@@ -19,6 +18,8 @@ constexpr std::array kNetOptions{"timeout",       "connect-int",   "ping-int",  
 constexpr std::array kDiskOptions{"on-io-error",    "disk-barrier", "disk-flushes", "md-flushes",
                                   "disk-timeout",   "resync-rate",  "al-extents",   "c-plan-ahead",
                                   "c-delay-target", "c-max-rate",   "c-min-rate"};
+
+constexpr std::uint64_t kControlPlaneBytes = 512U << 20U;
 
 template <typename Names>
 std::map<std::string, std::string> settings(const std::vector<DrbdFacts>& drbd,
@@ -57,7 +58,7 @@ bool has_no_copy(const DrbdFacts& node) {
 
 // A member without a disk has no data; the first two that have some are the pair.
 void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
-               const TwinPrograms& programs, Topology& lab) {
+               const GivenPrograms& programs, Topology& lab) {
   std::vector<std::string> with_disk;
   std::vector<std::string> without;
   for (const std::string& name : cluster.drbd->nodes) {
@@ -103,12 +104,37 @@ std::string ingress_of(const Cluster& cluster, const Topology& lab) {
   return lab.drbd_primary;
 }
 
-void copy_service(const Cluster& cluster, const TwinPrograms& programs, Topology& lab) {
+// The lab has one control node. Every other node that runs Kubernetes, or has the data, is an agent.
+void copy_kubernetes(const Cluster& cluster, const std::optional<LabK3s>& timeouts, Topology& lab) {
+  if (!cluster.serves_from_pods()) return;
+  const auto is_control = [](const Node& node) { return node.has_role("control"); };
+  const auto server = std::ranges::find_if(cluster.nodes, is_control);
+  if (!timeouts || server == cluster.nodes.end()) {
+    lab.twin->lacks.emplace_back("kubernetes");
+    return;
+  }
+  lab.k3s = timeouts;
+  lab.k3s->server = server->name;
+  lab.twin->lacks.emplace_back("manifests");
+  if (std::ranges::count_if(cluster.nodes, is_control) > 1)
+    lab.twin->lacks.emplace_back("control-plane");
+  for (LabNode& node : lab.nodes) {
+    if (node.name == server->name) {
+      node.memory_bytes += kControlPlaneBytes;
+      continue;
+    }
+    const bool was_control = std::erase(node.roles, "control") > 0;
+    if (was_control || lab.in_pair(node.name) || lab.twin->versions.contains("k3s@" + node.name) ||
+        lab.twin->versions.contains("kubernetes@" + node.name))
+      lab.k3s->agents.push_back(node.name);
+  }
+}
+
+void copy_service(const Cluster& cluster, const GivenPrograms& programs, Topology& lab) {
   lab.ingress = ingress_of(cluster, lab);
   lab.service_name = cluster.service ? host_of_url(cluster.service->url) : "cloud.lab.test";
   lab.runs_opencloud = programs.opencloud;
   lab.service_user = programs.opencloud ? "admin" : "einstein";
-  if (cluster.serves_from_pods()) lab.twin->lacks.emplace_back("kubernetes");
   if (!programs.opencloud) lab.twin->lacks.emplace_back("service");
 }
 
@@ -127,17 +153,12 @@ void rename_for_lab(Topology& lab) {
   for (std::string* name : {&lab.drbd_primary, &lab.drbd_secondary, &lab.ingress})
     *name = name_in_lab(*name);
   for (std::string& name : lab.drbd_diskless) name = name_in_lab(name);
+  if (!lab.k3s) return;
+  lab.k3s->server = name_in_lab(lab.k3s->server);
+  for (std::string& name : lab.k3s->agents) name = name_in_lab(name);
 }
 
 }  // namespace
-
-TwinPrograms programs_at_hand() {
-  const auto named = [](const char* variable) {
-    const char* value = std::getenv(variable);
-    return value != nullptr && *value != '\0';
-  };
-  return {named("ERNSTFALL_DRBD9"), named("ERNSTFALL_OPENCLOUD")};
-}
 
 std::string twin_name(const Cluster& cluster) {
   constexpr std::size_t kMaxName = 27;  // 32 with the ending
@@ -146,7 +167,7 @@ std::string twin_name(const Cluster& cluster) {
 
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                          const std::map<std::string, std::string>& versions,
-                         const TwinPrograms& programs) {
+                         const GivenPrograms& programs, const std::optional<LabK3s>& kubernetes) {
   if (!cluster.drbd)
     return fail(
         Errc::unsupported,
@@ -165,6 +186,7 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
     lab.nodes.push_back(std::move(copy));
   }
   copy_drbd(cluster, drbd, programs, lab);
+  copy_kubernetes(cluster, kubernetes, lab);
   copy_service(cluster, programs, lab);
   rename_for_lab(lab);
   return lab;

@@ -12,20 +12,14 @@
 
 namespace ernstfall {
 
-// What the owner brings that Debian does not have.
-struct TwinPrograms {
-  bool drbd_nine = false;
-  bool opencloud = false;
-};
-TwinPrograms programs_at_hand();  // as the environment variables say
-
 std::string twin_name(const Cluster& cluster);  // of the laboratory: "home-twin"
 
 // Pure. Errc::unsupported: there is no pair of replicas, and nothing to copy. `versions`: as reports
-// name them, "drbd@prod".
+// name them, "drbd@prod". `kubernetes`: its timeouts; none: the lab cannot run it.
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                          const std::map<std::string, std::string>& versions,
-                         const TwinPrograms& programs);
+                         const GivenPrograms& programs,
+                         const std::optional<LabK3s>& kubernetes = {});
 // As a person would write it; load_topology() reads it.
 std::string topology_text(const Topology& topology);
 

@@ -117,6 +117,4 @@ check "looking changes nothing on a node" files_written mirror
 try_lint
 ! chosen upgrade || try_upgrade
 ! chosen init || try_init
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -327,6 +327,4 @@ if [ -n "$table" ]; then
       '`ernstfall heal` said so after each.' ''
     as_table <"$work/table"; } >"$table"
 fi
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

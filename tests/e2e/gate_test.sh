@@ -65,6 +65,4 @@ check "by name" has 'any(.check.rules[]; .rule == "host.reachable" and .found[0]
 check "and there is a page that says so" test "$(pages)" -eq $((before + 1))
 check "mirror is back" "$program" lab power mirror on --lab "$lab"
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -62,6 +62,4 @@ done
 check "class unsafe" assessment '.class == "unsafe"'
 check "for two pods that ran at a time" assessment 'any(.rules[]; .id == "one-primary" and .state == "not met")'
 check "load is a single point of failure" assessment 'any(.single_points_of_failure[]; .component == "load")'
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

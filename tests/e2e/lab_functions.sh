@@ -74,3 +74,14 @@ bring_lab_up() {
   files=${XDG_CACHE_HOME:-$HOME/.cache}/ernstfall/labs/$lab
   "$program" lab status --lab "$lab" --json | jq -r '.nodes[] | "\(.name) \(.address)"' >"$work/addresses"
 }
+
+need_kubernetes() {
+  [ -e "${ERNSTFALL_K3S:-}" ] || command -v micromamba mamba conda >/dev/null ||
+    { say "skipped: neither micromamba nor mamba nor conda is here to fetch Kubernetes"; exit 77; }
+}
+
+finish() {
+  [ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
+  say "$passed passed, $failed failed"
+  [ $failed -eq 0 ]
+}

@@ -79,6 +79,4 @@ check "the owner's domains, with their snapshots, are defined as before" same_de
 check "lab up --fresh: new disks under the old names" "$program" lab up --lab "$lab" --fresh
 check "lab down --purge" "$program" lab down --lab "$lab" --purge
 check "nothing is left at libvirt" nothing_left
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -107,6 +107,4 @@ trend() { "$program" trend "$runs" --json >"$work/trend.json" && json_has "$work
 check "the trend knows how each scenario stands" trend '[.scenarios[] | {(.scenario): .proof.verdict}] == [{"kill-web": "pass"}, {"pause-web": "violated"}]'
 check "and which nights fell short" trend '[.nights[].ended_by] == ["unreachable", "unwell", "stopped", null, null]'
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

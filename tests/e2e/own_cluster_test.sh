@@ -40,6 +40,4 @@ if [ "${1:-}" = --all ]; then
   check "the gate says what is missing" ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run
 fi
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -3,11 +3,11 @@
 # person follows the runbook, the pod follows the volume to mirror and back, and every block is there.
 # usage: owner_test PROGRAM [--lab NAME]
 set -uo pipefail
-[ -e "${ERNSTFALL_K3S:-}" ] || command -v micromamba mamba conda >/dev/null ||
-  { echo "owner_test: skipped, for nothing here fetches Kubernetes: neither micromamba nor mamba nor conda" >&2; exit 77; }
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+need_kubernetes
 first_on_the_processors
 topology=owner
+unset ERNSTFALL_OPENCLOUD # the limits below are the web server's
 bring_lab_up
 # Of those that run: a pod that its node refused, for the volume was not there yet, stays in the list.
 pod_is_on() { on_node load "kubectl get pods -l app=cloud --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | grep -qx $1"; }
@@ -26,6 +26,11 @@ check "the whole chain was seen" json_has "$result" \
 check "mirror told Kubernetes that it has the volume" on_node mirror 'journalctl -u volume-label -o cat | grep -qx "told Kubernetes: volume=cloud"'
 check "the pod is back on prod" eventually 30 pod_is_on prod || "$program" lab ssh load --lab "$lab" -- 'kubectl get pods -o wide; kubectl get events | tail -n 20' >&3
 
+"$program" run pause-pod --lab "$lab" --runs "$work/runs" >"$work/pause.out" 2>&1
+check "a pod that hangs cuts users off, and nothing stays frozen" json_has "$result" \
+  '.scenario == "pause-pod" and .verdict != "dirty" and .rto.lower_ms > 5000' '[.scenario, .verdict, .why]'
+check "the kubelet saw it hang" on_node load 'kubectl get events | grep -q "Liveness probe failed"'
+
 # Planted: an agent that takes long to start. What it changes then would be taken for the fault's.
 late='d=/etc/systemd/system/k3s-agent.service.d; mkdir -p $d && printf "[Service]\nExecStartPre=/bin/sleep 60\n" >$d/late.conf &&
   systemctl daemon-reload && systemctl --no-block restart k3s-agent.service && sleep 1'
@@ -33,6 +38,4 @@ check "an agent starts late" on_node mirror "$late"
 "$program" run kill-pod --lab "$lab" --runs "$work/runs" --dry-run >"$work/late.out" 2>&1
 check "no run begins meanwhile" grep -q 'mirror: Kubernetes is still starting (k3s-agent.service)' "$work/late.out" || cat "$work/late.out"
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -107,6 +107,4 @@ besides=$(grep -v '^etc/ernstfall' "$work/left")
 check "nothing is left but what the owner wrote" test -z "$besides"
 [ -z "$besides" ] || head <<<"$besides" >&3
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -72,6 +72,4 @@ run_scenario lose-quorum-prod suspend-io
 check "suspend-io: every node is as it was" honest_end
 check "suspend-io: users were cut off until the quorum was back" result '.rto.recovered_by == "undo" and .class == "backup-like"'
 check "suspend-io: nothing is lost, and the volume is well" result '.rpo.lost == 0 and .rpo.unaudited == 0 and .blocks.lost == 0 and .storage.refusing_writes == []'
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

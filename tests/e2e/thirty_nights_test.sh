@@ -103,6 +103,4 @@ next_day
 lab_night
 check "then nights go on" has '.runs | length == 2'
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

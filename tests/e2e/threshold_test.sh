@@ -154,6 +154,4 @@ else
   test_flapping
   test_stop_and_resume
 fi
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

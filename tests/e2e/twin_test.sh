@@ -36,6 +36,4 @@ check "DRBD is set otherwise" on_node prod 'sed -i "s/connect-int .*/connect-int
 check "then there is a new copy" from_home
 check "as the cluster is now" copy_has 'connect-int.*7'
 
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -36,6 +36,15 @@ TEST(DrbdNine, ConfiguresADisklessMemberAndAQuorum) {
                     Not(HasSubstr("node-id")), Not(HasSubstr("quorum"))));
 }
 
+TEST(DrbdNine, AutoTakesItOnlyWhenItIsGiven) {
+  EXPECT_THAT(drbd_configuration(shipped("owner")),
+              AllOf(Not(HasSubstr("load")), Not(HasSubstr("quorum"))));
+  EXPECT_FALSE(shipped("owner").runs_drbd("load"));
+  const auto nine = load_topology("lab/topologies/owner.yaml", {.drbd_nine = true});
+  EXPECT_THAT(drbd_configuration(*nine), AllOf(HasSubstr("disk none"), HasSubstr("majority")));
+  EXPECT_FALSE(load_topology("lab/topologies/homelab.yaml", {.drbd_nine = true})->drbd_nine);
+}
+
 TEST(DrbdNine, IsNamedWithWhereItIsHadWhenItIsMissing) {
   ::unsetenv("ERNSTFALL_DRBD9");
   Topology lab = shipped("quorum");

@@ -66,7 +66,7 @@ std::vector<DrbdFacts> facts(const std::string& version) {
   return all;
 }
 
-Result<Topology> twin(const TwinPrograms& programs) {
+Result<Topology> twin(const GivenPrograms& programs) {
   const auto home = parse_cluster(kHome, "home.yaml");
   EXPECT_TRUE(home) << to_string(home.error());
   return twin_of(*home, facts("9.2.4"), {{"drbd@prod", "9.2.4"}}, programs);
@@ -123,6 +123,43 @@ TEST(Twin, ItsFileIsATopologyFile) {
   ASSERT_TRUE(read->twin);
   EXPECT_EQ(read->twin->versions.at("drbd@prod"), "9.2.4");
   EXPECT_EQ(read->find("load")->labels.at("where"), "rack 2");
+}
+
+Result<Topology> read_back(const Topology& lab, GivenPrograms given = {}) {
+  const TempFolder folder;
+  EXPECT_TRUE(write_file_atomic(folder.path() / "twin.yaml", topology_text(lab)));
+  return load_topology(folder.path() / "twin.yaml", given);
+}
+
+TEST(Twin, RunsKubernetesWithTheClustersTimeouts) {
+  auto home = parse_cluster(kHome, "home.yaml");
+  home->nodes[1].roles.emplace_back("control");
+  LabK3s timeouts;
+  timeouts.node_grace = std::chrono::seconds(50);
+  timeouts.pod_toleration = std::chrono::minutes(5);
+  const auto lab = read_back(*twin_of(*home, facts("9.2.4"), {}, {}, timeouts));
+  ASSERT_TRUE(lab) << to_string(lab.error());
+  ASSERT_TRUE(lab->k3s);
+  EXPECT_EQ(lab->k3s->server, "prod");
+  EXPECT_THAT(lab->k3s->agents, ElementsAre("mirror", "load"));
+  EXPECT_THAT(lab->find("load")->roles, ElementsAre("ingress"));
+  EXPECT_EQ(lab->k3s->node_grace, timeouts.node_grace);
+  EXPECT_EQ(lab->k3s->pod_toleration, timeouts.pod_toleration);
+  EXPECT_THAT(lab->twin->lacks,
+              ElementsAre("members", "quorum", "fencing", "manifests", "control-plane", "service"));
+  const auto owner = load_topology(*named_topology("owner"));
+  EXPECT_EQ(lab->packages, owner->packages) << "both labs share one image";
+  EXPECT_EQ(lab->overlays, owner->overlays);
+}
+
+TEST(Twin, HasWhatOpenCloudNeedsToStart) {
+  const auto lab = read_back(*twin({.opencloud = true}), {.opencloud = true});
+  ASSERT_TRUE(lab) << to_string(lab.error());
+  const auto shipped = load_topology(*named_topology("opencloud"));
+  EXPECT_TRUE(lab->runs_opencloud);
+  EXPECT_EQ(lab->overlays, shipped->overlays);
+  EXPECT_EQ(lab->drbd_bytes, shipped->drbd_bytes);
+  EXPECT_EQ(lab->find("mirror")->memory_bytes, shipped->find("mirror")->memory_bytes);
 }
 
 TEST(Twin, NeedsAPair) {

@@ -5,5 +5,5 @@ global:
 rule_files: ['*.rules.yaml']
 scrape_configs:
   - job_name: node
-    static_configs:
-      - targets: ['prod:9100', 'mirror:9100', 'load:9100', 'dash:9100']
+    file_sd_configs:
+      - files: [nodes.yaml]

@@ -1,0 +1,1 @@
+../../../../scenarios/detach-mirror-disk.yaml

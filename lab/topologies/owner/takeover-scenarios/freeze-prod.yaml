@@ -1,0 +1,1 @@
+../../failover/scenarios/freeze-prod.yaml

@@ -1,0 +1,1 @@
+../../../../scenarios/isolate-mirror.yaml

@@ -1,0 +1,1 @@
+../../failover/scenarios/isolate-prod.yaml

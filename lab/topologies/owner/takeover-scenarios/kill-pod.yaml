@@ -1,0 +1,1 @@
+../../../../scenarios/kill-pod.yaml

@@ -1,0 +1,1 @@
+../../../../scenarios/partition-load-from-mirror.yaml

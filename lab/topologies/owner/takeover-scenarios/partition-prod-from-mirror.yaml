@@ -1,0 +1,1 @@
+../../../../scenarios/partition-prod-from-mirror.yaml

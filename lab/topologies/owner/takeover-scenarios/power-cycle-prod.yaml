@@ -1,0 +1,1 @@
+../../../../scenarios/power-cycle-prod.yaml

@@ -1,0 +1,1 @@
+../../../../scenarios/reboot-mirror.yaml

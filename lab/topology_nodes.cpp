@@ -1,0 +1,50 @@
+// topology_nodes: what runs on which node of a lab, and at which address.
+#include <algorithm>
+
+#include "lab/topology.h"
+
+namespace ernstfall {
+
+const LabNode* Topology::find(std::string_view node) const {
+  for (const LabNode& candidate : nodes)
+    if (candidate.name == node) return &candidate;
+  return nullptr;
+}
+
+bool Topology::runs_k3s(std::string_view node) const {
+  return k3s && (node == k3s->server || k3s->agents.empty() ||
+                 std::find(k3s->agents.begin(), k3s->agents.end(), node) != k3s->agents.end());
+}
+
+bool Topology::serves(std::string_view node) const {
+  if (!drbd_resource.empty()) return in_pair(node);
+  return runs_k3s(node) && node != k3s->server;
+}
+
+std::string Topology::users_reach() const {
+  if (!service_address.empty()) return service_address;
+  const LabNode* node = find(ingress);
+  return node == nullptr ? std::string() : node->address;
+}
+
+std::string Topology::service_url(const std::string& host) const {
+  return has_tls() ? "https://" + host + "/" : "http://" + host + ":9200/";
+}
+
+std::string Topology::direct_url(const LabNode& node) const {
+  return runs_opencloud ? "http://" + node.address + ":9200/" : service_url(node.address);
+}
+
+bool Topology::has_bmc() const {
+  return std::any_of(nodes.begin(), nodes.end(), [](const LabNode& n) { return !n.bmc.empty(); });
+}
+
+std::string Topology::gateway() const {
+  return network.substr(0, network.rfind('.')) + ".1";
+}
+
+std::string Topology::prefix_length() const {
+  return network.substr(network.find('/') + 1);
+}
+
+}  // namespace ernstfall
