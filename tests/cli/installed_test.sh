@@ -22,6 +22,7 @@ if command -v help2man >/dev/null; then
   while read -r command _; do
     grep -qx "ernstfall-$command.1.gz" <<<"$pages" || wrong "there is no manual page of $command"
   done < <("$program" --help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z]\)/\1/p')
+  zgrep -q '^ernstfall-lab-up ' "$prefix/share/man/man1/ernstfall-lab-up.1.gz" || wrong "lab up has no manual page under its own name"
   ! zgrep -q "$build" "$prefix"/share/man/man1/* || wrong "a manual page names this machine's folders"
 fi
 
@@ -38,7 +39,7 @@ docs=$prefix/share/doc/ernstfall
 [ -s "$docs/reference/cluster-file.md" ] || wrong "the pages were not installed"
 dead=$(dead_links "$docs")
 [ -z "$dead" ] || wrong "links that lead nowhere: $dead"
-mv "$docs/reference/check.md" "$work/"
+mv "$docs/reference/checks.md" "$work/"
 [ -n "$(dead_links "$docs")" ] || wrong "this test does not see a missing page"
 
 # What is printed after "first:" is a command here, whatever the folder and the way to call it.
