@@ -1,4 +1,4 @@
-// list_command: `ernstfall list KIND`: what scenarios may name, and the scenarios that there are.
+// list_command: `ernstfall list KIND`: the scenarios, and the catalogues they draw on.
 #include <fmt/core.h>
 
 #include <CLI/CLI.hpp>
@@ -8,6 +8,7 @@
 
 #include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
+#include "harness/cli/faults_page.h"
 #include "harness/cli/list_scenarios.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
@@ -23,7 +24,7 @@ using Json = nlohmann::ordered_json;
 
 struct ListOptions {
   std::string what;
-  ClusterOption cluster;  // of scenarios: whom they must fit
+  ClusterOption cluster;  // the cluster that scenarios must fit
   std::string runs = "runs";
   bool json = false;
   bool markdown = false;  // the reference page of the faults, or of the rules
@@ -76,32 +77,6 @@ void print_entries(const std::vector<CatalogueEntry>& entries) {
   }
 }
 
-// docs/reference/faults.md; a test compares the two.
-void print_faults_page() {
-  fmt::print("# Faults\n\nMade by `ernstfall list faults --markdown`.\n");
-  for (const CatalogueEntry& entry : catalogue().faults) {
-    const FaultType& fault = *find_fault(entry.name);
-    fmt::print("\n## {}\n\n{}.\n\n", entry.name, entry.summary);
-    fmt::print("* **needs** {}\n* **confirmed by** {}\n* **undone by** {}\n", fault.precondition,
-               fault.confirmed_by, fault.undone_by);
-    if (fault.takes != Takes::nothing)
-      fmt::print("* **takes** the node's {}\n", fault.takes == Takes::copy
-                                                    ? "copy of the data"
-                                                    : "copy of the data, and the node");
-    if (fault.needs_own_kernel)
-      fmt::print("* **refused in a container**: it would hit the machine below\n");
-    if (fault.destructive) fmt::print("* **may destroy data**: disposable clusters only\n");
-    if (entry.params.empty()) continue;
-    fmt::print("\n| with | kind | default | meaning |\n|---|---|---|---|\n");
-    for (const ParamSpec& spec : entry.params)
-      fmt::print("| `{}` | {} | {} | {} |\n", spec.name, param_kind_title(spec.kind),
-                 spec.required               ? "required"
-                 : spec.default_text.empty() ? "none"
-                                             : fmt::format("`{}`", spec.default_text),
-                 spec.help);
-  }
-}
-
 void list_rules(bool json) {
   Json all = Json::array();
   for (const RuleEntry& rule : assessment_rules()) {
@@ -140,12 +115,11 @@ void list_lint(bool json) {
 
 void list(const ListOptions& options, Context& context) {
   if (options.markdown) {
-    if (options.what == "faults") return print_faults_page();
+    if (options.what == "faults") return fmt::print("{}", render_faults_page());
     if (options.what == "rules") return fmt::print("{}", render_rubric_page());
     if (options.what == "lint") return fmt::print("{}", render_lint_page());
     return report_error(
-        context,
-        Error{Errc::usage, "--markdown: there are pages of faults, rules and lint only", {}});
+        context, Error{Errc::usage, "--markdown: only faults, rules and lint have a page", {}});
   }
   if (options.what == "lint") return list_lint(options.json);
   if (options.what == "rules") return list_rules(options.json);
@@ -170,7 +144,8 @@ void list(const ListOptions& options, Context& context) {
 
 void add_list(CLI::App& app, Context& context) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* command = app.add_subcommand("list", "what there is to run, and to name in a scenario");
+  CLI::App* command =
+      app.add_subcommand("list", "list scenarios, faults, probes, checks, loads or rules");
   command
       ->add_option("what", options->what,
                    "scenarios, faults, probes, checks, loads, rules (of `assess`) or lint (what "
@@ -178,11 +153,11 @@ void add_list(CLI::App& app, Context& context) {
       ->required()
       ->check(CLI::IsMember({"scenarios", "faults", "probes", "checks", "loads", "rules", "lint"}));
   add_cluster_options(*command, options->cluster);
-  command->add_option("--runs", options->runs, "of scenarios: where runs tell what each costs")
+  command->add_option("--runs", options->runs, "past runs, used to estimate each scenario's cost")
       ->capture_default_str();
   command->add_flag("--json", options->json, "one JSON document on stdout");
   command->add_flag("--markdown", options->markdown,
-                    "faults, rules, lint: as their reference page");
+                    "print the reference page for faults, rules or lint");
   command->callback([options, &context] { list(*options, context); });
 }
 

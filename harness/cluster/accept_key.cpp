@@ -11,11 +11,11 @@ void accepted_keys(Keys& keys, AcceptedOutcome& accepted) {
   keys.place(accepted.place);
   keys.text("scenario", accepted.scenario, yaml::plain_name(), required("its name: `kill-prod`"));
   keys.duration("rto_max", accepted.rto_max, Nanos(0),
-                {"users cut off for at most this", "what the scenario expects"});
-  lost_max_key(keys, accepted.lost_max, "what the scenario expects");
+                {"longest allowed outage", "the scenario's"});
+  lost_max_key(keys, accepted.lost_max, "the scenario's");
   keys.duration("redundancy_max", accepted.redundancy_max, Nanos(0),
-                {"redundancy restored within this", "what the scenario expects"});
-  for_now_keys(keys, accepted.reason, accepted.until, "the day on which it is news again");
+                {"time allowed to restore redundancy", "the scenario's"});
+  for_now_keys(keys, accepted.reason, accepted.until, "expiry date");
   if (!accepted.rto_max && !accepted.lost_max && !accepted.redundancy_max)
     keys.refuse("an accepted outcome needs a limit: rto_max, lost_max or redundancy_max");
   if (keys.describing())
@@ -26,7 +26,7 @@ void accepted_keys(Keys& keys, AcceptedOutcome& accepted) {
 }  // namespace
 
 void for_now_keys(Keys& keys, std::string& reason, std::string& until, const std::string& help) {
-  keys.text("reason", reason, required("for whoever reads it later"));
+  keys.text("reason", reason, required("why this is acceptable"));
   keys.text("until", until,
             yaml::like("^20[0-9][0-9]-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])$",
                        "; expected a day, as 2027-03-01"),
@@ -36,7 +36,8 @@ void for_now_keys(Keys& keys, std::string& reason, std::string& until, const std
 void lost_max_key(Keys& keys, std::optional<std::uint64_t>& lost_max, const std::string& without) {
   if (!keys.has("lost_max", lost_max)) return;
   int lost = static_cast<int>(*lost_max);
-  keys.integer("lost_max", lost, 0, 1'000'000'000, {"acknowledged writes lost, at most", without});
+  keys.integer("lost_max", lost, 0, 1'000'000'000,
+               {"most acknowledged writes that may be lost", without});
   lost_max = static_cast<std::uint64_t>(lost);
 }
 
@@ -49,9 +50,8 @@ void accept_key(Keys& keys, std::vector<AcceptedOutcome>& accepted) {
       if (&other != &value && other.scenario == value.scenario)
         inner.refuse("scenario", "scenario: " + value.scenario + " is accepted twice");
   };
-  keys.list(
-      "accept", accepted, "an accepted outcome", visit,
-      {"outcomes of scenarios that you live with, for now: only worse is news to `night`", "none"});
+  keys.list("accept", accepted, "an accepted outcome", visit,
+            {"scenario outcomes that `night` accepts for now", "none"});
 }
 
 const AcceptedOutcome* Cluster::find_accepted(std::string_view scenario) const {

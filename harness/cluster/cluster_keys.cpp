@@ -29,10 +29,10 @@ void guard_keys(Keys& keys, ClusterGuards& guards) {
     return window ? std::string() : fmt::format("{}: {}", key, window.error().what);
   };
   keys.integer("max_nodes", guards.max_nodes, 1, 1000,
-               {"nodes that faults may hold at the same time", "`1`; no limit when `disposable`"});
+               {"most nodes under a fault at once", "`1`; no limit when `disposable`"});
   keys.words("windows", guards.windows, {yaml::any_text().schema, window_problem},
              {"when runs may begin, in local time: `\"02:00-05:00\"`, `\"Mon-Fri 01:00-04:00\"`, "
-              "`\"Sat,Sun 22:00-06:00\"`; an end before the begin is on the next day",
+              "`\"Sat,Sun 22:00-06:00\"`; a window may span midnight",
               "always"});
 }
 
@@ -46,24 +46,25 @@ void keep_meaning(Keys& keys, SshAccess& ssh) {
 }
 
 void ssh_keys(Keys& keys, SshAccess& ssh) {
-  keys.choice("transport", ssh.transport, {"libssh2", "openssh", "local", "auto"},
-              "by which program: `auto` takes libssh2 where it can do the same as `ssh`, else "
-              "`openssh`; `local` is this machine");
+  keys.choice(
+      "transport", ssh.transport, {"libssh2", "openssh", "local", "auto"},
+      "`auto` uses libssh2 if it can match `ssh`, otherwise `openssh`; `local` is this machine");
   keys.text("host", ssh.host, address_format(),
-            {"as `ssh` takes it, also an alias of ssh_config", "`address`"});
+            {"host name, address or ssh_config alias", "`address`"});
   keys.integer("port", ssh.port, 1, 65535,
-               {"with `transport: openssh`, 22 is the port that ssh_config says",
+               {"with `transport: openssh`, 22 defers to ssh_config",
                 "as `ssh` would; with `identity` alone, `22`"});
   keys.text("user", ssh.user, yaml::free_text(),
             {"", "as `ssh` would; with `identity` alone, or with `transport: openssh`, `root`"});
   keys.path("identity", ssh.identity_file,
-            {"private key file, readable by nobody else; alone, without `ssh_config` and "
-             "`transport: openssh`, it means that nothing of your ssh_config holds for this node",
+            {"private key file, readable only by you; used alone (no `ssh_config` or `transport: "
+             "openssh`), it bypasses your ssh_config",
              "the keys and the agent that `ssh` would use"});
   keys.path("known_hosts", ssh.known_hosts_file,
             {"the host's key must be in this file, or in the system's",
              "as `ssh` would; with `identity` alone, `~/.ssh/known_hosts`"});
-  keys.path("ssh_config", ssh.ssh_config_file, {"in place of both", "yours and the system's"});
+  keys.path("ssh_config", ssh.ssh_config_file,
+            {"file that replaces both", "yours and the system's"});
   if (ssh.transport == Transport::libssh2 || ssh.transport == Transport::local)
     keys.refuse("ssh_config", "ssh_config: not with transport: libssh2 or local");
   keys.duration("connect_timeout", ssh.connect_timeout, std::chrono::milliseconds(1), "");
@@ -112,7 +113,7 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
 
 void health_keys(Keys& keys, HealthRequest& health) {
   keys.text("path", health.path, yaml::like("^/", "; expected a path, as /health"),
-            "the page that is asked for");
+            "page to request");
   if (keys.reading() && !keys.given("json")) health.json = "{}";
   const auto parse = [&health](const std::string& text) -> Status {
     if (!yaml::Json::parse(text, nullptr, false).is_object())
@@ -130,12 +131,12 @@ void health_keys(Keys& keys, HealthRequest& health) {
 }
 
 void pod_keys(Keys& keys, PodSelection& pods) {
-  keys.text("namespace", pods.name_space, yaml::plain_name(), "of the pods");
+  keys.text("namespace", pods.name_space, yaml::plain_name(), "the pods' namespace");
   keys.text("selector", pods.selector,
             yaml::like("^[A-Za-z0-9][-A-Za-z0-9_./]*=[-A-Za-z0-9_.]+(,[A-Za-z0-9][-A-Za-z0-9_./"
                        "]*=[-A-Za-z0-9_.]+)*$",
                        "; expected labels, as app=cloud"),
-            required("their labels, as `app=cloud` or `app=cloud,tier=web`"));
+            required("their labels, such as `app=cloud` or `app=cloud,tier=web`"));
 }
 
 void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
@@ -144,29 +145,26 @@ void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
             required("`https://...` or `http://...`, without user and password"));
   keys.text("resolve", service.resolve_address, address_format(),
             {"connect to this address instead", "DNS"});
-  keys.path("ca", service.ca_file, {"file with the CA to trust", "the system's"});
-  keys.text("user", service.user, yaml::free_text(), "user of the probes and the ledger");
+  keys.path("ca", service.ca_file, {"CA certificate file", "the system's"});
+  keys.text("user", service.user, yaml::free_text(), "account for probes and the ledger");
   secret_key(keys, "password", service.password,
-             "of that user; for OpenCloud an app token of that user");
+             "the user's password; for OpenCloud, an app token");
   if (service.user.empty()) keys.refuse("password", "a password without \"user\" is never sent");
   keys.text(
       "files", service.files_path,
       yaml::like("^/[-A-Za-z0-9._~!$&'()*+,;=:@%/]*$", "; expected a path, as /dav/spaces/ID"),
-      {"path of the files that probes and ledger write, by WebDAV, percent-encoded: "
-       "`/dav/spaces/ID` is a space of OpenCloud",
+      {"percent-encoded WebDAV path for test files: `/dav/spaces/ID` is an OpenCloud space",
        "`/remote.php/dav/files/USER`"});
   keys.texts("direct", service.direct_urls, node_format(cluster), url_format(),
              "node -> URL of the same service without the ingress");
   keys.words("units", service.units,
              yaml::like("[.]service$", "; expected a service, as apache2.service"),
-             "systemd units whose processes answer users, as `[apache2.service]`: `assess` takes "
-             "only what hits one of these for the service's own failure; without the list it "
-             "believes every unit");
+             "the service's systemd units, such as `[apache2.service]`; if set, `assess` counts "
+             "only faults on these as service failures");
   keys.mapping("pods", service.pods, pod_keys,
-               {"where Kubernetes runs it: the pods that answer users, one at a time",
-                "it does not run in pods"});
+               {"the service's Kubernetes pods, of which one runs at a time", "none"});
   keys.mapping("health", service.health, health_keys,
-               {"how the service says that it is well: `\"{health}\"` in scenarios",
+               {"the service's health check: `\"{health}\"` in scenarios",
                 "`/status.php` with `{installed: true}`"});
   if (service.pods && !service.units.empty())
     keys.refuse("pods", "pods: the service runs in pods or as \"units\", not both");
@@ -181,21 +179,21 @@ void prometheus_keys(Keys& keys, PrometheusConfig& prometheus) {
 void alarm_keys(Keys& keys, AlarmConfig& alarm) {
   keys.place(alarm.place);
   keys.text("url", alarm.url, url_format(),
-            required("answers with all alarms that there are, without user and password: "
+            required("URL that lists all alarms, without credentials: "
                      "`http://10.77.0.14:9093/api/v2/alerts`"));
   keys.text("marker", alarm.marker,
-            {"text that each of them has once in that answer: `\"fingerprint\"` of Alertmanager, "
-             "`\"event\":\"message\"` of an ntfy topic",
-             "`\"state\":\"firing\"`, of Prometheus"});
+            {"text that occurs once per alarm: `\"fingerprint\"` for Alertmanager, "
+             "`\"event\":\"message\"` for an ntfy topic",
+             "`\"state\":\"firing\"` (Prometheus)"});
 }
 
 void ignore_keys(Keys& keys, IgnoredFinding& ignored, const Cluster& cluster) {
   keys.place(ignored.place);
   keys.text("rule", ignored.rule, yaml::plain_name(),
             required("as `check` names it: `drbd.verify`"));
-  keys.text("node", ignored.node, node_format(cluster), {"only there", "wherever it is"});
-  keys.text("what", ignored.what, {"only where this is part of what is found", "whatever it is"});
-  for_now_keys(keys, ignored.reason, ignored.until, "the day on which it is found again");
+  keys.text("node", ignored.node, node_format(cluster), {"only findings on this node", "any"});
+  keys.text("what", ignored.what, {"only findings that contain this text", "any"});
+  for_now_keys(keys, ignored.reason, ignored.until, "expiry date");
 }
 
 void cluster_keys(Keys& keys, Cluster& cluster) {
@@ -204,8 +202,8 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.boolean("disposable", cluster.disposable,
                "may be destroyed; otherwise `run` asks for `--yes`");
   keys.number("time_scale", cluster.time_scale, 1, 1000,
-              "deadlines are multiplied by it, expectations never");
-  keys.mapping("guards", cluster.guards, guard_keys, {"limits of what a run may do", "see below"});
+              "multiplies deadlines, but not expectations");
+  keys.mapping("guards", cluster.guards, guard_keys, {"limits on what a run may do", "see below"});
   keys.named("nodes", cluster.nodes, "node", node_keys, required("name -> node, at least one"));
   keys.refuse_empty("nodes", "the cluster has no nodes");
   const auto drbd = [&](Keys& inner, DrbdConfig& value) { drbd_keys(inner, value, cluster); };
@@ -213,24 +211,23 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   const auto service = [&](Keys& inner, ServiceConfig& value) {
     service_keys(inner, value, cluster);
   };
-  keys.mapping("service", cluster.service, service, "what users call");
+  keys.mapping("service", cluster.service, service, "the service that users access");
   const auto runbook = [](Keys& inner, Runbook& value) {
-    runbook_keys(inner, value, required("what brings the service back on the standby"));
+    runbook_keys(inner, value, required("steps that move the service to the standby"));
   };
   keys.mapping("runbook", cluster.runbook, runbook,
-               {"what a person does to bring the service back on the standby: for attended "
-                "scenarios; `ernstfall init` proposes one",
-                "that of the lab, with its mount unit and `point-ingress`"});
+               {"manual failover steps, for attended scenarios; `ernstfall init` proposes one",
+                "the lab's, with its mount unit and `point-ingress`"});
   keys.mapping("prometheus", cluster.prometheus, prometheus_keys,
-               "whom the stop condition `metric` asks");
-  keys.mapping("alarm", cluster.alarm, alarm_keys,
-               {"where alarms can be seen to arrive: reports say how long after the fault",
-                "the alarms of `prometheus`, where it is named"});
+               "server for the `metric` stop condition");
+  keys.mapping(
+      "alarm", cluster.alarm, alarm_keys,
+      {"where to watch for the first alarm after a fault", "the alerts in `prometheus`, if set"});
   const auto ignored = [&](Keys& inner, IgnoredFinding& value) {
     ignore_keys(inner, value, cluster);
   };
   keys.list("ignore", cluster.ignored, "an ignored finding", ignored,
-            {"findings of `check` that you live with, for now", "none"});
+            {"`check` findings to ignore for now", "none"});
   accept_key(keys, cluster.accepted);
   notify_key(keys, cluster.notify);
   twin_key(keys, cluster.twin);

@@ -29,22 +29,18 @@ const std::vector<NotifyEvent> kEveryStep{NotifyEvent::start, NotifyEvent::good,
 // In the order of the enum.
 const std::array<NotifyKindEntry, 11>& notify_kinds() {
   static const std::array<NotifyKindEntry, 11> kKinds{{
-      {"url", "any URL, called as it is written here", kBadNews, false},
+      {"url", "any HTTP request", kBadNews, false},
       {"command", "a command on this machine, with the text on its stdin", kBadNews, false},
-      {"healthchecks", "a check of healthchecks.io or of an own instance", kEveryStep, true},
-      {"ntfy", "a topic of ntfy", kBadNews, false},
-      {"gotify", "an application of Gotify", kBadNews, false},
-      {"uptime-kuma", "a push monitor of Uptime Kuma", kEveryEnd, true},
+      {"healthchecks", "a Healthchecks check, hosted or your own", kEveryStep, true},
+      {"ntfy", "an ntfy topic", kBadNews, false},
+      {"gotify", "a Gotify application", kBadNews, false},
+      {"uptime-kuma", "an Uptime Kuma push monitor", kEveryEnd, true},
       {"apprise", "whatever the program `apprise` is configured for", kBadNews, false},
-      {"mail", "a mail, with this machine's `sendmail` or `mail`", kBadNews, false},
-      {"alertmanager", "an alert that a good night ends, and two days without any", kEveryEnd,
-       true},
-      {"silence",
-       "Alertmanager keeps quiet about the cluster while a run breaks it",
-       {NotifyEvent::run},
-       true},
-      {"grafana", "an annotation on every panel: when the night was, and how it went", kEveryEnd,
-       true},
+      {"mail", "email, through this machine's `sendmail` or `mail`", kBadNews, false},
+      {"alertmanager", "an alert that clears after a good night, or after two days without a night",
+       kEveryEnd, true},
+      {"silence", "an Alertmanager silence for each run", {NotifyEvent::run}, true},
+      {"grafana", "an annotation with the night's time and outcome", kEveryEnd, true},
   }};
   return kKinds;
 }
@@ -64,11 +60,7 @@ void on_key(Keys& keys, NotifyConfig& notify) {
   for (const NotifyEvent wanted : notify.on) words.emplace_back(notify_event_name(wanted));
   const std::string otherwise = "`[" + join(words, ", ") + "]`";
   words.clear();
-  keys.distinct_words(
-      "on", words, event,
-      {"what it is told: `start`, each `run`, `good`, `bad`, `dirty` nights, and what `changed` "
-       "since the last one",
-       otherwise});
+  keys.distinct_words("on", words, event, {"events to report", otherwise});
   if (!keys.given("on")) return;
   notify.on.clear();
   for (std::size_t i = 0; i < names.size(); ++i)
@@ -108,25 +100,25 @@ void refuse_places(Keys& keys, const NotifyConfig& notify) {
 void url_keys(Keys& keys, NotifyConfig& notify, const char* url, const char* secret) {
   keys.text("url", notify.url, url_format(), required(url));
   secret_key(keys, "secret", notify.secret, secret);
-  keys.path("ca", notify.ca_file, {"file with the CA to trust", "the system's"});
+  keys.path("ca", notify.ca_file, {"CA certificate file", "the system's"});
 }
 
 void keys_of_notify_kind(Keys& keys, NotifyConfig& notify) {
-  constexpr const char* kInUrl = "goes where `{secret}` stands in the URL";
+  constexpr const char* kInUrl = "replaces `{secret}` in the URL";
   switch (notify.kind) {
     case NotifyKind::url:
-      url_keys(keys, notify, "`https://...`; may hold the places below",
-               "goes where `{secret}` stands in URL, headers and body");
+      url_keys(keys, notify, "`https://...`; may contain placeholders",
+               "replaces `{secret}` in URL, headers and body");
       keys.text("method", notify.method, yaml::like("^[A-Z]+$", " is no method; expected POST"),
                 "");
       keys.texts("headers", notify.headers, yaml::like("^[A-Za-z0-9-]+$", " is no header"),
                  yaml::free_text(), "name -> value");
       return keys.text("body", notify.body, yaml::free_text(),
-                       {"in a JSON document each place is escaped as its strings are", "the text"});
+                       {"request body; in JSON, placeholders are escaped as strings", "the text"});
     case NotifyKind::command:
       keys.command("command", notify.command,
-                   required("command and its arguments, run without a shell; one with a slash, as "
-                            "`./tell`, is found beside this file"));
+                   required("command and its arguments, run without a shell; a path like `./tell` "
+                            "is looked up next to this file"));
       if (std::any_of(notify.command.begin(), notify.command.end(),
                       [](const std::string& word) { return word.find("{secret}") != word.npos; }))
         keys.refuse("command",
@@ -137,32 +129,28 @@ void keys_of_notify_kind(Keys& keys, NotifyConfig& notify) {
       return url_keys(keys, notify, "the ping URL: `https://hc-ping.com/{secret}`", kInUrl);
     case NotifyKind::ntfy:
       return url_keys(keys, notify, "server and topic: `https://ntfy.sh/TOPIC`",
-                      "access token; or goes where `{secret}` stands in the URL");
+                      "access token; or replaces `{secret}` in the URL");
     case NotifyKind::gotify:
-      return url_keys(keys, notify, "of the server, without `/message`",
-                      "token of the application");
+      return url_keys(keys, notify, "server URL, without `/message`", "application token");
     case NotifyKind::uptime_kuma:
       return url_keys(keys, notify, "the push URL: `https://SERVER/api/push/{secret}`", kInUrl);
     case NotifyKind::apprise:
-      return keys.path("config", notify.config_file,
-                       {"file with the services to tell", "`apprise`'s own"});
+      return keys.path("config", notify.config_file, {"configuration file", "`apprise`'s own"});
     case NotifyKind::mail:
       return keys.text("to", notify.to,
                        yaml::like("^[A-Za-z0-9._%+=-]+(@[A-Za-z0-9.-]+)?$",
                                   " is no address; expected root or me@example.org"),
-                       required("address, as `root`"));
+                       required("recipient, such as `root`"));
     case NotifyKind::alertmanager:
-      return url_keys(keys, notify, "of the server, without `/api/v2`",
-                      "sent as a bearer token, for a proxy before it");
+      return url_keys(keys, notify, "server URL, without `/api/v2`", "bearer token for a proxy");
     case NotifyKind::silence:
-      url_keys(keys, notify, "of Alertmanager, without `/api/v2`",
-               "sent as a bearer token, for a proxy before it");
+      url_keys(keys, notify, "Alertmanager URL, without `/api/v2`", "bearer token for a proxy");
       return keys.texts("match", notify.match,
                         yaml::like("^[a-zA-Z_][a-zA-Z0-9_]*$", " is no label"), yaml::free_text(),
                         {"which alerts: labels, each with a regular expression",
                          "`instance`: the cluster's nodes and its service"});
     case NotifyKind::grafana:
-      return url_keys(keys, notify, "of the server, without `/api`",
+      return url_keys(keys, notify, "server URL, without `/api`",
                       "token of a service account that may write annotations");
   }
 }
@@ -170,9 +158,9 @@ void keys_of_notify_kind(Keys& keys, NotifyConfig& notify) {
 void notify_keys(Keys& keys, NotifyConfig& notify) {
   if (notify.kind != NotifyKind::silence) {  // is asked for before each run, and for nothing else
     on_key(keys, notify);
-    keys.boolean("repeat", notify.repeat, "bad news also when it was told in an earlier night");
+    keys.boolean("repeat", notify.repeat, "resend known bad news");
   }
-  keys.duration("timeout", notify.timeout, std::chrono::milliseconds(100), "of one try");
+  keys.duration("timeout", notify.timeout, std::chrono::milliseconds(100), "per attempt");
   keys_of_notify_kind(keys, notify);
   refuse_places(keys, notify);
 }
@@ -186,7 +174,7 @@ void take_defaults(NotifyConfig& notify) {
 }  // namespace
 
 void notify_key(Keys& keys, std::vector<NotifyConfig>& notify) {
-  const About about{"who is told how a night went", "nobody"};
+  const About about{"where to report each night's outcome", "none"};
   if (keys.writing()) return;  // no run folder needs it, and many a URL is a secret
   if (keys.describing()) {
     yaml::Json kinds = yaml::Json::array();

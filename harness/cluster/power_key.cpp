@@ -14,12 +14,11 @@ using PowerKind = PowerConfig::Kind;
 // In the order of the enum.
 constexpr std::array<std::pair<const char*, const char*>, 8> kPowerKinds{{
     {"none", "never switched; faults that need power are refused"},
-    {"lab", "a virtual machine of that lab, of the same name"},
+    {"lab", "the lab machine of the same name"},
     {"command",
-     "commands run on this machine; one with a slash, as `./power`, is found beside this file, "
-     "else "
-     "where `ernstfall` was started"},
-    {"libvirt", "a virtual machine of libvirt, with `virsh` (package `libvirt-clients`)"},
+     "commands run on this machine; a path like `./power` is looked up next to this file, then in "
+     "the current folder"},
+    {"libvirt", "a libvirt virtual machine, through `virsh` (package `libvirt-clients`)"},
     {"netcup", "a server at netcup, through the REST API of its Server Control Panel"},
     {"amt", "Intel AMT, through WS-Management with digest authentication"},
     {"redfish", "a management controller (BMC), through Redfish"},
@@ -35,9 +34,9 @@ yaml::Format id(const std::string& pattern, const std::string& complaint) {
 
 // Of the kinds that speak HTTP.
 void certificate_keys(Keys& keys, PowerConfig& power) {
-  keys.path("ca", power.ca_file, {"file with the CA to trust", "the system's"});
+  keys.path("ca", power.ca_file, {"CA certificate file", "the system's"});
   keys.path("pinned_certificate", power.pinned_certificate_file,
-            "file with the only certificate to trust (PEM)");
+            "the only certificate to trust (PEM)");
   if (!power.ca_file.empty())
     keys.refuse("pinned_certificate",
                 "pinned_certificate: only without \"ca\": one of them is trusted");
@@ -48,8 +47,8 @@ void certificate_keys(Keys& keys, PowerConfig& power) {
 
 // Which keys there are follows from the kind.
 void keys_of_kind(Keys& keys, PowerConfig& power) {
-  const About user = required("at the management controller");
-  const About password = required("of that user");
+  const About user = required("account on the controller");
+  const About password = required("the user's password");
   switch (power.kind) {
     case PowerKind::none:
       return;
@@ -58,9 +57,9 @@ void keys_of_kind(Keys& keys, PowerConfig& power) {
     case PowerKind::command:
       keys.command("on", power.on, required("command and its arguments"));
       keys.command("off", power.off, required("the same; off is a power cut"));
-      return keys.command("status", power.status,
-                          required("the same; prints `on` or `off` as its first word, and is asked "
-                                   "until the state holds"));
+      return keys.command(
+          "status", power.status,
+          required("the same; prints `on` or `off` as its first word, and is polled"));
     case PowerKind::libvirt:
       keys.text("uri", power.uri, libvirt_uri_format(), required("`qemu+ssh://root@HOST/system`"));
       keys.text("domain", power.domain, {yaml::text_like("^[^-]")},
@@ -70,10 +69,10 @@ void keys_of_kind(Keys& keys, PowerConfig& power) {
       return;
     case PowerKind::netcup:
       if (!keys.writing()) power.url = "https://www.servercontrolpanel.de";
-      keys.text("url", power.url, https_format(), "without the path of the API");
+      keys.text("url", power.url, https_format(), "base URL, without the API path");
       keys.text("server", power.server, id("^[0-9]+$", " is not the number of a server"),
-                required("number of the server"));
-      secret_key(keys, "refresh_token", power.secret, required("for the API"));
+                required("server id"));
+      secret_key(keys, "refresh_token", power.secret, required("API refresh token"));
       return certificate_keys(keys, power);
     case PowerKind::amt:
       keys.text("url", power.url, url_format(),

@@ -22,11 +22,11 @@ void target_key(Keys& keys, std::string& on, std::string& place, const char* wha
 }
 
 void runbook_step_keys(Keys& keys, OperatorStep& step) {
-  keys.text("name", step.name, required("what the operator would call it"));
+  keys.text("name", step.name, required("name shown in reports"));
   target_key(keys, step.on, step.place, "an operator step", required("node, or `role:ROLE`"));
   keys.words("run", step.run, yaml::free_text(),
-             required("command and its arguments, run without a shell; `\"{service}\"` among them "
-                      "stands for the cluster file's `service.units`"));
+             required("command and its arguments, run without a shell; `\"{service}\"` expands to "
+                      "the cluster file's `service.units`"));
   if (!step.run.empty() && step.run.front().empty())
     keys.refuse("run", "run: the name of the command is empty");
   keys.duration("timeout", step.timeout, std::chrono::milliseconds(1), "per attempt");
@@ -39,7 +39,7 @@ void runbook_keys(Keys& keys, Runbook& runbook, const About& steps) {
   keys.list("steps", runbook.steps, "an operator step", runbook_step_keys, steps);
   keys.refuse_empty("steps", "steps: the list is empty; without steps there is no operator");
   keys.list("restore", runbook.restore, "an operator step", runbook_step_keys,
-            "after redundancy is back: to the starting state");
+            "steps that restore the starting state once redundancy is back");
 }
 
 std::string mount_unit(std::string_view path) {

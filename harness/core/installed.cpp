@@ -50,7 +50,7 @@ bool is_command(std::string_view rest) {
   return std::find(known.begin(), known.end(), next) != known.end();
 }
 
-// "docs/reference/check.md": from the current folder where that is a checkout, else the whole path.
+// "docs/reference/cli.md": from the current folder where that is a checkout, else the whole path.
 std::string page_path(std::string_view page) {
   std::error_code ec;
   if (fs::exists(page, ec)) return std::string(page);

@@ -225,10 +225,8 @@ std::string scenario_words_table() {
   for (const Word& word : kWords)
     table += fmt::format("| `{{{}}}` | {} | {} |\n", word.word, word.in_general, word.needs);
   return table +
-         "| `{health}` | how the service says that it is well: the `path` of `http.get` | "
-         "`service` |\n"
-         "| `{service}` | the service's units, as words of a runbook's command | `service.units` "
-         "|\n";
+         "| `{health}` | the service's health check: the `path` of `http.get` | `service` |\n| "
+         "`{service}` | the service's units, as words of a runbook's command | `service.units` |\n";
 }
 
 }  // namespace ernstfall

@@ -59,7 +59,7 @@ const CatalogueEntry* find_entry(const std::vector<CatalogueEntry>& entries,
 
 void param_keys(Keys& keys, const CatalogueEntry* entry, Params& params,
                 const std::string& varied) {
-  const yaml::About about{"parameters; which ones follows from the name", "their own"};
+  const yaml::About about{"parameters, as shown by `ernstfall list`", "their defaults"};
   if (keys.describing()) keys.describe("with", about, {}, {{"type", "object"}});
   if (keys.writing())
     keys.enter("with", about, [&](Keys& with) {

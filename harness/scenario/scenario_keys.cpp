@@ -31,12 +31,12 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
                 required("how long it stays in effect before it is undone; `0s` is allowed"));
   if (!keys.writing() || step.end_when_recovered)
     keys.boolean("end_when_recovered", step.end_when_recovered,
-                 "undone sooner, once users were cut off and have been served again for `stable`");
+                 "undo early once the service has failed and then been back for `stable`");
   keys.duration(
       "at", step.at, Nanos(0),
-      {"begins so long after the first step, beside the others", "after the step before it"});
+      {"start this long after the first step, overlapping the others", "after the step before it"});
   if (!keys.writing() || step.repeat > 1) {
-    keys.integer("repeat", step.repeat, 1, 1000, "so many times; planned anew each time");
+    keys.integer("repeat", step.repeat, 1, 1000, "number of repetitions, each planned separately");
     keys.duration("pause", step.pause, Nanos(0), "between two repetitions");
   }
   if (step.repeat == 1) keys.refuse("pause", "pause: it is between repetitions, and repeat is 1");
@@ -83,7 +83,7 @@ void pick_keys(Keys& keys, SoakPick& pick, const Catalogue& catalogue) {
   keys.place(pick.on_place);
   keys.text("fault", pick.fault, pick_format(catalogue),
             required("name, or a pattern with `*`: `net.*`"));
-  target_key(keys, pick.on, pick.on_place, "a pick", "which nodes; drawn anew each time");
+  target_key(keys, pick.on, pick.on_place, "a pick", "which nodes; drawn again each time");
   if (pick.is_pattern())
     keys.refuse("with", "with: parameters belong to one fault, and this is a pattern");
   param_keys(keys, find_entry(catalogue.faults, pick.fault), pick.params);
@@ -95,13 +95,12 @@ void soak_keys(Keys& keys, Soak& soak, const Catalogue& catalogue) {
                 required("nothing begins later than this"));
   const auto pick = [&](Keys& inner, SoakPick& value) { pick_keys(inner, value, catalogue); };
   keys.list("pick", soak.picks, "a pick", pick,
-            required("what is drawn from: names, patterns, or mappings"), "fault");
+            required("faults to draw from: names, patterns, or mappings"), "fault");
   keys.refuse_empty("pick", "pick: the list is empty; there is nothing to draw from");
   range_key(keys, "between", soak.between, Nanos(0),
-            "from a fault that was undone to the next one's begin; `MIN..MAX`, or one duration");
+            "pause between one undo and the next fault; `MIN..MAX`, or one duration");
   range_key(keys, "hold", soak.hold, kTick, "how long each stays in effect");
-  keys.integer("at_once", soak.at_once, 1, 16,
-               "lanes beside each other, each with a sequence of its own");
+  keys.integer("at_once", soak.at_once, 1, 16, "number of parallel fault sequences");
   const Nanos shortest = soak.between.min + soak.hold.min;
   if (shortest.count() > 0 && soak.lasts / shortest * soak.at_once > kMaxSoakFaults)
     keys.refuse(
@@ -120,18 +119,17 @@ void probe_keys(Keys& keys, ProbeSpec& probe, const Catalogue& catalogue) {
       yaml::like("^[A-Za-z0-9_][A-Za-z0-9._@-]{0,62}$",
                  " is not a name; expected letters, digits, \".\", \"_\", \"-\" and \"@\", at "
                  "most 63 of them"),
-      {"unique in the file. A probe of a node is called `ID@NODE` in reports", "the probe's name"});
+      {"unique in the file. A node probe is called `ID@NODE` in reports", "the probe's name"});
   if (keys.reading() && probe.id.empty()) probe.id = probe.probe;
-  About on{"node, role or `\"*\"`; required for probes of a node, refused for others"};
+  About on{"node, role or `\"*\"`; required for node probes, refused for others"};
   on.is_required = entry != nullptr && entry->needs_node;
   keys.text("on", probe.on, on);
   keys.place(probe.place, "on");
   if (entry != nullptr && !entry->needs_node)
     keys.refuse("on", fmt::format("{} watches the service, not a node", probe.probe));
   keys.frequency("rate", probe.rate_hz,
-                 {"how often it asks, whatever the answers; 0.001Hz to 1kHz",
-                  "fitted, at most the probe's own"});
-  keys.duration("timeout", probe.timeout, kTick, {"for one answer", "the probe's own"});
+                 {"request rate; 0.001Hz to 1kHz", "fitted, at most the probe's own"});
+  keys.duration("timeout", probe.timeout, kTick, {"per request", "the probe's own"});
   param_keys(keys, entry, probe.params);
   if (const auto direct = probe.params.find("direct");
       keys.reading() && entry != nullptr && direct != probe.params.end() &&
@@ -156,10 +154,9 @@ void load_keys(Keys& keys, LoadSpec& load, const Catalogue& catalogue) {
   // Left out it stays left out: it is fitted then.
   if (!keys.writing() || load.rate_fixed || load.rate_hz != LoadSpec().rate_hz)
     keys.frequency("rate", load.rate_hz,
-                   {"writes per second, whatever the answers",
-                    fmt::format("fitted, at most `{}Hz`", load.rate_hz)});
-  keys.bytes("size", load.size_bytes, 256, 16U << 20U, "of each");
-  keys.duration("timeout", load.timeout, kTick, "for one answer");
+                   {"write rate", fmt::format("fitted, at most `{}Hz`", load.rate_hz)});
+  keys.bytes("size", load.size_bytes, 256, 16U << 20U, "size of each write");
+  keys.duration("timeout", load.timeout, kTick, "per request");
   param_keys(keys, entry, load.params);
   entry_schema(keys, "load", catalogue.loads, true);
 }
@@ -176,22 +173,20 @@ void operator_keys(Keys& keys, Operator& attended) {
 }
 
 void expect_keys(Keys& keys, Expectations& expect) {
-  keys.duration("rto_max", expect.rto_max, Nanos(0),
-                {"users cut off for at most this", "no limit"});
+  keys.duration("rto_max", expect.rto_max, Nanos(0), {"longest allowed outage", "no limit"});
   lost_max_key(keys, expect.lost_max, "`0` in the check `rpo`");
   keys.duration("redundancy_max", expect.redundancy_max, Nanos(0),
-                {"redundancy restored within this", "no limit"});
-  keys.duration("latency_max", expect.latency_max, kTick,
-                {"99 of 100 good answers of each service probe came within this, during the fault "
-                 "and after it",
-                 "no limit"});
+                {"time allowed to restore redundancy", "no limit"});
+  keys.duration(
+      "latency_max", expect.latency_max, kTick,
+      {"limit on each service probe's p99 latency, during and after the fault", "no limit"});
 }
 
 void error_rate_keys(Keys& keys, ErrorRateCondition& rate) {
   keys.percent("above", rate.above_percent,
-               required("share of bad answers of all service probes, as `20%`"));
+               required("share of bad answers across all service probes, such as `20%`"));
   keys.duration("over", rate.over, kTick,
-                "in the last so much time, at most `10min`, once the run is that old");
+                "sliding window, at most `10min`; applies once it is full");
   if (rate.over > kMaxErrorWindow)
     keys.refuse("over",
                 fmt::format("over: at most {}, because every answer in it is kept in memory",
@@ -208,25 +203,23 @@ void metric_keys(Keys& keys, MetricCondition& metric) {
   };
   keys.place(metric.place);
   keys.text("query", metric.query,
-            required("PromQL, an instant vector or a scalar; of several series one is enough"));
+            required("PromQL, an instant vector or a scalar; any one series can trigger it"));
   if (keys.reading()) metric.above = keys.given("above");
   if (metric.above == keys.given("below"))
     keys.refuse("a metric needs either \"above\" or \"below\"");
-  if (!keys.writing() || metric.above) limit_key("above", "wrong when it is more than this");
-  if (!keys.writing() || !metric.above) limit_key("below", "wrong when it is less than this");
-  keys.duration("for", metric.lasts, Nanos(0), required("so long without a break"));
+  if (!keys.writing() || metric.above) limit_key("above", "stop above this value");
+  if (!keys.writing() || !metric.above) limit_key("below", "stop below this value");
+  keys.duration("for", metric.lasts, Nanos(0), required("how long the condition must hold"));
   if (keys.describing())
     keys.schema(Json::parse(R"({"oneOf": [{"required": ["above"]}, {"required": ["below"]}]})"));
 }
 
 void stop_keys(Keys& keys, StopConditions& stop) {
   keys.duration("service_down_for", stop.service_down_for, kTick,
-                {"every service probe bad for so long without a break", "never"});
+                {"every service probe bad for this long without a break", "never"});
   keys.mapping("service_error_rate", stop.service_error_rate, error_rate_keys,
                {"too many bad answers", "never"});
-  keys.mapping(
-      "metric", stop.metric, metric_keys,
-      {"a value of the cluster file's `prometheus` on the wrong side of a limit", "never"});
+  keys.mapping("metric", stop.metric, metric_keys, {"a Prometheus value crosses a limit", "never"});
   keys.boolean("split_brain", stop.split_brain, "DRBD calls its split-brain helper");
 }
 
@@ -243,12 +236,11 @@ void repeat_key(Keys& keys, Scenario& scenario) {
     return {};
   };
   const Json number{{"type", "integer"}, {"minimum", 1}, {"maximum", kMaxSuiteRuns}};
-  keys.value(
-      "repeat", fmt::format("{}..{}", repeat.at_least, repeat.at_most),
-      {{"anyOf", {number, yaml::text_like("^ *[0-9]+ *(\\.\\. *[0-9]+ *)?$")}}}, parse,
-      {"so many runs that count, `10`, or `5..20`: ends in between when the answer is clear; "
-       "up to 500. `run --repeat` goes before it",
-       "`1`"});
+  keys.value("repeat", fmt::format("{}..{}", repeat.at_least, repeat.at_most),
+             {{"anyOf", {number, yaml::text_like("^ *[0-9]+ *(\\.\\. *[0-9]+ *)?$")}}}, parse,
+             {"number of runs that count: `10`, or `5..20` to stop once the answer is clear; up to "
+              "500. `run --repeat` overrides it",
+              "`1`"});
 }
 
 // What disturbs: `faults`, one after the other, or a `soak`.
@@ -263,7 +255,7 @@ void disturbance_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue
     const bool is_varied = &step - scenario.faults.data() + 1 == varied.fault;
     fault_keys(inner, step, catalogue, is_varied ? varied.param : "");
   };
-  About faults{"one after the other; `[]` only watches, for `baseline` more", "`soak` instead"};
+  About faults{"steps, in order; `[]` only observes, for another `baseline`", "`soak` instead"};
   faults.is_required = keys.reading() && !keys.given("soak");
   if (!keys.writing() || !scenario.soak)
     keys.list("faults", scenario.faults, "a fault", fault, faults);
@@ -278,7 +270,7 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   std::string name = scenario.name;
   if (!keys.writing())
     keys.text("scenario", name, {yaml::plain_name().schema},
-              {"only allowed to be that name, without `.yaml`", "the file's name"});
+              {"must match the file name, without `.yaml`", "the file's name"});
   if (name != scenario.name)
     keys.refuse("scenario", fmt::format("the scenario calls itself \"{}\", its file \"{}\"", name,
                                         scenario.name));
@@ -288,11 +280,12 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   keys.text("compare_with", scenario.compare_with, yaml::plain_name(),
             "name of the attended (or unattended) sibling; reports show its newest run beside "
             "this one");
-  keys.words("tags", scenario.tags, yaml::free_text(), "free words");
+  keys.words("tags", scenario.tags, yaml::free_text(), "any words, such as `nightly` or `assess`");
   keys.duration("baseline", scenario.baseline, kTick,
-                "steady state that must hold before the fault; it has to hold still when the fault "
-                "has been prepared, or is waited for again");
-  keys.duration("stable", scenario.stable, kTick, "good for this long is stable again");
+                "how long the service must be steady before the fault; checked again once the "
+                "fault is prepared");
+  keys.duration("stable", scenario.stable, kTick,
+                "how long the service must stay good to count as recovered");
   keys.duration("settle_max", scenario.settle_max, kTick,
                 "deadline for redundancy restored; scaled by `time_scale`");
   keys.duration("node_back_max", scenario.node_back_max, kTick,
@@ -306,7 +299,7 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
       inner.refuse(
           fmt::format("two probes have the id \"{}\"; give one an id of its own", value.id));
   };
-  keys.list("probes", scenario.probes, "a probe", probe, required("what observes"));
+  keys.list("probes", scenario.probes, "a probe", probe, required("what to observe"));
   const auto load = [&](Keys& inner, LoadSpec& value) { load_keys(inner, value, catalogue); };
   keys.list("load", scenario.loads, "a load", load, "what is written and read back");
   keys.mapping("operator", scenario.attended, operator_keys,

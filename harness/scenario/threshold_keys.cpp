@@ -19,13 +19,13 @@ constexpr int kMostSteps = 10'000;
 void broken_when_keys(Keys& keys, Threshold& threshold) {
   if (keys.has("error_rate", threshold.error_rate_percent)) {
     keys.percent("error_rate", *threshold.error_rate_percent,
-                 {"more bad answers of all service probes while the fault is in effect", "none"});
+                 {"limit on the share of bad answers across all service probes", "none"});
     if (*threshold.error_rate_percent >= 100)
       keys.refuse("error_rate",
                   "error_rate: expected less than 100%; never are more bad than all of them");
   }
   keys.duration("latency", threshold.latency, std::chrono::milliseconds(1),
-                "p99 of the good answers in that time longer than this");
+                "limit on the p99 latency of good answers");
 }
 
 // The declared parameter; nullptr when there is none, and then it was said.
@@ -113,7 +113,7 @@ void threshold_keys(Keys& keys, Threshold& threshold, Scenario& scenario,
   keys.text("from", threshold.from.text, level, required("smallest value"));
   keys.text("to", threshold.to.text, level, required("largest value"));
   keys.text("resolution", threshold.resolution, level,
-            required("how exactly: in the parameter's unit; with `scale: log` a percentage of the "
+            required("step size: in the parameter's unit; with `scale: log` a percentage of the "
                      "value, 1% or more. 4 to 10,000 steps"));
   keys.choice("scale", threshold.log, {"linear", "log"}, "or `log`");
   keys.choice("worse", threshold.more_is_worse, {"less", "more"},
@@ -122,7 +122,7 @@ void threshold_keys(Keys& keys, Threshold& threshold, Scenario& scenario,
                "trials of each of the two levels that bound the result");
   keys.duration("settle", threshold.settle, Nanos(0), "between two trials");
   keys.mapping("broken_when", threshold, broken_when_keys,
-               "what is broken too, beside what violates an expectation or a check");
+               "further failure criteria, besides expectations and checks");
   if (!keys.reading()) return;
   if (scenario.soak)
     keys.refuse("threshold: not beside \"soak\"; it varies one of \"faults\"");

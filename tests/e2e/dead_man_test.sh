@@ -4,7 +4,7 @@
 # node's own qdiscs, rules, full disk and stopped units stay as they were.
 # usage: dead_man_test PROGRAM [--lab NAME] [--table FILE] [--all | FUNCTION...]
 #   --lab      a lab that is up, and is left up
-#   --table    writes what was tried as Markdown (docs/reference/dead-man-tested.md)
+#   --table    writes what was tried as Markdown (summarised in docs/reference/benchmarks.md)
 #   --all      every family at every step in each of the three ways, planted defects, and the owner's own state
 #   FUNCTION   only these: "killed confirmed net disk node" "cut_off undoing unit drbd" "restarted armed disk" "at_every_step killed"
 #              test_cut_short test_two_at_it test_planted test_own_state

@@ -4,7 +4,7 @@
 # usage: faults_test PROGRAM [--lab NAME] [--faults FILE] [--table FILE] [--one-of-each-kind | FAULT...]
 #   --lab     a lab that is up, and is left up
 #   --faults  another table than faults.tsv
-#   --table   writes the table of all faults with their results as Markdown (docs/reference/faults-tested.md)
+#   --table   writes the table of all faults with their results as Markdown (summarised in docs/reference/benchmarks.md)
 #   --one-of-each-kind  only the table's first part
 #   FAULT     only these faults of the table
 set -uo pipefail

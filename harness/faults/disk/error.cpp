@@ -38,16 +38,15 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "disk.error",
-    .summary = "let reads and writes of a device fail, always or part of the time",
+    .summary = "fail a device's reads and writes, constantly or intermittently",
     .params = kParams,
     .precondition =
-        "a device-mapper device with linear targets only, not one that the node "
-        "itself lives on; dm-flakey",
+        "a device-mapper device with linear targets only, not used by the operating system; "
+        "dm-flakey",
     .confirmed_by = "direct reads end with EIO",
     .undone_by =
-        "the old table is loaded again, and DRBD attached again where it "
-        "dropped the disk; proven by the "
-        "table, DRBD's state and a read",
+        "the old table is reloaded and DRBD reattached if necessary; proven by the table, DRBD's "
+        "state and a read",
     .plan = plan,
     .needs_own_kernel = true,
     .takes = Takes::copy,

@@ -26,12 +26,11 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
   return plan;
 }
 
-constexpr std::array kParams{
-    kMount,
-    ParamSpec{"to", ParamValue::Kind::percent, "100%", false,
-              "how much shall be used, as df counts it; what is reserved for root stays free"},
-    ParamSpec{"leave", ParamValue::Kind::bytes, "0B", false,
-              "instead of \"to\": how many bytes shall be left for ordinary users"}};
+constexpr std::array kParams{kMount,
+                             ParamSpec{"to", ParamValue::Kind::percent, "100%", false,
+                                       "target usage as df counts it; root's reserve stays free"},
+                             ParamSpec{"leave", ParamValue::Kind::bytes, "0B", false,
+                                       "instead of \"to\": bytes left for ordinary users"}};
 
 const FaultType kFault{
     .name = "disk.fill",
@@ -39,10 +38,8 @@ const FaultType kFault{
     .in_plain_words = "a disk is full",
     .params = kParams,
     .precondition = "a mounted file system on a block device that is not at the level yet",
-    .confirmed_by =
-        "statfs, and a write of an ordinary user that ends with ENOSPC when less than 16 MiB are "
-        "left",
-    .undone_by = "the fault's one file is removed, also after a reboot; proven by its absence",
+    .confirmed_by = "statfs, and ENOSPC for an ordinary user if less than 16 MiB is left",
+    .undone_by = "the fault's one file is removed, even after a reboot; proven by its absence",
     .plan = plan,
     .traits = {FaultTrait::volume_full},
 };

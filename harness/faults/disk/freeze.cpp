@@ -15,10 +15,9 @@ constexpr std::array kParams{kMount};
 
 const FaultType kFault{
     .name = "disk.freeze",
-    .summary = "let every write to a mounted file system wait, as while DRBD has suspended its I/O",
+    .summary = "block all writes to a file system, as when DRBD suspends I/O",
     .params = kParams,
-    .precondition =
-        "a writable file system on a block device, not one that the node itself lives on",
+    .precondition = "a writable file system on a block device, not used by the operating system",
     .confirmed_by = "a new file waits in the kernel",
     .undone_by = "thawed; proven by a new file",
     .plan = plan,

@@ -15,10 +15,10 @@ constexpr std::array kParams{kDevice};
 
 const FaultType kFault{
     .name = "disk.hang",
-    .summary = "let a device hang: neither answer nor error",
+    .summary = "hang a device, with no answer and no error",
     .params = kParams,
     .precondition =
-        "a device-mapper device with linear targets only, not one that the node itself lives on",
+        "a device-mapper device with linear targets only, not used by the operating system",
     .confirmed_by = "a direct read waits in the kernel",
     .undone_by = "the device is resumed; proven by its table and by a read",
     .plan = plan,

@@ -19,8 +19,8 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
   return plan;
 }
 
-constexpr std::array kParams{kMount, ParamSpec{"leave", ParamValue::Kind::integer, "0", false,
-                                               "how many inodes shall be left"}};
+constexpr std::array kParams{
+    kMount, ParamSpec{"leave", ParamValue::Kind::integer, "0", false, "inodes to leave free"}};
 
 const FaultType kFault{
     .name = "disk.inodes",
@@ -30,7 +30,7 @@ const FaultType kFault{
         "a mounted file system on a block device with a fixed number of inodes, of which at most a "
         "million have to be used up",
     .confirmed_by = "statfs, and a new file that cannot be made when fewer than 1000 are left",
-    .undone_by = "the fault's own folder is removed, also after a reboot; proven by its absence",
+    .undone_by = "the fault's own folder is removed, even after a reboot; proven by its absence",
     .plan = plan,
     .traits = {FaultTrait::volume_full},
 };

@@ -7,7 +7,7 @@
 namespace ernstfall::faults::disk {
 
 inline constexpr ParamSpec kMount{"mount", ParamValue::Kind::text, "", true,
-                                  "where the file system is mounted: an absolute path"};
+                                  "absolute path of the mount point"};
 
 // An absolute path without odd components, or Errc::usage.
 Result<std::string> mount_of(const FaultType& type, const FaultStep& step);

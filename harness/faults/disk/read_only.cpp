@@ -19,7 +19,7 @@ const FaultType kFault{
     .params = kParams,
     .precondition = "a writable file system on a block device where no file is open for writing",
     .confirmed_by = "a new file cannot be made: EROFS",
-    .undone_by = "remounted with exactly the options of before; proven by them and by a new file",
+    .undone_by = "remounted with the original options; proven by them and by a new file",
     .plan = plan,
     .traits = {FaultTrait::disk_fails},
 };

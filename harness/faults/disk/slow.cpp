@@ -33,11 +33,11 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "disk.slow",
-    .summary = "let every read or write of a device take longer",
+    .summary = "slow down a device's reads or writes",
     .params = kParams,
     .precondition =
-        "a device-mapper device with linear targets only, not one that the node "
-        "itself lives on; dm-delay",
+        "a device-mapper device with linear targets only, not used by the operating system; "
+        "dm-delay",
     .confirmed_by = "a direct read and a flush are timed",
     .undone_by = "the old table is loaded again; proven by it and by a read",
     .plan = plan,

@@ -50,13 +50,13 @@ const FaultType kFault{
     .summary = "fill an LVM thin pool: every volume in it that needs a new block gets none",
     .params = kParams,
     .precondition =
-        "lvm2; an active thin pool with room in its metadata, none that the node itself lives on, "
-        "and none that LVM would extend by itself (thin_pool_autoextend_threshold)",
+        "lvm2; an active thin pool with room in its metadata, not used by the operating system and "
+        "not extended automatically (thin_pool_autoextend_threshold)",
     .confirmed_by =
-        "lvs says 100 %, the kernel counts no free block of as many as before, and where a full "
-        "pool answers with an error, a write gets it",
+        "lvs shows 100 %, the pool has not grown and has no free block, and a write fails if the "
+        "pool is set to return errors",
     .undone_by =
-        "the fault's own volume is discarded and removed, also after a reboot; proven by its "
+        "the fault's own volume is discarded and removed, even after a reboot; proven by its "
         "absence, and by a pool that takes writes; DRBD's disks in it are attached again",
     .plan = plan,
     .needs_own_kernel = true,

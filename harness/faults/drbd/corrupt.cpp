@@ -28,10 +28,10 @@ const FaultType kFault{
     .precondition =
         "a disposable cluster; the node is Secondary; the resource is connected and UpToDate",
     .confirmed_by =
-        "the blocks are read from the disk, around every cache, and DRBD still says UpToDate",
+        "the blocks are read from the disk, bypassing all caches, and DRBD still says UpToDate",
     .undone_by =
-        "each sector that is still corrupted gets its bytes back, while DRBD has let go of the "
-        "disk; proven by reading them, and by disks that are UpToDate",
+        "sectors that are still corrupt are restored while DRBD is detached; proven by reading "
+        "them, and by disks that are UpToDate",
     .plan = plan,
     .takes = Takes::copy,
     .destructive = true,

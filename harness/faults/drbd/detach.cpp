@@ -19,8 +19,9 @@ const FaultType kFault{
     .summary = "take the backing disk from a DRBD resource",
     .params = kParams,
     .precondition =
-        "the resource is connected and UpToDate, here and on a peer, and runs as its file says",
-    .confirmed_by = "DRBD says Diskless, and nobody holds the disk",
+        "the resource is connected and UpToDate, here and on a peer, and matches its configuration "
+        "file",
+    .confirmed_by = "DRBD says Diskless, and the disk is not in use",
     .undone_by = "attached again; proven when every disk is UpToDate again, after the resync",
     .plan = plan,
     .takes = Takes::copy,

@@ -18,9 +18,10 @@ const FaultType kFault{
     .summary = "switch a DRBD replica off on its node",
     .params = kParams,
     .precondition =
-        "the node is Secondary; the resource is connected and UpToDate, and runs as its file says",
+        "the node is Secondary; the resource is connected and UpToDate, and matches its "
+        "configuration file",
     .confirmed_by =
-        "DRBD does not know the resource, it has no TCP connection, and nobody holds its disks",
+        "DRBD does not know the resource, it has no TCP connection, and its disks are not in use",
     .undone_by = "switched on again; proven when every disk is UpToDate again, after the resync",
     .plan = plan,
     .takes = Takes::copy,

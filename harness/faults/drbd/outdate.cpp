@@ -19,7 +19,8 @@ const FaultType kFault{
     .summary = "disconnect a Secondary and mark its data as outdated",
     .params = kParams,
     .precondition =
-        "the node is Secondary and its peer Primary; connected and UpToDate, runs as its file says",
+        "the node is Secondary and its peer Primary; connected and UpToDate, matches its "
+        "configuration file",
     .confirmed_by = "the disk is Outdated, and a promotion without force is refused",
     .undone_by = "connected again; proven when every disk is UpToDate again, after the resync",
     .plan = plan,

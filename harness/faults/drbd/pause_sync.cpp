@@ -16,7 +16,7 @@ constexpr std::array kParams{kResource};
 
 const FaultType kFault{
     .name = "drbd.pause-sync",
-    .summary = "pause the resync of a DRBD resource, also one that begins later",
+    .summary = "pause current and future resyncs of a DRBD resource",
     .params = kParams,
     .precondition = "the resource is connected and UpToDate, and its resync is not paused",
     .confirmed_by = "DRBD says that the resync is suspended by the user",

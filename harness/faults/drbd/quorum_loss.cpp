@@ -27,12 +27,12 @@ const FaultType kFault{
     .summary = "cut a node's DRBD off from every member of its quorum",
     .params = kParams,
     .precondition =
-        "DRBD 9 (the kernel module; 8.4 knows no quorum) with quorum on, and not 1; connected and "
-        "UpToDate, runs as its file says; a Primary with on-no-quorum io-error loses its file "
-        "system until that is mounted again: have an operator's step for it",
+        "DRBD 9 (the kernel module; 8.4 has no quorum) with quorum on, and not 1; connected and "
+        "UpToDate, matches its configuration file; a Primary with on-no-quorum io-error loses its "
+        "file system until it is remounted, so add an operator step",
     .confirmed_by =
-        "DRBD says quorum:no, no TCP connection of the resource stands, and with on-no-quorum "
-        "suspend-io the I/O of a Primary is suspended",
+        "DRBD says quorum:no, the resource has no TCP connection, and with on-no-quorum suspend-io "
+        "the I/O of a Primary is suspended",
     .undone_by =
         "connected again; proven when every disk is UpToDate, quorum is back, and no I/O is "
         "suspended or failed",

@@ -7,7 +7,7 @@
 namespace ernstfall::faults::drbd {
 
 inline constexpr ParamSpec kResource{"resource", ParamValue::Kind::text, "", false,
-                                     "a DRBD resource; without it, that of the cluster file"};
+                                     "DRBD resource; defaults to the cluster file's"};
 
 // The parameter `resource`, or the cluster file's. Errc::usage for none, and for a node that does
 // not run it.
@@ -20,8 +20,8 @@ inline constexpr std::string_view kSecondPrimaryNeeds =
 inline constexpr std::string_view kSecondPrimaryConfirmedBy =
     "the node is Primary, cut off, and takes a write; its peer is Primary, too, and alone";
 inline constexpr std::string_view kSecondPrimaryUndoneBy =
-    "what was written on this node since is thrown away (--discard-my-data) and synced from its "
-    "peer; proven when every disk is UpToDate again";
+    "this node's new writes are discarded (--discard-my-data) and synced from its peer; proven "
+    "when every disk is UpToDate again";
 
 // One side cut off and made Primary while the other one is, too: drbd.split-brain, and with `force`
 // on outdated data drbd.force-primary.

@@ -13,7 +13,7 @@ constexpr std::array kParams{kResource};
 
 const FaultType kFault{
     .name = "drbd.split-brain",
-    .summary = "cut a Secondary off and make it Primary while its peer is",
+    .summary = "cut a Secondary off and make it a second Primary",
     .params = kParams,
     .precondition = kSecondPrimaryNeeds,
     .confirmed_by = kSecondPrimaryConfirmedBy,

@@ -26,17 +26,17 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 constexpr std::array kParams{
     ParamSpec{"from", ParamValue::Kind::text, "role:control", false,
               "where the API server is: nodes and role:ROLE, separated by commas"},
-    ParamSpec{"port", ParamValue::Kind::integer, "6443", false, "of the API server"}, net::kMode};
+    ParamSpec{"port", ParamValue::Kind::integer, "6443", false, "the API server's port"},
+    net::kMode};
 
 const FaultType kFault{
     .name = "k8s.api-unreachable",
-    .summary = "let a node not reach the API server",
+    .summary = "cut a node off from the API server",
     .params = kParams,
     .precondition =
-        "the same as net.port-block, on a node that is no control node itself; the API server's "
-        "port takes connections from it",
-    .confirmed_by =
-        "the rules' counters have counted packets, and the port takes no connection any more",
+        "the same as net.port-block, on a node that is not a control node; the API server's port "
+        "takes connections from it",
+    .confirmed_by = "the rules have matched packets, and the port takes no connection any more",
     .undone_by = net::kFilterUndoneBy,
     .plan = plan,
 };

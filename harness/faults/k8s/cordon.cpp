@@ -15,13 +15,14 @@ constexpr std::array kParams{kControl};
 
 const FaultType kFault{
     .name = "k8s.cordon",
-    .summary = "let no new pod be put on a node of Kubernetes",
+    .summary = "cordon a Kubernetes node",
     .params = kParams,
-    .precondition = "kubectl (or K3s) with root's key on a control node; the node is not cordoned",
+    .precondition =
+        "kubectl (or K3s) with root's kubeconfig on a control node; the node is not cordoned",
     .confirmed_by = "the node is unschedulable, and the control plane has tainted it for that",
     .undone_by =
-        "uncordoned if it has the fault's mark, an annotation set in the request that cordoned "
-        "it, also after a reboot; proven by mark and taint",
+        "uncordoned if it has the fault's mark, an annotation set in the request that cordoned it, "
+        "even after a reboot; proven by mark and taint",
     .plan = plan,
 };
 

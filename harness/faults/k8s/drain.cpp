@@ -28,21 +28,21 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 constexpr std::array kParams{ParamSpec{"within", ParamValue::Kind::duration, "2min", false,
                                        "how long it may take: disruption budgets are kept"},
                              ParamSpec{"emptydir", ParamValue::Kind::boolean, "false", false,
-                                       "also pods that keep data in an emptyDir, which is lost"},
+                                       "include pods that keep data in an emptyDir, which is lost"},
                              kControl};
 
 const FaultType kFault{
     .name = "k8s.drain",
-    .summary = "let every pod leave a node of Kubernetes, and put none there",
+    .summary = "drain a Kubernetes node",
     .params = kParams,
     .precondition =
-        "kubectl (or K3s) with root's key on a control node; pods on the node, each with a "
-        "controller that makes a new one",
+        "kubectl (or K3s) with root's kubeconfig on a control node; pods on the node, each with a "
+        "controller that replaces it",
     .confirmed_by =
         "the API has no pod on the node but those of DaemonSets, and its kubelet runs none of "
         "those that left",
     .undone_by =
-        "uncordoned if the fault cordoned it (an annotation with its mark says so), also after a "
+        "uncordoned if the fault cordoned it (an annotation with its mark says so), even after a "
         "reboot; proven by mark and taint, and by as many Ready pods of the same controllers as "
         "before",
     .plan = plan,

@@ -30,13 +30,13 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "k8s.node-stop",
-    .summary = "stop K3s on a node; its pods go on running",
+    .summary = "stop K3s on a node; its pods keep running",
     .params = kParams,
     .precondition = "K3s on the node, active and Ready",
-    .confirmed_by = "its main process is gone, and nobody listens on its TCP ports",
+    .confirmed_by = "its main process is gone, and its TCP ports are closed",
     .undone_by =
-        "it and what stopped with it are started again; proven by systemd's state, a Ready node, "
-        "and a lease that its kubelet renewed since",
+        "it is restarted, with any units that stopped with it; proven by systemd's state, a Ready "
+        "node, and a lease that its kubelet renewed since",
     .plan = plan,
     .node_fate = NodeFate::away,
 };

@@ -9,7 +9,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 
 const FaultType kFault{
     .name = "k8s.pod-delete",
-    .summary = "delete pods of a node in good order",
+    .summary = "delete a node's pods gracefully",
     .params = kPodsParams,
     .precondition = kPodsNeed,
     .confirmed_by = kPodsConfirmedBy,

@@ -9,7 +9,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 
 const FaultType kFault{
     .name = "k8s.pod-kill",
-    .summary = "delete pods of a node without any grace period",
+    .summary = "delete a node's pods with no grace period",
     .params = kPodsParams,
     .precondition = kPodsNeed,
     .confirmed_by = kPodsConfirmedBy,

@@ -26,11 +26,10 @@ constexpr std::array kParams{kFrom, kPorts, kDirection,
 
 const FaultType kFault{
     .name = "net.black-hole",
-    .summary = "lose packets longer than some size, silently",
+    .summary = "silently drop packets above a given size",
     .params = kParams,
     .precondition = kFilterNeeds,
-    .confirmed_by =
-        "the rules' counters have counted packets, and the others do not answer a long ping",
+    .confirmed_by = "the rules have matched packets, and the others do not answer a long ping",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
     .traits = {FaultTrait::link_cut},

@@ -24,8 +24,7 @@ const FaultType kFault{
     .summary = "flip a bit in some of the packets between a node and others",
     .params = kParams,
     .precondition = kCaptureNeeds,
-    .confirmed_by =
-        "packets of our own are read behind the queue: their bytes are not those that went in",
+    .confirmed_by = "test packets leave the queue altered",
     .undone_by = kShapeUndoneBy,
     .plan = plan,
 };

@@ -15,16 +15,15 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
                      .effects = {late.effect}});
 }
 
-constexpr std::array kParams{
-    kFrom, kPorts, kDirection,
-    ParamSpec{"delay", ParamValue::Kind::duration, "100ms", false,
-              "of every packet; with both directions a round trip takes twice as much"},
-    ParamSpec{"jitter", ParamValue::Kind::duration, "0ms", false,
-              "more or less by up to this, at random; packets then overtake each other"}};
+constexpr std::array kParams{kFrom, kPorts, kDirection,
+                             ParamSpec{"delay", ParamValue::Kind::duration, "100ms", false,
+                                       "added to each packet, in each direction"},
+                             ParamSpec{"jitter", ParamValue::Kind::duration, "0ms", false,
+                                       "largest random variation; reorders packets"}};
 
 const FaultType kFault{
     .name = "net.delay",
-    .summary = "make packets between a node and others late",
+    .summary = "delay packets between a node and others",
     .params = kParams,
     .precondition = kShapeNeeds,
     .confirmed_by = "round trips take longer by at least 80% of what was asked",

@@ -19,11 +19,10 @@ constexpr std::array kParams{kMode};
 
 const FaultType kFault{
     .name = "net.dns-failure",
-    .summary = "let no DNS question or answer pass, of resolvers on the node neither",
+    .summary = "block all DNS traffic, including to local resolvers",
     .params = kParams,
     .precondition = kRejectNeeds,
-    .confirmed_by =
-        "the rules' counters have counted packets, and the node's name servers do not answer",
+    .confirmed_by = "the rules have matched packets, and the node's name servers do not answer",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
 };

@@ -17,10 +17,10 @@ constexpr std::array kParams{kFrom, kPorts, kDirection, kShare};
 
 const FaultType kFault{
     .name = "net.duplicate",
-    .summary = "let some of the packets between a node and others arrive twice",
+    .summary = "duplicate some packets between a node and others",
     .params = kParams,
     .precondition = kShapeNeeds,
-    .confirmed_by = "more packets leave the queue than were led to it",
+    .confirmed_by = "more packets leave the queue than entered it",
     .undone_by = kShapeUndoneBy,
     .plan = plan,
 };

@@ -17,17 +17,17 @@ struct Filter {
 
 // What FaultType says of each of them.
 inline constexpr std::string_view kFilterNeeds =
-    "iputils-ping and nftables on the node; where nft cannot filter, iproute2, and no filters of "
-    "tc that are somebody else's";
+    "iputils-ping and nftables on the node; if nft cannot filter, iproute2, and no existing tc "
+    "filters";
 // Of those that can also answer the sender.
 inline constexpr std::string_view kRejectNeeds =
-    "iputils-ping, bash and nftables on the node; where nft cannot filter, iproute2, no filters of "
-    "tc that are somebody else's, and mode drop";
+    "iputils-ping, bash and nftables on the node; if nft cannot filter, iproute2, no existing tc "
+    "filters, and mode drop";
 inline constexpr std::string_view kFilterUndoneBy =
-    "the fault's own nft table, or filters of tc, are deleted; proven by their absence";
+    "the fault's nft table or tc filters are deleted; proven by their absence";
 
 inline constexpr ParamSpec kMode{"mode", ParamValue::Kind::text, "drop", false,
-                                 "drop (silence) or reject (the sender is told)"};
+                                 "drop (silence) or reject (the sender gets an error)"};
 // The parameter `mode`: whether it is reject. Errc::usage for other words.
 Result<bool> rejects(const FaultType& type, const FaultStep& step);
 

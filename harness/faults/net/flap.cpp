@@ -24,17 +24,17 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 constexpr std::array kParams{
     kFrom, kPorts, kDirection,
     ParamSpec{"down", ParamValue::Kind::duration, "5s", false, "how long it is down each time"},
-    ParamSpec{"up", ParamValue::Kind::duration, "5s", false, "how long it is up between"}};
+    ParamSpec{"up", ParamValue::Kind::duration, "5s", false, "how long it is up each time"}};
 
 const FaultType kFault{
     .name = "net.flap",
-    .summary = "let packets pass between a node and others on and off",
+    .summary = "repeatedly cut and restore the link between a node and others",
     .params = kParams,
     .precondition = kFilterNeeds,
-    .confirmed_by = "the rules' counters have counted packets while it was down",
+    .confirmed_by = "the rules have matched packets while it was down",
     .undone_by =
-        "the process that flaps is ended, and the fault's own nft table or filters "
-        "of tc deleted; proven by their absence",
+        "the flapping process is stopped and its nft table or tc filters are deleted; proven by "
+        "their absence",
     .plan = plan,
 };
 

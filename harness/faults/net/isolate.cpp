@@ -16,11 +16,11 @@ constexpr std::array kParams{kMode};
 
 const FaultType kFault{
     .name = "net.isolate",
-    .summary = "let no packet pass between a node and anyone",
+    .summary = "block all of a node's traffic",
     .in_plain_words = "a node is cut off from everyone",
     .params = kParams,
     .precondition = kFilterNeeds,
-    .confirmed_by = "the rules' counters have counted packets, and we do not answer a ping",
+    .confirmed_by = "the rules have matched packets, and the node cannot ping the harness",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
     .takes = Takes::copy,

@@ -61,17 +61,17 @@ constexpr std::array kParams{
     kPorts,
     kDirection,
     ParamSpec{"delay", ParamValue::Kind::duration, "", false,
-              "of every packet; with both directions a round trip takes twice as much"},
+              "added to each packet, in each direction"},
     ParamSpec{"jitter", ParamValue::Kind::duration, "", false,
-              "more or less by up to this, at random; without a delay, that is as long"},
+              "largest random variation; also the default delay"},
     ParamSpec{"loss", ParamValue::Kind::percent, "", false,
-              "how many of the packets, at random; at most 50%"},
+              "share of packets, chosen at random; at most 50%"},
     ParamSpec{"rate", ParamValue::Kind::bitrate, "", false,
-              "bits per second, each direction for itself; at least one of these four is given"}};
+              "bits per second, per direction; give at least one of these four"}};
 
 const FaultType kFault{
     .name = "net.link",
-    .summary = "make the link between a node and others bad: late, lossy and slow at once",
+    .summary = "degrade a link with delay, loss and a rate limit at once",
     .in_plain_words = "a link is bad",
     .params = kParams,
     .precondition = kShapeNeeds,

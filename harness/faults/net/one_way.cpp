@@ -19,10 +19,10 @@ constexpr std::array kParams{kFrom, kPorts,
 
 const FaultType kFault{
     .name = "net.one-way",
-    .summary = "let packets pass between a node and others one way only",
+    .summary = "block one direction between a node and others",
     .params = kParams,
     .precondition = kFilterNeeds,
-    .confirmed_by = "the rules' counters have counted packets, and the others do not answer a ping",
+    .confirmed_by = "the rules have matched packets, and the others do not answer a ping",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
     .traits = {FaultTrait::link_cut, FaultTrait::peer_silent},

@@ -15,14 +15,14 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 constexpr std::array kParams{
     kFrom, kPorts, kDirection,
     ParamSpec{"mode", ParamValue::Kind::text, "drop", false,
-              "drop (silence, as when a cable is cut) or reject (the sender is told)"}};
+              "drop (silence, as when a cable is cut) or reject (the sender gets an error)"}};
 
 const FaultType kFault{
     .name = "net.partition",
-    .summary = "let no packet pass between a node and others",
+    .summary = "block traffic between a node and others",
     .params = kParams,
     .precondition = kFilterNeeds,
-    .confirmed_by = "the rules' counters have counted packets, and the others do not answer a ping",
+    .confirmed_by = "the rules have matched packets, and the others do not answer a ping",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
     .traits = {FaultTrait::link_cut, FaultTrait::peer_silent},

@@ -21,10 +21,10 @@ constexpr std::array kParams{kFrom,
 
 const FaultType kFault{
     .name = "net.port-block",
-    .summary = "let no packet from or to some ports pass",
+    .summary = "block traffic to and from given ports",
     .params = kParams,
     .precondition = kRejectNeeds,
-    .confirmed_by = "the rules' counters have counted packets, of connections that were tried",
+    .confirmed_by = "the rules match packets from test connections",
     .undone_by = kFilterUndoneBy,
     .plan = plan,
     .traits = {FaultTrait::link_cut, FaultTrait::replication_alone},

@@ -28,16 +28,14 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 
 constexpr std::array kParams{kFrom, kPorts, kDirection, kShare,
                              ParamSpec{"delay", ParamValue::Kind::duration, "50ms", false,
-                                       "of the packets that are overtaken"}};
+                                       "how long overtaken packets are held"}};
 
 const FaultType kFault{
     .name = "net.reorder",
-    .summary = "let some of the packets between a node and others overtake the rest",
+    .summary = "reorder some packets between a node and others",
     .params = kParams,
     .precondition = kCaptureNeeds,
-    .confirmed_by =
-        "packets of our own are read behind the queue: some left it before others that went in "
-        "first",
+    .confirmed_by = "test packets leave the queue out of order",
     .undone_by = kShapeUndoneBy,
     .plan = plan,
 };

@@ -61,16 +61,16 @@ inline constexpr std::string_view kShapeNeeds =
 // Of those whose measure reads packets.
 inline constexpr std::string_view kCaptureNeeds =
     "iproute2, iputils-ping, kmod and perl-base on the node; ifb and netem in its kernel; peers "
-    "that answer a ping, unless only what goes out is hit";
+    "that answer a ping, unless the direction is out";
 inline constexpr std::string_view kShapeUndoneBy =
-    "the fault's own filters and device are removed by their mark, and what it had to add (clsact, "
-    "the ifb module) if nobody else uses it";
+    "the fault's filters and device are removed, as are clsact and the ifb module if it added them "
+    "and they are unused";
 
 Result<FaultPlan> plan_shape(const FaultType& type, const FaultTarget& target,
                              const FaultStep& step, const Shape& shape);
 
 inline constexpr ParamSpec kShare{"share", ParamValue::Kind::percent, "10%", false,
-                                  "how many of the packets, at random"};
+                                  "share of packets, chosen at random"};
 // In percent: Errc::usage unless above 0, at most `most`, and at least `least`.
 Result<double> share_of(const FaultType& type, const FaultStep& step, double most = 100,
                         double least = 0);

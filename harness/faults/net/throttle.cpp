@@ -13,11 +13,11 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
                     {.queue = slow.queue, .words = slow.words + " the", .effects = {slow.effect}});
 }
 
-constexpr std::array kParams{kFrom, kPorts, kDirection,
-                             ParamSpec{"rate", ParamValue::Kind::bitrate, "1Mbit", false,
-                                       "bits per second, each direction for itself"},
-                             ParamSpec{"queue", ParamValue::Kind::duration, "200ms", false,
-                                       "how long a packet waits at most"}};
+constexpr std::array kParams{
+    kFrom, kPorts, kDirection,
+    ParamSpec{"rate", ParamValue::Kind::bitrate, "1Mbit", false, "bits per second, per direction"},
+    ParamSpec{"queue", ParamValue::Kind::duration, "200ms", false,
+              "how long a packet waits at most"}};
 
 const FaultType kFault{
     .name = "net.throttle",

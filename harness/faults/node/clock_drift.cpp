@@ -30,14 +30,14 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "node.clock-drift",
-    .summary = "let a node's clock run too fast or too slow",
+    .summary = "speed up or slow down a node's clock",
     .params = kParams,
     .precondition =
         "root and perl on the node (x86-64 or arm64); no chrony or ntpd that sets the rate itself",
     .confirmed_by = "the clock's rate, measured against the raw clock for 3 s",
     .undone_by =
-        "the rate of before, and a step back by what has run up; the monotonic clock keeps its "
-        "lead",
+        "the original rate is restored and the accumulated offset removed; the monotonic clock "
+        "keeps its lead",
     .plan = plan,
     .needs_own_kernel = true,
 };

@@ -31,13 +31,12 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "node.clock-step",
-    .summary = "let a node's clock jump",
+    .summary = "step a node's clock",
     .params = kParams,
     .precondition = "root and perl on the node (x86-64 or arm64)",
     .confirmed_by =
         "the time of a file written now against one written before, and the uptime between them",
-    .undone_by =
-        "stepped back by what the raw monotonic clock says is owed; proven by it, within 50 ms",
+    .undone_by = "stepped back; proven against the raw monotonic clock, within 50 ms",
     .plan = plan,
     .needs_own_kernel = true,
 };

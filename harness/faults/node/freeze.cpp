@@ -26,15 +26,14 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 }
 
 constexpr std::array kParams{ParamSpec{"except", ParamValue::Kind::text, "", false,
-                                       "units that go on, separated by commas: k3s.service"}};
+                                       "units to leave running, separated by commas: k3s.service"}};
 
 const FaultType kFault{
     .name = "node.freeze",
-    .summary = "freeze every process of a node but SSH, systemd, D-Bus and the network's",
+    .summary = "freeze all of a node's processes except SSH, systemd, D-Bus and networking",
     .params = kParams,
-    .precondition = "control groups version 2 on the node",
-    .confirmed_by =
-        "the kernel says of each group that it is frozen, and none uses CPU for a second",
+    .precondition = "cgroup v2 on the node",
+    .confirmed_by = "the kernel reports every group as frozen, and none uses CPU for a second",
     .undone_by = "the same groups are thawed; proven by the kernel's state",
     .plan = plan,
     .takes = Takes::node,

@@ -19,7 +19,7 @@ const FaultType kFault{
     .summary = "stop prometheus-node-exporter on a node",
     .params = kParams,
     .precondition = "the service is active on the node",
-    .confirmed_by = "its processes are gone, and nobody listens on its TCP ports",
+    .confirmed_by = "its processes are gone, and its TCP ports are closed",
     .undone_by = "it is started again; proven by systemd's state and by new processes",
     .plan = plan,
 };

@@ -23,7 +23,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 constexpr std::array kParams{
     ParamSpec{"load", ParamValue::Kind::percent, "100%", false, "how busy each worker is"},
     ParamSpec{"workers", ParamValue::Kind::integer, "0", false,
-              "how many compute; 0: one for each processor"}};
+              "number of workers; 0: one per processor"}};
 
 const FaultType kFault{
     .name = "resource.cpu",

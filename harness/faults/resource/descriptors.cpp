@@ -36,7 +36,7 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "resource.descriptors",
-    .summary = "let the processes of a unit open no more files or connections",
+    .summary = "exhaust a unit's file descriptors",
     .params = kParams,
     .precondition = "an active unit on the node",
     .confirmed_by = "/proc/PID/limits and /proc/PID/fd: every number below the limit is in use",

@@ -23,9 +23,8 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 }
 
 constexpr std::array kParams{
-    disk::kMount,
-    ParamSpec{"workers", ParamValue::Kind::integer, "2", false, "how many read and write"},
-    ParamSpec{"size", ParamValue::Kind::bytes, "64MiB", false, "of each one's file"}};
+    disk::kMount, ParamSpec{"workers", ParamValue::Kind::integer, "2", false, "number of workers"},
+    ParamSpec{"size", ParamValue::Kind::bytes, "64MiB", false, "file size per worker"}};
 
 const FaultType kFault{
     .name = "resource.io",
@@ -33,10 +32,9 @@ const FaultType kFault{
     .params = kParams,
     .precondition =
         "stress-ng on the node; a mounted file system on a block device with space for the files",
-    .confirmed_by =
-        "the kernel's count of the time in which the device has something to do, over 2 s",
+    .confirmed_by = "the device's busy time, over 2 s",
     .undone_by =
-        "the fault's own unit is stopped and its folder removed, also after a reboot; proven by "
+        "the fault's own unit is stopped and its folder removed, even after a reboot; proven by "
         "their absence",
     .plan = plan,
     .needs_own_kernel = true,

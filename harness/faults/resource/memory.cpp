@@ -45,9 +45,9 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 
 constexpr std::array kParams{
     ParamSpec{"to", ParamValue::Kind::percent, "90%", false,
-              "how much of MemTotal shall not be available; others' ups and downs are followed"},
+              "share of MemTotal to keep in use, allowing for other processes"},
     ParamSpec{"until", ParamValue::Kind::text, "level", false,
-              "level, or oom: until the kernel's OOM killer kills somebody"},
+              "level, or oom: until the kernel's OOM killer kills a process"},
     ParamSpec{
         "unit", ParamValue::Kind::text, "", false,
         "with until: oom, the service in which memory runs out: its limit is lowered to 64 KiB; "
@@ -59,12 +59,11 @@ const FaultType kFault{
     .params = kParams,
     .precondition =
         "perl-base on the node; less memory in use than intended; until: oom: no vm.panic_on_oom, "
-        "and nobody who kills before the kernel (systemd-oomd, earlyoom); with unit: an active "
-        "service that uses 1 MiB or more",
+        "and no user-space OOM killer (systemd-oomd, earlyoom); with unit: an active service that "
+        "uses 1 MiB or more",
     .confirmed_by =
-        "MemAvailable; until: oom: the kernel's count of OOM kills, and that not our own process "
-        "was killed; with unit: the count of the service's slice, and that processes of it are "
-        "gone",
+        "MemAvailable; until: oom: the kernel's count of OOM kills, excluding the fault's own "
+        "process; with unit: the count of the service's slice, and its processes' exit",
     .undone_by =
         "the fault's own unit is stopped, a service's limits are put back, and services that ran "
         "before run again; proven by each of these",

@@ -28,13 +28,13 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 }
 
 constexpr std::array kParams{ParamSpec{"leave", ParamValue::Kind::integer, "64", false,
-                                       "how many more processes and threads there may be"}};
+                                       "additional processes and threads allowed"}};
 
 const FaultType kFault{
     .name = "resource.processes",
-    .summary = "let a node start only a few more processes",
+    .summary = "limit how many more processes a node can start",
     .params = kParams,
-    .precondition = "perl-base on the node; more tasks allowed than shall be left",
+    .precondition = "perl-base on the node; room for more tasks than `leave`",
     .confirmed_by = "processes are started until the kernel says EAGAIN",
     .undone_by = "kernel.threads-max is put back; proven by its value",
     .plan = plan,

@@ -22,7 +22,7 @@ constexpr std::array kParams{
 
 const FaultType kFault{
     .name = "unit.crash-loop",
-    .summary = "kill a service again and again, as one that crashes at each start",
+    .summary = "kill a service repeatedly, as if it crashed on every start",
     .params = kParams,
     .precondition =
         "the service is active, and systemd restarts it (Restart=); not SSH, D-Bus or the journal",

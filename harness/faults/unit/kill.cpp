@@ -24,8 +24,8 @@ const FaultType kFault{
     .precondition = "the service is active and has processes; not SSH, D-Bus or the journal",
     .confirmed_by = "each process that was there before, by PID and start time, is gone",
     .undone_by =
-        "systemd's Restart= may bring it back; what is not active then is started, unless "
-        "Pacemaker has stopped it there",
+        "systemd's Restart= may bring it back; otherwise it is started, unless Pacemaker has "
+        "stopped it there",
     .plan = plan,
     .traits = {FaultTrait::process_dies, FaultTrait::unit_killed, FaultTrait::ends_by_itself},
 };

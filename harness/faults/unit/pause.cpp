@@ -18,8 +18,7 @@ const FaultType kFault{
     .summary = "freeze a service: it keeps its connections and does not answer",
     .in_plain_words = "the service hangs",
     .params = kParams,
-    .precondition =
-        "control groups version 2; the service is active; not SSH, D-Bus or the journal",
+    .precondition = "cgroup v2; the service is active; not SSH, D-Bus or the journal",
     .confirmed_by = "the kernel says frozen, and the service uses no CPU for a second",
     .undone_by =
         "thawed, and started if something ended it meanwhile; proven by the kernel's state",

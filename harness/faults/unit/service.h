@@ -8,9 +8,9 @@
 
 namespace ernstfall::faults::unit {
 
-inline constexpr ParamSpec kUnit{"unit", ParamValue::Kind::text, "", false,
-                                 "a service of systemd's, as opencloud.service; without it the "
-                                 "first of the cluster file's `service.units`"};
+inline constexpr ParamSpec kUnit{
+    "unit", ParamValue::Kind::text, "", false,
+    "systemd service; defaults to the first of the cluster file's `service.units`"};
 
 // The parameter `unit`, or what stands for it, with its ending. Errc::usage when it can be no
 // service; Errc::refused for services without which nobody could undo anything: SSH, D-Bus, the

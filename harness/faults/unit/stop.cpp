@@ -13,13 +13,13 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
 
 const FaultType kFault{
     .name = "unit.stop",
-    .summary = "stop a service in good order",
+    .summary = "stop a service gracefully",
     .params = kParams,
     .precondition = "the service is active and has processes; not SSH, D-Bus or the journal",
-    .confirmed_by = "its processes are gone, and nobody listens on its TCP ports",
+    .confirmed_by = "its processes are gone, and its TCP ports are closed",
     .undone_by =
-        "it and what stopped with it are started again; proven by systemd's state and by new "
-        "processes",
+        "it is restarted, with any units that stopped with it; proven by systemd's state and by "
+        "new processes",
     .plan = plan,
     .traits = {FaultTrait::process_dies},
 };

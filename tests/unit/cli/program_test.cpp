@@ -24,7 +24,7 @@ using ::testing::Not;
 
 const fs::path kFaultsPage = fs::absolute("docs/reference/faults.md");
 const fs::path kRubricPage = fs::absolute("docs/reference/rubric.md");
-const fs::path kLintPage = fs::absolute("docs/reference/check.md");
+const fs::path kLintPage = fs::absolute("docs/reference/check-rules.md");
 const fs::path kScenarios = fs::absolute("scenarios");
 
 TEST_F(Program, WrongArgumentsAreUsageErrors) {
@@ -93,7 +93,7 @@ TEST_F(Program, TheRubricIsWhatTheRulesSay) {
   EXPECT_EQ(run({"list", "rules", "--markdown"}).out, *page);
 }
 
-// ernstfall list lint --markdown > docs/reference/check.md
+// ernstfall list lint --markdown > docs/reference/check-rules.md
 TEST_F(Program, TheLintIsWhatTheRulesSay) {
   const auto page = read_file(kLintPage);
   ASSERT_TRUE(page) << to_string(page.error());

@@ -66,7 +66,8 @@ TEST_F(Installed, OnlyCommandsAreCommands) {
 
 TEST_F(Installed, PagesAreNamedWhereTheyAre) {
   // In a checkout as they are; elsewhere by the whole path, and what is no page of ours stays.
-  EXPECT_EQ(as_usable_here("see docs/reference/check.md."), "see docs/reference/check.md.");
+  EXPECT_EQ(as_usable_here("see docs/reference/check-rules.md."),
+            "see docs/reference/check-rules.md.");
   fs::create_directories(folder_ / "docs/how-to");
   ASSERT_TRUE(write_file_atomic(folder_ / "docs/how-to/only-installed.md", "text"));
   ::setenv("ERNSTFALL_DATA", folder_.c_str(), 1);
