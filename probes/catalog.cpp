@@ -1,17 +1,11 @@
 // catalog: the list of all probes.
-#include <array>
 
 #include "probes/probe.h"
 
 namespace ernstfall {
 
 std::span<const ProbeType* const> all_probes() {
-  static const std::array kAll{
-#define ERNSTFALL_PROBE(type) &type,
-#include "probes/catalog.inc"
-#undef ERNSTFALL_PROBE
-  };
-  return kAll;
+  return kAllProbes;
 }
 
 const ProbeType* find_probe(std::string_view name) {

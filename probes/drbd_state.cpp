@@ -3,11 +3,10 @@
 #include <algorithm>
 #include <condition_variable>
 #include <mutex>
-#include <nlohmann/json.hpp>
-#include <system_error>
 #include <thread>
 #include <utility>
 
+#include "harness/core/json.h"
 #include "harness/history/kinds.h"
 #include "probes/probe.h"
 #include "probes/stream_monitor.h"
@@ -131,8 +130,7 @@ class DrbdStateProbe final : public Probe {
     const std::lock_guard lock(mutex_);
     trouble_.clear();
     const TimeNs now = record(kinds::kDrbdStreamOpen,
-                              Json{{"utils", versions.utils}, {"kernel", versions.kernel}}.dump(
-                                  -1, ' ', false, Json::error_handler_t::replace));
+                              dump_json({{"utils", versions.utils}, {"kernel", versions.kernel}}));
     monitor_.opened(now);
     return std::move(*stream);
   }
@@ -167,8 +165,8 @@ class DrbdStateProbe final : public Probe {
       changed_.notify_all();
       if (!stall) continue;
       monitor_.closed();
-      record(kinds::kDrbdStreamStalled, Json{{"since_ns", stall->since}, {"why", stall->why}}.dump(
-                                            -1, ' ', false, Json::error_handler_t::replace));
+      record(kinds::kDrbdStreamStalled,
+             dump_json({{"since_ns", stall->since}, {"why", stall->why}}));
       return;
     }
   }
@@ -255,8 +253,7 @@ class DrbdStateProbe final : public Probe {
   }
 
   void record_closed(const std::string& why) {
-    (void)record(kinds::kDrbdStreamClosed,
-                 Json{{"why", why}}.dump(-1, ' ', false, Json::error_handler_t::replace));
+    (void)record(kinds::kDrbdStreamClosed, dump_json({{"why", why}}));
   }
 
   HistoryWriter& history_;

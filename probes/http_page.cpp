@@ -7,26 +7,22 @@
 namespace ernstfall {
 namespace {
 
-class PageProbe final : public Probe {
+class PageProbe final : public HttpProbe {
  public:
   PageProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
             HttpRequest request, std::string contains, std::string json)
-      : slots_(context, source, spec),
+      : HttpProbe(context, source, spec),
         request_(std::move(request)),
         contains_(std::move(contains)),
         json_(std::move(json)) {}
 
-  SourceId source() const override { return slots_.source(); }
   void fire(TimeNs scheduled) override {
-    slots_.ask(scheduled, request_,
-               [contains = contains_, json = json_](const HttpResponse& response) {
-                 return judge_page(response, contains, json);
-               });
+    ask(scheduled, request_, [contains = contains_, json = json_](const HttpResponse& response) {
+      return judge_page(response, contains, json);
+    });
   }
-  void stop() override { slots_.drain(); }
 
  private:
-  HttpSlots slots_;
   const HttpRequest request_;
   const std::string contains_;
   const std::string json_;

@@ -8,6 +8,7 @@
 #include <optional>
 
 #include "probes/restraint.h"
+#include "probes/service_folder.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -23,7 +24,7 @@ constexpr std::size_t kMaxBodyBytes = 1U << 20U;
 
 }  // namespace
 
-struct HttpSlots::State {
+struct HttpProbe::State {
   State(HistoryWriter& writer, const ProbeSpec& spec)
       : history(writer), restraint(period_of(spec), spec.timeout) {}
 
@@ -45,7 +46,7 @@ struct HttpSlots::State {
 };
 
 // The requests of one slot. Lives as long as one of them is on its way.
-struct HttpSlots::Turn {
+struct HttpProbe::Slot {
   const std::shared_ptr<State> state;
   HttpEngine& http;
   const SourceId source;
@@ -54,50 +55,50 @@ struct HttpSlots::Turn {
   const Next next;
   std::optional<TimeNs> started = {};
 
-  static void submit(const std::shared_ptr<Turn>& turn, HttpRequest request) {
-    const bool accepted = turn->http.submit(
-        std::move(request), [turn](const HttpResponse& response) { go_on(turn, response); });
+  static void submit(const std::shared_ptr<Slot>& slot, HttpRequest request) {
+    const bool accepted = slot->http.submit(
+        std::move(request), [slot](const HttpResponse& response) { go_on(slot, response); });
     if (accepted) return;
-    turn->state->restraint.forget(turn->scheduled);
-    turn->state->pass_over(turn->source, turn->scheduled, Outcome::missed,
+    slot->state->restraint.forget(slot->scheduled);
+    slot->state->pass_over(slot->source, slot->scheduled, Outcome::missed,
                            "too many HTTP requests are in flight");
-    turn->state->settle();
+    slot->state->settle();
   }
 
  private:
-  static void go_on(const std::shared_ptr<Turn>& turn, const HttpResponse& response) {
-    if (!turn->started) turn->started = response.started;
-    std::variant<HttpRequest, Judgement> next = turn->next(response);
+  static void go_on(const std::shared_ptr<Slot>& slot, const HttpResponse& response) {
+    if (!slot->started) slot->started = response.started;
+    std::variant<HttpRequest, Judgement> next = slot->next(response);
     if (auto* const request = std::get_if<HttpRequest>(&next)) {
-      request->timeout = std::max<Nanos>(Nanos(turn->ends - response.ended), kShortestTimeout);
-      submit(turn, std::move(*request));
+      request->timeout = std::max<Nanos>(Nanos(slot->ends - response.ended), kShortestTimeout);
+      submit(slot, std::move(*request));
       return;
     }
-    turn->state->restraint.take(turn->scheduled, response);
+    slot->state->restraint.take(slot->scheduled, response);
     const Judgement& judgement = std::get<Judgement>(next);
-    (void)turn->state->history.append(Sample{turn->source, turn->scheduled, *turn->started,
+    (void)slot->state->history.append(Sample{slot->source, slot->scheduled, *slot->started,
                                              response.ended, judgement.outcome, code_of(response),
                                              elide(judgement.detail, kMaxDetailBytes)});
-    turn->state->settle();
+    slot->state->settle();
   }
 };
 
-HttpSlots::HttpSlots(const ProbeContext& context, SourceId source, const ProbeSpec& spec)
-    : http_(context.http),
+HttpProbe::HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec)
+    : context_(context),
+      service_(*context.cluster.service),
       source_(source),
       timeout_(spec.timeout),
       max_in_flight_(most_in_flight(spec.timeout, spec.rate_hz, HttpEngine::kMaxInFlight)),
-      spare_service_(context.spare_service),
       state_(std::make_shared<State>(context.history, spec)) {}
 
-void HttpSlots::ask(TimeNs scheduled, HttpRequest request, Judge judge) {
+void HttpProbe::ask(TimeNs scheduled, HttpRequest request, Judge judge) {
   ask_in_turn(scheduled, std::move(request),
               [judge = std::move(judge)](const HttpResponse& response)
                   -> std::variant<HttpRequest, Judgement> { return judge(response); });
 }
 
-void HttpSlots::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
-  if (!state_->restraint.may_ask(scheduled) && spare_service_) {
+void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
+  if (!state_->restraint.may_ask(scheduled) && context_.spare_service) {
     state_->pass_over(source_, scheduled, Outcome::held_back);
     return;
   }
@@ -112,13 +113,23 @@ void HttpSlots::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
     ++state_->in_flight;
   }
   first.timeout = timeout_;
-  const auto turn = std::make_shared<Turn>(Turn{state_, http_, source_, scheduled,
+  const auto slot = std::make_shared<Slot>(Slot{state_, context_.http, source_, scheduled,
                                                 state_->history.clock().now() + timeout_.count(),
                                                 std::move(next)});
-  Turn::submit(turn, std::move(first));
+  Slot::submit(slot, std::move(first));
 }
 
-void HttpSlots::drain() {
+Status HttpProbe::make_folder() const {
+  return make_service_folder(context_.http, service_, context_.run_id, patience(), context_.stop,
+                             context_.say);
+}
+
+Status HttpProbe::ask_at_start(HttpRequest request, Judge judge, std::string_view what) const {
+  return ask_until_good(context_.http, {service_, std::move(request), std::move(judge), what},
+                        patience(), context_.stop, context_.say);
+}
+
+void HttpProbe::stop() {
   std::unique_lock lock(state_->mutex);
   (void)state_->changed.wait_for(lock, timeout_ + kDrainMargin,
                                  [this] { return state_->in_flight == 0; });

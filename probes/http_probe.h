@@ -7,37 +7,46 @@
 #include <variant>
 
 #include "harness/http/engine.h"
+#include "probes/ask_until.h"
 #include "probes/http_judgement.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
 
 // Asks once per slot and never blocks. Every slot gives exactly one sample.
-class HttpSlots {
+class HttpProbe : public Probe {
  public:
   using Judge = std::function<Judgement(const HttpResponse&)>;  // on the engine's thread
   // What an answer leads to: the next request of the same slot, or what the slot is worth.
   using Next = std::function<std::variant<HttpRequest, Judgement>(const HttpResponse&)>;
 
-  HttpSlots(const ProbeContext& context, SourceId source, const ProbeSpec& spec);
+  HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec);
 
-  SourceId source() const { return source_; }
+  SourceId source() const override { return source_; }
+  // Waits until nothing is in flight; not longer than the timeout and a little.
+  void stop() override;
+
+ protected:
   // `request` gets the probe's timeout.
   void ask(TimeNs scheduled, HttpRequest request, Judge judge);
   // Several requests, one after the other, that share the timeout. `next` hears every answer.
   void ask_in_turn(TimeNs scheduled, HttpRequest first, Next next);
-  // Waits until nothing is in flight; not longer than the timeout and a little.
-  void drain();
+
+  // For start(): these try again until the service cooperates.
+  Status make_folder() const;  // the run's, at the service
+  Status ask_at_start(HttpRequest request, Judge judge, std::string_view what) const;
+  Patience patience() const { return start_patience(context_.cluster, timeout_); }
+
+  const ProbeContext context_;
+  const ServiceConfig& service_;
 
  private:
   struct State;  // outlives this when an answer does
-  struct Turn;
+  struct Slot;
 
-  HttpEngine& http_;
   const SourceId source_;
   const Nanos timeout_;
   const std::size_t max_in_flight_;
-  const bool spare_service_;
   const std::shared_ptr<State> state_;
 };
 

@@ -3,9 +3,9 @@
 
 #include <fmt/core.h>
 
-#include <nlohmann/json.hpp>
 #include <vector>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -16,7 +16,7 @@ using Json = nlohmann::json;
 constexpr std::size_t kMaxValueBytes = 60;  // of a value that is quoted in a message
 
 std::string quoted(const Json& value) {
-  return elide(value.dump(-1, ' ', false, Json::error_handler_t::replace), kMaxValueBytes);
+  return elide(dump_json(value), kMaxValueBytes);
 }
 
 // `path`: of what is compared, "a.b"; empty at the top. Goes as deep as `expected` does.

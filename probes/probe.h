@@ -8,7 +8,7 @@
 // Open loop: a slow answer never delays the next question. A slot that could not be asked (too many
 // in flight, or we were late by more than a period) is recorded as missed; one that was spared a
 // service which does not answer, as held back. Latency counts from the scheduled time. Adding a
-// probe: one file with `const ProbeType kX{...}` and a line in catalog.inc.
+// probe: one file with `const ProbeType kX{...}` and its name in catalog.h.
 #pragma once
 
 #include <functional>
@@ -22,6 +22,7 @@
 #include "harness/history/history.h"
 #include "harness/remote/remote.h"
 #include "harness/scenario/scenario.h"
+#include "probes/catalog.h"
 
 namespace ernstfall {
 
@@ -75,11 +76,6 @@ struct ProbeType {
   // say it.
   const ProbeType* direct = nullptr;
 };
-
-// Each one by itself, for those who ask for one: kNodeReach.name.
-#define ERNSTFALL_PROBE(type) extern const ProbeType type;
-#include "probes/catalog.inc"
-#undef ERNSTFALL_PROBE
 
 Nanos period_of(const ProbeSpec& spec);  // of a spec with a rate
 // The source of samples that `spec`, as given to make(), stands for.

@@ -13,7 +13,6 @@
 #include <mutex>
 #include <optional>
 #include <set>
-#include <system_error>
 #include <thread>
 #include <unordered_map>
 #include <vector>
@@ -38,10 +37,6 @@ constexpr std::uint64_t kFirstSerial = 16;
 // RFC 4253 lets a server say something else first.
 constexpr std::size_t kMaxGreetingBytes = 8192;
 constexpr std::size_t kMaxGreetingShown = 80;
-
-std::string errno_text(int error) {
-  return std::error_code(error, std::generic_category()).message();
-}
 
 // Errors that say something about this machine and nothing about the other one.
 bool is_own_fault(int error) {

@@ -44,7 +44,7 @@ void Restraint::take(TimeNs slot, const HttpResponse& last) {
   // Nobody waits for the answer any more, neither we nor an ingress, and the service does not know.
   if ((last.timed_out && last.connected) || last.status == kGatewayTimeout) return;
   const std::lock_guard lock(mutex_);
-  // With it those before it are done with: the service took them in turn, or lost them all.
+  // An answer also settles all earlier questions: the service took them in turn, or lost them all.
   owed_.erase(owed_.begin(), owed_.upper_bound(slot));
   // An error may be the ingress's own, which takes no time.
   if (!last.completed() || last.status >= kFirstError) return;

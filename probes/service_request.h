@@ -17,12 +17,6 @@ Result<HttpRequest> webdav_request(const ServiceConfig& service, std::string_vie
                                    std::string_view path);
 // The same URL for another path, for a copy of such a request.
 std::string webdav_url(const ServiceConfig& service, std::string_view path);
-// `path` below a base URL, with exactly one slash in between.
-std::string join_url(std::string_view base, std::string_view path);
-
-// `location`, as a service names it in an answer, at the scheme and host of `url`: a service knows its
-// own name, and not always how it was reached. Empty when it is no place.
-std::string same_service(std::string_view url, std::string_view location);
 
 // Everything that a run stores at the service is in this folder of the user's files.
 std::string run_folder(std::string_view run_id);

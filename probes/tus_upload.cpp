@@ -2,10 +2,9 @@
 //
 //   POST folder            201, Location: where the pieces go
 //   PATCH there, a piece   204, Upload-Offset: how much the service has; until it has everything
-#include <openssl/evp.h>
 
+#include "harness/http/url.h"
 #include "probes/http_probe.h"
-#include "probes/service_folder.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -18,15 +17,6 @@ constexpr ParamSpec kParams[] = {
 };
 constexpr double kMaxSize = 1U << 28U;  // it is kept in memory
 constexpr double kMinPiece = 1U << 10U;
-
-std::string base64(const std::string& text) {
-  std::string out(4 * ((text.size() + 2) / 3) + 1, '\0');
-  const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(out.data()),
-                                   reinterpret_cast<const unsigned char*>(text.data()),
-                                   static_cast<int>(text.size()));
-  out.resize(static_cast<std::size_t>(size));
-  return out;
-}
 
 // What all uploads of a probe share.
 struct Upload {
@@ -83,33 +73,19 @@ class Turn {
   std::size_t sent_ = 0;
 };
 
-class TusUploadProbe final : public Probe {
+class TusUploadProbe final : public HttpProbe {
  public:
-  TusUploadProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                 const ServiceConfig& service, Upload upload)
-      : context_(context),
-        service_(service),
-        timeout_(spec.timeout),
-        slots_(context, source, spec),
+  TusUploadProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec, Upload upload)
+      : HttpProbe(context, source, spec),
         upload_(std::make_shared<const Upload>(std::move(upload))) {}
 
-  SourceId source() const override { return slots_.source(); }
-  Status start() override {
-    return make_service_folder(context_.http, service_, context_.run_id,
-                               start_patience(context_.cluster, timeout_), context_.stop,
-                               context_.say);
-  }
+  Status start() override { return make_folder(); }
   void fire(TimeNs scheduled) override {
-    slots_.ask_in_turn(scheduled, upload_->create(fmt::format("t{}-{}", source(), next_++)),
-                       Turn(upload_));
+    ask_in_turn(scheduled, upload_->create(fmt::format("t{}-{}", source(), next_++)),
+                Turn(upload_));
   }
-  void stop() override { slots_.drain(); }
 
  private:
-  const ProbeContext context_;
-  const ServiceConfig& service_;
-  const Nanos timeout_;
-  HttpSlots slots_;
   const std::shared_ptr<const Upload> upload_;
   std::uint64_t next_ = 0;
 };
@@ -128,7 +104,7 @@ Result<std::unique_ptr<Probe>> make_tus_upload(const ProbeContext& context, cons
   upload.content = probe_body(context.run_id, static_cast<std::size_t>(size.number));
   upload.piece = static_cast<std::size_t>(piece.number);
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
-  return std::make_unique<TusUploadProbe>(context, source, spec, *service, std::move(upload));
+  return std::make_unique<TusUploadProbe>(context, source, spec, std::move(upload));
 }
 
 }  // namespace

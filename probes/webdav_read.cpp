@@ -6,7 +6,6 @@
 
 #include "harness/core/hash.h"
 #include "probes/http_probe.h"
-#include "probes/service_folder.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -19,39 +18,28 @@ constexpr ParamSpec kParams[] = {
 // So that one that grew is seen as differing and not as an endless answer.
 constexpr std::size_t kRoomForMore = 64U << 10U;
 
-class WebdavReadProbe final : public Probe {
+class WebdavReadProbe final : public HttpProbe {
  public:
   WebdavReadProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                  const ServiceConfig& service, HttpRequest get, std::string body)
-      : context_(context),
-        service_(service),
-        timeout_(spec.timeout),
-        slots_(context, source, spec),
+                  HttpRequest get, std::string body)
+      : HttpProbe(context, source, spec),
         get_(std::move(get)),
         body_(std::move(body)),
         sha256_(sha256_hex(body_)) {}
 
-  SourceId source() const override { return slots_.source(); }
-
   Status start() override {
-    const auto patience = [this] { return start_patience(context_.cluster, timeout_); };
-    ERNSTFALL_CHECK(make_service_folder(context_.http, service_, context_.run_id, patience(),
-                                        context_.stop, context_.say));
-    ERNSTFALL_CHECK(ask_until_good(
-        context_.http, {service_, put_request(), judge_stored, "storing the known file"},
-        patience(), context_.stop, context_.say));
-    return ask_until_good(context_.http, {service_, get_, judge(), "reading the known file"},
-                          patience(), context_.stop, context_.say);
+    ERNSTFALL_CHECK(make_folder());
+    ERNSTFALL_CHECK(ask_at_start(put_request(), judge_stored, "storing the known file"));
+    return ask_at_start(get_, judge(), "reading the known file");
   }
 
   void fire(TimeNs scheduled) override {
-    slots_.ask(scheduled, get_, judge());
+    ask(scheduled, get_, judge());
     if (lost_->exchange(false)) store_again();
   }
-  void stop() override { slots_.drain(); }
 
  private:
-  HttpSlots::Judge judge() const {
+  Judge judge() const {
     return [size = body_.size(), sha256 = sha256_, lost = lost_](const HttpResponse& response) {
       Judgement judgement = judge_known_file(response, size, sha256);
       const bool answered =
@@ -65,7 +53,7 @@ class WebdavReadProbe final : public Probe {
     HttpRequest put = get_;
     put.method = "PUT";
     put.body = body_;
-    put.timeout = *start_patience(context_.cluster, timeout_).request;
+    put.timeout = *patience().request;
     return put;
   }
 
@@ -74,17 +62,13 @@ class WebdavReadProbe final : public Probe {
     HttpRequest folder = get_;
     folder.method = "MKCOL";
     folder.url = webdav_url(service_, run_folder(context_.run_id) + "/");
-    folder.timeout = *start_patience(context_.cluster, timeout_).request;
+    folder.timeout = *patience().request;
     (void)context_.http.submit(std::move(folder),
                                [&http = context_.http, put = put_request()](const HttpResponse&) {
                                  (void)http.submit(put, [](const HttpResponse&) {});
                                });
   }
 
-  const ProbeContext context_;
-  const ServiceConfig& service_;
-  const Nanos timeout_;
-  HttpSlots slots_;
   const HttpRequest get_;
   const std::string body_;
   const std::string sha256_;
@@ -101,7 +85,7 @@ Result<std::unique_ptr<Probe>> make_webdav_read(const ProbeContext& context, con
   ERNSTFALL_TRY(HttpRequest get,
                 webdav_request(*service, "GET", run_folder(context.run_id) + "/" + name));
   get.max_body_bytes = size + kRoomForMore;
-  return std::make_unique<WebdavReadProbe>(context, source, spec, *service, std::move(get),
+  return std::make_unique<WebdavReadProbe>(context, source, spec, std::move(get),
                                            probe_body(context.run_id + " " + name, size));
 }
 

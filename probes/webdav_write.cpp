@@ -1,7 +1,6 @@
 // webdav_write: stores a small new file in every slot; no name is ever used twice, so that nothing
 // that is there already can make a write look good.
 #include "probes/http_probe.h"
-#include "probes/service_folder.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -12,44 +11,29 @@ constexpr ParamSpec kParams[] = {
     {"size", ParamValue::Kind::bytes, "4KiB", false, "size of each file"},
 };
 
-class WebdavWriteProbe final : public Probe {
+class WebdavWriteProbe final : public HttpProbe {
  public:
   WebdavWriteProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                   const ServiceConfig& service, HttpRequest put, std::size_t size)
-      : context_(context),
-        service_(service),
-        timeout_(spec.timeout),
-        slots_(context, source, spec),
-        put_(std::move(put)),
-        size_(size) {}
-
-  SourceId source() const override { return slots_.source(); }
+                   HttpRequest put, std::size_t size)
+      : HttpProbe(context, source, spec), put_(std::move(put)), size_(size) {}
 
   Status start() override {
-    ERNSTFALL_CHECK(make_service_folder(context_.http, service_, context_.run_id,
-                                        start_patience(context_.cluster, timeout_), context_.stop,
-                                        context_.say));
-    return ask_until_good(context_.http, {service_, next_put(), judge_stored, "storing a file"},
-                          start_patience(context_.cluster, timeout_), context_.stop, context_.say);
+    ERNSTFALL_CHECK(make_folder());
+    return ask_at_start(next_put(), judge_stored, "storing a file");
   }
 
-  void fire(TimeNs scheduled) override { slots_.ask(scheduled, next_put(), judge_stored); }
-  void stop() override { slots_.drain(); }
+  void fire(TimeNs scheduled) override { ask(scheduled, next_put(), judge_stored); }
 
  private:
   // Called by start() before the schedule exists, and by the schedule's thread.
   HttpRequest next_put() {
-    const std::string name = fmt::format("w{}-{}", slots_.source(), next_++);
+    const std::string name = fmt::format("w{}-{}", source(), next_++);
     HttpRequest put = put_;
     put.url = webdav_url(service_, run_folder(context_.run_id) + "/" + name);
     put.body = probe_body(context_.run_id + " " + name, size_);
     return put;
   }
 
-  const ProbeContext context_;
-  const ServiceConfig& service_;
-  const Nanos timeout_;
-  HttpSlots slots_;
   const HttpRequest put_;
   const std::size_t size_;
   std::uint64_t next_ = 0;
@@ -61,7 +45,7 @@ Result<std::unique_ptr<Probe>> make_webdav_write(const ProbeContext& context, co
   ERNSTFALL_TRY(const std::size_t size, body_size_of(kParams, spec.params));
   ERNSTFALL_TRY(HttpRequest put, webdav_request(*service, "PUT", run_folder(context.run_id)));
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
-  return std::make_unique<WebdavWriteProbe>(context, source, spec, *service, std::move(put), size);
+  return std::make_unique<WebdavWriteProbe>(context, source, spec, std::move(put), size);
 }
 
 }  // namespace

@@ -1,7 +1,7 @@
 // json_value: YAML's mappings, lists and values as JSON's.
 #include "harness/cluster/json_value.h"
 
-#include <nlohmann/json.hpp>
+#include "harness/core/json.h"
 
 namespace ernstfall {
 namespace {
@@ -61,7 +61,7 @@ std::optional<std::string> json_of_yaml(const YAML::Node& yaml, const std::strin
                                         yaml::Problems& problems) {
   JsonOfYaml reader(what, problems);
   const PlainJson value = reader.convert(yaml);
-  if (!reader.too_large()) return value.dump(-1, ' ', false, PlainJson::error_handler_t::replace);
+  if (!reader.too_large()) return dump_json(value);
   problems.add(yaml, fmt::format("{}: more than {} values", what, kMaxJsonValues));
   return std::nullopt;
 }

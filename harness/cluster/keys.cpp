@@ -5,9 +5,9 @@
 
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cstdlib>
 
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 
 namespace ernstfall::yaml {
@@ -53,13 +53,6 @@ About bounded(About about, const std::string& min, const std::string& max) {
 template <typename T>
 About bounded(const About& about, T min, T max) {
   return max < 1e9 ? bounded(about, fmt::format("{}", min), fmt::format("{}", max)) : about;
-}
-
-// All of the text is one number.
-template <typename T>
-bool parse_number(const std::string& text, T& value) {
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return ec == std::errc() && end == text.data() + text.size();
 }
 
 template <typename T>

@@ -9,23 +9,6 @@ namespace ernstfall {
 
 using nlohmann::json;
 
-const json& json_at(const json& value, JsonPath path) {
-  static const json kNothing;
-  const json* here = &value;
-  for (const char* key : path) {
-    if (!here->is_object()) return kNothing;
-    const auto found = here->find(key);
-    if (found == here->end()) return kNothing;
-    here = &*found;
-  }
-  return *here;
-}
-
-std::string json_text_at(const json& value, JsonPath path) {
-  const json& found = json_at(value, path);
-  return found.is_string() ? found.get<std::string>() : std::string();
-}
-
 std::string kubernetes_condition(const json& object, std::string_view type) {
   for (const json& condition : json_at(object, {"status", "conditions"}))
     if (json_text_at(condition, {"type"}) == type) return json_text_at(condition, {"status"});

@@ -2,17 +2,10 @@
 // Pure: no I/O.
 #pragma once
 
-#include <nlohmann/json.hpp>
-
 #include "harness/cluster/cluster.h"
+#include "harness/core/json.h"
 
 namespace ernstfall {
-
-using JsonPath = std::initializer_list<const char*>;
-
-// What is not there is null.
-const nlohmann::json& json_at(const nlohmann::json& value, JsonPath path);
-std::string json_text_at(const nlohmann::json& value, JsonPath path);  // no text: empty
 
 // "True", "False" or "Unknown".
 std::string kubernetes_condition(const nlohmann::json& object, std::string_view type);

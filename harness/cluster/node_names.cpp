@@ -2,17 +2,11 @@
 #include "harness/cluster/node_names.h"
 
 #include <algorithm>
-#include <cctype>
+
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
-
-std::string in_small_letters(std::string_view name) {
-  std::string small(name);
-  std::transform(small.begin(), small.end(), small.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return small;
-}
 
 bool is_short_for(const std::string& name, const std::string& whole) {
   return whole.size() > name.size() && whole.starts_with(name) && whole[name.size()] == '.';
@@ -22,12 +16,12 @@ bool is_short_for(const std::string& name, const std::string& whole) {
 
 std::string own_name(const std::vector<std::string>& names, std::string_view called) {
   if (std::find(names.begin(), names.end(), called) != names.end()) return std::string(called);
-  const std::string wanted = in_small_letters(called);
+  const std::string wanted = lower_case(called);
   std::string
       in_short;  // the longest: of "cloud" and "cloud.berlin" the second is "cloud.berlin.example"
   std::vector<std::string> in_full;
   for (const std::string& name : names) {
-    const std::string small = in_small_letters(name);
+    const std::string small = lower_case(name);
     if (small == wanted) return name;
     if (is_short_for(small, wanted) && name.size() > in_short.size()) in_short = name;
     if (is_short_for(wanted, small)) in_full.push_back(name);

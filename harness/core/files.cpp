@@ -82,18 +82,10 @@ Status write_file_atomic(const std::filesystem::path& path, std::string_view con
   {
     const Fd fd(::open(temporary.c_str(), O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, mode));
     if (!fd.valid()) return tl::unexpected(errno_error(temporary, "cannot create"));
-    std::string_view rest = content;
-    while (!rest.empty()) {
-      const ssize_t put = ::write(fd.get(), rest.data(), rest.size());
-      if (put < 0 && errno == EINTR) continue;
-      if (put < 0) {
-        const Error error = errno_error(path, "cannot write");
-        ::unlink(temporary.c_str());
-        return tl::unexpected(error);
-      }
-      rest.remove_prefix(static_cast<std::size_t>(put));
+    if (const Status written = write_durably(fd, path, content); !written) {
+      ::unlink(temporary.c_str());
+      return written;
     }
-    if (::fsync(fd.get()) != 0) return tl::unexpected(errno_error(path, "cannot flush"));
   }
   if (::rename(temporary.c_str(), path.c_str()) != 0)
     return tl::unexpected(errno_error(path, "cannot rename into place"));
@@ -128,6 +120,21 @@ Status point_latest(const std::filesystem::path& folder) {
   std::filesystem::create_directory_symlink(folder.filename(), temporary, ec);
   if (!ec) std::filesystem::rename(temporary, root / "latest", ec);
   if (ec) return fail_at(Errc::io, root.string(), "cannot set `latest`: {}", ec.message());
+  return {};
+}
+
+std::string errno_text(int number) {
+  return std::generic_category().message(number);
+}
+
+Status write_durably(const Fd& fd, const std::filesystem::path& path, std::string_view bytes) {
+  while (!bytes.empty()) {
+    const ssize_t put = ::write(fd.get(), bytes.data(), bytes.size());
+    if (put < 0 && errno == EINTR) continue;
+    if (put < 0) return tl::unexpected(errno_error(path, "cannot write"));
+    bytes.remove_prefix(static_cast<std::size_t>(put));
+  }
+  if (::fdatasync(fd.get()) != 0) return tl::unexpected(errno_error(path, "cannot flush"));
   return {};
 }
 

@@ -32,6 +32,7 @@ Status fsync_directory(const std::filesystem::path& path);
 
 // "io error with errno's text", with the path as place.
 Error errno_error(const std::filesystem::path& path, std::string_view action);
+std::string errno_text(int number);
 
 // Owns a file descriptor.
 class Fd {
@@ -52,5 +53,8 @@ class Fd {
  private:
   int fd_ = -1;
 };
+
+// Writes all of `bytes` and flushes them to the disk. `path` names the file in errors.
+Status write_durably(const Fd& fd, const std::filesystem::path& path, std::string_view bytes);
 
 }  // namespace ernstfall

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include <memory>
 #include <string>
 #include <string_view>
 #include <tl/expected.hpp>
@@ -26,18 +27,19 @@ enum class Errc {
   internal,     // a bug of ours, or a third-party exception
 };
 
+struct Text;
+
 struct Error {
   Errc code = Errc::internal;
   std::string what;   // one sentence, no trailing full stop, never a secret
   std::string where;  // node, file:line:col, URL ...; may be empty
+  // `what` as an id and values, for the few errors that reports translate (lang/stored.h).
+  std::shared_ptr<const Text> message = {};
 };
 
 template <typename T>
 using Result = tl::expected<T, Error>;
 using Status = Result<void>;
-
-// Machine name of a code ("host-key", "timeout" ...).
-std::string_view errc_name(Errc code);
 
 // "where: what", or "what" when there is no place to name.
 std::string to_string(const Error& error);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cctype>
 #include <numeric>
 
 namespace ernstfall {
@@ -121,6 +122,67 @@ std::string with_last_line(std::string how, std::string_view said) {
     last = trim(last.substr(newline + 1));
   if (!last.empty()) how += ": " + elide(last, kMaxSaidBytes);
   return how;
+}
+
+std::vector<std::string> words_of(std::string line) {
+  std::replace(line.begin(), line.end(), '\t', ' ');
+  std::vector<std::string> words = split(line, ' ');
+  std::erase(words, "");
+  return words;
+}
+
+bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
+  return std::any_of(prefixes.begin(), prefixes.end(),
+                     [text](std::string_view one) { return text.starts_with(one); });
+}
+
+std::string lower_case(std::string_view text) {
+  std::string small(text);
+  std::transform(small.begin(), small.end(), small.begin(),
+                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
+  return small;
+}
+
+bool matches_glob(std::string_view pattern, std::string_view text) {
+  std::size_t star = std::string_view::npos;  // the last one, and where its text ended
+  std::size_t end = 0;
+  std::size_t p = 0;
+  std::size_t t = 0;
+  while (t < text.size()) {
+    if (p < pattern.size() && pattern[p] == '*') {
+      star = p++;
+      end = t;
+    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == text[t])) {
+      ++p;
+      ++t;
+    } else if (star != std::string_view::npos) {
+      p = star + 1;
+      t = ++end;
+    } else {
+      return false;
+    }
+  }
+  return pattern.find_first_not_of('*', p) == std::string_view::npos;
+}
+
+bool is_alphanumeric(std::string_view text, std::string_view others) {
+  return std::all_of(text.begin(), text.end(), [others](char c) {
+    return std::isalnum(static_cast<unsigned char>(c)) != 0 || others.find(c) != others.npos;
+  });
+}
+
+std::string mask_secret(std::string text, std::string_view secret) {
+  constexpr std::string_view kMask = "***";
+  if (secret.empty()) return text;
+  for (std::size_t at = 0; (at = text.find(secret, at)) != text.npos; at += kMask.size())
+    text.replace(at, secret.size(), kMask);
+  return text;
+}
+
+std::string on_one_line(std::string text) {
+  for (char& c : text)
+    if (static_cast<unsigned char>(c) < 0x20 || c == 0x7F) c = ' ';
+  return text;
 }
 
 }  // namespace ernstfall

@@ -1,6 +1,7 @@
 // text: small string helpers, and the one place that quotes for a shell.
 #pragma once
 
+#include <charconv>
 #include <optional>
 #include <span>
 #include <string>
@@ -25,12 +26,39 @@ std::string host_of_url(const std::string& url);
 bool is_ip_address(const std::string& text);  // IPv4 or IPv6, without prefix or zone
 
 std::vector<std::string> split(std::string_view text, char separator);  // keeps empty parts
+std::vector<std::string> words_of(std::string line);  // separated by spaces or tabs
 std::string_view trim(std::string_view text);
+std::string lower_case(std::string_view text);  // ASCII letters only
+bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes);
+// Whether `text` holds nothing but ASCII letters, digits and characters of `others`.
+bool is_alphanumeric(std::string_view text, std::string_view others);
+// In `pattern`, "*" stands for any text and "?" for any character.
+bool matches_glob(std::string_view pattern, std::string_view text);
 std::string join(std::span<const std::string> parts, std::string_view separator);
 
+std::string mask_secret(std::string text,
+                        std::string_view secret);  // each occurrence becomes "***"
+std::string on_one_line(std::string text);         // control characters become spaces
 // First `max_bytes` of `text`, cut at a UTF-8 boundary, with "…" when something was cut.
 std::string elide(std::string_view text, std::size_t max_bytes);
 // "exit 1: No such file": `how` a command ended, and the last line of what it said, cut if it is long.
 std::string with_last_line(std::string how, std::string_view said);
+
+// nullopt unless all of `text` is a number that fits into T.
+template <typename T>
+std::optional<T> parse_number(std::string_view text) {
+  T value{};
+  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
+  if (ec != std::errc() || end != text.data() + text.size()) return std::nullopt;
+  return value;
+}
+
+// The same into `value`, which is left alone when the result is false.
+template <typename T>
+bool parse_number(std::string_view text, T& value) {
+  const std::optional<T> parsed = parse_number<T>(text);
+  if (parsed) value = *parsed;
+  return parsed.has_value();
+}
 
 }  // namespace ernstfall

@@ -9,6 +9,8 @@
 #include <limits>
 #include <utility>
 
+#include "harness/core/text.h"
+
 namespace ernstfall {
 namespace {
 
@@ -30,13 +32,6 @@ Result<Split> split_number(std::string_view text, std::string_view example) {
 
 using Unit = std::pair<std::string_view, double>;
 
-bool same_but_for_case(std::string_view a, std::string_view b) {
-  const auto same = [](unsigned char x, unsigned char y) {
-    return std::tolower(x) == std::tolower(y);
-  };
-  return std::equal(a.begin(), a.end(), b.begin(), b.end(), same);
-}
-
 // Messages name the first `named` units; the others are the same ones in other words.
 template <std::size_t N>
 Result<double> in_units(std::string_view text, const std::array<Unit, N>& units,
@@ -49,7 +44,7 @@ Result<double> in_units(std::string_view text, const std::array<Unit, N>& units,
   for (std::size_t i = 0; i < named; ++i) {
     const std::string_view name = units.at(i).first;
     known += (i == 0 ? "" : ", ") + std::string(name);
-    if (same_but_for_case(split.unit, name)) meant = fmt::format("{}{}", split.value, name);
+    if (lower_case(split.unit) == lower_case(name)) meant = fmt::format("{}{}", split.value, name);
   }
   return fail(Errc::usage, "\"{}\" has the unknown unit \"{}\"; write it like {}; known: {}", text,
               split.unit, meant, known);

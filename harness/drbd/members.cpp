@@ -12,9 +12,7 @@ namespace {
 
 std::vector<std::string> unquoted_words(std::string text) {
   std::erase(text, '"');
-  std::vector<std::string> words = split(text, ' ');
-  std::erase(words, "");
-  return words;
+  return words_of(text);
 }
 
 // The address and its family, in "a address ipv4 192.0.2.11:7789" and "floating ipv6 [fd00::1]:7789".

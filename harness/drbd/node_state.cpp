@@ -1,9 +1,9 @@
 // node_state: what one node says about a DRBD resource, folded from events2 lines.
 #include <algorithm>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 
+#include "harness/core/text.h"
 #include "harness/drbd/events2.h"
 
 namespace ernstfall {
@@ -16,35 +16,17 @@ bool has_field(const DrbdEvent& event, std::string_view key) {
                      [&](const auto& field) { return field.first == key; });
 }
 
-std::optional<int> parse_int(std::string_view text) {
-  int value = 0;
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (text.empty() || ec != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
 // DRBD prints counters that went below zero as unsigned: 18446744073709551608 is -8.
 std::optional<std::int64_t> parse_counter(std::string_view text) {
-  const char* const last = text.data() + text.size();
-  std::int64_t number = 0;
-  if (const auto [end, ec] = std::from_chars(text.data(), last, number);
-      ec == std::errc() && end == last && !text.empty())
-    return number;
-  std::uint64_t wrapped = 0;
-  if (const auto [end, ec] = std::from_chars(text.data(), last, wrapped);
-      ec == std::errc() && end == last && !text.empty())
-    return static_cast<std::int64_t>(wrapped);
-  return std::nullopt;
+  if (const auto wrapped = parse_number<std::uint64_t>(text))
+    return static_cast<std::int64_t>(*wrapped);
+  return parse_number<std::int64_t>(text);
 }
 
 // "nan" and "-nan" are printed for 0/0: not observed.
 std::optional<double> parse_percent(std::string_view text) {
-  double number = 0;
-  const char* const last = text.data() + text.size();
-  const auto [end, ec] = std::from_chars(text.data(), last, number);
-  if (text.empty() || ec != std::errc() || end != last || !std::isfinite(number))
-    return std::nullopt;
-  return number;
+  const auto number = parse_number<double>(text);
+  return number && std::isfinite(*number) ? number : std::nullopt;
 }
 
 std::optional<bool> parse_yes_no(std::string_view text) {
@@ -83,7 +65,7 @@ void apply_resource(DrbdNodeState& state, const DrbdEvent& event) {
 }
 
 void apply_device(DrbdNodeState& state, const DrbdEvent& event) {
-  const auto volume = parse_int(event.field("volume"));
+  const auto volume = parse_number<int>(event.field("volume"));
   if (!volume) return;
   if (event.action == "destroy") {
     state.volumes.erase(*volume);
@@ -106,7 +88,7 @@ void apply_connection(DrbdNodeState& state, const DrbdEvent& event, const std::s
 }
 
 void apply_peer_device(DrbdNodeState& state, const DrbdEvent& event, const std::string& name) {
-  const auto volume = parse_int(event.field("volume"));
+  const auto volume = parse_number<int>(event.field("volume"));
   if (!volume) return;
   if (event.action == "destroy") {
     if (const auto found = state.connections.find(name); found != state.connections.end())

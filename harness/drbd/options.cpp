@@ -2,8 +2,9 @@
 #include "harness/drbd/options.h"
 
 #include <algorithm>
-#include <charconv>
 #include <optional>
+
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -101,9 +102,7 @@ Result<DrbdOptions> parse_drbd_options(std::string_view text) {
 }
 
 bool is_drbd_quorum(std::string_view option, std::size_t members) {
-  std::size_t nodes = 0;
-  const auto [end, ec] = std::from_chars(option.data(), option.data() + option.size(), nodes);
-  if (ec == std::errc() && end == option.data() + option.size()) return 2 * nodes > members;
+  if (const auto nodes = parse_number<std::size_t>(option)) return 2 * *nodes > members;
   return option == "majority" || option == "all";
 }
 

@@ -1,6 +1,5 @@
 // claims: what two faults cannot have at the same time.
 #include <algorithm>
-#include <charconv>
 #include <optional>
 
 #include "harness/faults/plan.h"
@@ -14,10 +13,7 @@ std::optional<std::pair<int, int>> range_of(std::string_view word) {
   const std::string_view from = word.substr(0, dash);
   const std::string_view to = dash == std::string_view::npos ? from : word.substr(dash + 1);
   std::pair<int, int> range;
-  for (const auto& [text, number] : {std::pair(from, &range.first), std::pair(to, &range.second)}) {
-    const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), *number);
-    if (ec != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  }
+  if (!parse_number(from, range.first) || !parse_number(to, range.second)) return std::nullopt;
   return range;
 }
 

@@ -11,13 +11,6 @@ namespace {
 
 using nlohmann::json;
 
-template <typename... Ts>
-struct Overloaded : Ts... {
-  using Ts::operator()...;
-};
-template <typename... Ts>
-Overloaded(Ts...) -> Overloaded<Ts...>;
-
 std::string_view operation_name(SwitchPower::Operation operation) {
   switch (operation) {
     case SwitchPower::Operation::on:
@@ -117,9 +110,9 @@ std::string describe(const Action& action) {
       action);
 }
 
-std::string describe(const Observation& observation) {
-  return std::visit(
-      Overloaded{[](const PowerIsOff& o) { return written(Msg::rec_power_says_off, o.node); },
+Text describe(const Observation& observation) {
+  return std::visit<Text>(
+      Overloaded{[](const PowerIsOff& o) { return Text(Msg::rec_power_says_off, {o.node}); },
                  [](const NodeWentDown& o) {
                    return fmt::format("{} stopped answering or has another boot id", o.node);
                  },

@@ -14,6 +14,7 @@
 #include "harness/core/text.h"
 #include "harness/history/fault_traits.h"
 #include "harness/history/node_fate.h"
+#include "harness/lang/text.h"
 
 namespace ernstfall {
 
@@ -53,6 +54,14 @@ struct ScriptAction {
   Argv args;
   Nanos timeout = std::chrono::seconds(60);
 };
+
+// For std::visit: one lambda per kind of action or observation.
+template <typename... Ts>
+struct Overloaded : Ts... {
+  using Ts::operator()...;
+};
+template <typename... Ts>
+Overloaded(Ts...) -> Overloaded<Ts...>;
 
 using Action = std::variant<RemoteAction, SwitchPower, ReviveAction, ScriptAction>;
 
@@ -107,11 +116,11 @@ bool meet(const Claim& a, const Claim& b);
 struct FaultPlan {
   std::string fault;
   std::string node;
-  std::string intended;                  // in words
+  Text intended;
   NodeFate node_fate = NodeFate::stays;  // the fault's own
   FaultTraits traits = {};               // the fault's own
   std::vector<Claim> claims;
-  std::vector<Observation> preconditions;  // asked once in preflight; a no refuses the run
+  std::vector<Observation> preconditions;  // asked in preflight, and again before apply
   std::optional<NodeDeadMan> dead_man;     // none: the local keeper alone (power faults)
   std::vector<Action> apply;
   std::vector<Observation> confirm;
@@ -130,7 +139,7 @@ const Claim* shared_claim(const FaultPlan& a, const FaultPlan& b);
 std::vector<Observation> accepting_unchanged(std::vector<Observation> observations);
 
 std::string describe(const Action& action);
-std::string describe(const Observation& observation);
+Text describe(const Observation& observation);
 
 nlohmann::json actions_to_json(const std::vector<Action>& actions);
 Result<std::vector<Action>> actions_from_json(const nlohmann::json& json);

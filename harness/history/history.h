@@ -11,6 +11,7 @@
 #include <filesystem>
 #include <map>
 #include <memory>
+#include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -120,6 +121,9 @@ class HistoryWriter {
   virtual Status append(const LedgerRecord& record) = 0;
   virtual Status sync() = 0;   // msync: to the disk
   virtual Status close() = 0;  // sync, and cut the file to its length
+
+  // Appends an event that happens now.
+  Status record(SourceId source, std::string_view kind, const nlohmann::json& fields);
 };
 
 // A whole history in memory. Vectors are in order of append.

@@ -4,6 +4,7 @@
 #include <mutex>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/history/codec.h"
 #include "harness/history/segment.h"
 
@@ -131,6 +132,10 @@ Result<std::unique_ptr<HistoryWriter>> HistoryWriter::create(const std::filesyst
   ERNSTFALL_CHECK(writer->begin_segment());
   ERNSTFALL_CHECK(fsync_directory(folder));
   return writer;
+}
+
+Status HistoryWriter::record(SourceId source, std::string_view kind, const nlohmann::json& fields) {
+  return append(Event{source, clock().now(), std::string(kind), dump_json(fields)});
 }
 
 }  // namespace ernstfall

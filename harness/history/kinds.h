@@ -1,4 +1,5 @@
 // kinds: the kinds of events, and what their text holds. JSON objects unless said otherwise.
+// The sentences of faults, baseline and abort come with their message id: harness/lang/stored.h.
 #pragma once
 
 #include <string_view>

@@ -8,8 +8,8 @@
 #include <algorithm>
 #include <cerrno>
 #include <cstdio>
-#include <system_error>
 
+#include "harness/core/files.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 
@@ -25,10 +25,6 @@ constexpr int kMaxDigestRequests = 3;
 long timeout_ms(Nanos timeout) {
   return static_cast<long>(std::max<std::int64_t>((timeout.count() + kNsPerMs - 1) / kNsPerMs, 0)) +
          1;
-}
-
-std::string system_text(int error_number) {
-  return std::generic_category().message(error_number);
 }
 
 // Nothing left of something that this machine has to give.
@@ -262,11 +258,8 @@ void HttpExchange::complete(CURLcode code, TimeNs now) {
     response_.untrusted = code == CURLE_PEER_FAILED_VERIFICATION ||
                           code == CURLE_SSL_PINNEDPUBKEYNOTMATCH ||
                           code == CURLE_SSL_CACERT_BADFILE;
-    response_.error = error_text(code);
     // libcurl does not quote secrets; a URL that holds one would be.
-    const std::size_t at =
-        request_.password.empty() ? std::string::npos : response_.error.find(request_.password);
-    if (at != std::string::npos) response_.error.replace(at, request_.password.size(), "***");
+    response_.error = mask_secret(error_text(code), request_.password);
   }
   done_(response_);
 }
@@ -288,7 +281,7 @@ std::string HttpExchange::error_text(CURLcode code) const {
   if (repeated_) return "the connection that was kept had been closed by the other side";
   // Without the address and the milliseconds of libcurl's own text, so that equal errors are equal.
   if (code == CURLE_COULDNT_CONNECT && (socket_errno_ != 0 || os_errno_ != 0))
-    return "no connection: " + system_text(socket_errno_ != 0 ? socket_errno_ : os_errno_);
+    return "no connection: " + errno_text(socket_errno_ != 0 ? socket_errno_ : os_errno_);
   if (code == CURLE_GOT_NOTHING) return "the connection was closed without an answer";
   return error_buffer_[0] != '\0' ? error_buffer_ : curl_easy_strerror(code);
 }

@@ -4,6 +4,7 @@
 #include <unistd.h>
 
 #include "embedded/inject.h"
+#include "harness/core/parallel.h"
 
 namespace ernstfall {
 namespace {
@@ -30,8 +31,8 @@ Status ClusterLock::ask(const std::string& node, const std::string& what,
                             {what, owner_, std::to_string(seconds)},
                             Deadline::after(nodes_.cluster().scaled(kAskLockMax)), stop));
   if (result.ok()) return {};
-  return fail_at(result.exit_code == 3 ? Errc::refused : Errc::protocol, node, "{}: {}",
-                 kClusterLock, result.summary());
+  return fail_at(result.exit_code == 3 ? Errc::refused : Errc::protocol, node,
+                 "lock of the cluster: {}", result.summary());
 }
 
 std::map<std::string, Status> ClusterLock::ask_all(const std::string& what,
@@ -39,14 +40,11 @@ std::map<std::string, Status> ClusterLock::ask_all(const std::string& what,
                                                    const std::stop_token& stop) {
   std::map<std::string, Status> answers;
   std::mutex mutex;
-  std::vector<std::jthread> threads;
-  for (const Node& node : nodes)
-    threads.emplace_back([&, name = node.name] {
-      auto answer = ask(name, what, stop);
-      const std::lock_guard lock(mutex);
-      answers.emplace(name, std::move(answer));
-    });
-  threads.clear();
+  in_parallel(nodes, [&](const Node& node) {
+    auto answer = ask(node.name, what, stop);
+    const std::lock_guard lock(mutex);
+    answers.emplace(node.name, std::move(answer));
+  });
   return answers;
 }
 

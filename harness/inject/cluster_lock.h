@@ -17,9 +17,6 @@
 
 namespace ernstfall {
 
-// What its errors begin with.
-inline constexpr std::string_view kClusterLock = "lock of the cluster";
-
 class ClusterLock {
  public:
   // "RUN-ID on HOST (pid N)": said to whoever is refused.

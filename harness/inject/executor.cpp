@@ -6,18 +6,12 @@
 
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 namespace {
 
 using std::chrono::seconds;
-
-template <typename... Ts>
-struct Overloaded : Ts... {
-  using Ts::operator()...;
-};
-template <typename... Ts>
-Overloaded(Ts...) -> Overloaded<Ts...>;
 
 // How long one power command may take, and one question to a node; both are scaled.
 constexpr Nanos kPowerTimeout = seconds(60);
@@ -194,26 +188,28 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
   return std::string(trim(state.out));
 }
 
-Result<std::string> Executor::observe(const Observation& observation, Deadline deadline,
-                                      const std::stop_token& stop) {
+Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
+                               const std::stop_token& stop) {
   while (true) {
     const bool script = std::holds_alternative<ScriptSees>(observation);
     const Nanos ask = script ? 3 * nodes_.cluster().scaled(kAskTimeout) : Nanos(kAskTimeout);
-    auto seen = check_once(observation, deadline.at_most(ask), stop);
+    auto seen = look(observation, deadline.at_most(ask), stop);
     if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key ||
         seen.error().code == Errc::auth)
       return seen;
     if (deadline.expired())
-      return fail(Errc::timeout, "{}",
-                  written(Msg::rec_expected_that, describe(observation), to_string(seen.error())));
+      return fail_with(Errc::timeout,
+                       Text(Msg::rec_expected_that,
+                            {inner(describe(observation)), inner(message_of(seen.error()))}));
     if (!sleep_until(deadline.at_most(kPollPeriod), stop))
-      return fail(Errc::cancelled, "stopped while waiting until {}", describe(observation));
+      return fail(Errc::cancelled, "stopped while waiting until {}",
+                  describe(observation).english());
   }
 }
 
-Result<std::string> Executor::check_once(const Observation& observation, Deadline deadline,
-                                         const std::stop_token& stop) {
-  const auto power_is_off = [&](const PowerIsOff& o) -> Result<std::string> {
+Result<Text> Executor::look(const Observation& observation, Deadline deadline,
+                            const std::stop_token& stop) {
+  const auto power_is_off = [&](const PowerIsOff& o) -> Result<Text> {
     Power* power = nodes_.power(o.node);
     if (power == nullptr) return fail_at(Errc::unsupported, o.node, "no power control to ask");
     ERNSTFALL_TRY(const bool on, power->is_on(deadline, stop));
@@ -222,13 +218,13 @@ Result<std::string> Executor::check_once(const Observation& observation, Deadlin
     const auto id = boot_id(o.node, deadline.at_most(seconds(2)), stop);
     if (id) return fail_at(Errc::protocol, o.node, "the node still answers over SSH");
     if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
-    return written(Msg::rec_off_and_silent, power->describe(), id.error().what);
+    return Text(Msg::rec_off_and_silent, {power->describe(), inner(diagnostic(id.error().what))});
   };
-  const auto went_down = [&](const NodeWentDown& o) -> Result<std::string> {
+  const auto went_down = [&](const NodeWentDown& o) -> Result<Text> {
     const auto id = boot_id(o.node, deadline.at_most(seconds(3)), stop);
     if (id && *id == o.boot_id_before)
       return fail_at(Errc::protocol, o.node, "the node answers, with the boot id of before");
-    if (id) return written(Msg::rec_boot_id, *id);
+    if (id) return Text(Msg::rec_boot_id, {*id});
     if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
     // One lost question is not a dead node.
     if (!sleep_until(deadline.at_most(kPollPeriod), stop))
@@ -236,10 +232,10 @@ Result<std::string> Executor::check_once(const Observation& observation, Deadlin
     const auto again = boot_id(o.node, Deadline::after(seconds(3)), stop);
     if (again && *again == o.boot_id_before)
       return fail_at(Errc::protocol, o.node, "the node missed one question and answers again");
-    return again ? written(Msg::rec_boot_id, *again)
-                 : written(Msg::rec_asked_twice, again.error().what);
+    return again ? Text(Msg::rec_boot_id, {*again})
+                 : Text(Msg::rec_asked_twice, {inner(diagnostic(again.error().what))});
   };
-  const auto is_back = [&](const NodeIsBack& o) -> Result<std::string> {
+  const auto is_back = [&](const NodeIsBack& o) -> Result<Text> {
     ERNSTFALL_TRY(const std::string id, boot_id(o.node, deadline, stop));
     if (id == o.boot_id_before && !o.accept_unchanged)
       return fail_at(Errc::protocol, o.node, "the node answers, but with the boot id of before");
@@ -251,15 +247,15 @@ Result<std::string> Executor::check_once(const Observation& observation, Deadlin
       ERNSTFALL_TRY(const std::string word, system_state(o.node, deadline, stop));
       if (again != id || word == "stopping")
         return fail_at(Errc::protocol, o.node, "the node is going down only now");
-      return written(Msg::rec_never_down);
+      return Text(Msg::rec_never_down);
     }
     // degraded: started, with a failed unit; which units failed is the residue check's question.
     ERNSTFALL_TRY(const std::string word, system_state(o.node, deadline, stop));
     if (word != "running" && word != "degraded")
       return fail_at(Errc::protocol, o.node, "the node answers, and its start-up is \"{}\"", word);
-    return written(Msg::rec_new_boot_id, id, word);
+    return Text(Msg::rec_new_boot_id, {id, word});
   };
-  const auto script_sees = [&](const ScriptSees& o) {
+  const auto script_sees = [&](const ScriptSees& o) -> Result<Text> {
     return run_script(o.node, o.token, o.script, o.args, deadline, stop);
   };
   return std::visit(Overloaded{power_is_off, went_down, is_back, script_sees}, observation);

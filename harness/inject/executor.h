@@ -34,7 +34,7 @@ class NodeSet {
 
 class Executor {
  public:
-  explicit Executor(NodeSet& nodes) : nodes_(nodes) {}
+  explicit Executor(const NodeSet& nodes) : nodes_(nodes) {}
 
   // What a script said on stdout (its first line), empty for everything else.
   Result<std::string> perform(const Action& action, const std::stop_token& stop);
@@ -48,13 +48,10 @@ class Executor {
                       const std::stop_token& stop);
   // Waits until it is seen; returns how it was seen, in words. Errc::timeout with what was seen
   // instead.
-  Result<std::string> observe(const Observation& observation, Deadline deadline,
-                              const std::stop_token& stop);
+  Result<Text> observe(const Observation& observation, Deadline deadline,
+                       const std::stop_token& stop);
   // The same question once, without waiting for a yes.
-  Result<std::string> look(const Observation& observation, Deadline deadline,
-                           const std::stop_token& stop) {
-    return check_once(observation, deadline, stop);
-  }
+  Result<Text> look(const Observation& observation, Deadline deadline, const std::stop_token& stop);
   Result<std::string> boot_id(const std::string& node, Deadline deadline,
                               const std::stop_token& stop);
 
@@ -70,10 +67,8 @@ class Executor {
   // All of its stdout.
   Result<std::string> output_of(const std::string& node, const std::string& script,
                                 const Argv& args, Deadline deadline, const std::stop_token& stop);
-  Result<std::string> check_once(const Observation& observation, Deadline deadline,
-                                 const std::stop_token& stop);
 
-  NodeSet& nodes_;
+  const NodeSet& nodes_;
 };
 
 }  // namespace ernstfall

@@ -6,6 +6,7 @@
 
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 
@@ -16,8 +17,7 @@ void Injector::event(std::string_view kind, const FaultPlan& plan, int id, const
   text.update(more);
   // The journal is what undo depends on; a history that cannot take an event (full disk) must not
   // keep the protocol from going on, and the missing event makes the verdict unknown by itself.
-  (void)history_.append(Event{run_source_, history_.clock().now(), std::string(kind),
-                              text.dump(-1, ' ', false, json::error_handler_t::replace)});
+  (void)history_.record(run_source_, kind, text);
 }
 
 Status Injector::plan_undo(const UndoEntry& entry) {
@@ -64,9 +64,9 @@ Result<std::string> perform_undo(Executor& executor, const Action& action, Deadl
 
 }  // namespace
 
-Status carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
-                      const std::stop_token& stop,
-                      const std::function<void(const std::string&)>& done) {
+Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
+                            const std::stop_token& stop, const Say& done) {
+  Text seen_by;
   const auto perform = [&](const std::vector<Action>& actions) -> Status {
     for (const Action& action : actions) {
       ERNSTFALL_TRY(const std::string said, perform_undo(executor, action, undone_by, stop));
@@ -76,8 +76,9 @@ Status carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undon
   };
   const auto observe = [&](const std::vector<Observation>& observations) -> Status {
     for (const Observation& observation : observations) {
-      ERNSTFALL_TRY(const std::string seen, executor.observe(observation, undone_by, stop));
-      done("seen: " + seen);
+      ERNSTFALL_TRY(const Text seen, executor.observe(observation, undone_by, stop));
+      done("seen: " + seen.english());
+      seen_by = clauses(seen_by, seen);
     }
     return {};
   };
@@ -85,7 +86,8 @@ Status carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undon
   ERNSTFALL_CHECK(observe(entry.confirmed ? entry.undone : accepting_unchanged(entry.undone)));
   // Only now: until the effect is proven gone the dead-man stays as a second chance.
   ERNSTFALL_CHECK(perform(entry.disarm));
-  return observe(entry.disarmed);
+  ERNSTFALL_CHECK(observe(entry.disarmed));
+  return seen_by;
 }
 
 // The local keeper for every fault; for those that a script on the node can undo, its timer as
@@ -104,9 +106,9 @@ InjectOutcome Injector::prepare(int id, const FaultPlan& plan, const std::stop_t
   InjectOutcome outcome;
   const auto prepared = [&]() -> Status {
     event(kinds::kFaultIntended, plan, id,
-          {{"intended", plan.intended},
-           {"node_fate", node_fate_name(plan.node_fate)},
-           {"traits", plan.traits.names()}});
+          put_message(
+              "intended", plan.intended,
+              {{"node_fate", node_fate_name(plan.node_fate)}, {"traits", plan.traits.names()}}));
     ERNSTFALL_CHECK(plan_undo(undo_of(id, plan)));
     // What arming leaves on the node is undone like a fault, also when it failed half-way.
     outcome.touched = plan.dead_man.has_value();
@@ -160,7 +162,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
                          outcome);
   outcome.touched = outcome.begun = true;
   TimeNs effect_from = 0;
-  std::string seen_by;
+  Text seen_by;
   const auto applied = [&]() -> Status {
     ERNSTFALL_TRY(const Began began, carry_out(plan, start, stop));
     effect_from = began.from;
@@ -174,16 +176,16 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
     event(kinds::kFaultApplied, plan, id, applied_fields);
     ERNSTFALL_CHECK(journal_.record("applied", {{"id", id}}));
     for (const Observation& observation : plan.confirm) {
-      const auto seen = executor_.observe(observation, confirm_by, stop);
-      if (!seen) return tl::unexpected(seen.error());
-      seen_by += (seen_by.empty() ? "" : "; ") + *seen;
+      ERNSTFALL_TRY(const Text seen, executor_.observe(observation, confirm_by, stop));
+      seen_by = clauses(seen_by, seen);
     }
     return {};
   }();
   if (!applied) return not_confirmed(id, plan, applied.error(), outcome);
   outcome.confirmed = true;
-  event(kinds::kFaultConfirmed, plan, id, {{"by", seen_by}, {"effect_from_ns", effect_from}});
-  (void)journal_.record("confirmed", {{"id", id}, {"by", seen_by}});
+  event(kinds::kFaultConfirmed, plan, id,
+        put_message("by", seen_by, {{"effect_from_ns", effect_from}}));
+  (void)journal_.record("confirmed", {{"id", id}, {"by", seen_by.english()}});
 }
 
 void Injector::skipped(int id, const std::string& fault, const std::string& nodes,
@@ -191,13 +193,13 @@ void Injector::skipped(int id, const std::string& fault, const std::string& node
   FaultPlan plan;
   plan.fault = fault;
   plan.node = nodes;
-  event(kinds::kFaultSkipped, plan, id, {{"why", why}});
+  event(kinds::kFaultSkipped, plan, id, put_message("why", why, {}));
 }
 
 void Injector::not_confirmed(int id, const FaultPlan& plan, const Error& error,
                              InjectOutcome& outcome) {
-  outcome.problem = to_string(error);
-  event(kinds::kFaultNotConfirmed, plan, id, {{"why", outcome.problem}});
+  outcome.problem = message_of(error);
+  event(kinds::kFaultNotConfirmed, plan, id, put_message("why", outcome.problem, {}));
 }
 
 // Its cluster fences it for what we made of it, or a watchdog does. That is what the fault led to,
@@ -218,13 +220,12 @@ Status Injector::still_held(int id, const FaultPlan& plan, const std::stop_token
     return {};
   }
   event(kinds::kFaultNotConfirmed, plan, id,
-        {{"why", written(Msg::rec_may_have_ended, to_string(proven.error()))}});
+        put_message("why", {Msg::rec_may_have_ended, {to_string(proven.error())}}, {}));
   return proven;
 }
 
-Status Injector::withdraw(int id, const FaultPlan& plan, const std::string& why,
-                          Deadline undone_by) {
-  if (!why.empty()) event(kinds::kFaultNotConfirmed, plan, id, {{"why", why}});
+Status Injector::withdraw(int id, const FaultPlan& plan, const Text& why, Deadline undone_by) {
+  if (!why.empty()) event(kinds::kFaultNotConfirmed, plan, id, put_message("why", why, {}));
   if (plan.dead_man) return undo(id, plan, false, undone_by);
   return journal_.record("clean", {{"id", id}, {"by", "it was never applied"}});
 }
@@ -235,18 +236,14 @@ Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline un
   if (plan.dead_man) dead_men_.release(plan.dead_man->token);
   UndoEntry entry = undo_of(id, plan);
   entry.confirmed = confirmed;
-  std::string seen_by;
-  const auto status =
-      carry_out_undo(executor_, entry, undone_by, {}, [&seen_by](const std::string& text) {
-        if (text.rfind("seen: ", 0) == 0) seen_by += (seen_by.empty() ? "" : "; ") + text.substr(6);
-      });
-  if (!status) {
-    event(kinds::kFaultDirty, plan, id, {{"why", to_string(status.error())}});
-    (void)mark_dirty(id, to_string(status.error()));
-    return status;
+  const auto seen = carry_out_undo(executor_, entry, undone_by, {}, [](std::string_view) {});
+  if (!seen) {
+    event(kinds::kFaultDirty, plan, id, put_message("why", message_of(seen.error()), {}));
+    (void)mark_dirty(id, to_string(seen.error()));
+    return tl::unexpected(seen.error());
   }
-  event(kinds::kFaultUndone, plan, id, {{"by", seen_by}});
-  return journal_.record("clean", {{"id", id}, {"by", seen_by}});
+  event(kinds::kFaultUndone, plan, id, put_message("by", *seen, {}));
+  return journal_.record("clean", {{"id", id}, {"by", seen->english()}});
 }
 
 }  // namespace ernstfall

@@ -12,6 +12,7 @@
 #include <stop_token>
 #include <string>
 
+#include "harness/core/say.h"
 #include "harness/faults/plan.h"
 #include "harness/history/history.h"
 #include "harness/inject/executor.h"
@@ -26,7 +27,7 @@ struct InjectOutcome {
   bool touched = false;  // something of ours may be on the node: a dead-man, or the fault
   bool begun = false;    // apply was attempted: the fault may be there, whole or in part
   bool confirmed = false;
-  std::string problem;  // why it was not applied or not confirmed
+  Text problem;  // why it was not applied or not confirmed
 };
 
 // When the targets of one step begin together, and what is known about this target's clock.
@@ -53,22 +54,15 @@ class Injector {
   // After prepare(): the fault itself, and the look at its effect.
   void apply(int id, const FaultPlan& plan, InjectOutcome& outcome, const StartSignal& start,
              Deadline confirm_by, const std::stop_token& stop);
-  // Both.
-  InjectOutcome inject(int id, const FaultPlan& plan, Deadline confirm_by,
-                       const std::stop_token& stop) {
-    InjectOutcome outcome = prepare(id, plan, stop);
-    if (outcome.problem.empty()) apply(id, plan, outcome, {}, confirm_by, stop);
-    return outcome;
-  }
   // Whether the fault could have stayed in effect until now: its dead-man was neither fired nor
   // removed, but for a restart of the node, which ends it as well. To be asked when the hold ends.
   Status still_held(int id, const FaultPlan& plan, const std::stop_token& stop);
   // For a fault that was prepared and will not be applied: takes away what arming left. Where that
   // is nothing, nothing is asked of the node. `why` is recorded; empty: prepare() has recorded it.
-  Status withdraw(int id, const FaultPlan& plan, const std::string& why, Deadline undone_by);
+  Status withdraw(int id, const FaultPlan& plan, const Text& why, Deadline undone_by);
   // Not stoppable by the user: a stopped run still has to be undone. Failure = dirty, and is
   // recorded.
-  // `confirmed` as inject() said: an effect that was seen must also be seen to go away.
+  // `confirmed` as apply() said: an effect that was seen must also be seen to go away.
   Status undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
 
   // Journals a way back that is not a fault's (the runbook's restore steps).
@@ -101,11 +95,9 @@ class Injector {
   NodeDeadMen& dead_men_;
 };
 
-// An undo and its proof; then the dead-man's end and the proof that no mark is left. In words what
-// was done and seen, through `done`; used by the injector and by heal. The error of the first step
-// that failed: nothing after it was tried.
-Status carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
-                      const std::stop_token& stop,
-                      const std::function<void(const std::string&)>& done);
+// Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. Returns what
+// was seen, or the first error, after which nothing more is tried. `done` hears each step.
+Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
+                            const std::stop_token& stop, const Say& done);
 
 }  // namespace ernstfall

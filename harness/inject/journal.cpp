@@ -6,9 +6,9 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <nlohmann/json.hpp>
 
 #include "harness/core/clock.h"
+#include "harness/core/json.h"
 
 namespace ernstfall {
 
@@ -107,17 +107,7 @@ Status Journal::record(std::string_view kind, const json& fields) {
   json line = fields;
   line["kind"] = kind;
   line["at"] = format_utc(std::chrono::system_clock::now());
-  const std::string text = line.dump(-1, ' ', false, json::error_handler_t::replace) + "\n";
-  std::size_t done = 0;
-  while (done < text.size()) {
-    const ssize_t put = ::write(fd_.get(), text.data() + done, text.size() - done);
-    if (put < 0 && errno == EINTR) continue;
-    if (put < 0) return tl::unexpected(errno_error(path_, "cannot write the journal"));
-    done += static_cast<std::size_t>(put);
-  }
-  if (::fdatasync(fd_.get()) != 0)
-    return tl::unexpected(errno_error(path_, "cannot flush the journal"));
-  return {};
+  return write_durably(fd_, path_, dump_json(line) + "\n");
 }
 
 bool JournalState::has_open_undo() const {

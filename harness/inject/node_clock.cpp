@@ -3,9 +3,9 @@
 #include "harness/inject/node_clock.h"
 
 #include <algorithm>
-#include <charconv>
 
 #include "embedded/inject.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -20,8 +20,7 @@ bool is_silence(Errc code) {
 }
 
 bool parse_whole(std::string_view digits, std::int64_t& value) {
-  const auto [end, ec] = std::from_chars(digits.data(), digits.data() + digits.size(), value);
-  return ec == std::errc() && end == digits.data() + digits.size() && value >= 0;
+  return parse_number(digits, value) && value >= 0;
 }
 
 // "1795403525.123456", with up to nine digits behind the point.

@@ -3,6 +3,7 @@
 
 #include "embedded/inject.h"
 #include "harness/core/hash.h"
+#include "harness/core/parallel.h"
 #include "harness/core/units.h"
 #include "harness/faults/node_script.h"
 
@@ -103,15 +104,13 @@ void NodeDeadMen::heartbeat(const std::stop_token& stop) {
       for (const auto& [token, armed] : armed_)
         if (armed.lost.empty()) all.push_back(armed.dead_man);
     }
-    std::vector<std::jthread> threads;
-    for (const NodeDeadMan& dead_man : all)
-      threads.emplace_back([&, dead_man] {
-        const auto status = ask(dead_man, "extend", {}, Deadline::after(fires_after_ / 2), stop);
-        if (status || status.error().code != Errc::refused) return;
-        const std::lock_guard lock(mutex_);
-        if (const auto it = armed_.find(dead_man.token); it != armed_.end())
-          it->second.lost = status.error().what;
-      });
+    in_parallel(all, [&](const NodeDeadMan& dead_man) {
+      const auto status = ask(dead_man, "extend", {}, Deadline::after(fires_after_ / 2), stop);
+      if (status || status.error().code != Errc::refused) return;
+      const std::lock_guard lock(mutex_);
+      if (const auto it = armed_.find(dead_man.token); it != armed_.end())
+        it->second.lost = status.error().what;
+    });
   }
 }
 

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "harness/core/files.h"
-#include "probes/service_request.h"
+#include "harness/http/url.h"
 
 namespace ernstfall {
 namespace {
@@ -18,12 +18,6 @@ namespace {
 constexpr std::uint64_t kMaxCertificateBytes = 64U << 10U;
 constexpr std::size_t kMaxQuoteBytes = 160;
 constexpr int kMaxRedirects = 3;
-
-std::string base64(const unsigned char* bytes, std::size_t size) {
-  std::vector<unsigned char> out(4 * ((size + 2) / 3) + 1);
-  const int length = EVP_EncodeBlock(out.data(), bytes, static_cast<int>(size));
-  return std::string(out.begin(), out.begin() + length);
-}
 
 // Of the key and not of the whole certificate: that is what libcurl compares, and only who has the
 // key can speak for the certificate.
@@ -44,7 +38,7 @@ Result<std::string> key_of_certificate(const std::string& file) {
   EVP_Digest(der, static_cast<std::size_t>(size), digest.data(), &digest_size, EVP_sha256(),
              nullptr);
   OPENSSL_free(der);
-  return "sha256//" + base64(digest.data(), digest_size);
+  return "sha256//" + base64(std::string(digest.data(), digest.data() + digest_size));
 }
 
 // Where `response` sends the same request: another path of the same host, which alone gets our
@@ -83,7 +77,7 @@ Status PowerHttp::sign(HttpRequest& request, HttpRequest::Auth auth) {
   const std::string pair = request.user + ":" + request.password;
   hide("password", request.password);
   // As it travels with basic authentication: an error page may repeat the request.
-  hide("basic", base64(reinterpret_cast<const unsigned char*>(pair.data()), pair.size()));
+  hide("basic", base64(pair));
   return {};
 }
 
@@ -124,17 +118,9 @@ void PowerHttp::hide(const std::string& name, std::string secret) {
 
 std::string PowerHttp::quote(std::string_view text) const {
   std::string line(text);
-  {
-    const std::lock_guard lock(mutex_);
-    for (const auto& [name, secret] : secrets_)
-      for (std::size_t at = 0; !secret.empty() && (at = line.find(secret, at)) != std::string::npos;
-           at += 3)
-        line.replace(at, secret.size(), "***");
-  }
-  std::replace_if(
-      line.begin(), line.end(),
-      [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
-  return elide(trim(line), kMaxQuoteBytes);
+  const std::lock_guard lock(mutex_);
+  for (const auto& [name, secret] : secrets_) line = mask_secret(line, secret);
+  return elide(trim(on_one_line(line)), kMaxQuoteBytes);
 }
 
 tl::unexpected<Error> PowerHttp::refused(const HttpResponse& response,
@@ -156,13 +142,6 @@ Result<nlohmann::json> PowerHttp::json_of(const HttpResponse& response) const {
     return fail(Errc::protocol, "answered with something that is no JSON object: \"{}\"",
                 quote(response.body));
   return document;
-}
-
-std::string json_text(const nlohmann::json& document, const std::string& pointer) {
-  const nlohmann::json::json_pointer at(pointer);
-  if (!document.contains(at)) return {};
-  const nlohmann::json& value = document.at(at);
-  return value.is_string() ? value.get<std::string>() : std::string();
 }
 
 }  // namespace ernstfall

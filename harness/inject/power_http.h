@@ -46,7 +46,4 @@ class PowerHttp {
   std::unique_ptr<HttpEngine> engine_;  // from the first request on: most runs need none
 };
 
-// The string at `pointer` ("/error/message"); empty when there is none.
-std::string json_text(const nlohmann::json& document, const std::string& pointer);
-
 }  // namespace ernstfall

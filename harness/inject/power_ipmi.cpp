@@ -49,9 +49,7 @@ class IpmiSwitch final : public PowerSwitch {
                   run_tool(argv, {{"IPMITOOL_PASSWORD", password}, {"IPMI_PASSWORD", password}},
                            "ipmitool", deadline, stop));
     if (result.ok()) return std::move(result.out);
-    for (std::string* text : {&result.out, &result.err})
-      for (std::size_t at = 0; (at = text->find(password, at)) != std::string::npos; at += 3)
-        text->replace(at, password.size(), "***");
+    for (std::string* text : {&result.out, &result.err}) *text = mask_secret(*text, password);
     return tool_failure(
         result, {{"insufficient resources", Errc::unreachable, "has no session left for us"},
                  {"unauthorized role", Errc::auth, "this user may not do this"},

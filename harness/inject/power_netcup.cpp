@@ -2,9 +2,10 @@
 // offline refresh token (of the device flow of its Keycloak) gives access tokens of five minutes.
 #include <algorithm>
 #include <mutex>
-#include <nlohmann/json.hpp>
 #include <optional>
 
+#include "harness/core/json.h"
+#include "harness/http/url.h"
 #include "harness/inject/power_http.h"
 
 namespace ernstfall {
@@ -18,18 +19,6 @@ constexpr const char* kNetcupApi = "/scp-core/api/v1";
 constexpr Nanos kTokenMargin = std::chrono::seconds(30);
 constexpr std::int64_t kMaxTokenSeconds = 3600;
 constexpr Nanos kTaskPause = std::chrono::milliseconds(500);
-
-// Of application/x-www-form-urlencoded.
-std::string form_encode(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '.' || c == '_';
-    out += plain ? std::string(1, c)
-                 : fmt::format("%{:02X}", static_cast<unsigned>(static_cast<unsigned char>(c)));
-  }
-  return out;
-}
 
 // UUIDs of tasks become part of a path.
 bool is_task_id(std::string_view text) {
@@ -53,7 +42,7 @@ class NetcupSwitch final : public PowerSwitch {
     // The whole of it is null when the host of the server does not tell.
     if (server.contains("serverLiveInfo") && server["serverLiveInfo"].is_null())
       return PowerState::changing;
-    const std::string state = json_text(server, "/serverLiveInfo/state");
+    const std::string state = json_text_at(server, {"serverLiveInfo", "state"});
     for (const char* running : {"RUNNING", "BLOCKED", "PAUSED", "PMSUSPENDED", "CRASHED"})
       if (state == running) return PowerState::on;
     if (state == "SHUTOFF") return PowerState::off;
@@ -71,7 +60,7 @@ class NetcupSwitch final : public PowerSwitch {
                       Json{{"state", on ? "ON" : "OFF"}}.dump(), deadline, stop));
     if (response.status != 200 && response.status != 202) return refused(response);
     const Json task = Json::parse(response.body, nullptr, false);
-    return await_task(task.is_object() ? json_text(task, "/uuid") : std::string(), deadline, stop);
+    return await_task(json_text_at(task, {"uuid"}), deadline, stop);
   }
 
   std::string describe() const override { return "netcup server " + http_.config().server; }
@@ -83,7 +72,8 @@ class NetcupSwitch final : public PowerSwitch {
 
   tl::unexpected<Error> refused(const HttpResponse& response) const {
     const Json document = Json::parse(response.body, nullptr, false);
-    const std::string said = document.is_object() ? json_text(document, "/message") : response.body;
+    const std::string said =
+        document.is_object() ? json_text_at(document, {"message"}) : response.body;
     if (response.status == 404)
       return fail(Errc::usage, "this account has no server {}: {}", http_.config().server,
                   http_.quote(said));
@@ -120,22 +110,22 @@ class NetcupSwitch final : public PowerSwitch {
     }
     ERNSTFALL_TRY(const std::string refresh, read_secret(http_.config().secret));
     http_.hide("refresh token", refresh);
-    http_.hide("refresh token in a form", form_encode(refresh));
+    http_.hide("refresh token in a form", percent_encode(refresh));
     ERNSTFALL_TRY(HttpRequest request, http_.request("POST", kNetcupToken));
     request.headers = {"Content-Type: application/x-www-form-urlencoded",
                        "Accept: application/json"};
-    request.body = "grant_type=refresh_token&client_id=scp&refresh_token=" + form_encode(refresh);
+    request.body =
+        "grant_type=refresh_token&client_id=scp&refresh_token=" + percent_encode(refresh);
     const Deadline asked_at = Deadline::after(Nanos::zero());
     ERNSTFALL_TRY(const HttpResponse response, http_.send(std::move(request), deadline, stop));
     const Json document = Json::parse(response.body, nullptr, false);
     if (response.status == 400 || response.status == 401) {
-      const std::string error =
-          document.is_object() ? json_text(document, "/error_description") : "";
+      const std::string error = json_text_at(document, {"error_description"});
       return fail(Errc::auth, "the refresh token is refused: {}",
                   http_.quote(error.empty() ? response.body : error));
     }
     if (response.status != 200) return http_.refused(response, response.body);
-    std::string token = document.is_object() ? json_text(document, "/access_token") : std::string();
+    std::string token = json_text_at(document, {"access_token"});
     if (token.empty() || token.find_first_of(" \t\r\n") != std::string::npos)
       // Not quoted: it may be a token that we failed to understand.
       return fail(Errc::protocol, "the answer to the refresh token holds no access token");
@@ -163,10 +153,10 @@ class NetcupSwitch final : public PowerSwitch {
         return tl::unexpected(response.error());
       if (!response || response->status != 200) break;
       const Json task = Json::parse(response->body, nullptr, false);
-      const std::string state = task.is_object() ? json_text(task, "/state") : std::string();
+      const std::string state = json_text_at(task, {"state"});
       if (state == "ERROR" || state == "CANCELED" || state == "ROLLBACK") {
-        std::string said = json_text(task, "/responseError/message");
-        if (said.empty()) said = json_text(task, "/message");
+        std::string said = json_text_at(task, {"responseError", "message"});
+        if (said.empty()) said = json_text_at(task, {"message"});
         return fail(Errc::refused, "the task ended as {}: {}", state, http_.quote(said));
       }
       if (state == "FINISHED" || patience.expired()) break;

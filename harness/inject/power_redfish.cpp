@@ -1,7 +1,7 @@
 // power_redfish: switches power through a management controller that speaks Redfish.
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/inject/power_http.h"
 
 namespace ernstfall {
@@ -25,7 +25,7 @@ class RedfishSwitch final : public PowerSwitch {
     ERNSTFALL_TRY(const Json system, read_system(deadline, stop));
     if (system.contains("PowerState") && system["PowerState"].is_null())
       return PowerState::changing;  // the schema's word for "not known"
-    const std::string state = json_text(system, "/PowerState");
+    const std::string state = json_text_at(system, {"PowerState"});
     if (state == "On" || state == "Paused") return PowerState::on;
     if (state == "Off") return PowerState::off;
     if (state == "PoweringOn" || state == "PoweringOff") return PowerState::changing;
@@ -40,7 +40,7 @@ class RedfishSwitch final : public PowerSwitch {
     const Json& reset = system.at(action);
     ERNSTFALL_TRY(const Json allowed, allowed_types(reset, deadline, stop));
     ERNSTFALL_TRY(const std::string type, reset_type(allowed, on));
-    const std::string target = json_text(reset, "/target");
+    const std::string target = json_text_at(reset, {"target"});
     if (!is_path(target))
       return fail(Errc::protocol, "the target of ComputerSystem.Reset is no path: \"{}\"",
                   http_.quote(target));
@@ -86,7 +86,7 @@ class RedfishSwitch final : public PowerSwitch {
       return std::string("; nor is there a list of systems: is the url right?");
     std::vector<std::string> names;
     for (const Json& member : document["Members"]) {
-      std::string path = json_text(member, "/@odata.id");
+      std::string path = json_text_at(member, {"@odata.id"});
       if (path.ends_with('/')) path.pop_back();
       if (names.size() < kMaxNamedSystems && !path.empty())
         names.push_back(path.substr(path.rfind('/') + 1));
@@ -99,15 +99,15 @@ class RedfishSwitch final : public PowerSwitch {
   Result<Json> allowed_types(const Json& reset, Deadline deadline, const std::stop_token& stop) {
     const auto beside = reset.find("ResetType@Redfish.AllowableValues");
     if (beside != reset.end() && beside->is_array()) return *beside;
-    const std::string info = json_text(reset, "/@Redfish.ActionInfo");
+    const std::string info = json_text_at(reset, {"@Redfish.ActionInfo"});
     if (!is_path(info)) return Json();
     ERNSTFALL_TRY(HttpRequest request, http_.request("GET", info));
     ERNSTFALL_TRY(const HttpResponse response, ask(std::move(request), deadline, stop));
     const Json document = Json::parse(response.body, nullptr, false);
     if (response.status == 200 && document.is_object() && document.contains("Parameters"))
       for (const Json& parameter : document["Parameters"])
-        if (json_text(parameter, "/Name") == "ResetType" && parameter.contains("AllowableValues") &&
-            parameter["AllowableValues"].is_array())
+        if (json_text_at(parameter, {"Name"}) == "ResetType" &&
+            parameter.contains("AllowableValues") && parameter["AllowableValues"].is_array())
           return parameter["AllowableValues"];
     return Json();
   }
@@ -127,8 +127,9 @@ class RedfishSwitch final : public PowerSwitch {
   static std::string explanation(const HttpResponse& response) {
     const Json document = Json::parse(response.body, nullptr, false);
     if (!document.is_object()) return response.body;
-    const std::string detailed = json_text(document, "/error/@Message.ExtendedInfo/0/Message");
-    return detailed.empty() ? json_text(document, "/error/message") : detailed;
+    const auto& details = json_at(document, {"error", "@Message.ExtendedInfo"});
+    const std::string detailed = details.empty() ? "" : json_text_at(details.front(), {"Message"});
+    return detailed.empty() ? json_text_at(document, {"error", "message"}) : detailed;
   }
 
   PowerHttp http_;

@@ -1,4 +1,4 @@
-// recorded: finds the sentence of ours that a text of the history is.
+// recorded: recognizes the English sentences that runs stored before they stored ids (stored.h).
 #include <algorithm>
 #include <array>
 #include <optional>
@@ -8,10 +8,51 @@
 namespace ernstfall {
 namespace {
 
-constexpr std::array kRecorded{
-#define MESSAGE(id, english, german) Msg::id,
-#include "harness/lang/recorded.inc"
-#undef MESSAGE
+// Frozen: rewording recorded.inc must not change how an old run is read. The first match counts, so
+// a narrow sentence stands before a wide one.
+constexpr std::pair<Msg, std::string_view> kOldSentences[]{
+    {Msg::rec_stopped_by_user, "stopped by the user"},
+    {Msg::rec_clear_held,
+     "the answer is clear after {0} runs: all held, and their times lie close together"},
+    {Msg::rec_clear_violated,
+     "the answer is clear after {0} runs: all violated, and their times lie close together"},
+    {Msg::rec_run_dirty, "run {0} is dirty"},
+    {Msg::rec_harness_ended, "it has not ended, or the harness was killed"},
+    {Msg::rec_could_not_begin, "could not begin: {0}"},
+    {Msg::rec_nothing_touched, "there is no steady state to disturb, so nothing was touched"},
+    {Msg::rec_not_steady, "there is no steady state to disturb, so nothing was touched: {0}"},
+    {Msg::rec_redundancy_late, "redundancy was not restored in time: {0}"},
+    {Msg::rec_not_stable_again, "the service did not become stable again in time"},
+    {Msg::rec_volume_gave_up, "the service cannot come back by itself: no write is taken by {0}"},
+    {Msg::rec_guard, "stopped by a guard: {0}"},
+    {Msg::rec_guard_split_brain, "split_brain: DRBD says {0}"},
+    {Msg::rec_guard_down, "service_down_for: no service probe was answered for {0}"},
+    {Msg::rec_guard_errors, "service_error_rate: {0} of the answers of the last {1} were bad"},
+    {Msg::rec_no_schedule, "the soak has no schedule: {0}"},
+    {Msg::rec_no_way_back, "the runbook's way back cannot be journalled, so it was not begun: {0}"},
+    {Msg::rec_not_seen, "the fault was not seen to take effect: {0}"},
+    {Msg::rec_may_have_ended, "the fault may have ended before its time: {0}"},
+    {Msg::rec_other_target, "another target of the same step could not be prepared"},
+    {Msg::rec_not_applied, "{0} was not applied: {1}"},
+    {Msg::rec_failing, "{0} is failing: {1}"},
+    {Msg::rec_good_for, "{0} is good for {1} only"},
+    {Msg::rec_not_asked_for, "{0} has not been asked for {1}"},
+    {Msg::rec_nobody_watches, "no probe watches the service"},
+    {Msg::rec_expected_that, "expected that {0}; instead: {1}"},
+    {Msg::rec_no_answer_in, "no answer in {0}"},
+    {Msg::rec_power_says_off, "the power control says off, and {0} does not answer"},
+    {Msg::rec_off_and_silent, "{0}: off; SSH: {1}"},
+    {Msg::rec_boot_id, "boot id changed to {0}"},
+    {Msg::rec_asked_twice, "SSH, asked twice: {0}"},
+    {Msg::rec_never_down, "SSH answers and the boot id is that of before: it never went down"},
+    {Msg::rec_new_boot_id, "SSH answers with new boot id {0}, system {1}"},
+    {Msg::rec_cut_power_for, "cut the power of {0} and give it back after {1}"},
+    {Msg::rec_cut_power, "cut the power of {0}: nothing is flushed, nobody is told"},
+    {Msg::rec_panic, "panic the kernel of {0} from inside"},
+    {Msg::rec_reset, "reset {0} from inside"},
+    {Msg::rec_reboot_at_once, "reboot {0} at once, without stopping its services"},
+    {Msg::rec_reboot, "reboot {0} in good order"},
+    {Msg::rec_no_node_in_time, "no node answered in time"},
 };
 
 // "1 min 41.2 s": digits, marks and the units of times and sizes.
@@ -71,8 +112,8 @@ TextValue said_again(const std::string& value) {
 }  // namespace
 
 Text recorded(const std::string& english) {
-  for (const Msg id : kRecorded) {
-    const auto values = match(all_messages()[static_cast<std::size_t>(id)].english, english);
+  for (const auto& [id, sentence] : kOldSentences) {
+    const auto values = match(sentence, english);
     if (!values) continue;
     Text text(id);
     for (const std::string& value : *values) text.values.push_back(said_again(value));

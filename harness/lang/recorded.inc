@@ -1,5 +1,5 @@
-// recorded: sentences that a run writes into its history, as recorded() finds them there. The first
-// one that fits counts, so a narrow one stands before a wide one.
+// recorded: sentences that a run stores by id (stored.h). Reword them freely, but keep each id and
+// the order of its values: they are in run folders.
 MESSAGE(rec_stopped_by_user, "stopped by the user", "vom Benutzer angehalten")
 MESSAGE(rec_clear_held, "the answer is clear after {0} runs: all held, and their times lie close together", "nach {0} Läufen ist die Antwort klar: alle hielten, und ihre Zeiten liegen dicht beieinander")
 MESSAGE(rec_clear_violated, "the answer is clear after {0} runs: all violated, and their times lie close together", "nach {0} Läufen ist die Antwort klar: alle verletzten eine Erwartung, und ihre Zeiten liegen dicht beieinander")

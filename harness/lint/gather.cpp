@@ -2,11 +2,11 @@
 #include "harness/lint/gather.h"
 
 #include <algorithm>
-#include <mutex>
 #include <thread>
 
 #include "embedded/lint.h"
 #include "harness/cluster/kubernetes_object.h"
+#include "harness/core/parallel.h"
 
 namespace ernstfall {
 namespace {
@@ -33,31 +33,6 @@ Answers ask(Remote* remote, std::string_view program, const Argv& args, Deadline
   return Answers(std::string_view(result->out));
 }
 
-// In the order of the cluster file, whoever answered first.
-template <typename T>
-void in_order(std::vector<T>& all, const Cluster& cluster) {
-  const auto place = [&cluster](const T& one) { return cluster.find_node(one.node); };
-  std::sort(all.begin(), all.end(),
-            [&place](const T& a, const T& b) { return place(a) < place(b); });
-}
-
-// Each question in a thread of its own; what they learn comes in one at a time.
-class Questions {
- public:
-  template <typename Ask, typename Keep>
-  void at_once(Ask ask, Keep keep) {
-    threads_.emplace_back([this, ask, keep] {
-      auto learnt = ask();
-      const std::lock_guard lock(mutex_);
-      keep(std::move(learnt));
-    });
-  }
-
- private:
-  std::mutex mutex_;
-  std::vector<std::jthread> threads_;
-};
-
 }  // namespace
 
 LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline deadline,
@@ -69,38 +44,31 @@ LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline 
     return ask(remote(node), program, args, deadline, stop);
   };
   {
-    Questions questions;
-    for (const Node& node : cluster.nodes)
-      questions.at_once(
-          [&, name = node.name] {
-            const double from = seconds_since_1970();
-            const Answers said = answers(name, embedded::host_sh, {});
-            return host_facts(name, said, {from, seconds_since_1970()});
-          },
-          [&](HostFacts host) { facts.hosts.push_back(std::move(host)); });
-    if (cluster.drbd)
-      for (const std::string& name : cluster.drbd->nodes)
-        questions.at_once(
-            [&, name] {
-              return drbd_facts(name, *cluster.drbd,
-                                answers(name, embedded::drbd_sh, {cluster.drbd->resource}));
-            },
-            [&](DrbdFacts drbd) { facts.drbd.push_back(std::move(drbd)); });
-    for (const std::string& name : nodes_with_api_key(cluster))
-      questions.at_once(
-          [&, name] { return k8s_facts(name, cluster, answers(name, embedded::k8s_sh, {})); },
-          [&](K8sFacts k8s) { facts.k8s.push_back(std::move(k8s)); });
-    if (cluster.service)
-      questions.at_once(
-          [&] {
-            const Deadline answered = deadline.at_most(cluster.scaled(kAskServiceMax));
-            return ask_service(*cluster.service, answered.remaining(), stop);
-          },
-          [&](ServiceFacts service) { facts.service = std::move(service); });
+    const std::jthread drbd([&] {
+      std::vector<std::string> names;  // in the order of the cluster file's nodes
+      for (const Node& node : cluster.nodes)
+        if (cluster.runs_drbd(node.name)) names.push_back(node.name);
+      facts.drbd = in_parallel(names, [&](const std::string& name) {
+        return drbd_facts(name, *cluster.drbd,
+                          answers(name, embedded::drbd_sh, {cluster.drbd->resource}));
+      });
+    });
+    const std::jthread k8s([&] {
+      const std::vector<std::string> names = nodes_with_api_key(cluster);
+      facts.k8s = in_parallel(names, [&](const std::string& name) {
+        return k8s_facts(name, cluster, answers(name, embedded::k8s_sh, {}));
+      });
+    });
+    const std::jthread service([&] {
+      const Nanos timeout = deadline.at_most(cluster.scaled(kAskServiceMax)).remaining();
+      if (cluster.service) facts.service = ask_service(*cluster.service, timeout, stop);
+    });
+    facts.hosts = in_parallel(cluster.nodes, [&](const Node& node) {
+      const double from = seconds_since_1970();
+      const Answers said = answers(node.name, embedded::host_sh, {});
+      return host_facts(node.name, said, {from, seconds_since_1970()});
+    });
   }
-  in_order(facts.hosts, cluster);
-  in_order(facts.drbd, cluster);
-  in_order(facts.k8s, cluster);
   return facts;
 }
 

@@ -23,11 +23,6 @@ std::string without_escapes(const std::string& text) {
   return plain;
 }
 
-bool begins_with_any(std::string_view text, std::initializer_list<std::string_view> beginnings) {
-  return std::any_of(beginnings.begin(), beginnings.end(),
-                     [text](std::string_view one) { return text.starts_with(one); });
-}
-
 // Whether it is trouble of the node's when it is full. Those of containers and sessions are not.
 bool is_of_the_node(const MountFacts& mount) {
   if (mount.device.starts_with("/dev/") || mount.place == "/") return true;
@@ -36,17 +31,10 @@ bool is_of_the_node(const MountFacts& mount) {
            (mount.place.starts_with("/var/") && !mount.place.starts_with("/var/lib/"));
   static constexpr std::array<std::string_view, 4> kDisks{"zfs", "btrfs", "bcachefs", "ubifs"};
   return std::find(kDisks.begin(), kDisks.end(), mount.type) != kDisks.end() &&
-         !begins_with_any(mount.place, {"/var/lib/docker/", "/var/lib/containers/", "/run/"});
+         !starts_with_any(mount.place, {"/var/lib/docker/", "/var/lib/containers/", "/run/"});
 }
 
 }  // namespace
-
-std::vector<std::string> words_of(std::string line) {
-  std::replace(line.begin(), line.end(), '\t', ' ');
-  std::vector<std::string> words = split(line, ' ');
-  std::erase(words, "");
-  return words;
-}
 
 std::optional<MountFacts> parse_mount(const std::string& line) {
   const std::vector<std::string> words = words_of(line);
@@ -92,7 +80,7 @@ bool MountFacts::has(std::string_view option) const {
 std::optional<bool> HostFacts::lies_on_drbd(const MountFacts& mount) const {
   const std::string source =
       mount.type == "zfs" ? mount.device.substr(0, mount.device.find('/')) : mount.device;
-  if (!begins_with_any(source, {"/dev/", "UUID=", "LABEL=", "PARTUUID=", "PARTLABEL="}) &&
+  if (!starts_with_any(source, {"/dev/", "UUID=", "LABEL=", "PARTUUID=", "PARTLABEL="}) &&
       mount.type != "zfs")
     return false;
   if (!on_drbd) return std::nullopt;

@@ -9,8 +9,6 @@
 
 namespace ernstfall {
 
-std::vector<std::string> words_of(std::string line);
-
 // A line of /proc/mounts or fstab; nullopt: it mounts nothing.
 std::optional<MountFacts> parse_mount(const std::string& line);
 // "Filesystem blocks used free 97% place", of file systems whose end is trouble of the node's.

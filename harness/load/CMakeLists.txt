@@ -1,3 +1,3 @@
-ernstfall_module(load ernstfall_lang ernstfall_history ernstfall_http ernstfall_remote ernstfall_cluster
+ernstfall_module(load ernstfall_history ernstfall_http ernstfall_remote ernstfall_cluster
                  ernstfall_scenario ernstfall_probes)
 ernstfall_embed(load canary.pl)

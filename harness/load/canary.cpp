@@ -12,7 +12,6 @@
 #include <thread>
 
 #include "harness/history/kinds.h"
-#include "harness/lang/messages.h"
 #include "harness/load/group_sync.h"
 
 namespace ernstfall {
@@ -57,7 +56,7 @@ class LiveCanary final : public BlockCanary {
     for (const auto& [node, trouble] : trouble_)
       why += fmt::format("{}{}: {}", why.empty() ? "" : "; ", node, trouble);
     return fail(Errc::refused, "the block canary could not begin: {}",
-                why.empty() ? written(Msg::rec_no_node_in_time) : why);
+                why.empty() ? "no node answered in time" : why);
   }
 
   void pause() override {
@@ -107,8 +106,7 @@ class LiveCanary final : public BlockCanary {
                    Deadline deadline, const std::stop_token& stop);
 
   void event(std::string_view kind, const Json& fields) {
-    note(history_.append(Event{source_, history_.clock().now(), std::string(kind),
-                               fields.dump(-1, ' ', false, Json::error_handler_t::replace)}));
+    note(history_.record(source_, kind, fields));
   }
   void note(const Status& status) {
     if (!status) note_error(status.error());
@@ -238,7 +236,7 @@ std::string LiveCanary::take_lines(LineStream& stream, const CanaryNode& node,
     if (!*line) return last_words.empty() ? "the writer ended: " + stream.summary() : last_words;
     if (const auto ack = parse_canary_ack(**line); ack && begun) {
       if (ack->seq >= file.first && ack->seq < file.first + file.blocks) take_ack(*ack);
-    } else if (line->value().rfind("begin ", 0) == 0 && !begun) {
+    } else if (line->value().starts_with("begin ") && !begun) {
       begun = true;
       Json fields{{"node", node.name}, {"device", line->value().substr(6)}};
       {

@@ -4,9 +4,9 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <charconv>
 
 #include "embedded/load.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -20,12 +20,6 @@ RemoteCommand run_canary(std::string_view mode, const CanaryPlace& place, const 
   command.stdin_text = embedded::canary_pl;
   command.max_output_bytes = kMaxAnswerBytes;
   return command;
-}
-
-template <typename T>
-bool to_number(const std::string& text, T& value) {
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
-  return ec == std::errc() && end == text.data() + text.size() && !text.empty();
 }
 
 // What follows the first `words` words of a line.
@@ -78,7 +72,7 @@ RemoteCommand canary_remove(const CanaryPlace& place) {
 
 std::string canary_refusal(std::string_view output) {
   for (const std::string& line : split(output, '\n'))
-    if (line.rfind("refused ", 0) == 0) return line.substr(8);
+    if (line.starts_with("refused ")) return line.substr(8);
   return {};
 }
 
@@ -86,7 +80,7 @@ std::optional<CanaryMount> parse_canary_mount(std::string_view output) {
   for (const std::string& line : split(output, '\n')) {
     const std::vector<std::string> words = split(line, ' ');
     CanaryMount mount;
-    if (words.size() != 4 || words[0] != "mounted" || !to_number(words[3], mount.free_bytes))
+    if (words.size() != 4 || words[0] != "mounted" || !parse_number(words[3], mount.free_bytes))
       continue;
     mount.device = words[1];
     mount.fs_type = words[2];
@@ -98,8 +92,8 @@ std::optional<CanaryMount> parse_canary_mount(std::string_view output) {
 std::optional<CanaryAck> parse_canary_ack(std::string_view line) {
   const std::vector<std::string> words = split(line, ' ');
   CanaryAck ack;
-  if (words.size() != 4 || words[0] != "ack" || !to_number(words[1], ack.seq) ||
-      !to_number(words[2], ack.issued_us) || !to_number(words[3], ack.took_us))
+  if (words.size() != 4 || words[0] != "ack" || !parse_number(words[1], ack.seq) ||
+      !parse_number(words[2], ack.issued_us) || !parse_number(words[3], ack.took_us))
     return std::nullopt;
   return ack;
 }
@@ -109,12 +103,12 @@ std::vector<CanaryFound> parse_canary_found(std::string_view output) {
   for (const std::string& line : split(output, '\n')) {
     const std::vector<std::string> words = split(line, ' ');
     int number = 0;
-    if (words.size() < 2 || !to_number(words[1], number)) continue;
+    if (words.size() < 2 || !parse_number(words[1], number)) continue;
     if (words[0] == "file" && words.size() == 3) {
       found_of(all, number).how = words[2];
     } else if (words[0] == "run" && words.size() == 5) {
       CanaryRun run{words[2], 0, 0};
-      if (to_number(words[3], run.from) && to_number(words[4], run.to))
+      if (parse_number(words[3], run.from) && parse_number(words[4], run.to))
         found_of(all, number).runs.push_back(std::move(run));
     } else if (words[0] == "saw") {
       found_of(all, number).saw = rest_of(line, 2);

@@ -2,9 +2,9 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
 #include "harness/core/hash.h"
+#include "harness/core/json.h"
 #include "harness/notify/encode.h"
 #include "harness/notify/notify.h"
 
@@ -69,7 +69,7 @@ std::string below(std::string url, const std::string& path) {
 }
 
 std::string dumped(const NotifyJson& json) {
-  return json.dump(-1, ' ', false, NotifyJson::error_handler_t::replace);
+  return dump_json(json);
 }
 
 // The same for start and end of a night.

@@ -4,44 +4,30 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
+
+#include "harness/core/json.h"
+#include "harness/core/text.h"
+#include "harness/http/url.h"
 
 namespace ernstfall {
-namespace {
-
-bool is_plain(char c) {
-  return (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') || c == '-' ||
-         c == '.' || c == '_' || c == '~';
-}
-
-std::string encode_with(char mark, std::string_view value) {
-  std::string out;
-  for (const char c : value)
-    out += is_plain(c) ? std::string(1, c)
-                       : fmt::format("{}{:02X}", mark, static_cast<unsigned char>(c));
-  return out;
-}
-
-}  // namespace
 
 std::string encode_for_url(std::string_view value) {
-  return encode_with('%', value);
+  return percent_encode(value);
 }
 
 std::string encode_for_header(std::string_view value) {
-  std::string line(value);
   // A line break would begin a header of its own.
-  std::replace_if(
-      line.begin(), line.end(),
-      [](char c) { return static_cast<unsigned char>(c) < 0x20 || c == 0x7F; }, ' ');
+  std::string line = on_one_line(std::string(value));
   const bool ascii = std::all_of(line.begin(), line.end(),
                                  [](char c) { return static_cast<unsigned char>(c) < 0x80; });
-  return ascii ? line : "=?UTF-8?Q?" + encode_with('=', line) + "?=";
+  if (ascii) return line;
+  line = percent_encode(line);
+  std::replace(line.begin(), line.end(), '%', '=');
+  return "=?UTF-8?Q?" + line + "?=";
 }
 
 std::string encode_for_json(std::string_view value) {
-  const std::string quoted =
-      nlohmann::json(value).dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  const std::string quoted = dump_json(nlohmann::json(value));
   return quoted.substr(1, quoted.size() - 2);
 }
 

@@ -13,11 +13,8 @@ namespace {
 std::string said(std::string_view text, const std::string& secret) {
   std::string line(text);
   for (const std::string& hidden : {secret, encode_for_url(secret)})
-    for (std::size_t at = 0; !hidden.empty() && (at = line.find(hidden, at)) != std::string::npos;)
-      line.replace(at, hidden.size(), "***");
-  std::replace_if(
-      line.begin(), line.end(), [](char c) { return static_cast<unsigned char>(c) < 0x20; }, ' ');
-  line = elide(trim(line), 160);
+    line = mask_secret(line, hidden);
+  line = elide(trim(on_one_line(line)), 160);
   return line.empty() ? line : ": " + line;
 }
 

@@ -1,7 +1,7 @@
 // process: runs local programs. The only place that uses Boost.Process.
 //
-//   run_process   start -> feed stdin -> collect output (bounded) -> wait for *exit* -> drain ->
-//   result LocalProcess  a program that goes on: read its lines, write to it, end it
+//   run_process   start -> feed stdin -> collect output (bounded) -> wait for *exit* -> drain
+//   LocalProcess  a program that goes on: read its lines, write to it, end it
 //
 // Each child gets a process group of its own, and on deadline or stop the whole group is killed. A
 // grandchild that keeps stdout open does not delay the result: after exit, draining is bounded.

@@ -1,8 +1,8 @@
 // process_table: tells a process from a later one that was given the same pid.
-#include <charconv>
 #include <filesystem>
 
 #include "harness/core/files.h"
+#include "harness/core/text.h"
 #include "harness/process/process.h"
 
 namespace ernstfall {
@@ -35,9 +35,7 @@ Result<StatLine> read_stat(int pid) {
   for (const auto& [field, value] :
        {std::pair{kGroupField, &line.group}, std::pair{kThreadsField, &line.threads},
         std::pair{kStartField, &line.start_ticks}}) {
-    const std::string& digits = fields[field - kStateField];
-    const auto [end, ec] = std::from_chars(digits.data(), digits.data() + digits.size(), *value);
-    if (ec != std::errc() || end != digits.data() + digits.size())
+    if (!parse_number(fields[field - kStateField], *value))
       return fail_at(Errc::protocol, path, "not in the known form");
   }
   return line;
@@ -64,11 +62,8 @@ bool process_alive(int pid, std::uint64_t start_ticks) {
 bool process_group_alive(int group) {
   std::error_code ec;
   for (const auto& entry : std::filesystem::directory_iterator("/proc", ec)) {
-    const std::string name = entry.path().filename().string();
     int pid = 0;
-    if (std::from_chars(name.data(), name.data() + name.size(), pid).ptr !=
-        name.data() + name.size())
-      continue;
+    if (!parse_number(entry.path().filename().string(), pid)) continue;
     const Result<StatLine> line = read_stat(pid);
     if (line && line->group == static_cast<std::uint64_t>(group) && !has_ended(*line)) return true;
   }

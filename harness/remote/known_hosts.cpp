@@ -23,36 +23,6 @@ std::string_view take_field(std::string_view& line) {
   return word;
 }
 
-std::string in_small_letters(std::string_view text) {
-  std::string small(text);
-  std::transform(small.begin(), small.end(), small.begin(),
-                 [](unsigned char c) { return static_cast<char>(std::tolower(c)); });
-  return small;
-}
-
-// "*" is any text, "?" any character.
-bool fits(std::string_view pattern, std::string_view text) {
-  std::size_t star = std::string_view::npos;  // the last one, and where its text ended
-  std::size_t end = 0;
-  std::size_t p = 0;
-  std::size_t t = 0;
-  while (t < text.size()) {
-    if (p < pattern.size() && pattern[p] == '*') {
-      star = p++;
-      end = t;
-    } else if (p < pattern.size() && (pattern[p] == '?' || pattern[p] == text[t])) {
-      ++p;
-      ++t;
-    } else if (star != std::string_view::npos) {
-      p = star + 1;
-      t = ++end;
-    } else {
-      return false;
-    }
-  }
-  return pattern.find_first_not_of('*', p) == std::string_view::npos;
-}
-
 // "|1|SALT|HASH": the name's HMAC-SHA1.
 bool is_hash_of(std::string_view hashed, std::string_view host) {
   const std::vector<std::string> parts = split(hashed, '|');
@@ -73,9 +43,9 @@ bool is_hash_of(std::string_view hashed, std::string_view host) {
 bool names_host(std::string_view names, std::string_view host) {
   if (names.starts_with('|')) return is_hash_of(names, host);
   bool named = false;
-  for (const std::string& part : split(in_small_letters(names), ',')) {
+  for (const std::string& part : split(lower_case(names), ',')) {
     const bool is_negated = part.starts_with('!');
-    if (!fits(std::string_view(part).substr(is_negated ? 1 : 0), host)) continue;
+    if (!matches_glob(std::string_view(part).substr(is_negated ? 1 : 0), host)) continue;
     if (is_negated) return false;
     named = true;
   }
@@ -88,7 +58,7 @@ std::string keyscan_hint(const std::string& host, int port, const std::string& k
 }
 
 KnownHosts::KnownHosts(const std::vector<std::string>& files, std::string host, int port)
-    : host_(in_small_letters(host)),
+    : host_(lower_case(host)),
       port_(port),
       hint_(keyscan_hint(host, port, files.empty() ? "~/.ssh/known_hosts" : files.front())) {
   for (const std::string& file : files)

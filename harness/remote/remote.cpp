@@ -7,7 +7,6 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "embedded/remote.h"
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh_key_file.h"
 #include "harness/remote/trace.h"
@@ -86,21 +85,6 @@ Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Ar
   command.stdin_text = script;
   command.max_output_bytes = 1U << 16U;
   return remote.exec(command, deadline, stop);
-}
-
-Status put_file(Remote& remote, const std::string& path, std::string_view content,
-                const std::string& mode, Deadline deadline, const std::stop_token& stop) {
-  if (path.empty() || path.front() != '/')
-    return fail_at(Errc::usage, path, "not an absolute path on the node");
-  // A connection that breaks looks like the end of the input to the node: the size tells.
-  RemoteCommand command;
-  command.argv = {"sh", "-c", std::string(embedded::put_file_sh), "sh",
-                  path, mode, std::to_string(content.size())};
-  command.stdin_text = content;
-  ERNSTFALL_TRY(const ExecResult result, remote.exec(command, deadline, stop));
-  if (!result.ok())
-    return fail_at(Errc::io, remote.describe(), "cannot write {}: {}", path, result.summary());
-  return {};
 }
 
 Result<ControlPath> ssh_connection(Remote& remote, Deadline deadline, const std::stop_token& stop) {

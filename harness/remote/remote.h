@@ -87,6 +87,7 @@ class LineStream {
 struct ControlPath {
   std::string source;  // our address: "10.77.0.1", or that of a jump host
   int port = 22;       // of the node's SSH server: behind a router another one than we asked for
+  bool operator==(const ControlPath&) const = default;
 };
 
 class Remote {
@@ -124,9 +125,5 @@ Result<std::string> exec_ok(Remote& remote, const Argv& argv, Deadline deadline,
 // Any exit code is a result.
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,
                                Deadline deadline, const std::stop_token& stop);
-// Writes a file on the node atomically (temporary file, sync, mv; only when all of it arrived).
-// `path` is absolute, `mode` as for chmod; content travels on stdin.
-Status put_file(Remote& remote, const std::string& path, std::string_view content,
-                const std::string& mode, Deadline deadline, const std::stop_token& stop);
 
 }  // namespace ernstfall

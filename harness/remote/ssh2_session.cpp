@@ -12,7 +12,6 @@
 #include <cerrno>
 #include <cstring>
 #include <mutex>
-#include <system_error>
 
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh2_diagnosis.h"
@@ -25,10 +24,6 @@ constexpr std::size_t kFirstBytes = 32768;
 constexpr int kSilencePeriods = 3;  // sign-of-life periods until a node counts as gone
 constexpr int kMaxFreeAttempts = 1000;
 constexpr std::string_view kUseOpenssh = "leave out `transport`, or use `transport: openssh`";
-
-std::string errno_text(int number) {
-  return std::generic_category().message(number);
-}
 
 void set_option(int fd, int level, int name, int value) {
   ::setsockopt(fd, level, name, &value, sizeof value);

@@ -44,7 +44,6 @@ class Ssh2Session {
   // The other side has closed or the network gave up, though we have not read it yet.
   bool lost() const;
 
-  SteadyTime last_receive() const { return last_receive_; }
   void forget_silence() { last_receive_ = std::chrono::steady_clock::now(); }
   // Asks for a sign of life when nothing came for a while; Errc::unreachable when none came.
   Status keep_alive();

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <mutex>
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "embedded/run.h"
+#include "harness/core/parallel.h"
 #include "harness/core/units.h"
 #include "harness/run/state_script.h"
 
@@ -64,27 +64,23 @@ ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline de
   const Cluster& cluster = nodes.cluster();
   const auto write_seconds =
       std::chrono::duration_cast<std::chrono::seconds>(cluster.scaled(kWriteMax)).count();
-  {
-    std::vector<std::jthread> threads;
-    for (const Node& node : cluster.nodes) {
-      if (depth == StateDepth::replicas && !cluster.runs_drbd(node.name)) continue;
-      threads.emplace_back([&, name = node.name] {
-        RemoteCommand command;
-        command.argv = {"sh", "-s", std::string(depth_name(depth)),
-                        cluster.runs_drbd(name) ? cluster.drbd->resource : "",
-                        std::to_string(write_seconds)};
-        command.stdin_text = embedded::state_sh;
-        const auto result = nodes.remote(name)->exec(command, deadline, stop);
-        const std::lock_guard lock(mutex);
-        if (!result)
-          state.unreachable[name] = result.error().what;
-        else if (!result->ok())
-          state.unreachable[name] = "its state cannot be read: " + result->summary();
-        else
-          state.nodes[name] = parse_sections(result->out, cluster.drbd);
-      });
-    }
-  }
+  in_parallel(cluster.nodes, [&](const Node& node) {
+    const std::string& name = node.name;
+    if (depth == StateDepth::replicas && !cluster.runs_drbd(name)) return;
+    RemoteCommand command;
+    command.argv = {"sh", "-s", std::string(depth_name(depth)),
+                    cluster.runs_drbd(name) ? cluster.drbd->resource : "",
+                    std::to_string(write_seconds)};
+    command.stdin_text = embedded::state_sh;
+    const auto result = nodes.remote(name)->exec(command, deadline, stop);
+    const std::lock_guard lock(mutex);
+    if (!result)
+      state.unreachable[name] = result.error().what;
+    else if (!result->ok())
+      state.unreachable[name] = "its state cannot be read: " + result->summary();
+    else
+      state.nodes[name] = parse_sections(result->out, cluster.drbd);
+  });
   return state;
 }
 

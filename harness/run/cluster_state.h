@@ -17,7 +17,7 @@
 namespace ernstfall {
 
 struct NodeState {
-  // Section -> text; see kScript for the names, and residue.h for how they are compared.
+  // Section -> text; see state.sh for the names, and residue.h for how they are compared.
   std::map<std::string, std::string> sections;
   std::string canaries;    // folders of block canaries; not compared
   std::string lock_owner;  // who has the lock of the cluster; not compared

@@ -105,20 +105,20 @@ Status check_last_copy(const PlannedStep& step, const ClusterState& state, const
               step.step.fault, names(held.copies), cluster.drbd->resource);
 }
 
-std::string stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now) {
+Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now) {
   if (conditions.split_brain)
     if (const std::string line = board.split_brain(); !line.empty())
-      return written(Msg::rec_guard_split_brain, line);
+      return Text(Msg::rec_guard_split_brain, {line});
   if (conditions.service_down_for)
     if (const auto since = board.service_down_since();
         since && Nanos(now - *since) >= *conditions.service_down_for)
-      return written(Msg::rec_guard_down, format_duration(Nanos(now - *since)));
+      return Text(Msg::rec_guard_down, {duration_value(Nanos(now - *since))});
   if (conditions.service_error_rate) {
     const ErrorRateCondition& rate = *conditions.service_error_rate;
     if (const auto percent = board.service_error_percent(now, rate.over);
         percent && *percent > rate.above_percent)
-      return written(Msg::rec_guard_errors, fmt::format("{:.1f} %", *percent),
-                     format_duration(rate.over));
+      return Text(Msg::rec_guard_errors,
+                  {FigureValue{fmt::format("{:.1f} %", *percent)}, duration_value(rate.over)});
   }
   return {};
 }

@@ -32,6 +32,6 @@ bool takes_a_copy(const PlannedStep& step, const Cluster& cluster);
 Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster);
 
 // Why a run in progress must end its fault; empty: it may go on.
-std::string stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now);
+Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now);
 
 }  // namespace ernstfall

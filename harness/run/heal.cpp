@@ -4,16 +4,15 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "embedded/run.h"
 #include "harness/core/units.h"
 #include "harness/http/engine.h"
 #include "harness/inject/cluster_lock.h"
 #include "harness/inject/injector.h"
 #include "harness/inject/reboot_lock.h"
 #include "harness/run/cluster_state.h"
-#include "harness/run/heal_runs.h"
 #include "harness/run/run_folder.h"
-#include "harness/run/sweep.h"
-#include "harness/run/watch.h"
+#include "harness/run/traffic.h"
 #include "probes/service_folder.h"
 
 namespace ernstfall {
@@ -50,15 +49,12 @@ class Healer {
     say(fmt::format("undoing {}; a node that does not answer is waited for, {} at most", entry.what,
                     format_duration(at_most)));
     (void)journal.record("undoing", {{"id", entry.id}, {"healed_by", options_.by}});
-    const auto dirty = [&](const Error& error) {
-      (void)journal.record("dirty", {{"id", entry.id}, {"why", to_string(error)}});
-      problem(entry.what + ": " + to_string(error));
-      return false;
-    };
-    const auto status = carry_out_undo(executor_, entry, Deadline::after(at_most), stop_,
-                                       [this](const std::string& text) { done(text); });
-    if (!status) return dirty(status.error());
-    return true;
+    const auto seen = carry_out_undo(executor_, entry, Deadline::after(at_most), stop_,
+                                     [this](std::string_view text) { done(std::string(text)); });
+    if (seen) return true;
+    (void)journal.record("dirty", {{"id", entry.id}, {"why", to_string(seen.error())}});
+    problem(entry.what + ": " + to_string(seen.error()));
+    return false;
   }
 
   bool mark_clean(const UndoEntry& entry, Journal& journal) {
@@ -106,13 +102,17 @@ class Healer {
     (void)journal.record("lock-released", json{{"healed_by", options_.by}});
   }
 
-  // Our marks on a node, whoever left them.
+  // Undoes every fault whose dead-man files are on the node, whoever left them. Marks without such files
+  // (nft tables, tc filters, links, units, files) are removed by name. Idempotent.
   void sweep(const std::string& node) {
     const Deadline deadline = Deadline::after(nodes_.cluster().scaled(kSweepMax));
-    const auto swept = sweep_marks(*nodes_.remote(node), deadline, stop_);
+    const auto swept = exec_script(*nodes_.remote(node), embedded::sweep_sh, {}, deadline, stop_);
     if (!swept) return problem(node + ": " + to_string(swept.error()));
-    for (const std::string& text : swept->done) done(node + ": " + text);
-    for (const std::string& text : swept->problems) problem(node + ": " + text);
+    if (!swept->ok()) return problem(node + ": the marks cannot be swept: " + swept->summary());
+    for (const std::string& line : split(swept->out, '\n')) {
+      if (line.starts_with("done ")) done(node + ": " + line.substr(5));
+      if (line.starts_with("problem ")) problem(node + ": " + line.substr(8));
+    }
   }
 
   bool wait_for_redundancy() {
@@ -145,6 +145,36 @@ class Healer {
   const std::stop_token& stop_;
   HealReport report;
 };
+
+// Once every node answers and none has a mark, the faults of an older run are proven undone. What else
+// it owes only `heal RUN` can prove.
+Status close_faults(const std::filesystem::path& run, HealReport& report) {
+  ERNSTFALL_TRY(const auto lock, FileLock::try_lock(run_lock_path(run)));
+  if (!lock) return fail(Errc::refused, "somebody is at work on this run");
+  ERNSTFALL_TRY(const JournalState state, read_journal(run));
+  ERNSTFALL_TRY(Journal journal, Journal::open(run));
+  std::vector<std::string> closed;
+  std::vector<std::string> left;
+  for (const UndoEntry& entry : state.undos) {
+    if (entry.clean) continue;
+    if (entry.stage != UndoEntry::Stage::fault) {
+      left.push_back(entry.stage == UndoEntry::Stage::restore
+                         ? "the way back of its runbook"
+                         : "that the cluster is as it was before it");
+      continue;
+    }
+    ERNSTFALL_CHECK(journal.record("clean", {{"id", entry.id}, {"healed_by", "heal --cluster"}}));
+    closed.push_back(entry.what);
+  }
+  if (!closed.empty())
+    report.done.push_back(
+        fmt::format("{}: closed in its journal: {}", run.string(), join(closed, ", ")));
+  if (!left.empty())
+    report.problems.push_back(fmt::format("{}: this does not prove {}; first: ernstfall heal {}",
+                                          run.string(), join(left, ", nor "),
+                                          shell_quote_word(run.string())));
+  return {};
+}
 
 Result<std::optional<FileLock>> lock_run(const std::filesystem::path& run_folder,
                                          const HealOptions& options, const std::stop_token& stop) {
@@ -237,7 +267,9 @@ Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& optio
   healer.wait_for_redundancy();
   const std::size_t done = healer.report.done.size();
   if (!options.runs_root.empty() && healer.report.clean())
-    close_healed_runs(options.runs_root, cluster.name, healer.report);
+    for (const auto& run : unhealed_runs(options.runs_root, cluster.name))
+      if (const auto closed = close_faults(run, healer.report); !closed)
+        healer.report.problems.push_back(run.string() + ": " + to_string(closed.error()));
   if (healer.report.done.size() > done || !healer.report.clean()) healer.report.was_clean = false;
   lock.release();
   return healer.report;

@@ -37,7 +37,7 @@ struct HealOptions {
 
 // Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
 // then the runbook's way back; then compares the cluster with its state before the run.
-// Errc::conflict-like refusals (Errc::refused) when the run is still in progress.
+// Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop);
 

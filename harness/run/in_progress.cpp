@@ -57,4 +57,9 @@ Error run_from_elsewhere(const std::string& cluster, const std::string& owner) {
                {}};
 }
 
+bool is_another_run(const Error& error) {
+  return error.what.starts_with(kAnotherRun) ||
+         (error.code == Errc::refused && error.what.starts_with("lock of the cluster"));
+}
+
 }  // namespace ernstfall

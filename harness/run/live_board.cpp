@@ -6,6 +6,7 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 
@@ -92,23 +93,24 @@ std::vector<SourceView> LiveBoard::views() const {
   return views;
 }
 
-std::string LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
+Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
   const std::lock_guard lock(mutex_);
   bool any = false;
   for (const auto& [id, view] : views_) {
     if (!view.is_service()) continue;
     any = true;
     if (!view.good_since)
-      return written(Msg::rec_failing, view.source.name,
-                     view.last_detail.empty() ? "no answer yet" : view.last_detail);
+      return Text(Msg::rec_failing, {view.source.name, inner(view.last_detail.empty()
+                                                                 ? "no answer yet"
+                                                                 : diagnostic(view.last_detail))});
     if (const TimeNs good_for = view.good_until - view.good_from; good_for < stable_ns)
-      return written(Msg::rec_good_for, view.source.name, format_duration(Nanos(good_for)));
+      return Text(Msg::rec_good_for, {view.source.name, duration_value(Nanos(good_for))});
     // A probe that went silent proves nothing about now.
     if (now - view.last_ended > 5 * view.source.period_ns + view.source.timeout_ns)
-      return written(Msg::rec_not_asked_for, view.source.name,
-                     format_duration(Nanos(now - view.last_ended)));
+      return Text(Msg::rec_not_asked_for,
+                  {view.source.name, duration_value(Nanos(now - view.last_ended))});
   }
-  return any ? std::string() : written(Msg::rec_nobody_watches);
+  return any ? Text() : Text(Msg::rec_nobody_watches);
 }
 
 bool LiveBoard::service_stable(TimeNs now, TimeNs stable_ns) const {

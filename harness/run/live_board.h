@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "harness/history/history.h"
+#include "harness/lang/text.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -52,7 +53,7 @@ class LiveBoard final : public HistoryWriter {
   // Stable again: one of them was bad after `moment`, or still was.
   bool service_recovered(TimeNs moment, TimeNs now, TimeNs stable_ns) const;
   // The first service source that is not stable, in words; empty when all are.
-  std::string service_trouble(TimeNs now, TimeNs stable_ns) const;
+  Text service_trouble(TimeNs now, TimeNs stable_ns) const;
   std::uint64_t acknowledged_writes() const;
   // Since when every service source is bad without a break; nullopt: one is not, or there is none.
   std::optional<TimeNs> service_down_since() const;

@@ -2,21 +2,33 @@
 #include "harness/run/preflight.h"
 
 #include <algorithm>
-#include <array>
 
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
-#include "harness/run/runbook.h"
 #include "harness/run/state_script.h"
 #include "harness/run/targets.h"
-#include "harness/run/watch.h"
+#include "harness/run/traffic.h"
 
 namespace ernstfall {
 namespace {
 
 constexpr std::uintmax_t kMinFreeBytes = 256ULL << 20U;
+
+Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
+                                                  const Cluster& cluster) {
+  std::vector<RemoteAction> actions;
+  for (const OperatorStep& step : steps) {
+    ERNSTFALL_TRY(const std::vector<std::string> nodes, resolve_targets(step.on, cluster));
+    if (nodes.size() != 1)
+      return fail(Errc::usage, "operator step \"{}\": \"{}\" names {} nodes; expected one",
+                  step.name, step.on, nodes.size());
+    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false});
+  }
+  return actions;
+}
 
 Status check_free_space(const std::filesystem::path& runs_root) {
   ERNSTFALL_CHECK(make_directories(runs_root));
@@ -33,13 +45,10 @@ Status check_free_space(const std::filesystem::path& runs_root) {
 // Until it has started it changes the node: settings of the kernel, rules, mounts. Later nobody could tell them from a
 // fault's. Empty: none is starting.
 std::string starting_kubernetes(const NodeState& node) {
-  static constexpr std::array<std::string_view, 4> kUnits{"k3s", "rke2", "k0s", "kubelet"};
   const auto units = node.sections.find("units");
   if (units == node.sections.end()) return {};
   for (const std::string& line : split(units->second, '\n'))
-    if (line.ends_with(kStartingUnit) &&
-        std::any_of(kUnits.begin(), kUnits.end(),
-                    [&line](std::string_view unit) { return line.starts_with(unit); }))
+    if (line.ends_with(kStartingUnit) && starts_with_any(line, {"k3s", "rke2", "k0s", "kubelet"}))
       return line.substr(0, line.find(' '));
   return {};
 }
@@ -84,22 +93,29 @@ Status check_primary(const ClusterState& state, const Scenario& scenario, const 
 
 }  // namespace
 
-Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::uint64_t seed,
-                              const std::stop_token& stop) {
-  Executor executor(const_cast<NodeSet&>(nodes));
+Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t seed,
+                   const std::stop_token& stop) {
+  Executor executor(nodes);
   const Cluster& cluster = nodes.cluster();
-  PlannedStep planned{step, {}};
+  const FaultStep& step = planned.step;
   ERNSTFALL_TRY(const std::vector<std::string> targets, choose_targets(nodes, step, seed, stop));
-  for (const std::string& target : targets) {
+  planned.plans.resize(targets.size());
+  planned.planned_for.resize(targets.size());
+  for (std::size_t i = 0; i < targets.size(); ++i) {
+    const std::string& target = targets[i];
     const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
     ERNSTFALL_TRY(const std::string boot_id, executor.boot_id(target, deadline, stop));
-    FaultTarget facts{*cluster.find_node(target), boot_id, &cluster, make_token(), {}};
-    if (const auto control = nodes.remote(target)->control_path(deadline, stop)) {
-      facts.control = *control;
-    } else if (control.error().code != Errc::unsupported) {
+    const auto control = nodes.remote(target)->control_path(deadline, stop);
+    if (!control && control.error().code != Errc::unsupported)
       return tl::unexpected(control.error());
+    const PlannedStep::Target now{target, boot_id, control.value_or(ControlPath{})};
+    FaultPlan& plan = planned.plans[i];
+    if (planned.planned_for[i] != now) {
+      const FaultTarget facts{*cluster.find_node(target), boot_id, &cluster, make_token(),
+                              now.control};
+      ERNSTFALL_TRY(plan, plan_fault(facts, step));
+      planned.planned_for[i] = now;
     }
-    ERNSTFALL_TRY(FaultPlan plan, plan_fault(facts, step));
     for (const Observation& wanted : plan.preconditions)
       if (const auto yes = executor.look(wanted, deadline, stop); !yes)
         return fail_at(Errc::refused, step.on_place.empty() ? step.fault : step.on_place,
@@ -111,8 +127,14 @@ Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::
                        "the node answers over SSH, but its power control says that it is off: "
                        "they speak of different machines");
     }
-    planned.plans.push_back(std::move(plan));
   }
+  return {};
+}
+
+Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::uint64_t seed,
+                              const std::stop_token& stop) {
+  PlannedStep planned{step, {}};
+  ERNSTFALL_CHECK(update_plan(nodes, planned, seed, stop));
   return planned;
 }
 
@@ -221,11 +243,11 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
           step.repeat > 1
               ? fmt::format(", {} times with {} between", step.repeat, format_duration(step.pause))
               : "",
-          plan.intended);
+          plan.intended.english());
       for (const Action& action : plan.apply) add("apply", describe(action));
-      for (const Observation& seen : plan.confirm) add("confirm", describe(seen));
+      for (const Observation& seen : plan.confirm) add("confirm", describe(seen).english());
       for (const Action& action : plan.undo) add("undo", describe(action));
-      for (const Observation& seen : plan.undone) add("prove", describe(seen));
+      for (const Observation& seen : plan.undone) add("prove", describe(seen).english());
       if (plan.dead_man)
         add("dead-man",
             fmt::format("timer ernstfall-{} on {}, fires after {} without a heartbeat "

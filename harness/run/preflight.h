@@ -20,6 +20,14 @@ namespace ernstfall {
 struct PlannedStep {
   FaultStep step;
   std::vector<FaultPlan> plans;  // one per target
+  // What each plan depends on.
+  struct Target {
+    std::string node;
+    std::string boot_id;
+    ControlPath control;
+    bool operator==(const Target&) const = default;
+  };
+  std::vector<Target> planned_for = {};
 };
 
 // One entry of a soak's schedule, and why it would be skipped if it began now.
@@ -46,6 +54,11 @@ struct PreflightResult {
 // those of preflight(). The seed decides which node "one" and "majority" mean.
 Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::uint64_t seed,
                               const std::stop_token& stop);
+
+// Asks targets and preconditions again, just before a step begins. Its plans stay, unless a target has
+// moved or restarted, or is reached by another path.
+Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t seed,
+                   const std::stop_token& stop);
 
 // Errc::refused or usage for what the files ask for and must not; Errc::unreachable for a cluster
 // that is not fit for a test now (a node away, a replica behind, a mark of an earlier run left, no

@@ -12,7 +12,7 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/load/ledger.h"
-#include "harness/run/watch.h"
+#include "harness/run/traffic.h"
 #include "probes/http_probe.h"
 #include "probes/reach_engine.h"
 #include "probes/schedule.h"
@@ -27,7 +27,7 @@ using std::chrono::seconds;
 // Files are named after their source: above every source of a run, so that no name is used twice.
 constexpr SourceId kFirstTrialSource = 1'000'000;
 constexpr Nanos kRemoveMax = seconds(5);  // scaled
-// So many periods has a baseline at least: ten answers prove a steady state, and the last ones are still on their way.
+// The shortest baseline, in probe periods: ten answers prove a steady state, and a few are in flight.
 constexpr int kBaselinePeriods = 14;
 
 // Keeps no sample: only what is on its way, and what went wrong.
@@ -147,7 +147,7 @@ class TrialHistory final : public HistoryWriter {
 };
 
 // What a ledger does to the service, without its book.
-class LedgerQuestion final : public Probe {
+class LedgerQuestion final : public HttpProbe {
  public:
   static Result<std::unique_ptr<Probe>> make(const ProbeContext& context, const LoadSpec& load,
                                              const std::string& name) {
@@ -160,39 +160,24 @@ class LedgerQuestion final : public Probe {
     spec.timeout = load.timeout;
     ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, nullptr));
     return std::unique_ptr<Probe>(
-        new LedgerQuestion(context, source, spec, *service, std::move(put), load.size_bytes));
+        new LedgerQuestion(context, source, spec, std::move(put), load.size_bytes));
   }
 
-  SourceId source() const override { return slots_.source(); }
-  Status start() override {
-    return make_service_folder(context_.http, service_, context_.run_id,
-                               start_patience(context_.cluster, timeout_), context_.stop,
-                               context_.say);
-  }
+  Status start() override { return make_folder(); }
   void fire(TimeNs scheduled) override {
     const std::string name = fmt::format("rate{}", source());
     HttpRequest put = put_;
     put.url = webdav_url(service_,
                          fmt::format("{}/{}-{}", run_folder(context_.run_id), name, ++written_));
     put.body = ledger_body(context_.run_id, name, written_, size_bytes_);
-    slots_.ask(scheduled, std::move(put), judge_stored);
+    ask(scheduled, std::move(put), judge_stored);
   }
-  void stop() override { slots_.drain(); }
 
  private:
   LedgerQuestion(const ProbeContext& context, SourceId source, const ProbeSpec& spec,
-                 const ServiceConfig& service, HttpRequest put, std::uint64_t size_bytes)
-      : context_(context),
-        service_(service),
-        timeout_(spec.timeout),
-        slots_(context, source, spec),
-        put_(std::move(put)),
-        size_bytes_(size_bytes) {}
+                 HttpRequest put, std::uint64_t size_bytes)
+      : HttpProbe(context, source, spec), put_(std::move(put)), size_bytes_(size_bytes) {}
 
-  const ProbeContext context_;
-  const ServiceConfig& service_;
-  const Nanos timeout_;
-  HttpSlots slots_;
   const HttpRequest put_;
   const std::uint64_t size_bytes_;
   std::uint64_t written_ = 0;
@@ -367,9 +352,7 @@ Result<Scenario> fit_rates(const Cluster& cluster, const Scenario& scenario,
     ERNSTFALL_TRY(const ServiceCapacity capacity, find_capacity(questions, trial, stop));
     ERNSTFALL_TRY(const std::vector<double> rates_hz, rates_within(questions, capacity));
     const nlohmann::json found = rates_json(questions, capacity, rates_hz);
-    ERNSTFALL_CHECK(history.append(
-        Event{run, history.clock().now(), std::string(kinds::kRates),
-              found.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)}));
+    ERNSTFALL_CHECK(history.record(run, kinds::kRates, found));
     say_lowered(questions, rates_hz, capacity, say);
     Scenario fitted = scenario;
     take_rates(questions, rates_hz, fitted);

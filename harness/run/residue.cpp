@@ -2,7 +2,6 @@
 #include "harness/run/residue.h"
 
 #include <algorithm>
-#include <array>
 #include <iterator>
 #include <nlohmann/json.hpp>
 #include <optional>
@@ -19,34 +18,24 @@ namespace {
 
 using Lines = std::vector<std::string>;
 
-bool begins_with_any(std::string_view text, std::span<const std::string_view> prefixes) {
-  return std::any_of(prefixes.begin(), prefixes.end(),
-                     [text](std::string_view prefix) { return text.rfind(prefix, 0) == 0; });
-}
-
 // Chains and tables that Kubernetes (kube-proxy, CNI plugins), Docker, Podman, libvirt and fail2ban
 // keep.
 bool is_managed_chain(std::string_view name) {
-  static constexpr std::array<std::string_view, 10> kPrefixes{
-      "f2b-",  "KUBE-",   "CNI-",     "DOCKER",   "LIBVIRT_",
-      "cali-", "CILIUM_", "FLANNEL-", "NETAVARK", "WEAVE-"};
-  return begins_with_any(name, kPrefixes);
+  return starts_with_any(name, {"f2b-", "KUBE-", "CNI-", "DOCKER", "LIBVIRT_", "cali-", "CILIUM_",
+                                "FLANNEL-", "NETAVARK", "WEAVE-"});
 }
 bool is_managed_table(std::string_view name) {
-  static constexpr std::array<std::string_view, 8> kPrefixes{
-      "f2b-", "kube-", "cni", "docker-", "libvirt_", "flannel-", "netavark", "calico"};
-  return begins_with_any(name, kPrefixes);
+  return starts_with_any(
+      name, {"f2b-", "kube-", "cni", "docker-", "libvirt_", "flannel-", "netavark", "calico"});
 }
 
 // Interfaces of pods, containers and guests, and the bridges and tunnels that connect them.
 bool is_managed_link(std::string_view name) {
-  static constexpr std::array<std::string_view, 15> kPrefixes{
-      "veth",    "cni",    "flannel",   "cali",        "vxlan.calico",
-      "cilium_", "lxc",    "kube-ipvs", "kube-bridge", "nodelocaldns",
-      "weave",   "docker", "podman",    "virbr",       "vnet"};
   constexpr std::size_t kDockerNetwork = 15;  // "br-" and twelve hex digits
-  return begins_with_any(name, kPrefixes) ||
-         (name.size() == kDockerNetwork && name.rfind("br-", 0) == 0 &&
+  return starts_with_any(
+             name, {"veth", "cni", "flannel", "cali", "vxlan.calico", "cilium_", "lxc", "kube-ipvs",
+                    "kube-bridge", "nodelocaldns", "weave", "docker", "podman", "virbr", "vnet"}) ||
+         (name.size() == kDockerNetwork && name.starts_with("br-") &&
           name.find_first_not_of("0123456789abcdef", 3) == std::string_view::npos);
 }
 
@@ -59,41 +48,22 @@ bool is_of_a_pod(std::string_view path, std::string_view pods, std::string_view 
 }
 
 bool is_managed_path(std::string_view path) {
-  static constexpr std::array<std::string_view, 5> kPrefixes{
-      "/var/lib/kubelet/pods/", "/var/lib/kubelet/plugins/", "/var/lib/docker/",
-      "/var/lib/containers/", "/run/"};
-  return begins_with_any(path, kPrefixes) ||
+  return starts_with_any(path, {"/var/lib/kubelet/pods/", "/var/lib/kubelet/plugins/",
+                                "/var/lib/docker/", "/var/lib/containers/", "/run/"}) ||
          is_of_a_pod(path, "/pods/", "/volume", "/plugins/kubernetes.io/");
 }
 
 bool is_managed_unit(std::string_view name) {
-  static constexpr std::array<std::string_view, 4> kPrefixes{
-      "var-lib-kubelet-pods-", "var-lib-kubelet-plugins-", "var-lib-docker-",
-      "var-lib-containers-"};
-  return begins_with_any(name, kPrefixes) ||
+  return starts_with_any(name, {"var-lib-kubelet-pods-", "var-lib-kubelet-plugins-",
+                                "var-lib-docker-", "var-lib-containers-"}) ||
          is_of_a_pod(name, "-pods-", "-volume", "-plugins-kubernetes.io-");
 }
 // Runs while somebody is logged in, asks for it, or a timer wants it.
 bool comes_and_goes(std::string_view name) {
-  static constexpr std::array<std::string_view, 18> kPrefixes{"user@",
-                                                              "user-runtime-dir@",
-                                                              "ssh@",
-                                                              "sshd@",
-                                                              "dbus.",
-                                                              "dbus-broker.",
-                                                              "polkit.",
-                                                              "packagekit.",
-                                                              "udisks2.",
-                                                              "fwupd",
-                                                              "apt-daily",
-                                                              "anacron.",
-                                                              "logrotate.",
-                                                              "man-db.",
-                                                              "fstrim.",
-                                                              "e2scrub",
-                                                              "systemd-hostnamed.",
-                                                              "systemd-timedated."};
-  return begins_with_any(name, kPrefixes);
+  return starts_with_any(
+      name, {"user@", "user-runtime-dir@", "ssh@", "sshd@", "dbus.", "dbus-broker.", "polkit.",
+             "packagekit.", "udisks2.", "fwupd", "apt-daily", "anacron.", "logrotate.", "man-db.",
+             "fstrim.", "e2scrub", "systemd-hostnamed.", "systemd-timedated."});
 }
 
 // The word after `key`; empty: there is none.
@@ -133,13 +103,13 @@ Lines nft_lines(std::string_view text) {
     } else if (raw.rfind("\t\t", 0) != 0) {
       block = title;
       // What is in a set or map of others comes and goes: addresses that were banned for a while.
-      skip_block = block.rfind("chain ", 0) == 0 ? is_managed_chain(block.substr(6))
-                                                 : table.find("ernstfall_") == std::string::npos;
+      skip_block = block.starts_with("chain ") ? is_managed_chain(block.substr(6))
+                                               : table.find("ernstfall_") == std::string::npos;
     } else {
       const bool calls_managed = is_managed_chain(word_after(line, "jump ")) ||
                                  is_managed_chain(word_after(line, "goto "));
       // A chain that lets everything pass, with nothing in it, changes nothing.
-      const bool hook = line.rfind("type ", 0) == 0 && line.find("policy accept") != line.npos;
+      const bool hook = line.starts_with("type ") && line.find("policy accept") != line.npos;
       if (!skip_table && !skip_block && !calls_managed && !hook)
         lines.push_back(table + ", " + block + ": " + line);
     }

@@ -1,7 +1,8 @@
 // runner: one run from plan to collected evidence. The verdict is not made here but from the
 // history.
 //
-//   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> collect
+//   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> verify
+//   -> collect
 //
 // Whatever happens after the first touch (a failed step, a stop by the user, an error of our own),
 // every fault that was touched is undone and proven before run_scenario() returns.

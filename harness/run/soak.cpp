@@ -6,6 +6,7 @@
 
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
+#include "harness/run/targets.h"
 
 namespace ernstfall {
 namespace {
@@ -28,6 +29,12 @@ class Draw {
     constexpr Nanos kGrain = std::chrono::milliseconds(100);
     const auto steps = static_cast<std::size_t>((range.max - range.min) / kGrain);
     return range.min + kGrain * static_cast<std::int64_t>(below(steps + 1));
+  }
+  std::string nodes(const Candidate& candidate) {
+    const Selector& selector = candidate.selector;
+    if (selector.asks_nodes()) return candidate.pick->on;
+    const bool all = selector.pick == Selector::Pick::all;
+    return join(all ? selector.candidates : draw_targets(selector, random_), ",");
   }
 
  private:
@@ -52,22 +59,6 @@ Result<std::vector<Candidate>> candidates_of(const Soak& soak, const Cluster& cl
   return all;
 }
 
-std::string draw_nodes(const Candidate& candidate, Draw& draw) {
-  const Selector& selector = candidate.selector;
-  if (selector.asks_nodes()) return candidate.pick->on;
-  std::vector<std::string> left = selector.candidates;
-  if (selector.pick == Selector::Pick::all) return join(left, ",");
-  const std::size_t wanted = selector.pick == Selector::Pick::one ? 1 : left.size() / 2 + 1;
-  std::vector<std::string> chosen;
-  while (chosen.size() < wanted) {
-    const auto at = static_cast<std::ptrdiff_t>(draw.below(left.size()));
-    chosen.push_back(left[static_cast<std::size_t>(at)]);
-    left.erase(left.begin() + at);
-  }
-  std::sort(chosen.begin(), chosen.end());
-  return join(chosen, ",");
-}
-
 }  // namespace
 
 Result<std::vector<SoakEntry>> soak_schedule(const Soak& soak, const Cluster& cluster,
@@ -84,7 +75,7 @@ Result<std::vector<SoakEntry>> soak_schedule(const Soak& soak, const Cluster& cl
       entry.pause = draw.within(soak.between);
       const Candidate& candidate = candidates[draw.below(candidates.size())];
       entry.step.fault = std::string(candidate.type->name);
-      entry.step.on = draw_nodes(candidate, draw);
+      entry.step.on = draw.nodes(candidate);
       entry.step.params = candidate.pick->params;
       entry.step.hold = draw.within(soak.hold);
       entry.step.place = candidate.pick->place;

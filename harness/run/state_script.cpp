@@ -2,7 +2,6 @@
 #include "harness/run/state_script.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
 #include "harness/core/text.h"
@@ -22,10 +21,8 @@ bool is_own_table(const std::vector<std::string>& words) {
 
 // Units of sessions and devices come and go by themselves.
 bool is_lasting(const std::string& unit) {
-  constexpr std::array kPassing{"ernstfall-", "user@",     "session-", "systemd-",
-                                "run-",       "modprobe@", "dev-",     "sys-"};
-  return std::none_of(kPassing.begin(), kPassing.end(),
-                      [&](const char* prefix) { return unit.starts_with(prefix); });
+  return !starts_with_any(
+      unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@", "dev-", "sys-"});
 }
 
 void add_unit(Sections& sections, const std::vector<std::string>& words) {

@@ -4,11 +4,11 @@
 #include <algorithm>
 #include <mutex>
 #include <random>
-#include <thread>
 
 #include "embedded/run.h"
 #include "harness/cluster/kubernetes_object.h"
 #include "harness/core/hash.h"
+#include "harness/core/parallel.h"
 #include "harness/run/cluster_state.h"
 
 namespace ernstfall {
@@ -73,16 +73,12 @@ Result<std::vector<std::string>> service_node(const NodeSet& nodes,
   active.insert(active.end(), cluster.service->units.begin(), cluster.service->units.end());
   std::vector<std::string> running;
   std::mutex mutex;
-  {
-    std::vector<std::jthread> threads;
-    for (const std::string& name : candidates)
-      threads.emplace_back([&, name] {
-        const auto answer = nodes.remote(name)->exec({.argv = active}, deadline, stop);
-        if (!answer || !answer->ok()) return;  // 0: at least one of the units is active
-        const std::lock_guard lock(mutex);
-        running.push_back(name);
-      });
-  }
+  in_parallel(candidates, [&](const std::string& name) {
+    const auto answer = nodes.remote(name)->exec({.argv = active}, deadline, stop);
+    if (!answer || !answer->ok()) return;  // 0: at least one of the units is active
+    const std::lock_guard lock(mutex);
+    running.push_back(name);
+  });
   if (running.size() == 1) return running;
   std::sort(running.begin(), running.end());
   return fail(Errc::unreachable, "service-node: {} {} now",
@@ -99,10 +95,13 @@ Result<std::vector<std::string>> choose_targets(const NodeSet& nodes, const Faul
   if (selector.pick == Selector::Pick::drbd_primary) return drbd_primary(nodes, stop);
   if (selector.pick == Selector::Pick::service_node)
     return service_node(nodes, selector.candidates, stop);
-  // Two steps that both say "one" may mean two nodes; the same step always means the same. Not
-  // std::shuffle: what it does with a generator differs between libraries.
+  // Two steps that both say "one" may mean two nodes; the same step always means the same.
   std::mt19937_64 random(seed);
   random.discard(std::stoull(sha256_hex(step.place + step.fault).substr(0, 4), nullptr, 16));
+  return draw_targets(selector, random);
+}
+
+std::vector<std::string> draw_targets(const Selector& selector, std::mt19937_64& random) {
   std::vector<std::string> left = selector.candidates;
   const std::size_t wanted = selector.pick == Selector::Pick::one ? 1 : left.size() / 2 + 1;
   std::vector<std::string> chosen;

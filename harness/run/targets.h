@@ -1,6 +1,7 @@
 // targets: which nodes a step's `on` means now, in this run.
 #pragma once
 
+#include <random>
 #include <stop_token>
 #include <string>
 #include <vector>
@@ -9,6 +10,9 @@
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {
+
+// One of the candidates, or a majority, sorted. Not std::shuffle, whose results differ between libraries.
+std::vector<std::string> draw_targets(const Selector& selector, std::mt19937_64& random);
 
 // drbd-primary and service-node are asked of the nodes; one and majority follow from the seed alone,
 // so that a run can be repeated. Errc::unreachable when no node, or more than one, says that it is

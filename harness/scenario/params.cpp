@@ -1,8 +1,8 @@
 // params: the parameters of a fault, a probe or a load: their kinds, and which there are.
 #include <algorithm>
 #include <array>
-#include <charconv>
 
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/scenario/scenario_keys.h"
 
@@ -13,9 +13,8 @@ using yaml::Json;
 
 Result<double> parse_whole_number(std::string_view text) {
   std::int64_t parsed = 0;
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), parsed);
   const bool octal_looking = text.size() > 1 && text.front() == '0';
-  if (ec != std::errc() || end != text.data() + text.size() || octal_looking)
+  if (!parse_number(text, parsed) || octal_looking)
     return fail(Errc::usage, "\"{}\" is not a whole number", text);
   return static_cast<double>(parsed);
 }
@@ -94,23 +93,9 @@ Result<ParamValue> param_or_default(std::span<const ParamSpec> specs, const Para
   return fail(Errc::internal, "there is no parameter \"{}\"", name);
 }
 
-namespace {
-
-bool glob_fits(std::string_view pattern, std::string_view text) {
-  if (pattern.empty()) return text.empty();
-  if (pattern.front() != '*')
-    return !text.empty() && pattern.front() == text.front() &&
-           glob_fits(pattern.substr(1), text.substr(1));
-  for (std::size_t skip = 0; skip <= text.size(); ++skip)
-    if (glob_fits(pattern.substr(1), text.substr(skip))) return true;
-  return false;
-}
-
-}  // namespace
-
 bool pattern_fits(std::string_view pattern, std::string_view fault,
                   std::span<const ParamSpec> params, bool destructive) {
-  return !destructive && glob_fits(pattern, fault) &&
+  return !destructive && matches_glob(pattern, fault) &&
          std::none_of(params.begin(), params.end(), [](const ParamSpec& p) { return p.required; });
 }
 

@@ -25,6 +25,8 @@ struct ParamValue {
   Kind kind = Kind::text;
   std::string text;   // as written
   double number = 0;  // the value in base units, for every kind but text and object
+
+  Nanos duration() const { return Nanos(static_cast<std::int64_t>(number)); }
 };
 using Params = std::map<std::string, ParamValue>;
 
@@ -35,6 +37,13 @@ struct ParamSpec {
   std::string_view default_text;  // "" with required=true: must be given
   bool required;
   std::string_view help;
+  // For faults; checked when one is planned.
+  struct Allowed {
+    std::string_view min;  // written like the value: "1ms"
+    std::string_view max;
+    std::string_view words;  // separated by spaces
+  };
+  Allowed allowed = {};
 };
 
 std::string_view param_kind_title(ParamValue::Kind kind);  // for people: "bit rate"

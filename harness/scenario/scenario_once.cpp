@@ -1,8 +1,8 @@
 // scenario_once: how many runs a suite has, and the single runs that it is made of.
 #include <algorithm>
 #include <cctype>
-#include <charconv>
 
+#include "harness/core/text.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {
@@ -25,13 +25,7 @@ std::string level_in_name(std::string_view text) {
 }  // namespace
 
 Result<Repeat> parse_repeat(std::string_view text) {
-  const auto number = [](std::string_view part) -> std::optional<int> {
-    int value = 0;
-    part = trim(part);
-    const auto [end, ec] = std::from_chars(part.data(), part.data() + part.size(), value);
-    if (ec != std::errc() || end != part.data() + part.size()) return std::nullopt;
-    return value;
-  };
+  const auto number = [](std::string_view part) { return parse_number<int>(trim(part)); };
   const std::size_t dots = text.find("..");
   const auto least = number(text.substr(0, dots));
   const auto most = dots == std::string_view::npos ? least : number(text.substr(dots + 2));

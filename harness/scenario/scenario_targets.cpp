@@ -16,8 +16,8 @@ bool has_label(const Node& node, std::string_view pair) {
 }
 
 bool says(const std::string& item, const Node& node) {
-  if (item.rfind("role:", 0) == 0) return node.has_role(item.substr(5));
-  if (item.rfind("label:", 0) == 0) return has_label(node, std::string_view(item).substr(6));
+  if (item.starts_with("role:")) return node.has_role(item.substr(5));
+  if (item.starts_with("label:")) return has_label(node, std::string_view(item).substr(6));
   return item == "*" || node.name == item || (item == "ingress" && node.has_role("ingress"));
 }
 
@@ -28,9 +28,9 @@ std::vector<std::string> names_like(const std::string& item, const Cluster& clus
     if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
   };
   for (const Node& node : cluster.nodes) {
-    if (item.rfind("role:", 0) == 0)
+    if (item.starts_with("role:"))
       for (const std::string& role : node.roles) add("role:" + role);
-    else if (item.rfind("label:", 0) == 0)
+    else if (item.starts_with("label:"))
       for (const auto& [key, value] : node.labels) add("label:" + key + "=" + value);
     else
       add(node.name);
@@ -62,6 +62,8 @@ Status add_set(const std::string& set, const Cluster& cluster, std::set<std::str
 
 }  // namespace
 
+// on  = SET | "one" [":" SET] | "majority" [":" SET] | "drbd-primary" | "service-node"
+// SET = nodes and "role:" ROLE, separated by commas, or "*"
 Result<Selector> parse_selector(const std::string& on, const Cluster& cluster) {
   Selector selector;
   std::string set = on;

@@ -6,7 +6,8 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <nlohmann/json.hpp>
+
+#include "harness/core/json.h"
 
 namespace ernstfall {
 namespace {
@@ -17,7 +18,7 @@ using Json = nlohmann::ordered_json;
 constexpr std::uint64_t kMaxLogBytes = 64ULL << 20U;
 
 std::string one_line(const Json& json) {
-  return json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  return dump_json(json) + "\n";
 }
 
 // Fields may be missing or of another type: the file may come from another version.
@@ -132,15 +133,7 @@ Result<SuiteLog> SuiteLog::open(const fs::path& folder) {
 }
 
 Status SuiteLog::append(const std::string& line) {
-  std::size_t done = 0;
-  while (done < line.size()) {
-    const ssize_t wrote = ::write(fd_.get(), line.data() + done, line.size() - done);
-    if (wrote < 0 && errno == EINTR) continue;
-    if (wrote < 0) return tl::unexpected(errno_error(path_, "cannot append"));
-    done += static_cast<std::size_t>(wrote);
-  }
-  if (::fdatasync(fd_.get()) != 0) return tl::unexpected(errno_error(path_, "cannot flush"));
-  return {};
+  return write_durably(fd_, path_, line);
 }
 
 Status SuiteLog::run_begin(const SuiteRun& run) {

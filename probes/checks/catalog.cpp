@@ -1,5 +1,4 @@
 // catalog: the list of all checks, and the guard around running one.
-#include <array>
 #include <exception>
 
 #include "harness/lang/messages.h"
@@ -8,12 +7,7 @@
 namespace ernstfall {
 
 std::span<const CheckType* const> all_checks() {
-  static const std::array kAll{
-#define ERNSTFALL_CHECK_TYPE(type) &type,
-#include "probes/checks/catalog.inc"
-#undef ERNSTFALL_CHECK_TYPE
-  };
-  return kAll;
+  return kAllChecks;
 }
 
 const CheckType* find_check(std::string_view name) {

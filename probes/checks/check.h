@@ -1,8 +1,8 @@
 // check: a pure function of the history that gives a verdict with evidence. No I/O and no clock
 // here.
 //
-// Adding one: a file in this folder with `constinit const CheckType kX{...}`, and a line in
-// catalog.inc.
+// Adding one: a file in this folder with `constinit const CheckType kX{...}`, and its name in
+// catalog.h.
 #pragma once
 
 #include <span>
@@ -14,6 +14,7 @@
 #include "harness/history/history.h"
 #include "harness/lang/text.h"
 #include "harness/scenario/scenario.h"
+#include "probes/checks/catalog.h"
 
 namespace ernstfall {
 
@@ -61,11 +62,6 @@ struct CheckType {
   CheckResult (*judge)(const CheckContext&);
   Invariant invariant = Invariant::none;
 };
-
-// Each one by itself, for those who ask for one: kConverged.name.
-#define ERNSTFALL_CHECK_TYPE(type) extern const CheckType type;
-#include "probes/checks/catalog.inc"
-#undef ERNSTFALL_CHECK_TYPE
 
 std::span<const CheckType* const> all_checks();
 const CheckType* find_check(std::string_view name);

@@ -4,10 +4,10 @@
 #include <algorithm>
 #include <limits>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
 #include "harness/cluster/node_names.h"
+#include "harness/core/json.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/node_time.h"
@@ -19,20 +19,6 @@ namespace {
 // Nothing new is heard for this long in an open stream without polls: still one stream, but then
 // the stretch counts as blind. Polls come every two seconds.
 constexpr TimeNs kMaxSilence = 30 * kNsPerSecond;
-
-std::string json_text(const std::string& text, const char* key) {
-  const auto json = nlohmann::json::parse(text, nullptr, false);
-  if (!json.is_object()) return {};
-  const auto it = json.find(key);
-  return it != json.end() && it->is_string() ? it->get<std::string>() : std::string();
-}
-
-TimeNs json_time(const std::string& text, const char* key, TimeNs fallback) {
-  const auto json = nlohmann::json::parse(text, nullptr, false);
-  if (!json.is_object()) return fallback;
-  const auto it = json.find(key);
-  return it != json.end() && it->is_number() ? it->get<TimeNs>() : fallback;
-}
 
 // Reads one node's events in order of arrival.
 class StreamFolder {
@@ -49,8 +35,9 @@ class StreamFolder {
     } else if (event.kind == kinds::kDrbdStreamClosed) {
       open_ = false;
     } else if (event.kind == kinds::kDrbdStreamStalled) {
-      const TimeNs since = json_time(event.text, "since_ns", event.at);
-      out_.stalls.emplace_back(since, json_text(event.text, "why"));
+      const auto stall = nlohmann::json::parse(event.text, nullptr, false);
+      const TimeNs since = json_integer_at(stall, {"since_ns"}).value_or(event.at);
+      out_.stalls.emplace_back(since, json_text_at(stall, {"why"}));
       drop_after(since);
       open_ = false;  // deaf until it is opened again
     } else if (event.kind == kinds::kDrbdLine) {

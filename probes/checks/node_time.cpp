@@ -2,10 +2,9 @@
 #include "probes/checks/node_time.h"
 
 #include <algorithm>
-#include <charconv>
 #include <limits>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/history/kinds.h"
 #include "probes/probe.h"
@@ -16,35 +15,6 @@ namespace {
 using ClockJson = nlohmann::json;
 
 constexpr std::int64_t kMicro = 1000;
-
-std::optional<std::int64_t> whole(const ClockJson& json, const char* key) {
-  const auto it = json.find(key);
-  if (it == json.end() || !it->is_number_integer()) return std::nullopt;
-  return it->get<std::int64_t>();
-}
-
-std::string words(const ClockJson& json, const char* key) {
-  const auto it = json.find(key);
-  return it != json.end() && it->is_string() ? it->get<std::string>() : std::string();
-}
-
-std::optional<std::int64_t> digits(std::string_view text) {
-  std::int64_t value = 0;
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), value);
-  if (ec != std::errc() || end != text.data() + text.size()) return std::nullopt;
-  return value;
-}
-
-// Days since 1970-01-01 of a Gregorian date (H. Hinnant, "chrono-compatible low-level date
-// algorithms").
-std::int64_t days_from_civil(std::int64_t year, std::int64_t month, std::int64_t day) {
-  year -= month <= 2 ? 1 : 0;
-  const std::int64_t era = (year >= 0 ? year : year - 399) / 400;
-  const std::int64_t year_of_era = year - era * 400;
-  const std::int64_t day_of_year = (153 * (month + (month > 2 ? -3 : 9)) + 2) / 5 + day - 1;
-  return era * 146097 + year_of_era * 365 + year_of_era / 4 - year_of_era / 100 + day_of_year -
-         719468;
-}
 
 // The first and the last stamp of a dump.
 std::optional<std::pair<std::int64_t, std::int64_t>> stamps_of(std::string_view dump) {
@@ -65,7 +35,7 @@ std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp) {
       stamp[13] != ':' || stamp[16] != ':' || stamp[19] != '.' || stamp[29] != ':')
     return std::nullopt;
   const auto part = [&](std::size_t at, std::size_t length) {
-    return digits(stamp.substr(at, length));
+    return parse_number<int>(stamp.substr(at, length));
   };
   const auto year = part(0, 4), month = part(5, 2), day = part(8, 2), hour = part(11, 2),
              minute = part(14, 2), second = part(17, 2), micro = part(20, 6),
@@ -75,8 +45,9 @@ std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp) {
     return std::nullopt;
   if (stamp[26] != '+' && stamp[26] != '-') return std::nullopt;
   const std::int64_t zone = (*zone_hour * 60 + *zone_minute) * (stamp[26] == '-' ? -60 : 60);
+  const std::chrono::sys_days date = std::chrono::year(*year) / *month / *day;
   const std::int64_t seconds =
-      ((days_from_civil(*year, *month, *day) * 24 + *hour) * 60 + *minute) * 60 + *second - zone;
+      ((date.time_since_epoch().count() * 24 + *hour) * 60 + *minute) * 60 + *second - zone;
   return seconds * kNsPerSecond + *micro * kMicro;
 }
 
@@ -89,12 +60,12 @@ std::vector<JournalLine> journal_lines(const History& history) {
     JournalLine line;
     line.node = history.sources[event.source].node;
     line.arrived = event.at;
-    line.realtime_ns = whole(json, "realtime_us").value_or(0) * kMicro;
-    line.monotonic_ns = whole(json, "monotonic_us").value_or(0) * kMicro;
-    line.boot = words(json, "boot");
-    line.id = words(json, "id");
-    line.unit = words(json, "unit");
-    line.message = words(json, "message");
+    line.realtime_ns = json_integer_at(json, {"realtime_us"}).value_or(0) * kMicro;
+    line.monotonic_ns = json_integer_at(json, {"monotonic_us"}).value_or(0) * kMicro;
+    line.boot = json_text_at(json, {"boot"});
+    line.id = json_text_at(json, {"id"});
+    line.unit = json_text_at(json, {"unit"});
+    line.message = json_text_at(json, {"message"});
     line.kernel = json.value("kernel", ClockJson(false)) == true;
     lines.push_back(std::move(line));
   }
@@ -117,16 +88,16 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
         event.kind == kinds::kClockSilent) {
       const ClockJson json = ClockJson::parse(event.text, nullptr, false);
       if (!json.is_object()) continue;
-      const std::string about = words(json, "node");
-      const auto asked = whole(json, "asked_ns");
-      const auto answered = whole(json, "answered_ns");
-      const auto said = whole(json, "node_ns");
+      const std::string about = json_text_at(json, {"node"});
+      const auto asked = json_integer_at(json, {"asked_ns"});
+      const auto answered = json_integer_at(json, {"answered_ns"});
+      const auto said = json_integer_at(json, {"node_ns"});
       if (event.kind == kinds::kClockSilent) {
         ++silent_[about];
       } else if (event.kind == kinds::kClockAnswer && asked && answered && said) {
         wall_[about].add(*asked, *answered, *said - wall_base_ns_);
-      } else if (const auto offset = whole(json, "offset_ns")) {
-        const std::int64_t margin = whole(json, "uncertainty_ns").value_or(0);
+      } else if (const auto offset = json_integer_at(json, {"offset_ns"})) {
+        const std::int64_t margin = json_integer_at(json, {"uncertainty_ns"}).value_or(0);
         wall_[about].add_bounds(event.at, {*offset - margin, *offset + margin});
       }
     } else if (event.kind == kinds::kDrbdLine) {
@@ -142,7 +113,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
       wall_[node].add(std::nullopt, event.at, stamps->second - wall_base_ns_, kMicro);
     } else if (event.kind == kinds::kJournalLine) {
       const ClockJson json = ClockJson::parse(event.text, nullptr, false);
-      if (const auto at = json.is_object() ? whole(json, "realtime_us") : std::nullopt)
+      if (const auto at = json.is_object() ? json_integer_at(json, {"realtime_us"}) : std::nullopt)
         wall_[node].add(std::nullopt, event.at, *at * kMicro - wall_base_ns_, kMicro);
     }
   }

@@ -2,8 +2,8 @@
 #include "probes/checks/run_facts.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
 #include "probes/checks/node_time.h"
@@ -13,20 +13,9 @@ namespace {
 
 using Json = nlohmann::json;
 
-std::string text_of(const Json& json, const char* key) {
-  const auto it = json.find(key);
-  return it != json.end() && it->is_string() ? it->get<std::string>() : std::string();
-}
-
-std::optional<std::int64_t> integer_of(const Json& json, const char* key) {
-  const auto it = json.find(key);
-  if (it == json.end() || !it->is_number()) return std::nullopt;
-  return it->get<std::int64_t>();
-}
-
 // What the fault does is recorded; of runs that are older than that, the catalogue knows it.
 void take_nature(FaultFacts& fault, const Json& json) {
-  if (const auto fate = node_fate_from(text_of(json, "node_fate"))) fault.node_fate = *fate;
+  if (const auto fate = node_fate_from(json_text_at(json, {"node_fate"}))) fault.node_fate = *fate;
   const auto traits = json.find("traits");
   if (traits == json.end() || !traits->is_array()) return;
   fault.traits = {};
@@ -35,7 +24,7 @@ void take_nature(FaultFacts& fault, const Json& json) {
 }
 
 FaultFacts& fault_of(RunFacts& facts, const Json& json) {
-  const int index = static_cast<int>(integer_of(json, "index").value_or(0));
+  const int index = static_cast<int>(json_integer_at(json, {"index"}).value_or(0));
   auto it = std::find_if(facts.faults.begin(), facts.faults.end(),
                          [index](const FaultFacts& f) { return f.index == index; });
   if (it == facts.faults.end()) {
@@ -44,15 +33,15 @@ FaultFacts& fault_of(RunFacts& facts, const Json& json) {
     it->index = index;
   }
   if (it->fault.empty()) {
-    it->fault = text_of(json, "fault");
+    it->fault = json_text_at(json, {"fault"});
     if (const FaultType* known = find_fault(it->fault)) {
       it->node_fate = known->node_fate;
       it->traits = known->traits;
     }
   }
   take_nature(*it, json);
-  if (it->node.empty()) it->node = text_of(json, "node");
-  if (const auto step = integer_of(json, "step")) it->step = static_cast<int>(*step);
+  if (it->node.empty()) it->node = json_text_at(json, {"node"});
+  if (const auto step = json_integer_at(json, {"step"})) it->step = static_cast<int>(*step);
   return *it;
 }
 
@@ -61,32 +50,32 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
   FaultFacts& fault = fault_of(facts, json);
   if (event.kind == kinds::kFaultIntended) {
     fault.intended_at = event.at;
-    fault.intended = text_of(json, "intended");
+    fault.intended = json_text_at(json, {"intended"});
   } else if (event.kind == kinds::kFaultApplied) {
     fault.applied_at = event.at;
-    fault.begun_from = integer_of(json, "begun_from_ns");
-    fault.begun_until = integer_of(json, "begun_until_ns");
-    fault.begun_by_node = text_of(json, "begun_by") == "node";
-    fault.begun_node_ns = integer_of(json, "begun_node_ns");
+    fault.begun_from = json_integer_at(json, {"begun_from_ns"});
+    fault.begun_until = json_integer_at(json, {"begun_until_ns"});
+    fault.begun_by_node = json_text_at(json, {"begun_by"}) == "node";
+    fault.begun_node_ns = json_integer_at(json, {"begun_node_ns"});
   } else if (event.kind == kinds::kFaultSkipped) {
     fault.skipped = true;
-    fault.problem = text_of(json, "why");
+    fault.problem = json_text_at(json, {"why"});
   } else if (event.kind == kinds::kFaultConfirmed) {
     fault.confirmed_at = event.at;
-    fault.effect_from = integer_of(json, "effect_from_ns").value_or(event.at);
-    fault.confirmed_by = text_of(json, "by");
+    fault.effect_from = json_integer_at(json, {"effect_from_ns"}).value_or(event.at);
+    fault.confirmed_by = json_text_at(json, {"by"});
   } else if (event.kind == kinds::kFaultNotConfirmed) {
     fault.not_confirmed = true;
-    fault.problem = text_of(json, "why");
+    fault.problem = json_text_at(json, {"why"});
   } else if (event.kind == kinds::kFaultUndoBegin) {
     if (!fault.undo_begin_at) fault.undo_begin_at = event.at;
   } else if (event.kind == kinds::kFaultUndone) {
     fault.undone_at = event.at;
-    fault.undone_by = text_of(json, "by");
+    fault.undone_by = json_text_at(json, {"by"});
     fault.dirty = false;  // a later proof beats an earlier doubt
   } else if (event.kind == kinds::kFaultDirty) {
     fault.dirty = true;
-    fault.problem = text_of(json, "why");
+    fault.problem = json_text_at(json, {"why"});
   }
   return true;
 }
@@ -94,9 +83,9 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
 bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
   const bool restore = event.kind == kinds::kOperatorRestore;
   if (!restore && event.kind != kinds::kOperatorStep) return false;
-  const std::string step = text_of(json, "step");
-  const std::string node = text_of(json, "node");
-  const std::string state = text_of(json, "state");
+  const std::string step = json_text_at(json, {"step"});
+  const std::string node = json_text_at(json, {"node"});
+  const std::string state = json_text_at(json, {"state"});
   if (state == "begin") {
     facts.operator_steps.push_back({step, node, event.at, std::nullopt, false, restore, {}});
     return true;
@@ -105,7 +94,7 @@ bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
     if (it->step != step || it->node != node || it->end) continue;
     it->end = event.at;
     it->failed = state == "failed";
-    it->detail = text_of(json, "detail");
+    it->detail = json_text_at(json, {"detail"});
     break;
   }
   return true;
@@ -117,9 +106,9 @@ constexpr TimeNs kPowerUnasked = 12 * kNsPerSecond;
 // What was said is true of some moment between question and answer.
 void take_power(RunFacts& facts, const Event& event, const Json& json) {
   const auto on = json.find("on");
-  const auto asked = integer_of(json, "asked_ns");
+  const auto asked = json_integer_at(json, {"asked_ns"});
   if (on == json.end() || !on->is_boolean() || !asked) return;
-  const std::string node = text_of(json, "node");
+  const std::string node = json_text_at(json, {"node"});
   const auto last = std::find_if(facts.powers_off.rbegin(), facts.powers_off.rend(),
                                  [&](const PowerOffFact& off) { return off.node == node; });
   const bool goes_on = last != facts.powers_off.rend() && !last->ended;
@@ -134,47 +123,46 @@ void take_power(RunFacts& facts, const Event& event, const Json& json) {
 
 RateFacts rates_of(const Json& json) {
   RateFacts facts;
-  facts.known = text_of(json, "carries") != "unknown";
+  facts.known = json_text_at(json, {"carries"}) != "unknown";
   for (const Json& rate : json.value("rates", Json::array()))
-    facts.rates.push_back({text_of(rate, "source"), rate.value("rate_hz", 0.0),
+    facts.rates.push_back({json_text_at(rate, {"source"}), rate.value("rate_hz", 0.0),
                            rate.value("wanted_hz", 0.0), rate.value("fixed", false)});
   if (const auto limit = json.find("limit"); limit != json.end())
-    facts.limit = RateFacts::Limit{text_of(*limit, "source"), text_of(*limit, "trouble") == "late",
-                                   text_of(*limit, "said"), limit->value("took_ns", TimeNs{}),
-                                   limit->value("alone_ns", TimeNs{})};
+    facts.limit = RateFacts::Limit{
+        json_text_at(*limit, {"source"}), json_text_at(*limit, {"trouble"}) == "late",
+        json_text_at(*limit, {"said"}), limit->value("took_ns", TimeNs{}),
+        limit->value("alone_ns", TimeNs{})};
   return facts;
 }
 
 void take_run(RunFacts& facts, const Event& event, const Json& json) {
   if (event.kind == kinds::kPhase) {
-    facts.phases.push_back({text_of(json, "phase"), event.at});
+    facts.phases.push_back({json_text_at(json, {"phase"}), event.at});
   } else if (event.kind == kinds::kBaseline) {
-    const auto ok = json.find("ok");
-    facts.baseline_ok = ok != json.end() && ok->is_boolean() && ok->get<bool>();
-    facts.baseline_why = text_of(json, "why");
-    facts.baseline_since = integer_of(json, "since_ns");
+    facts.baseline_ok = json_at(json, {"ok"}) == true;
+    facts.baseline_why = json_text_at(json, {"why"});
+    facts.baseline_since = json_integer_at(json, {"since_ns"});
     facts.baseline_until = event.at;
   } else if (event.kind == kinds::kRates) {
     facts.rates = rates_of(json);
   } else if (event.kind == kinds::kRedundancy) {
     facts.redundancy_at = event.at;
   } else if (event.kind == kinds::kResidue) {
-    if (text_of(json, "section") == kinds::kRefusedWrites)
-      facts.refusing_volumes.push_back({text_of(json, "node"), text_of(json, "is")});
+    if (json_text_at(json, {"section"}) == kinds::kRefusedWrites)
+      facts.refusing_volumes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"is"})});
   } else if (event.kind == kinds::kAborted) {
-    facts.aborted = text_of(json, "why");
+    facts.aborted = json_text_at(json, {"why"});
   } else if (event.kind == kinds::kWatchEnded) {
     facts.watched_until = event.at;
   } else if (event.kind == kinds::kPowerSeen) {
     take_power(facts, event, json);
   } else if (event.kind == kinds::kAlarms) {
-    facts.alarms.push_back({event.at, integer_of(json, "since_ns").value_or(event.at),
-                            integer_of(json, "alarms"), text_of(json, "why")});
+    facts.alarms.push_back({event.at, json_integer_at(json, {"since_ns"}).value_or(event.at),
+                            json_integer_at(json, {"alarms"}), json_text_at(json, {"why"})});
   } else if (event.kind == kinds::kMetric) {
-    const auto known = json.find("known");
-    if (known != json.end() && known->is_boolean() && !known->get<bool>()) {
+    if (json_at(json, {"known"}) == false) {
       ++facts.metric_unknown;
-      facts.metric_unknown_why = text_of(json, "why");
+      facts.metric_unknown_why = json_text_at(json, {"why"});
     }
   } else if (event.kind == kinds::kVersions || event.kind == kinds::kSettings) {
     auto& known = event.kind == kinds::kVersions ? facts.versions : facts.settings;
@@ -314,8 +302,8 @@ std::vector<StartSkew> start_skews(const RunFacts& facts) {
 RunFacts read_facts(const History& history) {
   RunFacts facts;
   for (const Event& event : history.events) {
-    const bool ours = event.kind.rfind("run.", 0) == 0 || event.kind.rfind("fault.", 0) == 0 ||
-                      event.kind.rfind("operator.", 0) == 0 || event.kind == kinds::kPowerSeen;
+    const bool ours = event.kind.starts_with("run.") || event.kind.starts_with("fault.") ||
+                      event.kind.starts_with("operator.") || event.kind == kinds::kPowerSeen;
     if (!ours) continue;
     const Json json = Json::parse(event.text, nullptr, false);
     if (!json.is_object()) {

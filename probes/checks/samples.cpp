@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 
@@ -65,7 +66,7 @@ Text describe_sample(const Sample& sample) {
   if (sample.code < 0) text = {Msg::sample_curl, {inner(text), std::to_string(-sample.code)}};
   text = {Msg::sample_after, {inner(text), duration_value(Nanos(sample.ended - sample.scheduled))}};
   if (sample.detail.empty()) return text;
-  return {Msg::labelled, {inner(text), inner(recorded(sample.detail))}};
+  return {Msg::labelled, {inner(text), inner(diagnostic(sample.detail))}};
 }
 
 std::string source_name(const History& history, SourceId id) {

@@ -1,11 +1,13 @@
-// sim_injection: everything that an Injection needs around it, on simulated nodes whose scripts
+// sim_injection: the context in which a run injects its faults, on simulated nodes whose scripts
 // begin when they are told to, by clocks of their own.
 #pragma once
 
 #include <nlohmann/json.hpp>
 #include <thread>
 
-#include "harness/run/injection.h"
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+#include "harness/run/phases.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -14,7 +16,9 @@ namespace ernstfall::sim {
 class QuietProgress final : public Progress {
  public:
   void folder(std::string_view) override {}
-  void phase(std::string_view, std::string_view) override {}
+  void phase(std::string_view name, std::string_view) override {
+    if (on_phase) on_phase(name);
+  }
   void note(std::string_view) override {}
   void warn(std::string_view text) override {
     const std::lock_guard lock(mutex_);
@@ -25,6 +29,8 @@ class QuietProgress final : public Progress {
     const std::lock_guard lock(mutex_);
     return warnings_;
   }
+
+  std::function<void(std::string_view)> on_phase;
 
  private:
   mutable std::mutex mutex_;
@@ -85,61 +91,57 @@ inline void keep_time(SimNode& node, const SimClock& clock) {
 
 class SimInjection {
  public:
-  explicit SimInjection(SimCluster& sim) : sim_(sim) {
-    history_ = *HistoryWriter::create(folder_.path() / "history", "run", clock_);
-    source_ = *history_->define_source({0, "run", "run", "", 0, 0});
-    journal_.emplace(*Journal::open(folder_.path()));
-    injector_ = std::make_unique<Injector>(executor_, *journal_, *history_, source_, keeper_, men_);
-  }
+  explicit SimInjection(SimCluster& sim) : sim_(sim) {}
 
   // Why the run would be inconclusive; in order.
-  std::vector<std::string> run(const Scenario& scenario, std::uint64_t seed = 1,
+  std::vector<std::string> run(Scenario scenario, std::uint64_t seed = 1,
                                const std::stop_token& stop = {}) {
-    std::mutex mutex;
+    RunOptions options;
+    options.seed = seed;
+    if (plan.faults.empty())
+      for (const FaultStep& step : scenario.faults) plan.faults.push_back({step, {}});
+    if (service) {
+      scenario.probes.emplace_back().probe = kHttpGet.name;
+      scenario.baseline = scenario.stable = {};
+    }
+    RunContext context{*sim_.set, scenario, options, progress, stop, plan};
+    context.history = *HistoryWriter::create(folder_.path() / "history", "run", context.clock);
+    board_ = &context.board.emplace(*context.history);
+    context.source = *board_->define_source({0, "run", "run", "", 0, 0});
+    context.journal = *Journal::open(folder_.path());
+    context.nodes_lock.emplace(*sim_.set, "this run");
+    context.injector.emplace(context.executor, *context.journal, *board_, context.source, keeper_,
+                             context.dead_men);
+    if (service) service_answers(*service);
+    inject_faults(context);
+    (void)board_->close();
     std::vector<std::string> aborted;
-    InjectionHooks hooks;
-    hooks.phase = [this](std::string_view, const std::string&) {
-      if (on_phase) on_phase();
-    };
-    hooks.guard = [this] { return holding_ ? guard : std::string(); };
-    hooks.steady = steady;
-    hooks.abort = [&](const std::string& why) {
-      const std::lock_guard lock(mutex);
-      aborted.push_back(why);
-    };
-    hooks.hold = [this](const PlannedStep& planned, int, TimeNs, const std::stop_token& until) {
-      holding_ = true;
-      sleep_until(Deadline::after(planned.step.hold), until);
-    };
-    hooks.forbidden = [this] { return forbidden; };
-    Injection injection(*sim_.set, scenario, seed, *injector_, clock_, progress, std::move(hooks));
-    injection.run(stop);
+    for (const Event& event : history().events)
+      if (event.kind == kinds::kAborted)
+        aborted.push_back(message_at(nlohmann::json::parse(event.text), "why").english());
     return aborted;
   }
-  // Ends the recording.
-  History history() {
-    (void)history_->close();
-    return *read_history(folder_.path() / "history");
+
+  // Only during run().
+  void service_answers(Outcome outcome) {
+    const SourceId probe =
+        *board_->define_source({0, "http.get", "http.get", "", 0, 3600 * kNsPerSecond});
+    const TimeNs now = board_->clock().now();
+    (void)board_->append(Sample{probe, now, now, now, outcome, 0, ""});
   }
 
-  std::string guard;      // from the first fault that holds
-  std::string forbidden;  // before any
-  std::function<Steady()> steady;
-  std::function<void()> on_phase;
+  History history() { return *read_history(folder_.path() / "history"); }
+
+  // The service's only answer since the baseline, so that the baseline is repeated; none: not watched.
+  std::optional<Outcome> service;
+  PreflightResult plan;
   QuietProgress progress;
 
  private:
-  std::atomic<bool> holding_ = false;
   SimCluster& sim_;
-  const RunClock clock_;
   const testing_support::TempFolder folder_;
-  Executor executor_{*sim_.set};
   ArmedKeeper keeper_;
-  NodeDeadMen men_{*sim_.set, std::chrono::minutes(1)};
-  std::unique_ptr<HistoryWriter> history_;
-  SourceId source_ = 0;
-  std::optional<Journal> journal_;
-  std::unique_ptr<Injector> injector_;
+  LiveBoard* board_ = nullptr;
 };
 
 }  // namespace ernstfall::sim

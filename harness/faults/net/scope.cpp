@@ -2,7 +2,6 @@
 #include "harness/faults/net/scope.h"
 
 #include <algorithm>
-#include <charconv>
 
 namespace ernstfall::faults::net {
 namespace {
@@ -11,10 +10,8 @@ constexpr int kMaxPort = 65535;
 
 // 0: not a port.
 int port_of(std::string_view text) {
-  int port = 0;
-  const auto [end, ec] = std::from_chars(text.data(), text.data() + text.size(), port);
-  const bool good = ec == std::errc() && end == text.data() + text.size() && port <= kMaxPort;
-  return good && port > 0 ? port : 0;
+  const int port = parse_number<int>(text).value_or(0);
+  return port > 0 && port <= kMaxPort ? port : 0;
 }
 
 // The kernel's filters refuse a range that is not one: "90-80", "80-80".

@@ -20,7 +20,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
   const std::string key = panic ? "c" : "b";
   FaultPlan plan;
   plan.ends_by_itself = !panic;
-  plan.intended = written(panic ? Msg::rec_panic : Msg::rec_reset, node.name);
+  plan.intended = Text(panic ? Msg::rec_panic : Msg::rec_reset, {node.name});
   plan.apply = {RemoteAction{
       "crash",
       node.name,

@@ -11,7 +11,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
   ERNSTFALL_TRY(const ParamValue off_for, param_of(kFault, step, "off_for"));
   FaultPlan plan;
   plan.ends_by_itself = true;
-  plan.intended = written(Msg::rec_cut_power_for, node, off_for.text);
+  plan.intended = Text(Msg::rec_cut_power_for, {node, off_for.text});
   plan.apply = {SwitchPower{node, SwitchPower::Operation::cycle,
                             Nanos(static_cast<std::int64_t>(off_for.number))}};
   plan.confirm = {NodeWentDown{node, target.boot_id}};

@@ -7,7 +7,7 @@ namespace ernstfall::faults::node::power_off {
 Result<FaultPlan> plan(const FaultTarget& target, const FaultStep&) {
   const std::string& node = target.node.name;
   FaultPlan plan;
-  plan.intended = written(Msg::rec_cut_power, node);
+  plan.intended = Text(Msg::rec_cut_power, {node});
   plan.apply = {SwitchPower{node, SwitchPower::Operation::off, {}}};
   plan.confirm = {PowerIsOff{node}};
   plan.undo = {SwitchPower{node, SwitchPower::Operation::on, {}}};

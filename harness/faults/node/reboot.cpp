@@ -15,7 +15,7 @@ Result<FaultPlan> plan(const FaultTarget& target, const FaultStep& step) {
   const bool at_once = force.number != 0;
   FaultPlan plan;
   plan.ends_by_itself = true;
-  plan.intended = written(at_once ? Msg::rec_reboot_at_once : Msg::rec_reboot, node.name);
+  plan.intended = Text(at_once ? Msg::rec_reboot_at_once : Msg::rec_reboot, {node.name});
   plan.apply = {RemoteAction{"reboot", node.name,
                              at_once ? Argv{"reboot", "-f"} : Argv{"systemctl", "reboot"},
                              std::chrono::seconds(10), 1, true}};

@@ -1,7 +1,7 @@
 // drbd_options: whether DRBD is told what keeps data safe.
 #include <algorithm>
-#include <array>
 
+#include "harness/core/text.h"
 #include "harness/drbd/members.h"
 #include "harness/lint/drbd_advice.h"
 #include "harness/lint/rule.h"
@@ -9,10 +9,8 @@
 namespace ernstfall {
 
 bool is_private_address(const std::string& address) {
-  constexpr std::array<std::string_view, 8> kBegins{"10.", "127.", "192.168.", "169.254.",
-                                                    "fc",  "fd",   "fe80:",    "::1"};
-  for (const std::string_view begin : kBegins)
-    if (address.starts_with(begin)) return true;
+  if (starts_with_any(address, {"10.", "127.", "192.168.", "169.254.", "fc", "fd", "fe80:", "::1"}))
+    return true;
   const std::vector<std::string> parts = split(address, '.');
   if (parts.size() != 4) return false;
   const int second = std::atoi(parts[1].c_str());

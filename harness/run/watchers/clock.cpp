@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/core/parallel.h"
 #include "harness/history/kinds.h"
 
 namespace ernstfall {
@@ -20,20 +21,13 @@ ClockWatch::ClockWatch(const NodeSet& nodes, HistoryWriter& history, SourceId so
     if (Remote* remote = nodes_.remote(node.name))
       asked_[node.name].reader = std::make_unique<NodeClockReader>(*remote);
   for (auto& [node, asked] : asked_)
-    threads_.emplace_back([this, name = node, where = &asked](const std::stop_token& stop) {
+    threads_.start([this, name = node, where = &asked](const std::stop_token& stop) {
       watch(name, *where, stop);
     });
 }
 
-ClockWatch::~ClockWatch() {
-  for (std::jthread& thread : threads_) thread.request_stop();
-}
-
 void ClockWatch::ask_all(const std::string& why, Deadline deadline, const std::stop_token& stop) {
-  std::vector<std::jthread> threads;
-  for (auto& [node, asked] : asked_)
-    threads.emplace_back(
-        [&, name = node, where = &asked] { ask(name, *where, why, deadline, stop); });
+  in_parallel(asked_, [&](auto& one) { ask(one.first, one.second, why, deadline, stop); });
 }
 
 void ClockWatch::ask_soon(const std::string& why) {
@@ -61,8 +55,7 @@ void ClockWatch::ask(const std::string& node, Asked& asked, const std::string& w
     text["asked_ns"] = began;
     text["why"] = reading.error().what;
   }
-  (void)history_.append(Event{source_, clock.now(), std::string(kind),
-                              text.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)});
+  (void)history_.record(source_, kind, text);
 }
 
 void ClockWatch::watch(const std::string& node, Asked& asked, const std::stop_token& stop) {

@@ -12,9 +12,8 @@
 #include <mutex>
 #include <stop_token>
 #include <string>
-#include <thread>
-#include <vector>
 
+#include "harness/core/parallel.h"
 #include "harness/history/history.h"
 #include "harness/inject/executor.h"
 #include "harness/inject/node_clock.h"
@@ -28,9 +27,6 @@ class ClockWatch {
   // Each question appends kinds::kClockAnswer or kClockSilent.
   ClockWatch(const NodeSet& nodes, HistoryWriter& history, SourceId source,
              Nanos period = kClockPeriod);
-  ~ClockWatch();
-  ClockWatch(const ClockWatch&) = delete;
-  ClockWatch& operator=(const ClockWatch&) = delete;
 
   // Every node, side by side; returns when each has answered or the deadline is over.
   void ask_all(const std::string& why, Deadline deadline, const std::stop_token& stop);
@@ -55,7 +51,7 @@ class ClockWatch {
   std::uint64_t round_ = 0;  // of ask_soon()
   std::string why_;
   std::map<std::string, Asked> asked_;  // fixed from the start
-  std::vector<std::jthread> threads_;   // last: they end before what they use
+  Threads threads_;                     // last: they end before what they use
 };
 
 }  // namespace ernstfall

@@ -9,33 +9,29 @@ namespace {
 
 using nlohmann::json;
 
+constexpr Nanos kOpenMax = std::chrono::seconds(30);  // scaled
 constexpr Nanos kReadTick = std::chrono::milliseconds(500);
 constexpr Nanos kFirstBackoff = std::chrono::seconds(2);
 constexpr Nanos kMaxBackoff = std::chrono::seconds(15);
 
 // Why the stream ended; empty: the run did, or there is enough.
-std::string read(LineStream& stream, const Followed& what, const std::stop_token& stop) {
+std::string read(LineStream& stream, HistoryWriter& history, SourceId source, const Followed& what,
+                 const std::stop_token& stop) {
   while (!stop.stop_requested() && what.enough().empty()) {
     const auto line = stream.next_line(Deadline::after(kReadTick), stop);
-    if (line && *line)
-      what.take(**line);
-    else if (line)
-      return "the command ended: " + stream.summary();
-    else if (line.error().code == Errc::cancelled)
-      return {};
-    else if (line.error().code != Errc::timeout)
-      return line.error().what;
+    if (!line && line.error().code == Errc::timeout) continue;
+    if (!line) return line.error().code == Errc::cancelled ? "" : line.error().what;
+    if (!*line) return "the command ended: " + stream.summary();
+    if (const auto event = what.take(**line))
+      (void)history.append(Event{source, history.clock().now(), event->kind, event->text});
   }
   return {};
 }
 
-}  // namespace
-
-void follow(HistoryWriter& history, SourceId source, Remote& remote, const Followed& what,
-            Nanos open_max, const std::stop_token& stop) {
+void keep_reading(HistoryWriter& history, SourceId source, Remote& remote, const Followed& what,
+                  Nanos open_max, const std::stop_token& stop) {
   const auto record = [&](std::string_view kind, const json& text) {
-    (void)history.append(Event{source, history.clock().now(), std::string(kind),
-                               text.dump(-1, ' ', false, json::error_handler_t::replace)});
+    (void)history.record(source, kind, text);
   };
   bool again = false;
   std::string trouble;  // a node that stays away says so once
@@ -46,7 +42,7 @@ void follow(HistoryWriter& history, SourceId source, Remote& remote, const Follo
       record(what.opened, json::object());
       const SteadyTime since = std::chrono::steady_clock::now();
       again = true;
-      if (const std::string why = read(**stream, what, stop); !why.empty())
+      if (const std::string why = read(**stream, history, source, what, stop); !why.empty())
         record(what.closed, {{"why", why}});
       if (std::chrono::steady_clock::now() - since > kMaxBackoff) backoff = kFirstBackoff;
       trouble.clear();
@@ -60,6 +56,19 @@ void follow(HistoryWriter& history, SourceId source, Remote& remote, const Follo
     (void)sleep_until(Deadline::after(backoff), stop);
     backoff = std::min(backoff * 2, kMaxBackoff);
   }
+}
+
+}  // namespace
+
+Status follow(Threads& threads, const NodeSet& nodes, HistoryWriter& history, const Source& source,
+              Followed what) {
+  Remote* remote = nodes.remote(source.node);
+  if (remote == nullptr) return {};
+  ERNSTFALL_TRY(const SourceId id, history.define_source(source));
+  threads.start([&, id, remote, followed = std::move(what)](const std::stop_token& stop) {
+    keep_reading(history, id, *remote, followed, nodes.cluster().scaled(kOpenMax), stop);
+  });
+  return {};
 }
 
 }  // namespace ernstfall

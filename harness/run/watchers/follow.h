@@ -7,8 +7,9 @@
 #include <string>
 #include <string_view>
 
+#include "harness/core/parallel.h"
 #include "harness/history/history.h"
-#include "harness/remote/remote.h"
+#include "harness/inject/executor.h"
 
 namespace ernstfall {
 
@@ -17,12 +18,14 @@ struct Followed {
   std::string_view closed;
   // `again`: it was heard before, and something may have been missed.
   std::function<RemoteCommand(bool again)> command = {};
-  std::function<void(const std::string& line)> take = {};
+  // Kind and text of the event to record for a line, if any.
+  std::function<std::optional<Event>(const std::string& line)> take = {};
   std::function<std::string()> enough = [] { return std::string(); };  // why to end; empty: go on
 };
 
-// Returns when `stop` is requested, or when the node cannot do it or has said enough.
-void follow(HistoryWriter& history, SourceId source, Remote& remote, const Followed& what,
-            Nanos open_max, const std::stop_token& stop);
+// Defines `source` and follows the command on its node in a new thread, which ends early when the node
+// cannot run the command or has said enough.
+Status follow(Threads& threads, const NodeSet& nodes, HistoryWriter& history, const Source& source,
+              Followed what);
 
 }  // namespace ernstfall

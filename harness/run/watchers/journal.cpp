@@ -4,9 +4,10 @@
 #include <algorithm>
 #include <array>
 #include <map>
-#include <nlohmann/json.hpp>
+#include <set>
 #include <span>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/history/kinds.h"
 #include "harness/run/watchers/follow.h"
@@ -16,23 +17,9 @@ namespace {
 
 using nlohmann::json;
 
-constexpr Nanos kOpenMax = std::chrono::seconds(30);  // scaled
+constexpr std::size_t kMaxLines = 5000;  // per node and run
 constexpr std::size_t kMaxMessage = 300;
 constexpr std::size_t kReplayed = 400;  // lines of this boot after a lost stream
-
-std::string text_of(const json& line, const char* key) {
-  const auto it = line.find(key);
-  // Journald gives bytes that are no UTF-8 as a list of numbers.
-  return it != line.end() && it->is_string() ? it->get<std::string>() : std::string();
-}
-
-std::optional<std::int64_t> micros_of(const json& line, const char* key) {
-  const std::string text = text_of(line, key);
-  if (text.empty() || text.size() > 18 ||
-      !std::all_of(text.begin(), text.end(), [](unsigned char c) { return std::isdigit(c) != 0; }))
-    return std::nullopt;
-  return std::stoll(text);
-}
 
 bool contains_any(const std::string& text, std::span<const std::string_view> words) {
   return std::any_of(words.begin(), words.end(),
@@ -48,14 +35,8 @@ bool tells(const std::string& message, const std::string& unit, bool kernel) {
                                                          "Observed pod startup", "is not ready"};
   if (kernel) return contains_any(message, kKernel);
   if (unit.empty()) return contains_any(message, kPods);
-  static constexpr std::array<std::string_view, 5> kOthers{"ernstfall-", "user@", "session-",
-                                                           "run-", "user-"};
-  const bool ours = std::none_of(kOthers.begin(), kOthers.end(),
-                                 [&](std::string_view p) { return unit.rfind(p, 0) == 0; });
-  const auto ends = [&unit](std::string_view end) {
-    return unit.size() > end.size() && unit.compare(unit.size() - end.size(), end.size(), end) == 0;
-  };
-  return ours && (ends(".service") || ends(".mount"));
+  return !starts_with_any(unit, {"ernstfall-", "user@", "session-", "run-", "user-"}) &&
+         (unit.ends_with(".service") || unit.ends_with(".mount"));
 }
 
 }  // namespace
@@ -97,73 +78,51 @@ Argv journal_command(bool kubernetes, bool again) {
 std::optional<std::string> take_journal_line(std::string_view line) {
   const json entry = json::parse(line, nullptr, false);
   if (!entry.is_object()) return std::nullopt;
-  const auto realtime = micros_of(entry, "__REALTIME_TIMESTAMP");
-  const auto monotonic = micros_of(entry, "__MONOTONIC_TIMESTAMP");
+  const auto realtime = parse_number<std::int64_t>(json_text_at(entry, {"__REALTIME_TIMESTAMP"}));
+  const auto monotonic = parse_number<std::int64_t>(json_text_at(entry, {"__MONOTONIC_TIMESTAMP"}));
   if (!realtime || !monotonic) return std::nullopt;
-  const std::string message = text_of(entry, "MESSAGE");
-  const std::string unit = text_of(entry, "UNIT");
-  const bool kernel = text_of(entry, "_TRANSPORT") == "kernel";
+  const std::string message = json_text_at(entry, {"MESSAGE"});
+  const std::string unit = json_text_at(entry, {"UNIT"});
+  const bool kernel = json_text_at(entry, {"_TRANSPORT"}) == "kernel";
   if (!tells(message, unit, kernel)) return std::nullopt;
-  return json{{"realtime_us", *realtime},
-              {"monotonic_us", *monotonic},
-              {"boot", text_of(entry, "_BOOT_ID")},
-              {"id", text_of(entry, "MESSAGE_ID")},
-              {"unit", unit},
-              {"kernel", kernel},
-              {"message", elide(message, kMaxMessage)}}
-      .dump(-1, ' ', false, json::error_handler_t::replace);
+  return dump_json({{"realtime_us", *realtime},
+                    {"monotonic_us", *monotonic},
+                    {"boot", json_text_at(entry, {"_BOOT_ID"})},
+                    {"id", json_text_at(entry, {"MESSAGE_ID"})},
+                    {"unit", unit},
+                    {"kernel", kernel},
+                    {"message", elide(message, kMaxMessage)}});
 }
 
-Result<std::unique_ptr<JournalWatch>> JournalWatch::start(const NodeSet& nodes,
-                                                          HistoryWriter& history,
-                                                          const std::vector<std::string>& names,
-                                                          const std::set<std::string>& kubernetes) {
-  std::unique_ptr<JournalWatch> watch(new JournalWatch(history));
-  for (const std::string& name : names) {
-    Remote* remote = nodes.remote(name);
-    if (remote == nullptr) continue;
-    ERNSTFALL_TRY(const SourceId source,
-                  history.define_source({0, "journal@" + name, "node.journal", name, 0, 0}));
-    watch->threads_.emplace_back(
-        [self = watch.get(), remote, source, k3s = kubernetes.count(name) > 0,
-         open_max = nodes.cluster().scaled(kOpenMax)](const std::stop_token& stop) {
-          self->watch(*remote, source, k3s, open_max, stop);
-        });
-  }
-  return watch;
-}
-
-JournalWatch::~JournalWatch() {
-  for (std::jthread& thread : threads_) thread.request_stop();
-}
-
-void JournalWatch::watch(Remote& remote, SourceId source, bool kubernetes, Nanos open_max,
-                         const std::stop_token& stop) {
-  // By boot, the clock of the last line: what is said again after a lost stream is not news.
-  std::map<std::string, std::int64_t> heard;
-  std::map<std::string, std::int64_t> before;  // as it was when this stream began
-  std::size_t lines = 0;
+Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
+                     const std::string& node, bool kubernetes) {
+  struct Position {
+    // By boot, the clock of the last line: what is said again after a lost stream is not news.
+    std::map<std::string, std::int64_t> heard;
+    std::map<std::string, std::int64_t> before;  // as it was when this stream began
+    std::size_t lines = 0;
+  };
+  const auto read = std::make_shared<Position>();
   Followed journal{.opened = kinds::kJournalOpen, .closed = kinds::kJournalClosed};
-  journal.command = [&](bool again) {
-    before = heard;
+  journal.command = [read, kubernetes](bool again) {
+    read->before = read->heard;
     return RemoteCommand{.argv = journal_command(kubernetes, again)};
   };
-  journal.take = [&](const std::string& line) {
+  journal.take = [read](const std::string& line) -> std::optional<Event> {
     const auto taken = take_journal_line(line);
-    if (!taken) return;
+    if (!taken) return std::nullopt;
     const json fields = json::parse(*taken);
     const std::string boot = fields["boot"].get<std::string>();
     const auto at = fields["monotonic_us"].get<std::int64_t>();
-    if (const auto old = before.find(boot); old != before.end() && at <= old->second) return;
-    heard[boot] = at;
-    (void)history_.append(
-        Event{source, history_.clock().now(), std::string(kinds::kJournalLine), *taken});
-    ++lines;
+    if (read->before.contains(boot) && at <= read->before[boot]) return std::nullopt;
+    read->heard[boot] = at;
+    ++read->lines;
+    return Event{0, 0, std::string(kinds::kJournalLine), *taken};
   };
-  journal.enough = [&] {
-    return lines < kMaxLines ? std::string() : "more lines than are kept of one node";
+  journal.enough = [read] {
+    return read->lines < kMaxLines ? std::string() : "more lines than are kept of one node";
   };
-  follow(history_, source, remote, journal, open_max, stop);
+  return follow(threads, nodes, history, {0, "journal@" + node, "node.journal", node}, journal);
 }
 
 }  // namespace ernstfall

@@ -6,14 +6,12 @@
 // node's two clocks; node_time places it on our axis.
 #pragma once
 
-#include <memory>
 #include <optional>
-#include <set>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <vector>
 
+#include "harness/core/parallel.h"
 #include "harness/history/history.h"
 #include "harness/inject/executor.h"
 #include "harness/scenario/scenario.h"
@@ -28,25 +26,8 @@ Argv journal_command(bool kubernetes, bool again);
 // or a pod, and not recorded.
 std::optional<std::string> take_journal_line(std::string_view line);
 
-class JournalWatch {
- public:
-  static constexpr std::size_t kMaxLines = 5000;  // of one node in a run; then it says so and ends
-
-  // `kubernetes`: nodes where K3s runs. Errors: the history takes no source.
-  static Result<std::unique_ptr<JournalWatch>> start(const NodeSet& nodes, HistoryWriter& history,
-                                                     const std::vector<std::string>& names,
-                                                     const std::set<std::string>& kubernetes);
-  JournalWatch(const JournalWatch&) = delete;
-  JournalWatch& operator=(const JournalWatch&) = delete;
-  ~JournalWatch();
-
- private:
-  explicit JournalWatch(HistoryWriter& history) : history_(history) {}
-  void watch(Remote& remote, SourceId source, bool kubernetes, Nanos open_max,
-             const std::stop_token& stop);
-
-  HistoryWriter& history_;
-  std::vector<std::jthread> threads_;
-};
+// `kubernetes`: it runs on the node, and its log is followed too.
+Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
+                     const std::string& node, bool kubernetes);
 
 }  // namespace ernstfall

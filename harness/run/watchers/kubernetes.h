@@ -7,14 +7,13 @@
 #pragma once
 
 #include <map>
-#include <memory>
 #include <optional>
 #include <set>
 #include <string>
 #include <string_view>
-#include <thread>
 #include <vector>
 
+#include "harness/core/parallel.h"
 #include "harness/history/history.h"
 #include "harness/inject/executor.h"
 
@@ -38,27 +37,8 @@ class ApiNews {
 // A line of containers.sh as an event of source 0; nullopt: none of ours.
 std::optional<Event> take_container_line(std::string_view line);
 
-class KubernetesWatch {
- public:
-  // `kubernetes`: nodes where it runs.
-  static Result<std::unique_ptr<KubernetesWatch>> start(const NodeSet& nodes,
-                                                        HistoryWriter& history,
-                                                        const std::set<std::string>& kubernetes);
-  KubernetesWatch(const KubernetesWatch&) = delete;
-  KubernetesWatch& operator=(const KubernetesWatch&) = delete;
-  ~KubernetesWatch();
-
- private:
-  using Take = std::optional<std::string> (*)(std::string_view, const Cluster&);
-  KubernetesWatch(const Cluster& cluster, HistoryWriter& history)
-      : cluster_(cluster), history_(history) {}
-  Status watch_api(const NodeSet& nodes, const std::string& control, const std::string& objects,
-                   std::string_view kind, Take take);
-  Status watch_node(const NodeSet& nodes, const std::string& name);
-
-  const Cluster& cluster_;
-  HistoryWriter& history_;
-  std::vector<std::jthread> threads_;
-};
+// `kubernetes`: the nodes where it runs.
+Status watch_kubernetes(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
+                        const std::set<std::string>& kubernetes);
 
 }  // namespace ernstfall

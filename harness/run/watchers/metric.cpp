@@ -1,38 +1,25 @@
 // metric: instant queries by Prometheus's HTTP API, and the streak of wrong answers.
 #include "harness/run/watchers/metric.h"
 
-#include <charconv>
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
+#include "harness/http/url.h"
 
 namespace ernstfall {
 namespace {
 
 using Json = nlohmann::json;
 
-std::string percent_encoded(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    const bool plain = (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z') || (c >= '0' && c <= '9') ||
-                       c == '-' || c == '_' || c == '.' || c == '~';
-    out += plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<unsigned char>(c));
-  }
-  return out;
-}
-
 // "value" of a series or of a scalar: [time, "text"]. NaN is no value.
 std::optional<double> value_of(const Json& pair) {
   if (!pair.is_array() || pair.size() != 2 || !pair[1].is_string()) return std::nullopt;
   const auto& text = pair[1].get_ref<const std::string&>();
-  const char* from = text.data() + (text.rfind('+', 0) == 0 ? 1 : 0);
-  double value = 0;
-  const auto [end, ec] = std::from_chars(from, text.data() + text.size(), value);
-  if (ec != std::errc() || end != text.data() + text.size() || std::isnan(value))
-    return std::nullopt;
-  return value;
+  const auto value = parse_number<double>(text.substr(text.starts_with('+') ? 1 : 0));
+  return value && !std::isnan(*value) ? value : std::nullopt;
 }
 
 Result<std::optional<double>> worst_of(const Json& answer, const MetricCondition& condition) {
@@ -65,7 +52,7 @@ Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfi
                                          const MetricCondition& condition,
                                          const std::stop_token& stop, Nanos longest) {
   HttpRequest request;
-  request.url = prometheus.api_url("query?query=" + percent_encoded(condition.query));
+  request.url = prometheus.api_url("query?query=" + percent_encode(condition.query));
   request.timeout = longest;
   ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
   if (!response.completed())
@@ -141,8 +128,7 @@ void MetricWatch::take(TimeNs asked, std::optional<double> value, const std::str
   }
   if (!changed) return;
   const Json text{{"known", value.has_value()}, {"why", why}};
-  (void)history_.append(Event{run_source_, history_.clock().now(), std::string(kinds::kMetric),
-                              text.dump(-1, ' ', false, Json::error_handler_t::replace)});
+  (void)history_.record(run_source_, kinds::kMetric, text);
   if (value)
     progress_.note("the stop condition \"metric\" has a value again");
   else

@@ -6,39 +6,14 @@
 #pragma once
 
 #include <stop_token>
-#include <thread>
-#include <vector>
 
+#include "harness/core/parallel.h"
 #include "harness/inject/executor.h"
 #include "harness/run/live_board.h"
 
 namespace ernstfall {
 
-constexpr Nanos kPowerPeriod = std::chrono::seconds(2);
-constexpr Nanos kAskPowerMax = std::chrono::seconds(10);  // scaled by the cluster
-
-class PowerWatch {
- public:
-  // Appends kinds::kPowerSeen. `powers`: of the nodes to watch, each used by nobody else.
-  PowerWatch(std::map<std::string, std::unique_ptr<Power>> powers, LiveBoard& board,
-             SourceId source, Nanos period = kPowerPeriod, Nanos longest = kAskPowerMax);
-  ~PowerWatch();
-  PowerWatch(const PowerWatch&) = delete;
-  PowerWatch& operator=(const PowerWatch&) = delete;
-
- private:
-  void watch(const std::string& node, Power& power, const std::stop_token& stop);
-  bool silent(const std::string& node) const;
-
-  LiveBoard& board_;
-  const SourceId source_;
-  const Nanos period_;
-  const Nanos longest_;  // for one answer
-  std::map<std::string, std::unique_ptr<Power>> powers_;
-  std::vector<std::jthread> threads_;  // last: they end before what they use
-};
-
-// Of the nodes that run DRBD and have a power control.
-Result<std::map<std::string, std::unique_ptr<Power>>> powers_to_watch(const Cluster& cluster);
+// Starts threads that record kinds::kPowerSeen.
+Status watch_power(Threads& threads, const Cluster& cluster, LiveBoard& board, SourceId source);
 
 }  // namespace ernstfall

@@ -24,6 +24,13 @@ using ::testing::Not;
 // For how long an effect is waited for that will not come.
 constexpr Nanos kNoEffect = std::chrono::milliseconds(300);
 
+InjectOutcome prepare_and_apply(Injector& injector, const FaultPlan& plan, Deadline confirm_by,
+                                const std::stop_token& stop) {
+  InjectOutcome outcome = injector.prepare(0, plan, stop);
+  if (outcome.problem.empty()) injector.apply(0, plan, outcome, {}, confirm_by, stop);
+  return outcome;
+}
+
 // A keeper that is armed, or of which nothing is left.
 class FakeKeeper final : public Keeper {
  public:
@@ -50,7 +57,7 @@ class InjectorTest : public ::testing::Test {
     return *plan_fault({cluster_.cluster.nodes.front(), cluster_["prod"].boot_id()}, step);
   }
   InjectOutcome inject(const FaultPlan& plan, Nanos longest = std::chrono::seconds(20)) {
-    return injector_->inject(0, plan, Deadline::after(longest), {});
+    return prepare_and_apply(*injector_, plan, Deadline::after(longest), {});
   }
   std::vector<std::string> kinds_of_history() {
     EXPECT_TRUE(history_->close());
@@ -237,8 +244,8 @@ TEST_F(InjectorTest, AFaultThatWasStoppedBeforeItBeganIsWithdrawnWithoutATouch) 
   std::stop_source source;
   source.request_stop();
   const FaultPlan fault = plan("node.crash");
-  const InjectOutcome outcome =
-      injector_->inject(0, fault, Deadline::after(std::chrono::seconds(20)), source.get_token());
+  const InjectOutcome outcome = prepare_and_apply(
+      *injector_, fault, Deadline::after(std::chrono::seconds(20)), source.get_token());
   EXPECT_FALSE(outcome.begun);
   EXPECT_FALSE(outcome.touched);
   EXPECT_FALSE(outcome.confirmed);

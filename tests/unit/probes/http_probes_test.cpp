@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "harness/http/url.h"
 #include "probes/service_request.h"
 #include "tests/mocks/http_server.h"
 #include "tests/unit/probes/http_testing.h"

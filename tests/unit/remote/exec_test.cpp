@@ -174,21 +174,6 @@ TEST_P(Exec, ManyAtOnceOnOneNode) {
   EXPECT_EQ(good, 48);
 }
 
-TEST_P(Exec, PutFileReplacesAtomicallyAndKeepsTheModeAsked) {
-  TempFolder folder;
-  const std::string path = (folder.path() / "it's a file").string();
-  std::string content("a\0b\n", 4);
-  content += std::string(300'000, 'z');
-  ASSERT_TRUE(write_file_atomic(path, "old"));
-  const Status put = put_file(*remote_, path, content, "0640", soon(), {});
-  ASSERT_TRUE(put) << to_string(put.error());
-  EXPECT_TRUE(read_file(path).value() == content);
-  EXPECT_EQ(static_cast<unsigned>(std::filesystem::status(path).permissions()), 0640U);
-  EXPECT_EQ(std::distance(std::filesystem::directory_iterator(folder.path()), {}), 1);
-  EXPECT_FALSE(put_file(*remote_, "/no/such/folder/file", content, "0640", soon(), {}));
-  EXPECT_FALSE(put_file(*remote_, "relative", content, "0640", soon(), {}));
-}
-
 TEST_P(Exec, ExecOkQuotesTheFailure) {
   EXPECT_EQ(exec_ok(*remote_, {"echo", "fine"}, soon(), {}).value(), "fine\n");
   const auto bad = exec_ok(*remote_, {"sh", "-c", "echo why >&2; exit 9"}, soon(), {});

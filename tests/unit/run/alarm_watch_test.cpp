@@ -35,8 +35,10 @@ TEST(AlarmWatch, SaysHowManyThereAreWhenThatChangesAndAtTheEnd) {
   EXPECT_FALSE(cluster.where_alarms_arrive());
   cluster.prometheus = PrometheusConfig{server.url("/"), ""};
   {
-    const auto watch = AlarmWatch::start(*cluster.where_alarms_arrive(), *history, source, 2ms, 5s);
-    ASSERT_TRUE(watch);
+    const auto http = *HttpEngine::start(clock);
+    const std::jthread watch([&](const std::stop_token& stop) {
+      watch_alarms(*http, *cluster.where_alarms_arrive(), *history, source, 2ms, 5s, stop);
+    });
     for (const int now : {1, 3, -1, 2}) {
       alarms = now;
       until_asked_again();

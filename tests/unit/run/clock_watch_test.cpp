@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/history/kinds.h"
-#include "harness/run/settings.h"
+#include "harness/run/recovery_settings.h"
 #include "harness/run/watchers/clock.h"
 #include "harness/run/watchers/journal.h"
 #include "probes/checks/node_time.h"
@@ -121,7 +121,8 @@ TEST_F(Watches, AJournalIsFollowedAndWhatIsSaidTwiceIsKeptOnce) {
       .then()
       .lines({mounted, started, again}, false);
   {
-    const auto watch = *JournalWatch::start(*nodes_, *history_, {"prod"}, {});
+    Threads threads;
+    ASSERT_TRUE(watch_journal(threads, *nodes_, *history_, "prod", false));
     ASSERT_TRUE(eventually([&] { return remotes_["prod"]->count({"nice"}) >= 2; }));
     // The second stream stays open: nothing more is asked.
     ASSERT_TRUE(eventually([&] {

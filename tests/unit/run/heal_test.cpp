@@ -12,7 +12,7 @@
 #include "harness/load/canary_script.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/run_folder.h"
-#include "harness/run/watch.h"
+#include "harness/run/traffic.h"
 #include "probes/service_folder.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/sim_nodes.h"

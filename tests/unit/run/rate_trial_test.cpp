@@ -10,7 +10,7 @@
 
 #include "harness/core/files.h"
 #include "harness/history/kinds.h"
-#include "harness/run/watch.h"
+#include "harness/run/traffic.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/moments.h"
 #include "tests/mocks/sim_nodes.h"
@@ -57,7 +57,7 @@ class RateTrial : public testing::Test {
   }
   // Whether every probe is good for `lasts` without a break, before one is bad.
   testing::AssertionResult is_steady(const Scenario& scenario, Nanos lasts) {
-    auto watch = Watch::start(*sim_.set, scenario, "run", board_, {});
+    auto watch = Traffic::start(*sim_.set, scenario, "run", board_, {});
     EXPECT_TRUE(watch) << to_string(watch.error());
     const auto bad = [this]() -> std::optional<SourceView> {
       for (SourceView& view : board_.views())

@@ -217,7 +217,10 @@ TEST_F(SoakRun, AGuardEndsTheWholeSoak) {
   scenario_.soak->hold = {10s, 10s};
   scenario_.soak->lasts = 5min;
   sim::SimInjection injection(sim_);
-  injection.guard = "service_down_for";
+  scenario_.stop_when.service_down_for = 1ms;
+  injection.progress.on_phase = [&](std::string_view phase) {
+    if (phase == "hold") injection.service_answers(Outcome::failed);
+  };
   const auto aborted = injection.run(scenario_, 5);
   ASSERT_THAT(aborted, SizeIs(1));
   EXPECT_THAT(aborted[0], HasSubstr("service_down_for"));

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "probes/checks/run_facts.h"
 #include "tests/mocks/sim_injection.h"
 
 namespace ernstfall {
@@ -41,10 +42,11 @@ TEST_F(SteadyRun, AskedOnceAfterThePreparationAndBeforeTheFault) {
   sim::SimInjection injection(sim_);
   int asked = 0;
   std::size_t scripts_before = 0;
-  injection.steady = [&] {
+  injection.service = Outcome::ok;
+  injection.progress.on_phase = [&](std::string_view phase) {
+    if (phase != "baseline") return;
     ++asked;
     scripts_before = sim_["prod"].log.size();
-    return Steady{};
   };
   EXPECT_THAT(injection.run(scenario_), IsEmpty());
   EXPECT_EQ(asked, 1);
@@ -55,22 +57,44 @@ TEST_F(SteadyRun, AskedOnceAfterThePreparationAndBeforeTheFault) {
 // Planted defect: the service does not come back to its steady state.
 TEST_F(SteadyRun, WithoutASteadyStateNothingIsTouchedAndTheDeadManIsGone) {
   sim::SimInjection injection(sim_);
-  injection.steady = [] { return Steady{"the service did not come back to its steady state"}; };
-  EXPECT_THAT(injection.run(scenario_), ElementsAre(HasSubstr("did not come back")));
+  injection.service = Outcome::failed;
+  sim_.cluster.time_scale = 0.01;
+  const auto aborted = injection.run(scenario_);
+  EXPECT_THAT(aborted, ElementsAre(HasSubstr("no steady state"), HasSubstr("did not come back")));
   const std::vector<std::string> kinds = kinds_of(injection.history());
   EXPECT_THAT(kinds, Not(Contains(std::string(kinds::kFaultApplied))));
   EXPECT_THAT(kinds, Contains(std::string(kinds::kFaultUndone)));
-  EXPECT_THAT(injection.progress.warnings(), IsEmpty()) << "not dirty";
+  EXPECT_EQ(injection.progress.warnings(), aborted) << "not dirty";
 }
 
 // Planted: the lock of the cluster is lost while the fault is prepared.
 TEST_F(SteadyRun, WhatIsForbiddenByThenIsNotApplied) {
   sim::SimInjection injection(sim_);
-  injection.forbidden = "prod: lock of the cluster: in use by another run";
-  EXPECT_THAT(injection.run(scenario_),
+  sim_["prod"].script = [](const RemoteCommand& command) {
+    ExecResult result;
+    result.exit_code = command.argv[3] == "put-off" ? 3 : 0;
+    return result;
+  };
+  const auto aborted = injection.run(scenario_);
+  EXPECT_THAT(aborted,
               ElementsAre(HasSubstr("net.isolate was not applied: prod: lock of the cluster")));
   EXPECT_THAT(kinds_of(injection.history()), Not(Contains(std::string(kinds::kFaultApplied))));
-  EXPECT_THAT(injection.progress.warnings(), IsEmpty()) << "not dirty";
+  EXPECT_EQ(injection.progress.warnings(), aborted) << "not dirty";
+}
+
+TEST_F(SteadyRun, ThePlanOfPreflightIsUsedOnceUnlessItsNodeHasRestarted) {
+  scenario_.faults.front().repeat = 2;
+  for (const int restarts : {0, 1}) {
+    sim::SimInjection injection(sim_);
+    injection.plan.faults = {plan_step(*sim_.set, scenario_.faults.front(), 1, {}).value()};
+    injection.plan.faults.front().plans.front().intended = "as in preflight";
+    sim_["prod"].boots += restarts;
+    EXPECT_THAT(injection.run(scenario_), IsEmpty());
+    const RunFacts facts = read_facts(injection.history());
+    ASSERT_EQ(facts.faults.size(), 2U);
+    EXPECT_EQ(facts.faults[0].intended == "as in preflight", restarts == 0);
+    EXPECT_NE(facts.faults[1].intended, "as in preflight");
+  }
 }
 
 }  // namespace

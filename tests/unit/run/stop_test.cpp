@@ -62,11 +62,8 @@ class StoppedRun {
     scenario.node_back_max = 1s;
     scenario.settle_max = 1s;
     sim::SimInjection injection(sim_);
-    injection.steady = [this] {
-      moment();
-      return Steady{};
-    };
-    injection.on_phase = [this] { moment(); };
+    injection.service = Outcome::ok;
+    injection.progress.on_phase = [this](std::string_view) { moment(); };
     reported = injection.run(scenario, 1, stop_.get_token());
     warnings = injection.progress.warnings();
   }

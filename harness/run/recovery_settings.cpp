@@ -1,21 +1,18 @@
-// settings: settings.sh on each node, and what becomes of its lines.
-#include "harness/run/settings.h"
+// recovery_settings: settings.sh on each node, and what becomes of its lines.
+#include "harness/run/recovery_settings.h"
 
 #include <mutex>
-#include <thread>
 
 #include "embedded/run.h"
+#include "harness/core/parallel.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
 
 bool is_unit(const std::string& text) {
-  constexpr std::string_view kEnd = ".service";
-  return text.size() > kEnd.size() && text.front() != '-' &&
-         text.compare(text.size() - kEnd.size(), kEnd.size(), kEnd) == 0 &&
-         text.find_first_not_of(
-             "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
-             ":-_.\\@") == std::string::npos;
+  return text.ends_with(".service") && !starts_with_any(text, {"-", "."}) &&
+         is_alphanumeric(text, ":-_.\\@");
 }
 
 }  // namespace
@@ -57,23 +54,18 @@ std::map<std::string, std::string> read_settings(const NodeSet& nodes, const Sce
   std::map<std::string, std::string> settings;
   const auto units = units_of(nodes.cluster(), scenario);
   std::mutex mutex;
-  {
-    std::vector<std::jthread> threads;
-    for (const Node& node : nodes.cluster().nodes) {
-      const auto named = units.find(node.name);
-      const bool k3s = kubernetes.count(node.name) > 0;
-      Remote* remote = nodes.remote(node.name);
-      if ((named == units.end() && !k3s) || remote == nullptr) continue;
-      Argv args{k3s ? "yes" : "no"};
-      if (named != units.end()) args.insert(args.end(), named->second.begin(), named->second.end());
-      threads.emplace_back([&, remote, args, name = node.name] {
-        const auto result = exec_script(*remote, embedded::settings_sh, args, deadline, stop);
-        if (!result || !result->ok()) return;
-        const std::lock_guard lock(mutex);
-        take_settings(name, result->out, settings);
-      });
-    }
-  }
+  in_parallel(nodes.cluster().nodes, [&](const Node& node) {
+    const auto named = units.find(node.name);
+    const bool k3s = kubernetes.count(node.name) > 0;
+    Remote* remote = nodes.remote(node.name);
+    if ((named == units.end() && !k3s) || remote == nullptr) return;
+    Argv args{k3s ? "yes" : "no"};
+    if (named != units.end()) args.insert(args.end(), named->second.begin(), named->second.end());
+    const auto result = exec_script(*remote, embedded::settings_sh, args, deadline, stop);
+    if (!result || !result->ok()) return;
+    const std::lock_guard lock(mutex);
+    take_settings(node.name, result->out, settings);
+  });
   return settings;
 }
 

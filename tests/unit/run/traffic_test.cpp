@@ -1,5 +1,5 @@
-// watch_test: probes and ledgers of one scenario against the fake service, from start to cleanup.
-#include "harness/run/watch.h"
+// traffic_test: probes and ledgers of one scenario against the fake service, from start to cleanup.
+#include "harness/run/traffic.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -38,8 +38,8 @@ class WatchTest : public testing::Test {
     scenario_.loads = {load, load};
   }
 
-  Result<std::unique_ptr<Watch>> start(const std::stop_token& stop = {}) {
-    return Watch::start(*sim_.set, scenario_, "run", board_, stop);
+  Result<std::unique_ptr<Traffic>> start(const std::stop_token& stop = {}) {
+    return Traffic::start(*sim_.set, scenario_, "run", board_, stop);
   }
   bool wait_until(const std::function<bool()>& condition) {
     const Deadline deadline = Deadline::after(seconds(60));
@@ -110,7 +110,7 @@ TEST_F(WatchTest, ACanaryIsPausedReadBackTwiceAndRemovedEvenWhenTheUserStops) {
   canary.params["file_size"] = {ParamValue::Kind::bytes, "1MiB", 1U << 20U};
   scenario_.probes.clear();
   scenario_.loads = {canary};
-  auto watch = Watch::start(nodes, scenario_, "run", board_, {});
+  auto watch = Traffic::start(nodes, scenario_, "run", board_, {});
   ASSERT_TRUE(watch) << to_string(watch.error());
   const auto acknowledged = [&] {
     const History history = *read_history(temp_.path() / "history");

@@ -1,4 +1,4 @@
-// settings: reads from the nodes what decides how long a recovery takes: start and restart limits
+// recovery_settings: reads from the nodes what decides how long a recovery takes: start and restart limits
 // of the scenario's units, and Kubernetes' timeouts. DRBD's options are in the initial state of the
 // nodes already.
 #pragma once

@@ -1,0 +1,42 @@
+// baseline: waits for the steady state that a fault is to disturb.
+#include "harness/core/units.h"
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+#include "harness/run/phases.h"
+#include "harness/run/volumes.h"
+
+namespace ernstfall {
+
+// The steady state must hold for the whole baseline; it may take a moment to begin (first
+// connections), and a slow service one more until enough was written to see a loss.
+bool hold_baseline(RunContext& run) {
+  if (!watches_service(run.scenario)) return !run.stopped();
+  run.phase("baseline",
+            fmt::format("the steady state must hold for {}", format_duration(run.fitted.baseline)));
+  const Deadline deadline =
+      Deadline::after(run.fitted.baseline + run.cluster.scaled(std::chrono::seconds(20)));
+  const std::uint64_t writes_needed = run.scenario.writes_to_service() ? kMinAcknowledgedWrites : 0;
+  // On a busy node the load may begin long after the first probe, and needs the same time.
+  const TimeNs begun = run.clock.now();
+  Text trouble;
+  while (true) {
+    const TimeNs now = run.clock.now();
+    trouble = run.board->service_trouble(now, run.fitted.baseline.count());
+    const bool enough = now - begun >= run.fitted.baseline.count() &&
+                        run.board->acknowledged_writes() >= writes_needed;
+    if ((trouble.empty() && enough) || deadline.expired() ||
+        !sleep_until(Deadline::after(kLookPeriod), run.stop))
+      break;
+  }
+  auto baseline = put_message("why", trouble, {{"ok", trouble.empty()}});
+  if (const auto since = run.board->service_good_since()) baseline["since_ns"] = *since;
+  run.event(kinds::kBaseline, baseline);
+  run.steady_at = run.clock.now();
+  if (!trouble.empty() && !run.stopped()) {
+    run.abort(Text(Msg::rec_not_steady, {inner(trouble)}));
+    for (const StateDifference& dead : dead_volumes(run.nodes, run.stop)) run.report_residue(dead);
+  }
+  return trouble.empty() && !run.stopped();
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,42 @@
+// context: what every phase asks and reports.
+#include "harness/run/context.h"
+
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+
+namespace ernstfall {
+
+bool RunContext::service_stable() const {
+  return !watches_service(scenario) || board->service_stable(clock.now(), scenario.stable.count());
+}
+
+bool RunContext::wait_until_stable(Deadline deadline, const std::stop_token& end) const {
+  while (!service_stable())
+    if (deadline.expired() || !sleep_until(deadline.at_most(kLookPeriod), end)) return false;
+  return true;
+}
+
+void RunContext::event(std::string_view kind, const nlohmann::json& fields) {
+  (void)board->record(source, kind, fields);
+}
+
+void RunContext::abort(const Text& why) {
+  progress.warn(why.english());
+  event(kinds::kAborted, put_message("why", why, {}));
+}
+
+void RunContext::phase(std::string_view name, const std::string& text) {
+  progress.phase(name, text);
+  event(kinds::kPhase, {{"phase", name}});
+}
+
+void RunContext::report_residue(const StateDifference& difference) {
+  volume_is_dead = volume_is_dead || difference.section == kinds::kRefusedWrites;
+  progress.warn("residue: " + difference.text());
+  event(kinds::kResidue, {{"node", difference.node},
+                          {"section", difference.section},
+                          {"was", difference.was},
+                          {"is", difference.is}});
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,85 @@
+// context: everything that the phases of one run share. Members are destroyed bottom up, so each may
+// use those above it.
+#pragma once
+
+#include <atomic>
+
+#include "harness/core/json.h"
+#include "harness/core/parallel.h"
+#include "harness/inject/cluster_lock.h"
+#include "harness/inject/injector.h"
+#include "harness/inject/reboot_lock.h"
+#include "harness/run/preflight.h"
+#include "harness/run/run_folder.h"
+#include "harness/run/runner.h"
+#include "harness/run/traffic.h"
+#include "harness/run/watchers/clock.h"
+#include "harness/run/watchers/metric.h"
+
+namespace ernstfall {
+
+struct RunContext {
+  NodeSet& nodes;
+  const Scenario& scenario;
+  const RunOptions& options;
+  Progress& progress;
+  const std::stop_token stop;  // the user's
+  const PreflightResult plan;
+  const Cluster& cluster = nodes.cluster();
+  const Say say = [this](std::string_view text) { progress.note(text); };
+
+  // Set by open_run().
+  std::optional<FileLock> cluster_lock = {};  // against other runs from this machine
+  std::optional<FileLock> run_lock = {};
+  const RunClock clock = {};
+  std::filesystem::path folder = {};
+  std::optional<Journal> journal = {};
+  std::unique_ptr<HistoryWriter> history = {};
+  std::optional<LiveBoard> board = {};
+  SourceId source = 0;
+
+  // Set by prepare_run().
+  std::optional<ClusterLock> nodes_lock = {};  // against runs from any machine
+  std::optional<RebootLock> reboot_lock = {};
+  std::unique_ptr<Keeper> keeper = {};
+  Executor executor{nodes};
+  NodeDeadMen dead_men{nodes, options.dead_man};
+  std::optional<Injector> injector = {};
+  Scenario fitted = scenario;  // with the rates that the service carries
+  std::unique_ptr<Traffic> traffic = {};
+  std::optional<ClockWatch> clocks = {};
+  std::unique_ptr<MetricWatch> metric = {};
+  Threads watchers = {};
+  Threads streams = {};  // the watchers that keep a command running on a node
+
+  // What has happened so far.
+  TimeNs steady_at = 0;  // when the baseline ended
+  std::atomic<int> next_fault_id = 0;
+  std::atomic<int> next_step = 0;
+  std::atomic<bool> touched = false;
+  bool runbook_begun = false;
+  bool volume_is_dead = false;
+
+  ~RunContext() { progress.watch(nullptr); }
+
+  std::string id() const { return folder.filename().string(); }
+  bool stopped() const { return stop.stop_requested(); }
+  Deadline within(Nanos unscaled) const { return Deadline::after(cluster.scaled(unscaled)); }
+  // True as well when no probe watches the service: then there is nothing to wait for.
+  bool service_stable() const;
+  bool wait_until_stable(Deadline deadline, const std::stop_token& end) const;
+
+  void event(std::string_view kind, const nlohmann::json& fields = nlohmann::json::object());
+  // These tell the user and the history.
+  void phase(std::string_view name, const std::string& text);
+  void abort(const Text& why);
+  void report_residue(const StateDifference& difference);
+};
+
+// How often a waiting phase looks at the board.
+inline constexpr Nanos kLookPeriod = std::chrono::milliseconds(100);
+// Journal ids. Those of faults count up from 0 and never get here.
+inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
+inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
+
+}  // namespace ernstfall

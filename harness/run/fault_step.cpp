@@ -1,0 +1,221 @@
+// fault_step: one step of a scenario. All its targets are prepared (journal, dead-man) before the first
+// is touched; then they begin together and end together.
+#include "harness/core/parallel.h"
+#include "harness/lang/stored.h"
+#include "harness/run/guards.h"
+#include "harness/run/phases.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kConfirmMax = std::chrono::seconds(60);    // scaled
+constexpr Nanos kAskCopiesMax = std::chrono::seconds(20);  // scaled
+constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
+constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
+constexpr int kClockQuestions = 10;
+// From the last target that is prepared to the moment at which all begin: every script has to be
+// there and wait by then. Never longer than a script is willing to wait (node_script).
+constexpr Nanos kLeadMin = std::chrono::milliseconds(200);
+constexpr Nanos kLeadMax = std::chrono::seconds(5);
+
+struct Target {
+  int id = 0;
+  FaultPlan plan;
+  InjectOutcome outcome;
+  std::optional<NodeClock> clock;  // where several targets begin together
+  Text withdrawn_because;          // prepared, and not applied
+};
+
+// Why the fault must end now; empty: it may go on.
+Text guard_trouble(const RunContext& run) {
+  if (const std::string lost = run.nodes_lock->lost(); !lost.empty()) return lost;
+  if (const std::string wrong = run.metric ? run.metric->trouble() : ""; !wrong.empty())
+    return wrong;
+  return stop_condition(run.scenario.stop_when, *run.board, run.clock.now());
+}
+
+// A fault that was not seen proves nothing more. A soak goes on: it has many.
+void not_seen(RunContext& run, const Text& why) {
+  if (run.scenario.soak)
+    run.progress.warn(why.english());
+  else
+    run.abort(why);
+}
+
+// None when it cannot be asked: the skew is then known only between our command and its return.
+std::optional<NodeClock> clock_of(RunContext& run, const std::string& node,
+                                  const std::stop_token& stop) {
+  Remote* remote = run.nodes.remote(node);
+  if (remote == nullptr) return std::nullopt;
+  const Deadline deadline = run.within(kAskClockMax);
+  const auto clock = measure_node_clock(*remote, kClockQuestions, deadline, stop);
+  if (clock) return *clock;
+  run.progress.note("the clock of " + node + " is not known: " + to_string(clock.error()));
+  return std::nullopt;
+}
+
+// The first step meets the service as it was in the baseline, or does not begin. Preparing asks a lot
+// of the nodes, and on slow ones that alone can disturb the service.
+Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  if (!watches_service(run.scenario) || run.scenario.soak) return {};
+  const TimeNs now = run.clock.now();
+  if (run.board->service_stable(now, now - run.steady_at)) return {};
+  run.progress.note("what was asked of the nodes disturbed the service: once more");
+  const auto changes = run.board->drbd_changes();
+  if (!hold_baseline(run))
+    return fail(Errc::refused, "the service did not come back to its steady state");
+  // That took a while, and DRBD may have changed meanwhile.
+  if (changes && run.board->drbd_changes() == changes) return {};
+  return check_copies_now(run, planned, stop);
+}
+
+// Journal and dead-man of every target, before the first is touched. Then what may have changed
+// since the step was planned: a slow cluster takes minutes from there to here. Errc::cancelled when
+// the run has to end, by the user or by a guard; any error means that nothing may be applied.
+Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector<Target>& targets,
+                        int step, const std::stop_token& stop) {
+  in_parallel(targets, [&](Target& target) {
+    target.outcome = run.injector->prepare(target.id, target.plan, stop);
+    if (targets.size() > 1 && target.outcome.problem.empty())
+      target.clock = clock_of(run, target.plan.node, stop);
+  });
+  const auto ready = [&]() -> Status {
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was prepared");
+    for (const Target& target : targets)
+      if (!target.outcome.problem.empty())
+        return fail(Errc::refused, "it could not be prepared: {}",
+                    target.outcome.problem.english());
+    if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
+    if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
+      return fail(Errc::cancelled, "{}", to_string(locked.error()));
+    if (const Text why = guard_trouble(run); !why.empty())
+      return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
+    return {};
+  }();
+  if (!ready)
+    for (Target& target : targets)
+      if (target.outcome.problem.empty()) target.withdrawn_because = message_of(ready.error());
+  return ready;
+}
+
+// All begin at one stated moment: their scripts are on the nodes by then and wait for it.
+void apply_together(RunContext& run, std::vector<Target>& targets, int step,
+                    const std::stop_token& stop) {
+  std::optional<SteadyTime> at;
+  if (targets.size() > 1) {
+    Nanos slowest{};
+    for (const Target& target : targets)
+      if (target.clock) slowest = std::max(slowest, target.clock->command_time);
+    at = std::chrono::steady_clock::now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
+  }
+  const Deadline confirm_by = run.within(kConfirmMax);
+  in_parallel(targets, [&](Target& target) {
+    run.injector->apply(target.id, target.plan, target.outcome, {step, at, target.clock},
+                        confirm_by, stop);
+  });
+}
+
+// False when a guard ended it.
+bool hold(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop) {
+  std::stop_source end;
+  const std::stop_callback forward(stop, [&end] { end.request_stop(); });
+  bool ended = false;
+  std::jthread guard([&](const std::stop_token& done) {
+    while (sleep_until(Deadline::after(kGuardPeriod), done)) {
+      const Text why = guard_trouble(run);
+      if (why.empty()) continue;
+      ended = true;
+      run.abort(Text(Msg::rec_guard, {inner(why)}));
+      end.request_stop();
+      return;
+    }
+  });
+  hold_fault(run, planned, lane, end.get_token());
+  guard.request_stop();
+  guard.join();
+  return !ended;
+}
+
+bool undo_together(RunContext& run, std::vector<Target>& targets) {
+  std::atomic<bool> clean = true;
+  in_parallel(targets, [&](Target& target) {
+    const Deadline by = run.within(run.scenario.node_back_max);
+    const auto undone =
+        target.outcome.begun
+            ? run.injector->undo(target.id, target.plan, target.outcome.confirmed, by)
+            : run.injector->withdraw(target.id, target.plan, target.withdrawn_because, by);
+    if (undone) return;
+    clean = false;
+    run.progress.warn("DIRTY: " + to_string(undone.error()));
+  });
+  return clean;
+}
+
+}  // namespace
+
+Status check_copies_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  if (!takes_a_copy(planned, run.cluster)) return {};
+  const Deadline deadline = run.within(kAskCopiesMax);
+  const ClusterState seen = observe_cluster(run.nodes, StateDepth::replicas, deadline, stop);
+  // A look that was broken off has seen some nodes and not others.
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the replicas were asked");
+  return check_last_copy(planned, seen, run.cluster);
+}
+
+// After a stop nothing is recorded: the user, or the lane that ended the others, knows why.
+void not_applied(RunContext& run, const std::string& fault, const Error& why,
+                 const std::stop_token& stop) {
+  const Text text(Msg::rec_not_applied, {fault, inner(message_of(why))});
+  if (stop.stop_requested())
+    run.progress.note("stopped before " + fault + " was applied");
+  else if (why.code == Errc::cancelled)
+    run.abort(text);
+  else
+    not_seen(run, text);
+}
+
+StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
+                  const std::stop_token& stop) {
+  std::vector<Target> targets;
+  std::string intended;
+  for (const FaultPlan& plan : planned.plans) {
+    targets.push_back({run.next_fault_id++, plan, {}, {}, {}});
+    intended += (intended.empty() ? "" : "; ") + plan.intended.english();
+  }
+  run.phase("inject", intended);
+  const int step = run.next_step++;
+  StepEnd end = StepEnd::held;
+  if (const auto ready = prepare_together(run, planned, targets, step, stop); !ready) {
+    not_applied(run, planned.step.fault, ready.error(), stop);
+    end = ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
+  } else {
+    apply_together(run, targets, step, stop);
+    for (const Target& target : targets) {
+      if (target.outcome.confirmed) continue;
+      end = StepEnd::not_seen;
+      if (!stop.stop_requested())
+        not_seen(run, Text(Msg::rec_not_seen, {inner(target.outcome.problem)}));
+      else
+        run.progress.note(fmt::format("stopped before {} was {}", planned.step.fault,
+                                      target.outcome.begun ? "seen to take effect" : "applied"));
+    }
+  }
+  if (end == StepEnd::held) {
+    run.progress.note("in effect, and seen to be");
+    if (!hold(run, planned, lane, stop)) end = StepEnd::stopped;
+    for (const Target& target : targets)
+      if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
+        not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));
+  }
+  const bool touched = std::any_of(targets.begin(), targets.end(),
+                                   [](const Target& target) { return target.outcome.touched; });
+  if (touched) {
+    run.touched = true;
+    run.phase("undo", "taking " + planned.step.fault + " away");
+  }
+  if (!undo_together(run, targets)) return StepEnd::dirty;
+  if (touched) run.progress.note("undone, and seen to be");
+  return stop.stop_requested() ? StepEnd::stopped : end;
+}
+
+}  // namespace ernstfall

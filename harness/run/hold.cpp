@@ -1,0 +1,98 @@
+// hold: the time during which a fault is in effect, and what the operator does meanwhile.
+#include "harness/core/units.h"
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+#include "harness/run/phases.h"
+
+namespace ernstfall {
+namespace {
+
+void wait_for_hold(RunContext& run, Deadline until, std::optional<TimeNs> recovered_after,
+                   const std::stop_token& stop) {
+  const auto asked = [&run] { return run.options.undo_requests ? run.options.undo_requests() : 0; };
+  const std::uint64_t before = asked();
+  while (!until.expired() && sleep_until(until.at_most(kLookPeriod), stop)) {
+    const bool has_recovered =
+        recovered_after && run.board->service_recovered(*recovered_after, run.clock.now(),
+                                                        run.scenario.stable.count());
+    if (asked() == before && !has_recovered) continue;
+    run.event(kinds::kHoldEnded, {{"why", has_recovered ? "recovered" : "asked for"}});
+    run.progress.note(has_recovered ? "users are served again: undone now"
+                                    : "undone now, as asked");
+    return;
+  }
+}
+
+void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline until,
+                           const std::stop_token& stop) {
+  for (const Observation& back : plan.undone)
+    if (!run.executor.observe(back, until, stop)) return;
+  if (run.wait_until_stable(until, stop)) run.progress.note("recovered by itself");
+}
+
+// `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
+void run_operator(RunContext& run, const std::stop_token& stop) {
+  run.phase("operator", "the runbook");
+  // Journalled before the first step, so that `heal` knows the way back.
+  UndoEntry undo;
+  undo.id = kRunbookUndoId;
+  undo.stage = UndoEntry::Stage::restore;
+  undo.what = "the runbook's way back";
+  undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
+  if (const auto begun = run.injector->plan_undo(undo); !begun)
+    return run.abort(Text(Msg::rec_no_way_back, {inner(message_of(begun.error()))}));
+  run.runbook_begun = true;
+  run.traffic->pause_canary();
+  const bool done = follow_runbook(run, run.plan.operator_steps, kinds::kOperatorStep, stop);
+  run.traffic->resume_canary();
+  // The operator's work is done when users are served again.
+  if (done) run.wait_until_stable(run.within(std::chrono::minutes(2)), stop);
+}
+
+}  // namespace
+
+void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
+                const std::stop_token& stop) {
+  const FaultStep& step = planned.step;
+  const TimeNs confirmed_at = run.clock.now();
+  if (run.clocks) run.clocks->ask_soon("a fault took effect");
+  const Deadline until = Deadline::after(step.hold);
+  if (run.scenario.attended && lane == 0 && !run.runbook_begun) {
+    run.phase("hold", fmt::format("the operator reacts after {}",
+                                  format_duration(run.scenario.attended->reaction)));
+    if (sleep_until(Deadline::at(run.clock.steady(confirmed_at) + run.scenario.attended->reaction),
+                    stop))
+      run_operator(run, stop);
+  } else if (planned.plans.front().ends_by_itself) {
+    run.phase("hold", fmt::format("it is left alone for up to {}", format_duration(step.hold)));
+    for (const FaultPlan& plan : planned.plans) wait_for_own_recovery(run, plan, until, stop);
+    return;
+  } else {
+    run.phase("hold",
+              fmt::format("{} stays in effect for {}{}", step.fault,
+                          step.end_when_recovered ? "up to " : "", format_duration(step.hold)));
+  }
+  wait_for_hold(run, until, step.end_when_recovered ? std::optional(confirmed_at) : std::nullopt,
+                stop);
+}
+
+bool follow_runbook(RunContext& run, const std::vector<RemoteAction>& steps, std::string_view kind,
+                    const std::stop_token& stop) {
+  const auto record = [&run, kind](const RemoteAction& step, std::string_view state,
+                                   const std::string& detail) {
+    run.event(kind,
+              {{"step", step.name}, {"node", step.node}, {"state", state}, {"detail", detail}});
+  };
+  for (const RemoteAction& step : steps) {
+    run.progress.note(fmt::format("operator: {} on {}", step.name, step.node));
+    record(step, "begin", "");
+    const auto status = run.executor.perform(step, stop);
+    record(step, status ? "done" : "failed", status ? std::string() : to_string(status.error()));
+    if (status) continue;
+    run.progress.warn(to_string(status.error()));
+    return false;
+  }
+  return true;
+}
+
+}  // namespace ernstfall

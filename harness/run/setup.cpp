@@ -1,0 +1,122 @@
+// setup: opens, locks and arms a run, in the one order that leaves nothing behind after a crash.
+#include "harness/history/kinds.h"
+#include "harness/run/in_progress.h"
+#include "harness/run/phases.h"
+#include "harness/run/rate_trial.h"
+#include "harness/run/recovery_settings.h"
+#include "harness/run/volumes.h"
+#include "harness/run/watchers/alarm.h"
+#include "harness/run/watchers/journal.h"
+#include "harness/run/watchers/kubernetes.h"
+#include "harness/run/watchers/power.h"
+
+namespace ernstfall {
+namespace {
+
+using std::chrono::seconds;
+
+// With `restarts`, kured is kept from restarting nodes too.
+Status lock_nodes(RunContext& run, bool restarts) {
+  const std::string owner = lock_owner(run.id());
+  ERNSTFALL_CHECK(run.journal->record("lock-planned", {{"owner", owner}, {"reboots", restarts}}));
+  run.nodes_lock.emplace(run.nodes, owner);
+  ERNSTFALL_CHECK(run.nodes_lock->acquire(run.stop));
+  if (!restarts) return {};
+  run.reboot_lock.emplace(run.nodes, owner);
+  const Status held = run.reboot_lock->acquire(run.stop);
+  if (held) return {};
+  if (held.error().code == Errc::refused)
+    return fail(Errc::unreachable, "{}: try again when it is back", held.error().what);
+  run.progress.warn("kured's lock cannot be taken, a node may restart meanwhile: " +
+                    to_string(held.error()));
+  return {};
+}
+
+// A new watcher is a file in watchers/ and a line here. Each writes into the history by itself.
+Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) {
+  const Cluster& cluster = run.cluster;
+  LiveBoard& board = *run.board;
+  run.clocks.emplace(run.nodes, board, run.source);
+  ERNSTFALL_CHECK(watch_power(run.watchers, cluster, board, run.source));
+  run.clocks->ask_all("the run begins", run.within(seconds(10)), run.stop);
+  for (const std::string& node : journal_nodes(cluster, run.scenario))
+    ERNSTFALL_CHECK(watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node)));
+  ERNSTFALL_CHECK(watch_kubernetes(run.streams, run.nodes, board, kubernetes));
+  if (const auto& metric = run.scenario.stop_when.metric) {
+    ERNSTFALL_TRY(run.metric,
+                  MetricWatch::start(*cluster.prometheus, *metric, board, run.source, run.progress,
+                                     seconds(1), cluster.scaled(kAskPrometheusMax)));
+  }
+  if (const auto alarm = cluster.where_alarms_arrive()) {
+    ERNSTFALL_TRY(auto engine, HttpEngine::start(run.clock));
+    run.watchers.start([&, alarm, http = std::move(engine)](const std::stop_token& stop) {
+      watch_alarms(*http, *alarm, board, run.source, seconds(1), cluster.scaled(kAskAlarmsMax),
+                   stop);
+    });
+  }
+  return {};
+}
+
+Status start_traffic(RunContext& run) {
+  if (!run.scenario.probes.empty() || !run.scenario.loads.empty())
+    ERNSTFALL_CHECK(
+        run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
+  ERNSTFALL_TRY(run.fitted, fit_rates(run.cluster, run.scenario, run.id(), *run.board, run.source,
+                                      run.stop, run.say));
+  ERNSTFALL_TRY(run.traffic,
+                Traffic::start(run.nodes, run.fitted, run.id(), *run.board, run.stop, run.say));
+  run.progress.watch(&*run.board);
+  return {};
+}
+
+}  // namespace
+
+Status open_run(RunContext& run) {
+  ERNSTFALL_TRY(const std::filesystem::path lock_path, cluster_lock_path(run.cluster));
+  ERNSTFALL_TRY(run.cluster_lock, FileLock::try_lock(lock_path));
+  if (!run.cluster_lock) {
+    ERNSTFALL_CHECK(check_nobody_runs(run.cluster));
+    return fail(Errc::unreachable, "{} on cluster {}", kAnotherRun, run.cluster.name);
+  }
+  ERNSTFALL_TRY(run.folder, create_run_folder(run.options.runs_root, run.cluster, run.scenario,
+                                              run.options.seed, run.clock));
+  ERNSTFALL_CHECK(note_run(*run.cluster_lock, run.folder));
+  ERNSTFALL_TRY(run.run_lock, FileLock::try_lock(run_lock_path(run.folder)));
+  ERNSTFALL_TRY(run.journal, Journal::open(run.folder));
+  ERNSTFALL_CHECK(
+      run.journal->record("run-begin", {{"run_id", run.id()}, {"cluster", run.cluster.name}}));
+  ERNSTFALL_CHECK(
+      run.journal->record("initial-state", {{"state", state_to_json(run.plan.state).dump()}}));
+  ERNSTFALL_TRY(run.history, HistoryWriter::create(run.folder / "history", run.id(), run.clock));
+  run.board.emplace(*run.history);
+  if (run.scenario.stop_when.service_error_rate)
+    run.board->keep_answers(run.scenario.stop_when.service_error_rate->over);
+  ERNSTFALL_TRY(run.source, run.board->define_source({0, "run", "run", "", 0, 0}));
+  return {};
+}
+
+Status prepare_run(RunContext& run) {
+  std::set<std::string> kubernetes = run.plan.nodes_with("k3s");
+  kubernetes.merge(run.plan.nodes_with("kubernetes"));
+  ERNSTFALL_CHECK(lock_nodes(run, !kubernetes.empty()));
+  // This takes a write, and preflight only reads.
+  ERNSTFALL_CHECK(check_volumes(run.nodes, run.stop));
+  run.event(kinds::kVersions, run.plan.versions);
+  run.event(kinds::kSettings,
+            read_settings(run.nodes, run.scenario, kubernetes, run.within(seconds(20)), run.stop));
+  // From here on faults are undone even if this process dies.
+  ERNSTFALL_TRY(run.keeper, arm_keeper(run.options.program, run.folder, run.options.dead_man));
+  run.injector.emplace(run.executor, *run.journal, *run.board, run.source, *run.keeper,
+                       run.dead_men);
+  ERNSTFALL_CHECK(start_watchers(run, kubernetes));
+  return start_traffic(run);
+}
+
+void abandon_run(RunContext& run, const Error& why) {
+  if (run.reboot_lock) (void)run.reboot_lock->release({});
+  if (run.nodes_lock) run.nodes_lock->release();
+  (void)run.journal->record("lock-released", nlohmann::json::object());
+  (void)run.journal->record("run-end", {{"why", to_string(why)}});
+}
+
+}  // namespace ernstfall

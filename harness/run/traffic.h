@@ -1,0 +1,68 @@
+// traffic: the probes and the recorded load of a run, started and stopped together.
+#pragma once
+
+#include <memory>
+#include <stop_token>
+#include <string>
+#include <vector>
+
+#include "harness/core/say.h"
+#include "harness/http/engine.h"
+#include "harness/inject/executor.h"
+#include "harness/load/canary.h"
+#include "harness/load/ledger.h"
+#include "harness/run/live_board.h"
+#include "harness/scenario/scenario.h"
+#include "probes/reach_engine.h"
+
+namespace ernstfall {
+
+// Every node on which the replicated volume of a canary may be mounted.
+std::vector<CanaryNode> canary_nodes(const NodeSet& nodes);
+
+// Where the canaries of a scenario write, each path once: what `heal` has to know to remove it.
+std::vector<std::string> canary_paths(const Scenario& scenario);
+
+// The source of the scenario's load number `index`: "ledger.webdav", "ledger.webdav-2".
+std::string writer_name(const LoadSpec& spec, std::size_t index);
+
+// Destroying it stops everything, without an audit.
+class Traffic {
+ public:
+  static Result<std::unique_ptr<Traffic>> start(const NodeSet& nodes, const Scenario& scenario,
+                                                const std::string& run_id, LiveBoard& board,
+                                                const std::stop_token& stop, const Say& say = {});
+  void stop_load();
+  // The block canaries write nothing from here to resume_canary(): somebody moves the volume.
+  void pause_canary();
+  void resume_canary();
+  // Reads the canaries' blocks where the volume is now; while they are paused. The audit does so
+  // again: this one sees the replica that took over before it gives the volume back.
+  Status audit_canary(Deadline deadline, const std::stop_token& stop);
+  // Reads every recorded write back. Probes go on meanwhile. `say` hears what it waits for, from
+  // several threads.
+  Status audit(Deadline deadline, const std::stop_token& stop, const Say& say = {});
+  void stop_probes();
+  // Removes what the run wrote into the service and onto the volume; best effort. Not stoppable:
+  // what is left stays with the users, and refuses the next run.
+  Status cleanup(Deadline deadline);
+
+ private:
+  Traffic(const NodeSet& nodes, std::string run_id, LiveBoard& board)
+      : nodes_(nodes), run_id_(std::move(run_id)), board_(board) {}
+  Status begin(const Scenario& scenario, const std::stop_token& stop, const Say& say);
+  Status begin_canary(const LoadSpec& spec, std::size_t index, const std::stop_token& stop);
+
+  // Probes and loads end before the engines that they use, and the board outlives all of them, so an
+  // engine's last answers are still recorded.
+  const NodeSet& nodes_;
+  const std::string run_id_;
+  LiveBoard& board_;
+  std::unique_ptr<HttpEngine> http_;
+  std::unique_ptr<ReachEngine> reach_;
+  std::unique_ptr<ProbeRunner> probes_;
+  std::vector<std::unique_ptr<Ledger>> ledgers_;
+  std::vector<std::unique_ptr<BlockCanary>> canaries_;
+};
+
+}  // namespace ernstfall

@@ -1,0 +1,25 @@
+// catalog: every check, in the order in which reports list them.
+#pragma once
+
+#include <array>
+
+namespace ernstfall {
+
+struct CheckType;
+
+extern const CheckType kAvailability;
+extern const CheckType kRto;
+extern const CheckType kLatency;
+extern const CheckType kRpo;
+extern const CheckType kBlockLoss;
+extern const CheckType kWriteOrder;
+extern const CheckType kSinglePrimary;
+extern const CheckType kSinglePod;
+extern const CheckType kNoSplitBrain;
+extern const CheckType kConverged;
+
+inline constexpr std::array kAllChecks{&kAvailability, &kRto,        &kLatency,       &kRpo,
+                                       &kBlockLoss,    &kWriteOrder, &kSinglePrimary, &kSinglePod,
+                                       &kNoSplitBrain, &kConverged};
+
+}  // namespace ernstfall
