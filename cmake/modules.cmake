@@ -2,7 +2,7 @@
 
 # Release builds (CMAKE_UNITY_BUILD in the presets) compile each of these rows of modules as one file: most of a cold
 # build is the standard library, JSON and Boost, once per file. A row uses only itself and those below it; ninja begins with
-# the first. Names in anonymous namespaces are unique in a row; an entry of a catalogue (a fault, probe or check) has a
+# the first. Names in anonymous namespaces are unique in a row; an entry of a catalogue (a probe or check) has a
 # namespace of its own. A module in no row is one by itself. The dev preset builds file by file: it finds a missing include.
 set(ernstfall_rows
   "cli"

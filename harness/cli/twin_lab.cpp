@@ -13,7 +13,7 @@
 #include "harness/lint/gather.h"
 #include "harness/process/process.h"
 #include "harness/run/cluster_state.h"
-#include "harness/run/settings.h"
+#include "harness/run/recovery_settings.h"
 #include "harness/twin/twin.h"
 #include "lab/lab.h"
 #include "lab/programs.h"

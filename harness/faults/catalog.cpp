@@ -1,19 +1,56 @@
 // catalog: the list of all faults, and the guards that hold for each of them.
 #include "harness/faults/catalog.h"
 
-#include <array>
+#include <algorithm>
 #include <random>
 
 #include "harness/faults/node_script.h"
 
 namespace ernstfall {
 
+namespace {
+
+Status check_allowed(const FaultType& type, const ParamSpec& spec, const ParamValue& value) {
+  const ParamSpec::Allowed& allowed = spec.allowed;
+  const std::vector<std::string> words = words_of(std::string(allowed.words));
+  if (!words.empty() && std::find(words.begin(), words.end(), value.text) == words.end())
+    return fail(Errc::usage, "{}: {} is \"{}\"; expected {} or {}", type.name, spec.name,
+                value.text, join(std::span(words).first(words.size() - 1), ", "), words.back());
+  if (allowed.min.empty()) return {};
+  ERNSTFALL_TRY(const ParamValue min, parse_param(spec.kind, allowed.min));
+  ERNSTFALL_TRY(const ParamValue max, parse_param(spec.kind, allowed.max));
+  if (value.number >= min.number && value.number <= max.number) return {};
+  return fail(Errc::usage, "{}: {} is {}; expected {} to {}", type.name, spec.name, value.text,
+              min.text, max.text);
+}
+
+Result<Params> checked_params(const FaultType& type, const FaultStep& step) {
+  Params params;
+  for (const ParamSpec& spec : type.params) {
+    const auto value = param_of(type, step, spec.name);
+    if (!value && spec.default_text.empty() && !spec.required) continue;
+    ERNSTFALL_CHECK(value);
+    ERNSTFALL_CHECK(check_allowed(type, spec, *value));
+    params.emplace(spec.name, *value);
+  }
+  return params;
+}
+
+}  // namespace
+
 std::span<const FaultType* const> all_faults() {
-  static const std::array kAll{
-#define ERNSTFALL_FAULT(family, name) &faults::family::name::kFault,
-#include "harness/faults/catalog.inc"
-#undef ERNSTFALL_FAULT
-  };
+  using namespace faults;
+  static const std::vector kTables{
+      device_faults(), file_system_faults(), drbd_faults(), k8s_faults(),  pod_faults(),
+      filter_faults(), shape_faults(),       node_faults(), unit_faults(), resource_faults()};
+  // Sorted by name: what a soak draws for a seed must not depend on the order of the tables.
+  static const auto kAll = [] {
+    std::vector<const FaultType*> all;
+    for (const auto& table : kTables)
+      for (const FaultType& type : table) all.push_back(&type);
+    std::sort(all.begin(), all.end(), [](auto* a, auto* b) { return a->name < b->name; });
+    return all;
+  }();
   return kAll;
 }
 
@@ -55,7 +92,8 @@ Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step) {
         "sure: --i-know-what-i-do={}",
         type->name, cluster, cluster);
   }
-  ERNSTFALL_TRY(FaultPlan plan, type->plan(target, step));
+  ERNSTFALL_TRY(const Params params, checked_params(*type, step));
+  ERNSTFALL_TRY(FaultPlan plan, type->plan({target, *type, step, params}));
   if (type->needs_own_kernel)
     plan.preconditions.insert(plan.preconditions.begin(), own_kernel(target));
   for (const char* name : {"mount", "device", "pool"})

@@ -1,16 +1,28 @@
-// catalog: declares every fault, for its own file and for the list of all faults. No other file
-// includes this, so that a new fault recompiles nothing else.
+// catalog: the tables of faults, each in the file of its name.
 #pragma once
 
 #include "harness/faults/fault.h"
 
-namespace ernstfall {
+namespace ernstfall::faults {
 
-#define ERNSTFALL_FAULT(family, name) \
-  namespace faults::family::name {    \
-  extern const FaultType kFault;      \
-  }
-#include "harness/faults/catalog.inc"
-#undef ERNSTFALL_FAULT
+using Kind = ParamValue::Kind;
 
-}  // namespace ernstfall
+constexpr ParamSpec::Allowed between(std::string_view min, std::string_view max) {
+  return {min, max, {}};
+}
+constexpr ParamSpec::Allowed one_of(std::string_view words) {
+  return {{}, {}, words};
+}
+
+std::vector<FaultType> device_faults();
+std::vector<FaultType> file_system_faults();
+std::vector<FaultType> drbd_faults();
+std::vector<FaultType> k8s_faults();
+std::vector<FaultType> pod_faults();
+std::vector<FaultType> filter_faults();
+std::vector<FaultType> shape_faults();
+std::vector<FaultType> node_faults();
+std::vector<FaultType> unit_faults();
+std::vector<FaultType> resource_faults();
+
+}  // namespace ernstfall::faults

@@ -1,7 +1,7 @@
 // fault: one disturbance of one target.
 //
-// Adding one: a file FAMILY/NAME.cpp that defines faults::FAMILY::NAME::kFault, and a line in
-// catalog.inc. From that follow `ernstfall list faults`, the scenario schema, completion, the
+// Adding one: a function that plans it, and an entry in its family's table in
+// FAMILY/*_faults.cpp. From that follow `ernstfall list faults`, the scenario schema, completion, the
 // reference page and the contract test that runs over every entry
 // (tests/unit/faults/contract_test.cpp).
 #pragma once
@@ -25,6 +25,17 @@ struct FaultTarget {
   ControlPath control = {};          // exempt from every fault; without a source there is none
 };
 
+struct FaultType;
+
+// What a fault plans from: its target, and its parameters, checked and with defaults filled in.
+struct FaultRequest : FaultTarget {
+  const FaultType& type;
+  const FaultStep& step;
+  Params params;  // lacks only an optional number without a default
+
+  const ParamValue& param(std::string_view name) const { return params.at(std::string(name)); }
+};
+
 // Eight random hex digits.
 std::string make_token();
 
@@ -40,12 +51,12 @@ struct FaultType {
   std::string_view summary;  // one line
   // Of the few that people ask for first: in their words, for `ernstfall scenario new`.
   std::string_view in_plain_words = {};
-  std::span<const ParamSpec> params = {};
+  std::vector<ParamSpec> params = {};
   std::string_view precondition;  // in words, for the reference page
   std::string_view confirmed_by;
   std::string_view undone_by;
   // Pure. Errc::refused when the target does not allow it.
-  Result<FaultPlan> (*plan)(const FaultTarget&, const FaultStep&);
+  Result<FaultPlan> (*plan)(const FaultRequest&);
   bool needs_power_control = false;  // refused where the power cannot be switched back on
   // Refused in a container: its clock, memory, processors and disks are those of the machine below.
   bool needs_own_kernel = false;

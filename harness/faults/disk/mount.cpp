@@ -3,17 +3,17 @@
 
 namespace ernstfall::faults::disk {
 
-Result<std::string> mount_of(const FaultType& type, const FaultStep& step) {
-  ERNSTFALL_TRY(const ParamValue mount, param_of(type, step, "mount"));
+Result<std::string> mount_of(const FaultRequest& fault) {
+  const ParamValue& mount = fault.param("mount");
   const std::string path = mount.text;
-  const bool whole = path.rfind('/', 0) == 0 && (path == "/" || path.back() != '/');
+  const bool whole = path.starts_with('/') && (path == "/" || path.back() != '/');
   bool plain = true;
   for (const std::string& part : split(path, '/')) plain = plain && part != "." && part != "..";
   for (const char c : path) plain = plain && static_cast<unsigned char>(c) >= ' ' && c != '\\';
   if (!whole || !plain)
     return fail(Errc::usage,
                 "{}: mount is \"{}\"; expected an absolute path without a slash at its end",
-                type.name, path);
+                fault.type.name, path);
   return path;
 }
 

@@ -6,10 +6,10 @@
 
 namespace ernstfall::faults::disk {
 
-inline constexpr ParamSpec kMount{"mount", ParamValue::Kind::text, "", true,
+inline constexpr ParamSpec kMount{"mount", Kind::text, "", true,
                                   "absolute path of the mount point"};
 
 // An absolute path without odd components, or Errc::usage.
-Result<std::string> mount_of(const FaultType& type, const FaultStep& step);
+Result<std::string> mount_of(const FaultRequest& fault);
 
 }  // namespace ernstfall::faults::disk

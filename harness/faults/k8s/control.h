@@ -9,13 +9,12 @@
 namespace ernstfall::faults::k8s {
 
 inline constexpr ParamSpec kControl{
-    "control", ParamValue::Kind::text, "role:control", false,
+    "control", Kind::text, "role:control", false,
     "the node on which kubectl runs: the first of these nodes or of this role"};
 
 // plan_scripts() on the control node. Name and addresses of the node aimed at are the first two
 // arguments; the fault's own begin at $3. Errc::usage for a `control` that is no node.
-Result<FaultPlan> plan_on_control(const FaultType& type, const FaultTarget& target,
-                                  const FaultStep& step, const NodeProgram& program, Argv args,
+Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,
                                   std::string intended, std::string effect);
 
 }  // namespace ernstfall::faults::k8s

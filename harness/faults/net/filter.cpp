@@ -8,14 +8,7 @@
 
 namespace ernstfall::faults::net {
 
-Result<bool> rejects(const FaultType& type, const FaultStep& step) {
-  ERNSTFALL_TRY(const ParamValue mode, param_of(type, step, "mode"));
-  if (mode.text != "drop" && mode.text != "reject")
-    return fail(Errc::usage, "{}: mode is \"{}\"; expected drop or reject", type.name, mode.text);
-  return mode.text == "reject";
-}
-
-FaultPlan plan_filter(const FaultTarget& target, const Scope& scope, const Filter& filter) {
+FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filter& filter) {
   const auto in_seconds = [](Nanos duration) {
     return duration.count() == 0
                ? std::string("0")
@@ -31,7 +24,7 @@ FaultPlan plan_filter(const FaultTarget& target, const Scope& scope, const Filte
   if (filter.down.count() > 0)
     intended += fmt::format(", for {}, then not for {}, and so on", format_duration(filter.down),
                             format_duration(filter.up));
-  return plan_scripts(target, {embedded::net_filter_sh}, args, intended,
+  return plan_scripts(fault, {embedded::net_filter_sh}, args, intended,
                       "packets are thrown away " + scope.words);
 }
 

@@ -26,11 +26,13 @@ inline constexpr std::string_view kRejectNeeds =
 inline constexpr std::string_view kFilterUndoneBy =
     "the fault's nft table or tc filters are deleted; proven by their absence";
 
-inline constexpr ParamSpec kMode{"mode", ParamValue::Kind::text, "drop", false,
-                                 "drop (silence) or reject (the sender gets an error)"};
-// The parameter `mode`: whether it is reject. Errc::usage for other words.
-Result<bool> rejects(const FaultType& type, const FaultStep& step);
+inline constexpr ParamSpec kMode{"mode",
+                                 Kind::text,
+                                 "drop",
+                                 false,
+                                 "drop (silence) or reject (the sender gets an error)",
+                                 one_of("drop reject")};
 
-FaultPlan plan_filter(const FaultTarget& target, const Scope& scope, const Filter& filter);
+FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filter& filter);
 
 }  // namespace ernstfall::faults::net

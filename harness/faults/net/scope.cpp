@@ -35,24 +35,24 @@ Result<std::string> decode_ports(const std::string& text) {
 }
 
 // Returns the words for the report; fills scope.peers.
-Result<std::string> decode_peers(const std::string& text, const FaultTarget& target, Scope& scope) {
+Result<std::string> decode_peers(const std::string& text, const FaultRequest& fault, Scope& scope) {
   if (text == "*") {
     scope.peers = "any";
     return std::string("everyone");
   }
-  if (target.cluster == nullptr) return fail(Errc::internal, "no cluster to look nodes up in");
+  if (fault.cluster == nullptr) return fail(Errc::internal, "no cluster to look nodes up in");
   std::vector<std::string> names;
   for (const std::string& part : split(text, ',')) {
-    ERNSTFALL_TRY(const auto some, resolve_targets(std::string(trim(part)), *target.cluster));
+    ERNSTFALL_TRY(const auto some, resolve_targets(std::string(trim(part)), *fault.cluster));
     for (const std::string& name : some) {
-      if (name == target.node.name) return fail(Errc::usage, "from: {} is the node itself", name);
+      if (name == fault.node.name) return fail(Errc::usage, "from: {} is the node itself", name);
       if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
     }
   }
-  const std::vector<std::string> own = target.node.addresses();
+  const std::vector<std::string> own = fault.node.addresses();
   for (const std::string& name : names) {
     bool has_its_own = false;
-    for (const std::string& address : target.cluster->find_node(name)->addresses()) {
+    for (const std::string& address : fault.cluster->find_node(name)->addresses()) {
       if (!is_ip_address(address))
         return fail(Errc::usage,
                     "from: the cluster file knows {} as \"{}\"; packets have numeric addresses: "
@@ -66,38 +66,33 @@ Result<std::string> decode_peers(const std::string& text, const FaultTarget& tar
     }
     if (!has_its_own)
       return fail(Errc::usage, "from: the cluster file gives {} no address that {} has not as well",
-                  name, target.node.name);
+                  name, fault.node.name);
   }
   return join(names, " and ");
 }
 
 }  // namespace
 
-Result<Scope> scope_of(const FaultType& type, const FaultTarget& target, const FaultStep& step) {
-  const auto given = [&](std::string_view name) -> Result<std::string> {
-    // A fault that leaves one of the three out means its default.
-    for (const ParamSpec& spec : type.params)
-      if (spec.name == name) {
-        ERNSTFALL_TRY(const ParamValue value, param_of(type, step, name));
-        return value.text;
-      }
-    return std::string(name == "from" ? "*" : name == "ports" ? "any" : "both");
+Result<Scope> scope_of(const FaultRequest& fault) {
+  // A fault that lacks one of the three means its default.
+  const auto given = [&](const ParamSpec& spec) {
+    const std::string name(spec.name);
+    return fault.params.contains(name) ? fault.params.at(name).text
+                                       : std::string(spec.default_text);
   };
   Scope scope;
   // Filters know no zone ("fe80::9%eth0"): the address alone is enough to let our connection pass.
-  const std::string& source = target.control.source;
+  const std::string& source = fault.control.source;
   scope.control = source.empty() ? "none" : source.substr(0, source.find('%'));
-  scope.ssh_port = std::to_string(target.control.port);
-  ERNSTFALL_TRY(scope.direction, given("direction"));
+  scope.ssh_port = std::to_string(fault.control.port);
+  scope.direction = given(kDirection);
   if (scope.direction != "in" && scope.direction != "out" && scope.direction != "both")
     return fail(Errc::usage, "direction: \"{}\"; expected in, out or both", scope.direction);
-  ERNSTFALL_TRY(const std::string ports, given("ports"));
-  ERNSTFALL_TRY(scope.ports, decode_ports(ports));
-  ERNSTFALL_TRY(const std::string from, given("from"));
-  ERNSTFALL_TRY(const std::string who, decode_peers(from, target, scope));
-  scope.words = scope.direction == "both" ? "between " + target.node.name + " and " + who
-                : scope.direction == "in" ? "from " + who + " to " + target.node.name
-                                          : "from " + target.node.name + " to " + who;
+  ERNSTFALL_TRY(scope.ports, decode_ports(given(kPorts)));
+  ERNSTFALL_TRY(const std::string who, decode_peers(given(kFrom), fault, scope));
+  scope.words = scope.direction == "both" ? "between " + fault.node.name + " and " + who
+                : scope.direction == "in" ? "from " + who + " to " + fault.node.name
+                                          : "from " + fault.node.name + " to " + who;
   if (scope.ports != "any") scope.words += ", ports " + scope.ports;
   return scope;
 }

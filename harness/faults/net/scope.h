@@ -1,7 +1,7 @@
 // scope: which packets a network fault is about: between which nodes, on which ports, which
 // way.
 //
-// Every network fault takes the same three parameters, kScopeParams, and its own behind them.
+// Every network fault takes the same three parameters, and its own behind them.
 // Our own SSH connection is exempt from all of them: it is the first rule that they write.
 #pragma once
 
@@ -24,16 +24,16 @@ struct Scope {
 };
 
 inline constexpr ParamSpec kFrom{
-    "from", ParamValue::Kind::text, "*", false,
+    "from", Kind::text, "*", false,
     "the other side: nodes and role:ROLE, separated by commas, or \"*\" for everyone"};
 inline constexpr ParamSpec kPorts{
-    "ports", ParamValue::Kind::text, "any", false,
+    "ports", Kind::text, "any", false,
     "only packets from or to these TCP and UDP ports: 7789 or 6443,10250-10260"};
-inline constexpr ParamSpec kDirection{"direction", ParamValue::Kind::text, "both", false,
+inline constexpr ParamSpec kDirection{"direction", Kind::text, "both", false,
                                       "in, out or both, as seen from the node"};
 
 // Errc::usage for words that mean nothing; for a node that is its own peer; for an address of the
 // cluster file that is a name (packets have numbers).
-Result<Scope> scope_of(const FaultType& type, const FaultTarget& target, const FaultStep& step);
+Result<Scope> scope_of(const FaultRequest& fault);
 
 }  // namespace ernstfall::faults::net

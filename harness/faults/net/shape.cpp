@@ -31,9 +31,8 @@ int packets_to_show(double share) {
   return std::clamp(static_cast<int>(500 / share) + 1, 20, 400);
 }
 
-Result<FaultPlan> plan_shape(const FaultType& type, const FaultTarget& target,
-                             const FaultStep& step, const Shape& shape) {
-  ERNSTFALL_TRY(const Scope scope, scope_of(type, target, step));
+Result<FaultPlan> plan_shape(const FaultRequest& fault, const Shape& shape) {
+  ERNSTFALL_TRY(const Scope scope, scope_of(fault));
   std::string effects;
   for (const Effect& effect : shape.effects) {
     // Nobody can be asked to send them.
@@ -41,28 +40,28 @@ Result<FaultPlan> plan_shape(const FaultType& type, const FaultTarget& target,
       return fail(Errc::usage,
                   "{}: what comes in from some ports cannot be seen; direction out or both, or all "
                   "ports",
-                  type.name);
+                  fault.type.name);
     effects += fmt::format("{}{}:{:.0f}:{}:{}", effects.empty() ? "" : " ", effect.measure.function,
                            effect.at_least, effect.packets, effect.patience_s);
   }
   Argv args = scope.args();
   args.insert(args.end(), {effects, shape.inner_queue, shape.queue});
   FaultPlan plan =
-      plan_scripts(target, {embedded::net_shape_sh}, args, shape.words + " packets " + scope.words,
+      plan_scripts(fault, {embedded::net_shape_sh}, args, shape.words + " packets " + scope.words,
                    "packets pass through the queue that does it, and show it");
   plan.claims = claims_of(scope);
   return plan;
 }
 
-Result<ShapePart> lateness(const FaultType& type, const ParamValue& delay, const ParamValue& jitter,
-                           double lost_percent) {
+Result<ShapePart> lateness(const FaultRequest& fault, const ParamValue& delay,
+                           const ParamValue& jitter, double lost_percent) {
   constexpr double kLeastNs = 1e6;
   constexpr double kMostNs = 5e9;  // the confirmation has to wait for it, twice
   if (delay.number < kLeastNs || delay.number > kMostNs)
-    return fail(Errc::usage, "{}: delay is {}; expected 1ms to 5s", type.name, delay.text);
+    return fail(Errc::usage, "{}: delay is {}; expected 1ms to 5s", fault.type.name, delay.text);
   if (jitter.number > delay.number)
     return fail(Errc::usage, "{}: jitter is at most the delay; a packet cannot be early",
-                type.name);
+                fault.type.name);
   const double delay_us = std::floor(delay.number / 1e3);
   const double jitter_us = std::floor(jitter.number / 1e3);
   const bool varies = jitter_us > 0;
@@ -77,11 +76,13 @@ Result<ShapePart> lateness(const FaultType& type, const ParamValue& delay, const
        .patience_s = 3 + static_cast<int>(delay_us / 250'000)}};
 }
 
-Result<ShapePart> slowness(const FaultType& type, const ParamValue& rate, const ParamValue& queue) {
+Result<ShapePart> slowness(const FaultRequest& fault, const ParamValue& rate,
+                           const ParamValue& queue) {
   if (rate.number < 8e3 || rate.number > 10e9)
-    return fail(Errc::usage, "{}: rate is {}; expected 8kbit to 10Gbit", type.name, rate.text);
+    return fail(Errc::usage, "{}: rate is {}; expected 8kbit to 10Gbit", fault.type.name,
+                rate.text);
   if (queue.number < 1e6 || queue.number > 60e9)
-    return fail(Errc::usage, "{}: queue is {}; expected 1ms to 1min", type.name, queue.text);
+    return fail(Errc::usage, "{}: queue is {}; expected 1ms to 1min", fault.type.name, queue.text);
   // What may pass at once: 2.5 ms of the rate, and never less than a few packets.
   const double burst = std::max(6000.0, rate.number / 8 / 400);
   return ShapePart{
@@ -93,11 +94,11 @@ Result<ShapePart> slowness(const FaultType& type, const ParamValue& rate, const 
        .packets = std::min(2000, 64 + static_cast<int>(rate.number / 400 * 3 / 11'000))}};
 }
 
-Result<double> share_of(const FaultType& type, const FaultStep& step, double most, double least) {
-  ERNSTFALL_TRY(const ParamValue share, param_of(type, step, "share"));
+Result<double> share_of(const FaultRequest& fault, double most, double least) {
+  const ParamValue& share = fault.param("share");
   if (share.number <= 0 || share.number > most || share.number < least)
-    return fail(Errc::usage, "{}: share is {}; expected {} {:g}% and at most {:g}%", type.name,
-                share.text, least > 0 ? "at least" : "more than", least, most);
+    return fail(Errc::usage, "{}: share is {}; expected {} {:g}% and at most {:g}%",
+                fault.type.name, share.text, least > 0 ? "at least" : "more than", least, most);
   return share.number;
 }
 

@@ -47,10 +47,11 @@ struct ShapePart {
   Effect effect;
 };
 // Of these parameters. With `lost_percent` some of the packets that show it do not come back.
-Result<ShapePart> lateness(const FaultType& type, const ParamValue& delay, const ParamValue& jitter,
-                           double lost_percent = 0);
+Result<ShapePart> lateness(const FaultRequest& fault, const ParamValue& delay,
+                           const ParamValue& jitter, double lost_percent = 0);
 // A queue of its own: packets that would wait for longer than `queue` vanish.
-Result<ShapePart> slowness(const FaultType& type, const ParamValue& rate, const ParamValue& queue);
+Result<ShapePart> slowness(const FaultRequest& fault, const ParamValue& rate,
+                           const ParamValue& queue);
 
 // A queue that holds more packets than any delay here piles up on the networks that this is for.
 inline constexpr std::string_view kNetem = "netem limit 20000";
@@ -66,13 +67,11 @@ inline constexpr std::string_view kShapeUndoneBy =
     "the fault's filters and device are removed, as are clsact and the ifb module if it added them "
     "and they are unused";
 
-Result<FaultPlan> plan_shape(const FaultType& type, const FaultTarget& target,
-                             const FaultStep& step, const Shape& shape);
+Result<FaultPlan> plan_shape(const FaultRequest& fault, const Shape& shape);
 
-inline constexpr ParamSpec kShare{"share", ParamValue::Kind::percent, "10%", false,
+inline constexpr ParamSpec kShare{"share", Kind::percent, "10%", false,
                                   "share of packets, chosen at random"};
 // In percent: Errc::usage unless above 0, at most `most`, and at least `least`.
-Result<double> share_of(const FaultType& type, const FaultStep& step, double most = 100,
-                        double least = 0);
+Result<double> share_of(const FaultRequest& fault, double most = 100, double least = 0);
 
 }  // namespace ernstfall::faults::net

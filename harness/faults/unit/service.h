@@ -9,22 +9,20 @@
 namespace ernstfall::faults::unit {
 
 inline constexpr ParamSpec kUnit{
-    "unit", ParamValue::Kind::text, "", false,
+    "unit", Kind::text, "", false,
     "systemd service; defaults to the first of the cluster file's `service.units`"};
 
 // The parameter `unit`, or what stands for it, with its ending. Errc::usage when it can be no
 // service; Errc::refused for services without which nobody could undo anything: SSH, D-Bus, the
 // journal, our own.
-Result<std::string> unit_of(const FaultType& type, const FaultTarget& target,
-                            const FaultStep& step);
+Result<std::string> unit_of(const FaultRequest& fault);
 
 // plan_scripts() with the unit, and those without which nobody could undo anything, as the first two
 // arguments; the fault's own begin at $3.
-FaultPlan plan_unit(const FaultTarget& target, const std::string& unit, const NodeProgram& program,
+FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const NodeProgram& program,
                     Argv args, std::string intended, std::string effect);
 
 // unit.stop, for faults that are one with another name and a unit of their own.
-Result<FaultPlan> plan_stop(const FaultType& type, const FaultTarget& target,
-                            const FaultStep& step);
+Result<FaultPlan> plan_stop(const FaultRequest& fault);
 
 }  // namespace ernstfall::faults::unit

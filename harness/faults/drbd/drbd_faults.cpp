@@ -1,0 +1,254 @@
+// drbd_faults: faults of a DRBD resource, for DRBD 8.4 and 9.
+#include <algorithm>
+
+#include "harness/faults/catalog.h"
+#include "harness/faults/node_script.h"
+
+namespace ernstfall::faults {
+namespace drbd {
+namespace {
+
+constexpr ParamSpec kResource{"resource", Kind::text, "", false,
+                              "DRBD resource; defaults to the cluster file's"};
+
+// What FaultType says of drbd.split-brain and drbd.force-primary.
+constexpr std::string_view kSecondPrimaryNeeds =
+    "a disposable cluster; the node is Secondary, its peer Primary, and both are UpToDate";
+constexpr std::string_view kSecondPrimaryConfirmedBy =
+    "the node is Primary, cut off, and takes a write; its peer is Primary, too, and alone";
+constexpr std::string_view kSecondPrimaryUndoneBy =
+    "this node's new writes are discarded (--discard-my-data) and synced from its peer; proven "
+    "when every disk is UpToDate again";
+
+// The parameter `resource`, or the cluster file's. Errc::usage for none, and for a node that does
+// not run it.
+Result<std::string> resource_of(const FaultRequest& fault) {
+  const ParamValue& value = fault.param("resource");
+  const Cluster* cluster = fault.cluster;
+  const bool known = cluster != nullptr && cluster->drbd.has_value();
+  if (value.text.empty() && !known)
+    return fail(Errc::usage, "{}: the cluster file names no DRBD resource; give `resource`",
+                fault.type.name);
+  const std::string resource = value.text.empty() ? cluster->drbd->resource : value.text;
+  if (!is_alphanumeric(resource, "_-.") || resource.front() == '-' || resource == "all")
+    return fail(Errc::usage, "{}: \"{}\" is no name of one resource", fault.type.name, resource);
+  if (known && resource == cluster->drbd->resource && !cluster->runs_drbd(fault.node.name))
+    return fail(Errc::usage, "{}: {} does not run {}; {} do", fault.type.name, fault.node.name,
+                resource, join(cluster->drbd->nodes, ", "));
+  return resource;
+}
+
+// A Secondary is cut off and promoted while its peer is Primary: from then on
+// there are two histories. The way back throws away that of the node which is named, and no other.
+// With `force` its data is outdated first.
+Result<FaultPlan> plan_second_primary(const FaultRequest& fault, bool force) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  const auto& drbd = fault.cluster->drbd;
+  if (!drbd || drbd->resource != res || drbd->nodes.size() != 2)
+    return fail_at(Errc::refused, fault.node.name,
+                   "{}: only for the cluster file's own resource on two nodes", fault.type.name);
+  const std::string& node = fault.node.name;
+  const std::string& peer = drbd->nodes[drbd->nodes[0] == node ? 1 : 0];
+  const NodeProgram program{embedded::drbd_second_primary_sh};
+  FaultPlan plan = plan_scripts(fault, program, {res, force ? "yes" : "no"},
+                                fmt::format("cut {} off on {} and make it Primary there too{}", res,
+                                            node, force ? ", by force on outdated data" : ""),
+                                res + " is Primary, cut off from " + peer);
+  plan.confirm.emplace_back(ScriptSees{
+      res + " is Primary too", peer, fault.token, node_script(program, "peer_is_primary"), {res}});
+  plan.undo.emplace_back(
+      ScriptAction{"undo", peer, fault.token, node_script(program, "undo_on_peer"), {res}});
+  return plan;
+}
+
+// drbd.corrupt: bytes on a Secondary's disk change below DRBD, which notices nothing: bit rot, or a
+// disk that lies. A verify finds it; a failover serves it.
+Result<FaultPlan> plan_corrupt(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  const ParamValue& blocks = fault.param("blocks");
+  return plan_scripts(
+      fault, {embedded::drbd_corrupt_sh, true}, {res, blocks.text},
+      fmt::format("invert {} blocks of 4 KiB below {} on {}", blocks.text, res, fault.node.name),
+      "blocks below " + res + " are corrupted");
+}
+
+// drbd.detach: a node loses its disk below DRBD and goes on with that of its peer.
+Result<FaultPlan> plan_detach(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(fault, {embedded::drbd_detach_sh}, {res},
+                      "detach the disk of " + res + " on " + fault.node.name,
+                      res + " has no disk here");
+}
+
+// drbd.disconnect: replication stops by command, as after a failed authentication or by a slip of
+// the hand.
+Result<FaultPlan> plan_disconnect(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(fault, {embedded::drbd_disconnect_sh}, {res},
+                      "disconnect " + res + " on " + fault.node.name,
+                      res + " is cut from its peers");
+}
+
+// drbd.down: a replica is switched off on its node: the other one is alone.
+Result<FaultPlan> plan_down(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(fault, {embedded::drbd_down_sh}, {res},
+                      "switch " + res + " off on " + fault.node.name, res + " is down");
+}
+
+// drbd.force-primary: a cut-off Secondary with outdated data is promoted by force, while its peer
+// is Primary.
+Result<FaultPlan> plan_force_primary(const FaultRequest& fault) {
+  return plan_second_primary(fault, true);
+}
+
+// drbd.outdate: a Secondary knows that its data is old, and refuses to be promoted.
+Result<FaultPlan> plan_outdate(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(fault, {embedded::drbd_outdate_sh}, {res},
+                      "cut " + res + " off and outdate it on " + fault.node.name,
+                      res + " refuses to become Primary");
+}
+
+// drbd.pause-sync: no resync runs: what a replica missed it goes on missing.
+Result<FaultPlan> plan_pause_sync(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(fault, {embedded::drbd_pause_sync_sh}, {res},
+                      "pause every resync of " + res + " on " + fault.node.name,
+                      "a resync of " + res + " cannot run");
+}
+
+// drbd.quorum-loss: a node is left without the members that make its quorum: it must stop writing.
+//
+// Only DRBD's own connections are cut, all of them: the network, SSH and Kubernetes stay whole.
+// Two things decide whether DRBD then says `quorum:no`, and both are here:
+//   * without --force a disconnect is agreed on: the peer outdates itself, and a node that knows
+//     all others to be outdated keeps its quorum (the last man standing);
+//   * of a Primary that still has quorum through others, a peer with a disk that goes away is
+//     outdated as well. So the diskless members, whose votes only break ties, go first.
+Result<FaultPlan> plan_quorum_loss(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string res, resource_of(fault));
+  return plan_scripts(
+      fault, {embedded::drbd_quorum_loss_sh}, {res},
+      "cut " + res + " on " + fault.node.name + " off from every member of its quorum",
+      res + " has no quorum on " + fault.node.name);
+}
+
+// drbd.split-brain: two Primaries that cannot see each other, each with writes of its own.
+Result<FaultPlan> plan_split_brain(const FaultRequest& fault) {
+  return plan_second_primary(fault, false);
+}
+
+}  // namespace
+}  // namespace drbd
+
+std::vector<FaultType> drbd_faults() {
+  using namespace drbd;
+  return {
+      {.name = "drbd.corrupt",
+       .summary = "corrupt blocks of a Secondary's disk below DRBD",
+       .params = {kResource,
+                  {"blocks", Kind::integer, "16", false,
+                   "how many blocks of 4 KiB, spread over the disk, 1 to 256",
+                   between("1", "256")}},
+       .precondition =
+           "a disposable cluster; the node is Secondary; the resource is connected and UpToDate",
+       .confirmed_by =
+           "the blocks are read from the disk, bypassing all caches, and DRBD still says UpToDate",
+       .undone_by = "sectors that are still corrupt are restored while DRBD is detached; proven by "
+                    "reading them, and by disks that are UpToDate",
+       .plan = plan_corrupt,
+       .takes = Takes::copy,
+       .destructive = true},
+
+      {.name = "drbd.detach",
+       .summary = "take the backing disk from a DRBD resource",
+       .params = {kResource},
+       .precondition = "the resource is connected and UpToDate, here and on a peer, and matches "
+                       "its configuration file",
+       .confirmed_by = "DRBD says Diskless, and the disk is not in use",
+       .undone_by = "attached again; proven when every disk is UpToDate again, after the resync",
+       .plan = plan_detach,
+       .takes = Takes::copy,
+       .traits = {FaultTrait::disk_fails}},
+
+      {.name = "drbd.disconnect",
+       .summary = "disconnect a DRBD resource from its peers by command",
+       .params = {kResource},
+       .precondition = "the resource is connected and UpToDate, and matches its configuration file",
+       .confirmed_by = "the connection is StandAlone, and the resource has no TCP connection",
+       .undone_by = "connected again; proven when every disk is UpToDate again, after the resync",
+       .plan = plan_disconnect,
+       .traits = {FaultTrait::link_cut, FaultTrait::replication_alone, FaultTrait::peer_told,
+                  FaultTrait::stands_alone}},
+
+      {.name = "drbd.down",
+       .summary = "switch a DRBD replica off on its node",
+       .params = {kResource},
+       .precondition = "the node is Secondary; the resource is connected and UpToDate, and matches "
+                       "its configuration file",
+       .confirmed_by = "DRBD does not know the resource, it has no TCP connection, and its disks "
+                       "are not in use",
+       .undone_by = "switched on again; proven when every disk is UpToDate again, after the resync",
+       .plan = plan_down,
+       .takes = Takes::copy,
+       .traits = {FaultTrait::peer_told}},
+
+      {.name = "drbd.force-primary",
+       .summary = "cut a Secondary off, outdate it, and force it to be Primary",
+       .params = {kResource},
+       .precondition = kSecondPrimaryNeeds,
+       .confirmed_by = kSecondPrimaryConfirmedBy,
+       .undone_by = kSecondPrimaryUndoneBy,
+       .plan = plan_force_primary,
+       .takes = Takes::copy,
+       .destructive = true},
+
+      {.name = "drbd.outdate",
+       .summary = "disconnect a Secondary and mark its data as outdated",
+       .params = {kResource},
+       .precondition = "the node is Secondary and its peer Primary; connected and UpToDate, "
+                       "matches its configuration file",
+       .confirmed_by = "the disk is Outdated, and a promotion without force is refused",
+       .undone_by = "connected again; proven when every disk is UpToDate again, after the resync",
+       .plan = plan_outdate,
+       .takes = Takes::copy,
+       .traits = {FaultTrait::stands_alone}},
+
+      {.name = "drbd.pause-sync",
+       .summary = "pause current and future resyncs of a DRBD resource",
+       .params = {kResource},
+       .precondition = "the resource is connected and UpToDate, and its resync is not paused",
+       .confirmed_by = "DRBD says that the resync is suspended by the user",
+       .undone_by = "resumed, unless it was paused before; proven by the flag, and by disks that "
+                    "are UpToDate",
+       .plan = plan_pause_sync},
+
+      {.name = "drbd.quorum-loss",
+       .summary = "cut a node's DRBD off from every member of its quorum",
+       .params = {kResource},
+       .precondition =
+           "DRBD 9 (the kernel module; 8.4 has no quorum) with quorum on, and not 1; connected and "
+           "UpToDate, matches its configuration file; a Primary with on-no-quorum io-error loses "
+           "its file system until it is remounted, so add an operator step",
+       .confirmed_by = "DRBD says quorum:no, the resource has no TCP connection, and with "
+                       "on-no-quorum suspend-io the I/O of a Primary is suspended",
+       .undone_by = "connected again; proven when every disk is UpToDate, quorum is back, and no "
+                    "I/O is suspended or failed",
+       .plan = plan_quorum_loss,
+       .takes = Takes::copy,
+       .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},
+
+      {.name = "drbd.split-brain",
+       .summary = "cut a Secondary off and make it a second Primary",
+       .params = {kResource},
+       .precondition = kSecondPrimaryNeeds,
+       .confirmed_by = kSecondPrimaryConfirmedBy,
+       .undone_by = kSecondPrimaryUndoneBy,
+       .plan = plan_split_brain,
+       .takes = Takes::copy,
+       .destructive = true},
+  };
+}
+
+}  // namespace ernstfall::faults
