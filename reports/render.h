@@ -15,7 +15,7 @@ struct ComparisonReport;
 struct History;
 struct NightReport;
 struct Overview;
-struct PastRun;
+struct RunSummary;
 struct RunReport;
 struct SuiteReport;
 struct TrendReport;
@@ -87,10 +87,10 @@ std::string night_text(const NightReport& night, Language language);
 Status write_night(const std::filesystem::path& night_folder, const NightReport& night,
                    Language language);
 // In the text format of Prometheus, without timestamps. `past`: all runs, those of the night too.
-std::string render_night_metrics(const NightReport& night, const std::vector<PastRun>& past);
+std::string render_night_metrics(const NightReport& night, const std::vector<RunSummary>& past);
 // FOLDER/ernstfall-CLUSTER.prom, whole or not at all: the node exporter reads it at any time.
 Status write_night_metrics(const std::filesystem::path& folder, const NightReport& night,
-                           const std::vector<PastRun>& past);
+                           const std::vector<RunSummary>& past);
 
 // --- many nights ---
 

@@ -8,7 +8,7 @@
 
 #include "harness/cli/base/command.h"
 #include "harness/cluster/cluster_keys.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 #include "reports/analysis/run/to_accept.h"
 
 namespace ernstfall::cli {

@@ -15,9 +15,9 @@
 #include "harness/core/units.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/runner.h"
+#include "reports/analysis/archive/load.h"
+#include "reports/analysis/archive/proof.h"
 #include "reports/analysis/assess/plan.h"
-#include "reports/analysis/night/proof.h"
-#include "reports/analysis/run/load.h"
 #include "reports/render.h"
 
 namespace ernstfall::cli {
@@ -26,18 +26,18 @@ namespace {
 namespace fs = std::filesystem;
 
 // Those of nights, too.
-Result<std::vector<PastRun>> runs_so_far(const AssessSuite& suite, const Cluster& cluster) {
+Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Cluster& cluster) {
   ERNSTFALL_TRY(Memory memory, open_memory(suite.runs));
   ERNSTFALL_CHECK(memory.also(suite.folder, cluster.name));
   ERNSTFALL_TRY(Remembered known, memory.recall(cluster.name));
   // An assessment looks into each run.
-  std::erase_if(known.runs, [](const PastRun& run) { return run.folder.empty(); });
+  std::erase_if(known.runs, [](const RunSummary& run) { return run.folder.empty(); });
   return std::move(known.runs);
 }
 
 // As the nodes say; a dry run asks nobody, and neither does one that reaches nobody.
 Versions versions_today(const AssessSuite& suite, const Cluster& cluster,
-                        const std::vector<PastRun>& past, const std::stop_token& stop) {
+                        const std::vector<RunSummary>& past, const std::stop_token& stop) {
   if (suite.dry_run || past.empty()) return newest_versions(past);
   const auto nodes = NodeSet::open(cluster);
   auto versions = nodes ? ask_versions(**nodes, stop) : tl::unexpected(nodes.error());
@@ -54,7 +54,7 @@ std::vector<fs::path> runs_elsewhere(const AssessSuite& suite, const AssessPlan&
   const fs::path own = fs::weakly_canonical(suite.folder, ec);
   std::vector<fs::path> folders;
   for (const PlannedScenario& planned : plan.scenarios) {
-    const std::vector<const PastRun*> counted = proofs.of(*planned.scenario);
+    const std::vector<const RunSummary*> counted = proofs.of(*planned.scenario);
     const std::size_t first =
         counted.size() > kMostRunsElsewhere ? counted.size() - kMostRunsElsewhere : 0;
     for (std::size_t i = first; i < counted.size(); ++i)
@@ -116,7 +116,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(scenarios, cluster));
   if (plan.scenarios.empty()) return none();
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
-  ERNSTFALL_TRY(const std::vector<PastRun> past, runs_so_far(suite, cluster));
+  ERNSTFALL_TRY(const std::vector<RunSummary> past, runs_so_far(suite, cluster));
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const Versions today = versions_today(suite, cluster, past, stop);
   const Proofs proofs(past, today);

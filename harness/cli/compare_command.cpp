@@ -48,7 +48,7 @@ Result<ComparedSide> read_both_kinds(const std::vector<std::string>& names) {
   ComparedSide side;
   std::vector<std::filesystem::path> others;
   for (const std::string& name : names) {
-    if (!is_threshold_folder(name)) {
+    if (folder_kind(name) != FolderKind::threshold) {
       others.emplace_back(name);
       continue;
     }
@@ -56,7 +56,7 @@ Result<ComparedSide> read_both_kinds(const std::vector<std::string>& names) {
     side.thresholds.push_back(std::move(threshold));
   }
   if (others.empty()) return side;
-  ERNSTFALL_TRY(side.runs, read_side(others, catalogue()));
+  ERNSTFALL_TRY(side.runs, read_runs(others, catalogue()));
   return side;
 }
 

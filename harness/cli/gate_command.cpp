@@ -121,8 +121,8 @@ class Gate {
         now.insert(now.end(), scenario.now.begin(), scenario.now.end());
       }
       if (!now.empty()) {
-        ERNSTFALL_TRY(const auto base, read_side(before, catalogue()));
-        ERNSTFALL_TRY(const auto candidate, read_side(now, catalogue()));
+        ERNSTFALL_TRY(const auto base, read_runs(before, catalogue()));
+        ERNSTFALL_TRY(const auto candidate, read_runs(now, catalogue()));
         report_.comparison = compare_runs(base, candidate, settings);
       }
     }

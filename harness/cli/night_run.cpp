@@ -73,7 +73,7 @@ class NightInProgress {
       return fail(Errc::unreachable, "another night is in progress on cluster {}", cluster_.name);
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
-    const std::vector<PastRun> before = past_;
+    const std::vector<RunSummary> before = past_;
     const std::vector<NightTurn> turns = night_turns(scenarios, past_, settings_.budget);
     ERNSTFALL_CHECK(open(turns, known.nights));
     ERNSTFALL_CHECK(look_before());
@@ -97,8 +97,8 @@ class NightInProgress {
  private:
   Status open(const std::vector<NightTurn>& turns, const std::vector<NightReport>& nights) {
     const RunClock clock;
-    ERNSTFALL_TRY(folder_,
-                  create_night_folder(settings_.runs, format_utc_compact(clock.wall_base)));
+    ERNSTFALL_TRY(folder_, make_unique_folder(settings_.runs,
+                                              format_utc_compact(clock.wall_base) + "-night"));
     night_.night_id = folder_.filename().string();
     night_.cluster = cluster_.name;
     night_.started_utc = format_utc(clock.wall_base);
@@ -174,8 +174,8 @@ class NightInProgress {
                       [&name](const NightRun& one) { return one.run.scenario == name; });
       if (!ran || !is_in_doubt(name, past_, nights)) continue;
       fmt::print(stderr, "-- {}: its last two nights were its slowest; once more\n", name);
-      const std::vector<PastRun> before = past_;
-      std::vector<PastRun> more;
+      const std::vector<RunSummary> before = past_;
+      std::vector<RunSummary> more;
       while (more.size() < kDoubtRuns && !night_.ended_by && !stop_.stop_requested()) {
         const auto open = open_for(cluster_);
         if (!open || why_not_now(turn, settings_.budget, spent_, *open)) break;
@@ -208,7 +208,7 @@ class NightInProgress {
     if (!made_run) return not_begun(scenario, made_run.error());
     fmt::print(stderr, "-- {}: {}\n", scenario.name,
                run_verdict_name(made_run->loaded.report.verdict));
-    auto run = read_past_run(made_run->folder);
+    auto run = read_summary(made_run->folder);
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
       end(NotRun::left_dirty, {});
@@ -247,7 +247,7 @@ class NightInProgress {
     return std::nullopt;
   }
 
-  void close(const std::vector<PastRun>& before) {
+  void close(const std::vector<RunSummary>& before) {
     const auto too_late = [](const NightPassedOver& one) { return one.reason == NotRun::window; };
     if (!night_.ended_by && night_.runs.empty() &&
         std::any_of(night_.passed_over.begin(), night_.passed_over.end(), too_late))
@@ -273,7 +273,7 @@ class NightInProgress {
   fs::path folder_;
   NightReport night_;
   std::optional<NightReport> before_;
-  std::vector<PastRun> past_;  // those of this night, too
+  std::vector<RunSummary> past_;  // those of this night, too
   NightCost spent_;
   NightPassedOver not_run_;
 };

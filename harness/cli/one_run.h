@@ -9,7 +9,7 @@
 #include "harness/lang/language.h"
 #include "harness/lint/lint.h"
 #include "harness/run/runner.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 
 namespace ernstfall::cli {
 

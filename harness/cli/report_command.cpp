@@ -13,8 +13,8 @@
 #include "harness/core/files.h"
 #include "harness/core/installed.h"
 #include "harness/lang/messages.h"
+#include "reports/analysis/archive/load.h"
 #include "reports/analysis/compare/compare_results.h"
-#include "reports/analysis/run/load.h"
 #include "reports/analysis/suite/suite_report.h"
 #include "reports/render.h"
 

@@ -20,7 +20,7 @@
 #include "harness/lang/messages.h"
 #include "harness/run/runner.h"
 #include "harness/suite/suite_log.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 #include "reports/lint_report.h"
 #include "reports/render.h"
 

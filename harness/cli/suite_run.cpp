@@ -13,7 +13,7 @@
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
 #include "harness/suite/suite.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 #include "reports/analysis/suite/suite_report.h"
 #include "reports/analysis/suite/trial.h"
 #include "reports/render.h"

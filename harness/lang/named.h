@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <optional>
 #include <string_view>
 
 #include "harness/lang/messages.h"
@@ -23,6 +24,12 @@ const Named<Enum>& named(const std::array<Named<Enum>, Size>& all, Enum value) {
   const auto same = std::find_if(
       all.begin(), all.end(), [value](const Named<Enum>& entry) { return entry.value == value; });
   return same == all.end() ? all.back() : *same;
+}
+
+template <typename Enum, std::size_t Size>
+std::optional<Enum> value_named(const std::array<Named<Enum>, Size>& all, std::string_view name) {
+  const auto same = std::ranges::find(all, name, &Named<Enum>::name);
+  return same == all.end() ? std::nullopt : std::optional(same->value);
 }
 
 }  // namespace ernstfall

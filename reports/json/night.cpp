@@ -17,16 +17,8 @@ OutageValue night_outage_from(const NightJson& json) {
   return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed")};
 }
 
-template <typename Enum, typename Name>
-Enum enum_named(const std::string& text, std::initializer_list<Enum> all, Name name,
-                Enum otherwise) {
-  for (const Enum value : all)
-    if (name(value) == text) return value;
-  return otherwise;
-}
-
 ReportJson night_run_json(const NightRun& one) {
-  const PastRun& run = one.run;
+  const RunSummary& run = one.run;
   ReportJson json{{"scenario", run.scenario},
                   {"run_id", run.run_id},
                   {"started", run.started_utc},
@@ -41,7 +33,7 @@ ReportJson night_run_json(const NightRun& one) {
                   {"latency_before_ms", number_or_null(run.latency_before_ms)},
                   {"latency_during_ms", number_or_null(run.latency_during_ms)},
                   {"lost", run.lost},
-                  {"news", night_news_name(one.news)},
+                  {"news", named(kNightNews, one.news).name},
                   {"since", one.since_utc},
                   {"longer_since", one.longer_since_utc},
                   {"can_be_accepted", one.can_be_accepted},
@@ -54,16 +46,14 @@ ReportJson night_run_json(const NightRun& one) {
 NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs,
                         const std::string& cluster) {
   NightRun one;
-  PastRun& run = one.run;
+  RunSummary& run = one.run;
   run.scenario = text_of(json, "scenario");
   run.run_id = text_of(json, "run_id");
   run.folder = (runs / run.run_id).string();
   run.cluster = cluster;
   run.started_utc = text_of(json, "started");
   run.duration_s = number_of(json, "duration_s").value_or(0);
-  run.verdict = enum_named(text_of(json, "verdict"),
-                           {RunVerdict::pass, RunVerdict::violated, RunVerdict::dirty},
-                           run_verdict_name, RunVerdict::inconclusive);
+  run.verdict = run_verdict_named(text_of(json, "verdict")).value_or(run.verdict);
   run.counts = flag_of(json, "counts");
   run.why = text_of(json, "why");
   run.not_judged = texts_of(json, "not_judged");
@@ -74,9 +64,7 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
   run.latency_during_ms = number_of(json, "latency_during_ms");
   run.lost = static_cast<std::uint64_t>(std::max(0.0, number_of(json, "lost").value_or(0)));
   run.accepted = acceptance_from(json.value("accepted", NightJson()), run.scenario);
-  one.news = enum_named(text_of(json, "news"),
-                        {NightNews::first, NightNews::same, NightNews::broke, NightNews::repaired},
-                        night_news_name, NightNews::unclear);
+  one.news = value_named(kNightNews, text_of(json, "news")).value_or(one.news);
   one.since_utc = text_of(json, "since");
   one.longer_since_utc = text_of(json, "longer_since");
   one.can_be_accepted = flag_of(json, "can_be_accepted");
@@ -141,9 +129,7 @@ Result<NightReport> parse_night(const std::string& text,
   night.cluster = text_of(json, "cluster");
   night.started_utc = text_of(json, "started");
   night.ended_utc = text_of(json, "ended");
-  night.outcome = NightOutcome::inconclusive;
-  for (const NightOutcome outcome : kNightOutcomes)
-    if (night_outcome_name(outcome) == text_of(json, "outcome")) night.outcome = outcome;
+  night.outcome = value_named(kNightOutcomes, text_of(json, "outcome")).value_or(night.outcome);
   night.ended_by = not_run_named(text_of(json, "ended_by"));
   night.why = text_of(json, "why");
   night.night_before = text_of(json, "night_before");

@@ -20,7 +20,7 @@ std::string label_value(std::string_view text) {
 }
 
 // What the owner accepted is allowed.
-std::optional<double> outage_allowed_ms(const PastRun& run) {
+std::optional<double> outage_allowed_ms(const RunSummary& run) {
   const bool more = is_accepted(run.accepted) && run.accepted->by.rto_max && run.outage_allowed_ms;
   return more ? std::max(*run.outage_allowed_ms, to_ms(run.accepted->by.rto_max->count()))
               : run.outage_allowed_ms;
@@ -49,16 +49,16 @@ class MetricsText {
 
 }  // namespace
 
-std::string render_night_metrics(const NightReport& night, const std::vector<PastRun>& past) {
-  std::map<std::string, const PastRun*> newest;  // by scenario, of those that count
-  for (const PastRun& run : past)
+std::string render_night_metrics(const NightReport& night, const std::vector<RunSummary>& past) {
+  std::map<std::string, const RunSummary*> newest;  // by scenario, of those that count
+  for (const RunSummary& run : past)
     if (run.counts) newest[run.scenario] = &run;
   MetricsText out(night.cluster);
   out.family("night_end_timestamp_seconds", "When the last night ended.");
   if (const auto ended = parse_utc(night.ended_utc)) out.value({}, {}, *ended);
   out.family("night_outcome", "What the last night came to: 1 for one outcome, 0 for the others.");
-  for (const NightOutcome outcome : kNightOutcomes)
-    out.value("outcome", night_outcome_name(outcome), outcome == night.outcome ? 1 : 0);
+  for (const auto& outcome : kNightOutcomes)
+    out.value("outcome", outcome.name, outcome.value == night.outcome ? 1 : 0);
   out.family("scenario_held",
              "Whether the last run that counts kept every expectation, or what was accepted.");
   for (const auto& [name, run] : newest)
@@ -80,7 +80,7 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Pas
 }
 
 Status write_night_metrics(const std::filesystem::path& folder, const NightReport& night,
-                           const std::vector<PastRun>& past) {
+                           const std::vector<RunSummary>& past) {
   std::error_code ec;
   if (!std::filesystem::is_directory(folder, ec))
     return fail_at(Errc::io, folder.string(), "no such folder; is the node exporter installed?");

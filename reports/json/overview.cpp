@@ -41,13 +41,13 @@ ReportJson changes_json(const std::vector<EnvironmentDifference>& differences) {
   return list;
 }
 
-ReportJson run_of_overview(const OverviewRun& run, const std::filesystem::path& where) {
+ReportJson run_of_overview(const RunSummary& run, const std::filesystem::path& where) {
   const bool written = run.acknowledged > 0;
   ReportJson json{
       {"run_id", run.run_id},
       {"folder", relative_link(run.folder, where)},
       {"started", known_text(run.started_utc)},
-      {"verdict", run.verdict ? ReportJson(run_verdict_name(*run.verdict)) : ReportJson()},
+      {"verdict", run.readable ? ReportJson(run_verdict_name(run.verdict)) : ReportJson()},
       {"counts", run.counts},
       {"why_not", run.counts ? ReportJson() : words(run.why_not)},
       {"outage_ms",
@@ -96,7 +96,7 @@ ReportJson faults_of_overview(const OverviewScenario& row) {
 
 ReportJson row_json(const OverviewScenario& row, const std::filesystem::path& where) {
   ReportJson runs = ReportJson::array();
-  for (const OverviewRun& run : row.runs) runs.push_back(run_of_overview(run, where));
+  for (const RunSummary& run : row.runs) runs.push_back(run_of_overview(run, where));
   ReportJson phases = ReportJson::array();
   for (const OverviewMeasure& phase : row.phases) {
     ReportJson json = summary_json(phase.values);

@@ -135,16 +135,16 @@ OrderedJson check_json(const CheckResult& check) {
           {"evidence", std::move(evidence)}};
 }
 
-OrderedJson sibling_json(const SiblingRun& sibling) {
+OrderedJson sibling_json(const RunSummary& sibling) {
   return {{"scenario", sibling.scenario},
           {"run_id", sibling.run_id},
-          {"verdict", sibling.verdict},
-          {"class", sibling.cluster_class},
+          {"verdict", run_verdict_name(sibling.verdict)},
+          {"class", cluster_class_name(sibling.cluster_class)},
           {"attended", sibling.attended},
           {"recovered_by", recovered_by_name(sibling.recovered_by)},
-          {"outage_observed", sibling.outage_observed},
-          {"rto_lower_ms", nullable(sibling.rto_lower_ms)},
-          {"rto_upper_ms", nullable(sibling.rto_upper_ms)}};
+          {"outage_observed", sibling.outage.observed},
+          {"rto_lower_ms", nullable(sibling.outage.lower_ms)},
+          {"rto_upper_ms", nullable(sibling.outage.upper_ms)}};
 }
 
 OrderedJson names_of(const std::vector<const StepType*>& steps) {

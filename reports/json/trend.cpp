@@ -23,7 +23,7 @@ ReportJson shift_json(const TrendShift& shift) {
       {"changes", std::move(changes)}};
 }
 
-ReportJson trend_run_json(const PastRun& run) {
+ReportJson trend_run_json(const RunSummary& run) {
   ReportJson json{{"run_id", run.run_id},
                   {"started", run.started_utc},
                   {"verdict", run_verdict_name(run.verdict)},
@@ -39,7 +39,7 @@ ReportJson trend_run_json(const PastRun& run) {
 
 ReportJson trend_scenario_json(const TrendScenario& row) {
   ReportJson runs = ReportJson::array();
-  for (const PastRun& run : row.runs) runs.push_back(trend_run_json(run));
+  for (const RunSummary& run : row.runs) runs.push_back(trend_run_json(run));
   ReportJson shifts = ReportJson::array();
   for (const TrendShift& shift : row.shifts) shifts.push_back(shift_json(shift));
   ReportJson latency_shifts = ReportJson::array();

@@ -53,8 +53,8 @@ std::string folder_below(const fs::path& runs, const std::string& name) {
   return fs::exists(folder, ec) ? folder.string() : std::string();
 }
 
-Result<std::vector<PastRun>> runs_of(SqliteFile& file, const fs::path& folder,
-                                     const std::string& cluster) {
+Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder,
+                                        const std::string& cluster) {
   ERNSTFALL_TRY(const auto settings, settings_of(file, cluster));
   ERNSTFALL_TRY(const auto rows,
                 file.run("SELECT name, scenario, started, duration_s, verdict, counts, aborted, "
@@ -63,9 +63,9 @@ Result<std::vector<PastRun>> runs_of(SqliteFile& file, const fs::path& folder,
                          "latency_during_ms, json FROM runs LEFT JOIN accepted "
                          "USING (name) WHERE cluster = ? ORDER BY started, name",
                          {cluster}));
-  std::vector<PastRun> runs;
+  std::vector<RunSummary> runs;
   for (const SqlRow& row : rows) {
-    PastRun run;
+    RunSummary run;
     run.run_id = row.text(0);
     run.folder = folder_below(folder, run.run_id);
     run.cluster = cluster;

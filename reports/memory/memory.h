@@ -16,7 +16,7 @@ inline constexpr const char* kMemoryFile = "memory.sqlite";
 
 // Of one cluster, the oldest first.
 struct Remembered {
-  std::vector<PastRun> runs;  // without the trials of a search for a threshold
+  std::vector<RunSummary> runs;  // without the trials of a search for a threshold
   std::vector<NightReport> nights;
   std::vector<PastThreshold> thresholds;
 };

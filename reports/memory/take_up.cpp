@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "harness/core/files.h"
-#include "harness/suite/suite_log.h"
+#include "reports/analysis/archive/folders.h"
 #include "reports/analysis/night/night.h"
 #include "reports/render.h"
 
@@ -33,48 +33,23 @@ const std::vector<std::vector<std::string_view>> kVersions{
      // What the owner had accepted when a run was made.
      "CREATE TABLE accepted (name TEXT PRIMARY KEY, json TEXT NOT NULL)"}};
 
-enum class Kind { run, night, threshold };
+struct Found;
+using Store = Status (*)(SqliteFile& file, const Found& found, const std::string& cluster);
 struct Found {
-  Kind kind = Kind::run;
+  Store store = nullptr;
   std::string name;  // of its folder below `runs`
   fs::path folder;
   std::string stamp;  // of its result
 };
 
-void add_if_there(Kind kind, const fs::path& runs, const fs::path& folder, const char* result,
+void add_if_there(Store store, const fs::path& runs, const fs::path& folder, const char* result,
                   std::vector<Found>& found) {
   std::error_code ec;
   const auto size = fs::file_size(folder / result, ec);
   if (ec) return;
   const auto written = fs::last_write_time(folder / result, ec).time_since_epoch().count();
-  found.push_back({kind, folder.lexically_relative(runs).string(), folder,
+  found.push_back({store, folder.lexically_relative(runs).string(), folder,
                    std::to_string(written) + " " + std::to_string(size)});
-}
-
-template <typename Use>
-void each_folder(const fs::path& folder, Use use) {
-  std::error_code ec;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, ec)) {
-    std::error_code ignored;
-    if (!entry.is_symlink(ignored) && entry.is_directory(ignored)) use(entry.path());
-  }
-}
-
-std::vector<Found> find_results(const fs::path& runs, const fs::path& where) {
-  std::vector<Found> found;
-  each_folder(where, [&](const fs::path& folder) {
-    add_if_there(Kind::night, runs, folder, kNightFile, found);
-    add_if_there(Kind::run, runs, folder, "result.json", found);
-    if (!is_suite_folder(folder)) return;
-    const auto suite = read_suite(folder);
-    if (!suite) return;
-    if (suite->kind == SuiteKind::threshold)
-      return add_if_there(Kind::threshold, runs, folder, "threshold.json", found);
-    each_folder(folder, [&](const fs::path& repeat) {
-      add_if_there(Kind::run, runs, repeat, "result.json", found);
-    });
-  });
-  return found;
 }
 
 Result<std::int64_t> id_of(SqliteFile& file, const RunSettings& settings) {
@@ -91,7 +66,7 @@ bool is_of(const std::string& wanted, const std::string& cluster) {
 }
 
 Status store_run(SqliteFile& file, const Found& found, const std::string& cluster) {
-  const auto run = read_past_run(found.folder);
+  const auto run = read_summary(found.folder);
   // Damaged, it proves nothing.
   if (!run || !is_of(cluster, run->cluster)) return {};
   ERNSTFALL_TRY(const std::int64_t settings, id_of(file, *run->settings));
@@ -132,16 +107,14 @@ Status store_threshold(SqliteFile& file, const Found& found, const std::string& 
   return {};
 }
 
-Status store(SqliteFile& file, const Found& found, const std::string& cluster) {
-  switch (found.kind) {
-    case Kind::run:
-      return store_run(file, found, cluster);
-    case Kind::night:
-      return store_night(file, found, cluster);
-    case Kind::threshold:
-      break;
+std::vector<Found> find_results(const fs::path& runs, const fs::path& where) {
+  std::vector<Found> found;
+  for (const fs::path& folder : folders_with_repeats(where)) {
+    add_if_there(store_night, runs, folder, kNightFile, found);
+    add_if_there(store_run, runs, folder, "result.json", found);
+    add_if_there(store_threshold, runs, folder, "threshold.json", found);
   }
-  return store_threshold(file, found, cluster);
+  return found;
 }
 
 // All of it, or nothing.
@@ -191,7 +164,7 @@ Status take_up(SqliteFile& file, const fs::path& runs, const fs::path& folder,
   });
   if (found.empty()) return {};
   return in_transaction(file, [&]() -> Status {
-    for (const Found& one : found) ERNSTFALL_CHECK(store(file, one, cluster));
+    for (const Found& one : found) ERNSTFALL_CHECK(one.store(file, one, cluster));
     return {};
   });
 }

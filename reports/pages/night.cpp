@@ -40,7 +40,7 @@ Section ran_section(const NightReport& night) {
   table.caption = Msg::ni_ran_caption;
   table.is_main = true;
   for (const NightRun& one : night.runs) {
-    const PastRun& run = one.run;
+    const RunSummary& run = one.run;
     Cell name(run.scenario);
     if (Text why = no_answer_text(run); !why.empty()) name.notes = {std::move(why)};
     table.rows.push_back(

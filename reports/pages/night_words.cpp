@@ -21,7 +21,7 @@ std::vector<Text> scenarios_that(const NightReport& night, Has has) {
 
 // Scenarios of a night whose runs came to this, which nobody accepted.
 std::vector<Text> scenarios_with(const NightReport& night, RunVerdict verdict) {
-  return scenarios_that(night, [verdict](const PastRun& run) {
+  return scenarios_that(night, [verdict](const RunSummary& run) {
     return run.verdict == verdict && !is_accepted(run.accepted);
   });
 }
@@ -33,15 +33,15 @@ Text some_of(Msg id, const std::vector<Text>& names, const NightReport& night) {
 // Empty: there are none.
 Text accepted_text(const NightReport& night) {
   const auto names =
-      scenarios_that(night, [](const PastRun& run) { return is_accepted(run.accepted); });
+      scenarios_that(night, [](const RunSummary& run) { return is_accepted(run.accepted); });
   return names.empty() ? Text() : some_of(Msg::ac_none_worse, names, night);
 }
 
-Text run_acceptance(const PastRun& run) {
+Text run_acceptance(const RunSummary& run) {
   return acceptance_text(run.accepted, run.outage, run.lost);
 }
 
-Text broke_text(const PastRun& run) {
+Text broke_text(const RunSummary& run) {
   if (run.accepted) return {Msg::ac_news, {run.scenario, inner(run_acceptance(run))}};
   return {Msg::ni_broke, {run.scenario}};
 }
@@ -62,23 +62,7 @@ Text night_name(const NightReport& night) {
 }
 
 Text night_outcome_text(NightOutcome outcome) {
-  switch (outcome) {
-    case NightOutcome::good:
-      return Msg::ni_word_good;
-    case NightOutcome::slower:
-      return Msg::tr_word_slower;
-    case NightOutcome::idle:
-      return Msg::ni_word_idle;
-    case NightOutcome::unwell:
-      return Msg::ni_word_unwell;
-    case NightOutcome::inconclusive:
-      return Msg::verdict_inconclusive;
-    case NightOutcome::violated:
-      return Msg::verdict_violated;
-    case NightOutcome::dirty:
-      break;
-  }
-  return Msg::verdict_dirty;
+  return named(kNightOutcomes, outcome).words;
 }
 
 Tone tone_of(NightOutcome outcome) {
@@ -185,36 +169,10 @@ std::vector<Text> night_news_texts(const NightReport& night) {
   return news;
 }
 
-Text no_answer_text(const PastRun& run) {
+Text no_answer_text(const RunSummary& run) {
   if (!run.aborted.empty()) return recorded(run.aborted);
   if (run.not_judged.empty()) return {};
   return {Msg::no_not_judged, {join(run.not_judged, ", ")}};
-}
-
-Text not_run_text(NotRun reason) {
-  switch (reason) {
-    case NotRun::over_budget:
-      return Msg::ni_why_over_budget;
-    case NotRun::never_fits:
-      return Msg::ni_why_never_fits;
-    case NotRun::window:
-      return Msg::ni_why_window;
-    case NotRun::stopped:
-      return Msg::ni_why_stopped;
-    case NotRun::busy:
-      return Msg::ni_why_busy;
-    case NotRun::unwell:
-      return Msg::ni_why_unwell;
-    case NotRun::unreachable:
-      return Msg::ni_why_unreachable;
-    case NotRun::left_dirty:
-      return Msg::ni_why_left_dirty;
-    case NotRun::not_possible:
-      return Msg::ni_why_not_possible;
-    case NotRun::not_begun:
-      break;
-  }
-  return Msg::ni_why_not_begun;
 }
 
 std::string night_title(const NightReport& night, Language language) {
@@ -231,7 +189,7 @@ std::string night_text(const NightReport& night, Language language) {
   if (!night.why.empty()) text += say(language, recorded(night.why)) + "\n";
   for (const Text& news : night_news_texts(night)) text += "* " + say(language, news) + "\n";
   for (const NightRun& night_run : night.runs) {
-    const PastRun& run = night_run.run;
+    const RunSummary& run = night_run.run;
     const Text line(Msg::no_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});
     text += say(language, clauses(clauses(line, run_acceptance(run)), no_answer_text(run))) + "\n";
   }

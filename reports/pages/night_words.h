@@ -18,8 +18,7 @@ Text change_text(const SettingChange& change);  // "drbd@prod: 9.2.10 became 9.2
 // "kill-prod: accepted until ..."; empty: nobody accepted anything, or it is among the news.
 Text standing_acceptance(const NightRun& run);
 std::vector<Text> night_news_texts(const NightReport& night);
-Text not_run_text(NotRun reason);
 // Why a run has no answer, or not the whole one; empty: it has.
-Text no_answer_text(const PastRun& run);
+Text no_answer_text(const RunSummary& run);
 
 }  // namespace ernstfall

@@ -37,7 +37,7 @@ class OverviewPage {
   }
 
  private:
-  Link link_to(const OverviewRun& run, Text label) const {
+  Link link_to(const RunSummary& run, Text label) const {
     const fs::path folder = run.folder;
     return {relative_link(run.has_page ? folder / "report.html" : folder, where_),
             std::move(label)};
@@ -66,7 +66,7 @@ class OverviewPage {
       if (const Text version = version_text(row); !version.empty()) name.notes.push_back(version);
       if (o_.clusters.size() > 1) name.notes.push_back(cluster_name_text(row.cluster));
       for (const Text& note : row_notes(row)) name.notes.push_back(note);
-      const OverviewRun& newest = newest_of(row);
+      const RunSummary& newest = newest_of(row);
       table.rows.push_back(
           {std::move(name), outcome_cell(row), faults_cell(row), counted_text(row),
            outage_cell(row), latency_cell(row), lost_cell(row), redundancy_cell(row),
@@ -117,8 +117,8 @@ class OverviewPage {
                             outage_text(run->outage),
                             latency_text(run->latency_before_ms, run->latency_during_ms),
                             lost_text(*run),
-                            run->verdict ? redundancy_text(run->redundancy_ms, run->whole_at_end)
-                                         : Text(Msg::unknown),
+                            run->readable ? redundancy_text(run->redundancy_ms, run->whole_at_end)
+                                          : Text(Msg::unknown),
                             class_name_text(*run), run->counts ? Text() : run->why_not});
     return table;
   }
@@ -150,7 +150,7 @@ class OverviewPage {
       Table evidence;
       evidence.columns = {{}, {}};
       for (const OverviewFinding& finding : check.findings) {
-        const OverviewRun& run = row.runs[finding.run];
+        const RunSummary& run = row.runs[finding.run];
         Cell said(finding.message);
         for (const Evidence& item : finding.evidence)
           said.notes.push_back(

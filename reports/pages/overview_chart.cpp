@@ -24,10 +24,10 @@ constexpr double kAllowedInScale = 2.5;  // times the tallest bar
 
 class OutageChart {
  public:
-  OutageChart(const std::vector<OverviewRun>& runs, Language language,
+  OutageChart(std::span<const RunSummary> runs, Language language,
               const std::vector<std::string>& changed)
       : runs_(runs), l_(language), changed_(changed) {
-    for (const OverviewRun& run : runs) {
+    for (const RunSummary& run : runs) {
       any_ = any_ || run.outage.lower_ms.has_value();
       tallest_ms_ = std::max(tallest_ms_, top_of(run));
       // The newest run's limit: older ones may have had another.
@@ -56,7 +56,7 @@ class OutageChart {
   }
 
  private:
-  static double top_of(const OverviewRun& run) {
+  static double top_of(const RunSummary& run) {
     return run.outage.upper_ms.value_or(run.outage.lower_ms.value_or(0));
   }
   double y_of(double ms) const { return kFloor - kPlot * std::min(ms / scale_ms_, 1.0); }
@@ -77,24 +77,24 @@ class OutageChart {
     return lines;
   }
 
-  static std::string_view css_of(const OverviewRun& run) {
+  static std::string_view css_of(const RunSummary& run) {
     if (!run.counts) return "out";
     return run.verdict == RunVerdict::violated ? "violated" : "pass";
   }
-  static std::string_view sign_of(const OverviewRun& run) {
+  static std::string_view sign_of(const RunSummary& run) {
     if (!run.outage.lower_ms) return "?";
     if (run.verdict == RunVerdict::dirty) return "⚠";
     if (!run.outage.upper_ms && run.outage.observed) return "↑";
     if (!run.counts) return "?";
     return run.verdict == RunVerdict::violated ? "✕" : "✓";
   }
-  std::string said_of(const OverviewRun& run) const {
+  std::string said_of(const RunSummary& run) const {
     return fmt::format("{}: {} ({})", say(l_, started_text(run)), outage_in(l_, run.outage),
                        say(l_, outcome_cell(run).text));
   }
 
   std::string bar(std::size_t i) const {
-    const OverviewRun& run = runs_[i];
+    const RunSummary& run = runs_[i];
     const double x = static_cast<double>(i) * slot_ + slot_ * 0.19;
     const double width = slot_ * 0.62;
     const double lower = run.outage.lower_ms.value_or(0);
@@ -130,7 +130,7 @@ class OutageChart {
   std::string in_words() const {
     std::vector<std::string> said;
     if (runs_.size() <= kMaxInWords)
-      for (const OverviewRun& run : runs_) said.push_back(said_of(run));
+      for (const RunSummary& run : runs_) said.push_back(said_of(run));
     return say(l_, {Msg::ov_chart_alt,
                     {CountValue{runs_.size()},
                      said.empty() ? say(l_, Msg::ov_chart_see_table) : join(said, "; ")}});
@@ -151,7 +151,7 @@ class OutageChart {
                       {DurationValue{*allowed_ms_}}});
   }
 
-  const std::vector<OverviewRun>& runs_;
+  std::span<const RunSummary> runs_;
   Language l_;
   const std::vector<std::string>& changed_;
   bool any_ = false;
@@ -164,7 +164,7 @@ class OutageChart {
 
 }  // namespace
 
-Picture outage_chart(const std::vector<OverviewRun>& runs, Language language,
+Picture outage_chart(std::span<const RunSummary> runs, Language language,
                      const std::vector<std::string>& changed) {
   return OutageChart(runs, language, changed).picture();
 }

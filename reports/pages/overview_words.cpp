@@ -84,11 +84,7 @@ Text headline_text(const Overview& overview) {
   Text rows = Msg::ov_nothing_known;
   if (!overview.scenarios.empty()) {
     OutcomeCounts counts;
-    for (const OverviewScenario& row : overview.scenarios)
-      ++(row.outcome == RunVerdict::dirty          ? counts.dirty
-         : row.outcome == RunVerdict::violated     ? counts.violated
-         : row.outcome == RunVerdict::inconclusive ? counts.inconclusive
-                                                   : counts.passed);
+    for (const OverviewScenario& row : overview.scenarios) counts.add(row.outcome);
     rows = {Msg::ov_rows, {CountValue{overview.scenarios.size()}, inner(outcomes_text(counts))}};
   }
   return sentences(rows, of_text(Msg::ov_counted, overview.counted, overview.runs));
@@ -97,7 +93,7 @@ Text headline_text(const Overview& overview) {
 Text dirty_alarm(const Overview& overview) {
   std::vector<std::string> runs;
   for (const OverviewScenario& row : overview.scenarios)
-    for (const OverviewRun& run : row.runs)
+    for (const RunSummary& run : row.runs)
       if (run.verdict == RunVerdict::dirty) runs.push_back(run.run_id);
   return runs.empty() ? Text() : Text(Msg::ov_dirty_alarm, {join(runs, ", ")});
 }
@@ -174,7 +170,7 @@ Cell faults_cell(const OverviewScenario& row) {
 Cell outcome_cell(const OverviewScenario& row) {
   Cell cell(verdict_text(row.outcome), tone_of(row.outcome));
   cell.notes.push_back(outcomes_text(row.counts));
-  const OverviewRun& newest = newest_of(row);
+  const RunSummary& newest = newest_of(row);
   if (Text note = acceptance_text(newest.accepted, newest.outage, newest.lost); !note.empty())
     cell.notes.push_back(std::move(note));
   return cell;
@@ -215,7 +211,7 @@ Cell lost_cell(const OverviewScenario& row) {
 Cell redundancy_cell(const OverviewScenario& row) {
   if (row.counted == 0) return Msg::unknown;
   if (row.redundancy.n == 0) {
-    const bool whole = std::all_of(row.runs.begin(), row.runs.end(), [](const OverviewRun& run) {
+    const bool whole = std::all_of(row.runs.begin(), row.runs.end(), [](const RunSummary& run) {
       return !run.counts || run.whole_at_end;
     });
     return whole ? Msg::whole_at_end : Msg::ov_not_seen;
@@ -252,24 +248,24 @@ Text one_line(const Cell& cell) {
   return notes.empty() ? cell.text : Text(Msg::with_note, {inner(cell.text), inner(notes)});
 }
 
-Text started_text(const OverviewRun& run) {
+Text started_text(const RunSummary& run) {
   if (run.started_utc.empty()) return Msg::unknown;
   return {Msg::name_only, {UtcValue{run.started_utc}}};
 }
 
-Cell outcome_cell(const OverviewRun& run) {
-  if (!run.verdict) return {Msg::ov_verdict_unreadable, Tone::unclear};
-  return verdict_cell(*run.verdict, run.accepted, run.outage, run.lost);
+Cell outcome_cell(const RunSummary& run) {
+  if (!run.readable) return {Msg::ov_verdict_unreadable, Tone::unclear};
+  return verdict_cell(run.verdict, run.accepted, run.outage, run.lost);
 }
 
-Text lost_text(const OverviewRun& run) {
+Text lost_text(const RunSummary& run) {
   Text lost = lost_of_text(run.lost, run.acknowledged);
   if (run.not_read_back == 0) return lost;
   return {Msg::with_note,
           {inner(lost), inner(number_text(Msg::ov_not_read_back, run.not_read_back))}};
 }
 
-Text class_name_text(const OverviewRun& run) {
+Text class_name_text(const RunSummary& run) {
   if (run.cluster_class == ClusterClass::unknown) return Msg::unknown;
   return cluster_class_name(run.cluster_class);
 }

@@ -39,10 +39,10 @@ Cell class_cell(const OverviewScenario& row);
 Text one_line(const Cell& cell);  // "A (B; C)"
 
 // Of a run.
-Text started_text(const OverviewRun& run);
-Cell outcome_cell(const OverviewRun& run);
-Text lost_text(const OverviewRun& run);
-Text class_name_text(const OverviewRun& run);
+Text started_text(const RunSummary& run);
+Cell outcome_cell(const RunSummary& run);
+Text lost_text(const RunSummary& run);
+Text class_name_text(const RunSummary& run);
 
 // A time that is known to lie between two. Of a phase that took no time nobody says that it was
 // "not at all": that is said of outages.

@@ -148,7 +148,7 @@ Section numbers(const RunReport& report) {
 Section side_by_side(const RunReport& report) {
   Section section{Msg::h_sides, {}, {}};
   if (!report.sibling) return section;
-  const SiblingRun& sibling = *report.sibling;
+  const RunSummary& sibling = *report.sibling;
   const auto length = [](std::optional<double> lower, std::optional<double> upper) {
     return upper.value_or(lower.value_or(0));
   };
@@ -156,8 +156,8 @@ Section side_by_side(const RunReport& report) {
                       length(report.rto.lower_ms, report.rto.upper_ms),
                       outage_text(report.rto.outage()), recovered_text(report.rto.recovered_by)};
   const Bars::Bar other{attended_text(sibling.attended),
-                        length(sibling.rto_lower_ms, sibling.rto_upper_ms),
-                        outage_text(sibling.outage()), recovered_text(sibling.recovered_by)};
+                        length(sibling.outage.lower_ms, sibling.outage.upper_ms),
+                        outage_text(sibling.outage), recovered_text(sibling.recovered_by)};
   Bars bars{{}, {own, other}, report.rto_allowed_ms};
   if (report.attended) std::swap(bars.bars[0], bars.bars[1]);
   section.parts.emplace_back(std::move(bars));

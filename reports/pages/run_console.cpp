@@ -141,10 +141,10 @@ class RunConsole {
     if (report_.alarm)
       text += number_line(word(Msg::rr_alarm), word(alarm_text(*report_.alarm)), {});
     if (report_.sibling) {
-      const SiblingRun& sibling = *report_.sibling;
+      const RunSummary& sibling = *report_.sibling;
       text += number_line(
           "  " + word(sibling.attended ? Msg::rr_same_attended : Msg::rr_same_unattended),
-          outage_in(l_, sibling.outage()), word(recovered_text(sibling.recovered_by)));
+          outage_in(l_, sibling.outage), word(recovered_text(sibling.recovered_by)));
     }
     return text;
   }

@@ -25,7 +25,7 @@ Section standing(const TrendReport& trend) {
   table.caption = Msg::tr_scenarios_caption;
   table.is_main = true;
   for (const TrendScenario& row : trend.scenarios) {
-    const PastRun& shown = row.proof ? *row.proof : row.runs.back();
+    const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
     Cell lost(Text(Msg::name_only, {CountValue{shown.lost}}));
     if (shown.lost > 0) lost.tone = Tone::bad;
     table.rows.push_back(
@@ -110,23 +110,6 @@ Section limits(const TrendReport& trend) {
   return {Msg::tr_thresholds, {}, {std::move(table)}};
 }
 
-std::vector<OverviewRun> bars_of(const TrendScenario& row) {
-  std::vector<OverviewRun> bars;
-  const std::size_t first = row.runs.size() > kMostBars ? row.runs.size() - kMostBars : 0;
-  for (std::size_t i = first; i < row.runs.size(); ++i) {
-    const PastRun& run = row.runs[i];
-    OverviewRun bar;
-    bar.run_id = run.run_id;
-    bar.started_utc = run.started_utc;
-    bar.verdict = run.verdict;
-    bar.counts = run.counts;
-    bar.outage = run.outage;
-    bar.outage_allowed_ms = run.outage_allowed_ms;
-    bars.push_back(std::move(bar));
-  }
-  return bars;
-}
-
 // The newest first.
 Table run_table(const TrendScenario& row) {
   Table table{Msg::ov_runs,
@@ -153,7 +136,7 @@ Table run_table(const TrendScenario& row) {
 Section charts(const TrendReport& trend, Language language) {
   Section section{Msg::tr_charts, {}, {}};
   for (const TrendScenario& row : trend.scenarios) {
-    const std::vector<OverviewRun> bars = bars_of(row);
+    const auto bars = std::span(row.runs).last(std::min(row.runs.size(), kMostBars));
     if (bars.size() < 2) continue;
     std::vector<std::string> changed;
     for (const TrendShift& shift : row.shifts) changed.push_back(shift.since_utc);

@@ -57,7 +57,7 @@ Finding trend_finding(const TrendReport& trend) {
 }
 
 Cell proof_cell(const TrendScenario& row) {
-  const PastRun& newest = row.runs.back();
+  const RunSummary& newest = row.runs.back();
   if (!row.proof) {
     Cell never(Msg::tr_never, Tone::unclear);
     never.notes = {{Msg::tr_newest_was, {inner(verdict_text(newest.verdict))}}};

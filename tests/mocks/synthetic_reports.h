@@ -24,12 +24,12 @@ struct Recovery {
   double probe_period_ms = 100;
 };
 
-inline ComparedRun recovery_run(const Recovery& recovery, std::mt19937_64& random, int number) {
+inline StoredRun recovery_run(const Recovery& recovery, std::mt19937_64& random, int number) {
   std::lognormal_distribution<double> whole(0, recovery.sigma);
   std::lognormal_distribution<double> part(0, recovery.phase_sigma);
   std::uniform_real_distribution<double> within(0, recovery.probe_period_ms);
   const double factor = whole(random);
-  ComparedRun run;
+  StoredRun run;
   run.folder = "runs/" + std::to_string(number);
   RunReport& report = run.report;
   report.run_id = "run-" + std::to_string(number);
@@ -75,9 +75,9 @@ inline ComparedRun recovery_run(const Recovery& recovery, std::mt19937_64& rando
   return run;
 }
 
-inline std::vector<ComparedRun> recovery_runs(const Recovery& recovery, std::mt19937_64& random,
-                                              int count) {
-  std::vector<ComparedRun> runs;
+inline std::vector<StoredRun> recovery_runs(const Recovery& recovery, std::mt19937_64& random,
+                                            int count) {
+  std::vector<StoredRun> runs;
   for (int i = 0; i < count; ++i) runs.push_back(recovery_run(recovery, random, i));
   return runs;
 }

@@ -17,15 +17,13 @@ struct RunWithSettings : SyntheticRun {
   std::map<std::string, std::string> settings;
 };
 
-inline SiblingRun sibling() {
-  SiblingRun run;
+inline RunSummary sibling() {
+  RunSummary run;
   run.scenario = "kill-prod-attended";
   run.run_id = "20261122T031205Z-kill-prod-attended";
   run.attended = true;
   run.recovered_by = RecoveredBy::operator_steps;
-  run.rto_lower_ms = 20'000;
-  run.rto_upper_ms = 20'200;
-  run.outage_observed = true;
+  run.outage = {20'000, 20'200, true};
   return run;
 }
 

@@ -19,7 +19,7 @@
 #include "harness/core/result.h"
 #include "harness/lang/messages.h"
 #include "harness/scenario/scenario.h"
-#include "reports/analysis/compare/comparison.h"
+#include "reports/analysis/archive/runs.h"
 #include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {
@@ -99,12 +99,11 @@ Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster);
 // --- the runs ---
 
 struct AssessedRun {
-  ComparedRun run;  // `problem` says why it cannot be read
+  StoredRun run;  // `problem` says why it cannot be read
   Cluster cluster;
   Scenario scenario;
-  bool has_page = true;  // its report.html is there
 };
-// As read_side(). Errc::usage also: runs of more than one cluster, or one that is there twice.
+// As read_runs(). Errc::usage also: runs of more than one cluster, or one that is there twice.
 Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem::path>& paths,
                                                const Catalogue& catalogue);
 bool is_run_of(const AssessedRun& run, const FaultNeed& need);

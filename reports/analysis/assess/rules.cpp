@@ -165,7 +165,7 @@ RuleState merge(RuleState a, RuleState b) {
 }
 
 RunRef ref_of(const AssessedRun& run) {
-  return {run.run.folder, run.run.report.run_id, run.run.report.scenario, run.has_page};
+  return {run.run.folder, run.run.report.run_id, run.run.report.scenario, run.run.has_page};
 }
 
 bool is_safety_rule(AssessRule rule) {

@@ -10,11 +10,11 @@ namespace ernstfall {
 Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem::path>& paths,
                                                const Catalogue& catalogue) {
   ComparedSide side;
-  ERNSTFALL_TRY(side.runs, read_side(paths, catalogue));
+  ERNSTFALL_TRY(side.runs, read_runs(paths, catalogue));
   ERNSTFALL_CHECK(check_each_once(side));
   std::vector<AssessedRun> runs;
   std::set<std::string> clusters;
-  for (ComparedRun& run : side.runs) {
+  for (StoredRun& run : side.runs) {
     AssessedRun assessed;
     const std::filesystem::path folder = run.folder;
     auto cluster = load_cluster(folder / "cluster.yaml");
@@ -29,8 +29,6 @@ Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem
       assessed.scenario = std::move(*scenario);
       assessed.scenario.name = run.report.scenario;
     }
-    std::error_code ec;
-    assessed.has_page = std::filesystem::exists(folder / "report.html", ec);
     assessed.run = std::move(run);
     runs.push_back(std::move(assessed));
   }

@@ -10,19 +10,26 @@
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/named.h"
 #include "reports/analysis/compare/judge.h"
 #include "reports/analysis/compare/rates.h"
 
 namespace ernstfall {
 namespace {
 
+constexpr std::array<Named<CompareOutcome>, 3> kCompareOutcomes{{
+    {CompareOutcome::no_regression, "no-regression", Msg::cmp_no_regression},
+    {CompareOutcome::regression, "regression", Msg::cmp_regression},
+    {CompareOutcome::unknown, "unknown", Msg::cmp_unknown},
+}};
+
 constexpr std::size_t kMaxDifferencesListed = 60;
 
 // Splits a side into what counts and what does not.
-std::vector<const RunReport*> counted(const std::vector<const ComparedRun*>& runs,
+std::vector<const RunReport*> counted(const std::vector<const StoredRun*>& runs,
                                       std::vector<LeftOutRun>& out) {
   std::vector<const RunReport*> reports;
-  for (const ComparedRun* run : runs) {
+  for (const StoredRun* run : runs) {
     if (auto why = left_out(*run))
       out.push_back(std::move(*why));
     else
@@ -31,9 +38,9 @@ std::vector<const RunReport*> counted(const std::vector<const ComparedRun*>& run
   return reports;
 }
 
-std::vector<const Environment*> environments_of(const std::vector<const ComparedRun*>& runs) {
+std::vector<const Environment*> environments_of(const std::vector<const StoredRun*>& runs) {
   std::vector<const Environment*> all;
-  for (const ComparedRun* run : runs)
+  for (const StoredRun* run : runs)
     if (run->problem.empty()) all.push_back(&run->environment);
   return all;
 }
@@ -68,13 +75,13 @@ void conclude(ScenarioComparison& result, const CompareSettings& settings, bool 
 }
 
 ScenarioComparison compare_scenario(const std::string& name,
-                                    const std::vector<const ComparedRun*>& base,
-                                    const std::vector<const ComparedRun*>& candidate,
+                                    const std::vector<const StoredRun*>& base,
+                                    const std::vector<const StoredRun*>& candidate,
                                     const CompareSettings& settings, double alpha) {
   ScenarioComparison result;
   result.scenario = name;
   for (const auto* side : {&candidate, &base})
-    for (const ComparedRun* run : *side)
+    for (const StoredRun* run : *side)
       if (!run->report.title.empty()) result.title = run->report.title;
   result.environment = environment_differences(environments_of(base), environments_of(candidate));
   const bool other_test =
@@ -103,10 +110,10 @@ ScenarioComparison compare_scenario(const std::string& name,
   return result;
 }
 
-std::vector<const ComparedRun*> runs_of(const std::vector<ComparedRun>& side,
-                                        const std::string& scenario) {
-  std::vector<const ComparedRun*> runs;
-  for (const ComparedRun& run : side)
+std::vector<const StoredRun*> runs_of(const std::vector<StoredRun>& side,
+                                      const std::string& scenario) {
+  std::vector<const StoredRun*> runs;
+  for (const StoredRun& run : side)
     if (run.report.scenario == scenario) runs.push_back(&run);
   return runs;
 }
@@ -148,6 +155,14 @@ Text tolerance_text(const Tolerance& tolerance) {
   return {Msg::cmp_tolerance_both, {share, least}};
 }
 
+std::string_view compare_outcome_name(CompareOutcome outcome) {
+  return named(kCompareOutcomes, outcome).name;
+}
+
+Text compare_outcome_text(CompareOutcome outcome) {
+  return named(kCompareOutcomes, outcome).words;
+}
+
 ExitCode exit_code_for(CompareOutcome outcome) {
   switch (outcome) {
     case CompareOutcome::no_regression:
@@ -169,14 +184,14 @@ void add_scenario(ComparisonReport& report, ScenarioComparison scenario) {
   report.scenarios.push_back(std::move(scenario));
 }
 
-ComparisonReport compare_runs(const std::vector<ComparedRun>& base,
-                              const std::vector<ComparedRun>& candidate,
+ComparisonReport compare_runs(const std::vector<StoredRun>& base,
+                              const std::vector<StoredRun>& candidate,
                               const CompareSettings& settings) {
   ComparisonReport report;
   report.settings = settings;
   std::set<std::string> names;
   for (const auto* side : {&base, &candidate})
-    for (const ComparedRun& run : *side) names.insert(run.report.scenario);
+    for (const StoredRun& run : *side) names.insert(run.report.scenario);
   if (names.empty()) return report;
   const double alpha = settings.false_alarms / static_cast<double>(names.size());
   for (const std::string& name : names)

@@ -1,7 +1,7 @@
 // comparison: are the runs of a candidate worse than those of a baseline? The rules are in
 // docs/explanation/comparison.md, the formulas in statistics.h.
 //
-//   read_side -> compare_runs -> render_comparison_* (reports/render.h)
+//   read_runs -> compare_runs -> render_comparison_* (reports/render.h)
 //
 // Three answers, and the third is never taken for the second:
 //   regression     slower beyond chance and beyond the tolerance, or a write lost, or an invariant
@@ -10,7 +10,6 @@
 //   unknown        anything else: too few runs, too much spread, not the same test
 #pragma once
 
-#include <filesystem>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -18,13 +17,9 @@
 
 #include "harness/core/exit_code.h"
 #include "harness/core/result.h"
-#include "harness/lang/language.h"
 #include "harness/lang/text.h"
-#include "harness/scenario/scenario.h"
-#include "reports/analysis/compare/environment.h"
-#include "reports/analysis/compare/statistics.h"
-#include "reports/analysis/run/run_report.h"
-#include "reports/analysis/run/siblings.h"
+#include "reports/analysis/archive/measures.h"
+#include "reports/analysis/archive/runs.h"
 
 namespace ernstfall {
 
@@ -52,43 +47,10 @@ struct CompareSettings {
 constexpr double kShiftConfidence = 0.95;  // two-sided
 constexpr double kPower = 0.9;             // of the number of repeats that is called enough
 
-// One run folder of a side.
-struct ComparedRun {
-  std::string folder;
-  RunReport report;
-  Environment environment;
-  std::string problem;  // why it cannot be read; empty: it was
-};
-
 enum class CompareOutcome { no_regression, regression, unknown };
 std::string_view compare_outcome_name(CompareOutcome outcome);  // "no-regression" ...
 Text compare_outcome_text(CompareOutcome outcome);  // "REGRESSION", "NOT ENOUGH DATA" ...
 ExitCode exit_code_for(CompareOutcome outcome);
-
-// What one side came to. Of times in ms; of writes and runs a number.
-struct SampleSummary {
-  std::size_t n = 0;
-  std::size_t missing = 0;  // runs that count and have no such value
-  std::optional<Bounds> min;
-  std::optional<Bounds> median;
-  std::optional<Bounds> max;
-};
-
-enum class MeasureKind { outage, redundancy, loss, invariant, latency, phase };
-std::string_view measure_kind_name(MeasureKind kind);  // "outage" ...
-
-// What is compared: a value that each run has, a check, or the time between two steps of a recovery.
-struct MeasureId {
-  MeasureKind kind = MeasureKind::outage;
-  std::string_view check = {};      // of an invariant
-  const StepType* from = nullptr;   // of a phase; none: the fault
-  const StepType* until = nullptr;  // of a phase
-
-  bool is_time() const { return kind != MeasureKind::loss && kind != MeasureKind::invariant; }
-  std::string name() const;  // for machines: "users cut off", "fault -> noticed by DRBD"
-  Text words() const;
-  bool operator==(const MeasureId&) const = default;
-};
 
 struct Measure : MeasureId {
   SampleSummary base = {};
@@ -107,13 +69,6 @@ struct Measure : MeasureId {
   std::optional<std::size_t> repeats = {};
   std::optional<std::size_t> repeats_least = {};
   Text note = {};
-};
-
-struct LeftOutRun {
-  std::string run_id;
-  Text why;
-  // It ended badly after the fault had begun: what it would have shown is not known.
-  bool may_hide = false;
 };
 
 // One side of a threshold. Levels as written, values in the parameter's base unit.
@@ -168,22 +123,9 @@ struct ComparisonReport {
 // Appends it; a regression anywhere beats an unknown elsewhere.
 void add_scenario(ComparisonReport& report, ScenarioComparison scenario);
 
-// Each path is a run folder, or a folder of run folders (one level). Runs that cannot be read are
-// among them, with their problem. Errc::usage: a path that is neither, or the same run twice.
-constexpr std::size_t kMaxRunsPerSide = 500;
-Result<std::vector<ComparedRun>> read_side(const std::vector<std::filesystem::path>& paths,
-                                           const Catalogue& catalogue,
-                                           std::size_t most = kMaxRunsPerSide);
-// One of them. Of one that cannot be read, scenario, cluster and start are those of its meta.json,
-// if it has one.
-ComparedRun read_run(const std::filesystem::path& folder, const Catalogue& catalogue,
-                     Siblings& siblings);
-// Why a run does not count; nullopt: it does.
-std::optional<LeftOutRun> left_out(const ComparedRun& run);
-
 // Pure. Runs are matched by the name of their scenario; one that only one side has is unknown.
-ComparisonReport compare_runs(const std::vector<ComparedRun>& base,
-                              const std::vector<ComparedRun>& candidate,
+ComparisonReport compare_runs(const std::vector<StoredRun>& base,
+                              const std::vector<StoredRun>& candidate,
                               const CompareSettings& settings);
 
 }  // namespace ernstfall

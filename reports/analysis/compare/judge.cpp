@@ -202,13 +202,13 @@ std::vector<std::string_view> invariant_checks() {
 
 }  // namespace
 
-std::vector<Measure> invariants_of(const std::vector<const ComparedRun*>& base,
-                                   const std::vector<const ComparedRun*>& candidate) {
+std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
+                                   const std::vector<const StoredRun*>& candidate) {
   std::vector<Measure> found;
   for (const std::string_view name : invariant_checks()) {
-    const auto count = [name](const std::vector<const ComparedRun*>& runs, SampleSummary& summary) {
+    const auto count = [name](const std::vector<const StoredRun*>& runs, SampleSummary& summary) {
       std::size_t broken = 0;
-      for (const ComparedRun* run : runs)
+      for (const StoredRun* run : runs)
         for (const CheckResult& check : run->report.checks) {
           if (check.name != name || check.verdict == Verdict::unknown) continue;
           ++summary.n;

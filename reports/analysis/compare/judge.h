@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "reports/analysis/archive/measures.h"
 #include "reports/analysis/compare/comparison.h"
-#include "reports/analysis/compare/measures.h"
 
 namespace ernstfall {
 
@@ -13,7 +13,7 @@ namespace ernstfall {
 std::vector<Measure> judge_measures(const std::vector<MeasureValues>& values,
                                     const CompareSettings& settings, double alpha);
 // Also of runs that do not count: a broken invariant is a finding all the same.
-std::vector<Measure> invariants_of(const std::vector<const ComparedRun*>& base,
-                                   const std::vector<const ComparedRun*>& candidate);
+std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
+                                   const std::vector<const StoredRun*>& candidate);
 
 }  // namespace ernstfall

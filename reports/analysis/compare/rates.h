@@ -4,8 +4,8 @@
 
 #include <vector>
 
+#include "reports/analysis/archive/measures.h"
 #include "reports/analysis/compare/comparison.h"
-#include "reports/analysis/compare/measures.h"
 
 namespace ernstfall {
 

@@ -36,7 +36,7 @@ struct Member {
 
 std::vector<Member> members_of(const ComparedSide& side) {
   std::vector<Member> members;
-  for (const ComparedRun& run : side.runs)
+  for (const StoredRun& run : side.runs)
     members.push_back(
         {"run", run.folder,
          recording_key("run", run.report.scenario, run.report.cluster, run.report.started_utc)});

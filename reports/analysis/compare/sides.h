@@ -12,7 +12,7 @@
 namespace ernstfall {
 
 struct ComparedSide {
-  std::vector<ComparedRun> runs;
+  std::vector<StoredRun> runs;
   std::vector<ComparedThreshold> thresholds;
 };
 

@@ -7,7 +7,6 @@
 #include <set>
 
 #include "harness/lang/messages.h"
-#include "reports/analysis/run/load.h"
 
 namespace ernstfall {
 namespace {
@@ -176,12 +175,6 @@ ScenarioComparison one_sided(const ComparedThreshold& one, bool base) {
 }
 
 }  // namespace
-
-bool is_threshold_folder(const fs::path& folder) {
-  if (!is_suite_folder(folder)) return false;
-  const auto state = read_suite(folder);
-  return state && state->kind == SuiteKind::threshold;
-}
 
 Result<ComparedThreshold> read_threshold(const fs::path& folder, const Catalogue& catalogue) {
   ComparedThreshold compared;

@@ -25,7 +25,6 @@ struct ComparedThreshold {
   std::vector<Environment> environments;
 };
 
-bool is_threshold_folder(const std::filesystem::path& folder);
 Result<ComparedThreshold> read_threshold(const std::filesystem::path& folder,
                                          const Catalogue& catalogue);
 

@@ -78,7 +78,7 @@ Text cost_shown(LintCost cost, const Json& result, const OutageValue& outage) {
 
 }  // namespace
 
-void add_measured_costs(LintReport& report, const std::vector<PastRun>& past) {
+void add_measured_costs(LintReport& report, const std::vector<RunSummary>& past) {
   std::vector<LintOutcome*> open;
   for (LintOutcome& outcome : report.outcomes)
     if (outcome.state == LintOutcome::State::found && outcome.rule->cost != LintCost::none)

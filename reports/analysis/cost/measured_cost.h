@@ -5,12 +5,12 @@
 #include <vector>
 
 #include "harness/lint/lint.h"
-#include "reports/analysis/night/past_run.h"
+#include "reports/analysis/archive/results.h"
 
 namespace ernstfall {
 
 // Sets `measured` of what was found. `past`: runs of the cluster, the oldest first; of each scenario
 // the newest that counts is asked, as far as its folder is still there.
-void add_measured_costs(LintReport& report, const std::vector<PastRun>& past);
+void add_measured_costs(LintReport& report, const std::vector<RunSummary>& past);
 
 }  // namespace ernstfall

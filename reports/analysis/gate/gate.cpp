@@ -6,20 +6,20 @@
 namespace ernstfall {
 namespace {
 
-bool with_versions(const PastRun& run, const Versions& versions) {
+bool with_versions(const RunSummary& run, const Versions& versions) {
   const Versions own = versions_of_run(run);
   return !own.empty() && versions_that_differ(own, versions).empty();
 }
 
 // It proves something, and its folder is still there.
-bool can_be_compared(const PastRun& run) {
+bool can_be_compared(const RunSummary& run) {
   return run.counts && !run.folder.empty();
 }
 
-std::vector<std::string> runs_with(const std::vector<PastRun>& past, const std::string& scenario,
+std::vector<std::string> runs_with(const std::vector<RunSummary>& past, const std::string& scenario,
                                    const Versions& versions) {
   std::vector<std::string> folders;
-  for (const PastRun& run : past)
+  for (const RunSummary& run : past)
     if (can_be_compared(run) && run.scenario == scenario && with_versions(run, versions))
       folders.push_back(run.folder);
   if (folders.size() > kMaxGateRuns)
@@ -38,14 +38,14 @@ std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {
   return fewest->name;
 }
 
-GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<PastRun>& past,
+GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<RunSummary>& past,
                    const Versions& today) {
   GatePlan plan;
-  const auto wanted = [&scenarios](const PastRun& run) {
+  const auto wanted = [&scenarios](const RunSummary& run) {
     return can_be_compared(run) &&
            std::find(scenarios.begin(), scenarios.end(), run.scenario) != scenarios.end();
   };
-  const auto before = std::find_if(past.rbegin(), past.rend(), [&](const PastRun& run) {
+  const auto before = std::find_if(past.rbegin(), past.rend(), [&](const RunSummary& run) {
     return wanted(run) && !versions_that_differ(versions_of_run(run), today).empty();
   });
   const Versions versions = before == past.rend() ? Versions() : versions_of_run(*before);

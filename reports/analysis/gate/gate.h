@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "reports/analysis/archive/proof.h"
 #include "reports/analysis/compare/comparison.h"
-#include "reports/analysis/night/proof.h"
 
 namespace ernstfall {
 
@@ -31,7 +31,7 @@ struct GatePlan {
 };
 
 // Pure. `past`: the runs of this cluster, the oldest first.
-GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<PastRun>& past,
+GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<RunSummary>& past,
                    const Versions& today);
 
 // shut: not now, or worse than before. unknown is never taken for open.

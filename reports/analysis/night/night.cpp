@@ -2,16 +2,14 @@
 #include "reports/analysis/night/night.h"
 
 #include <algorithm>
-#include <array>
 #include <set>
 
-#include "harness/core/files.h"
 #include "reports/analysis/compare/comparison.h"
 
 namespace ernstfall {
 namespace {
 
-NightOutcome outcome_of_run(const PastRun& run) {
+NightOutcome outcome_of_run(const RunSummary& run) {
   if (is_accepted(run.accepted)) return NightOutcome::good;
   switch (run.verdict) {
     case RunVerdict::dirty:
@@ -26,12 +24,12 @@ NightOutcome outcome_of_run(const PastRun& run) {
   return NightOutcome::inconclusive;
 }
 
-bool came_out_alike(const PastRun& one, const PastRun& other) {
+bool came_out_alike(const RunSummary& one, const RunSummary& other) {
   return one.verdict == other.verdict && is_accepted(one.accepted) == is_accepted(other.accepted);
 }
 
 // What is accepted since then is no news, what is no longer accepted is.
-NightNews news_of(const PastRun& run, const PastRun* before) {
+NightNews news_of(const RunSummary& run, const RunSummary* before) {
   if (!run.counts) return NightNews::unclear;
   if (before == nullptr) return NightNews::first;
   if (came_out_alike(run, *before)) return NightNews::same;
@@ -42,19 +40,12 @@ NightNews news_of(const PastRun& run, const PastRun* before) {
 }  // namespace
 
 std::string_view night_outcome_name(NightOutcome outcome) {
-  constexpr std::array<std::string_view, kNightOutcomes.size()> kNames{
-      "good", "slower", "idle", "inconclusive", "unwell", "violated", "dirty"};
-  return kNames.at(static_cast<std::size_t>(outcome));
+  return named(kNightOutcomes, outcome).name;
 }
 
-std::string_view night_news_name(NightNews news) {
-  constexpr std::array<std::string_view, 5> kNames{"first", "same", "broke", "repaired", "unclear"};
-  return kNames.at(static_cast<std::size_t>(news));
-}
-
-NightRun night_run(PastRun run, const std::vector<PastRun>& past) {
+NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
   NightRun result;
-  const PastRun* before = newest_proof(past, run.scenario);
+  const RunSummary* before = newest_proof(past, run.scenario);
   result.news = news_of(run, before);
   if (before != nullptr) result.outage_before = before->outage;
   if (run.counts) result.since_utc = run.started_utc;
@@ -68,9 +59,10 @@ NightRun night_run(PastRun run, const std::vector<PastRun>& past) {
 }
 
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
-                                         const std::vector<PastRun>& past) {
-  const auto known = std::find_if(past.rbegin(), past.rend(),
-                                  [](const PastRun& run) { return !run.settings->values.empty(); });
+                                         const std::vector<RunSummary>& past) {
+  const auto known = std::find_if(past.rbegin(), past.rend(), [](const RunSummary& run) {
+    return !run.settings->values.empty();
+  });
   if (runs.empty() || known == past.rend()) return {};
   return setting_changes(*known->settings, *runs.back().run.settings);
 }
@@ -134,11 +126,6 @@ ExitCode exit_code_for(const NightReport& night) {
   }
   // As a run that a guard refuses.
   return night.ended_by == NotRun::busy ? ExitCode::unreachable : ExitCode::usage;
-}
-
-Result<std::filesystem::path> create_night_folder(const std::filesystem::path& runs,
-                                                  const std::string& started_utc_compact) {
-  return make_unique_folder(runs, started_utc_compact + "-night");
 }
 
 }  // namespace ernstfall

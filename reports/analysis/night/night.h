@@ -14,8 +14,8 @@
 #include <vector>
 
 #include "harness/core/exit_code.h"
-#include "harness/lang/language.h"
-#include "reports/analysis/night/past_run.h"
+#include "harness/lang/named.h"
+#include "reports/analysis/archive/results.h"
 #include "reports/analysis/night/plan.h"
 
 namespace ernstfall {
@@ -23,19 +23,31 @@ namespace ernstfall {
 // Of all runs together; one that is no worse than the owner accepted is good. `slower`: as expected,
 // but recoveries take longer than they used to. `unwell`: the cluster was not fit for a test, which is
 // no failure of one. `idle`: nothing ran, for a reason that says nothing about the cluster.
+// Ordered from best to worst.
 enum class NightOutcome { good, slower, idle, inconclusive, unwell, violated, dirty };
-inline constexpr std::array kNightOutcomes{
-    // the worst is last
-    NightOutcome::good,   NightOutcome::slower,   NightOutcome::idle, NightOutcome::inconclusive,
-    NightOutcome::unwell, NightOutcome::violated, NightOutcome::dirty};
+inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
+    {NightOutcome::good, "good", Msg::ni_word_good},
+    {NightOutcome::slower, "slower", Msg::tr_word_slower},
+    {NightOutcome::idle, "idle", Msg::ni_word_idle},
+    {NightOutcome::inconclusive, "inconclusive", Msg::verdict_inconclusive},
+    {NightOutcome::unwell, "unwell", Msg::ni_word_unwell},
+    {NightOutcome::violated, "violated", Msg::verdict_violated},
+    {NightOutcome::dirty, "dirty", Msg::verdict_dirty},
+}};
 std::string_view night_outcome_name(NightOutcome outcome);
 
 // What a run is beside the last one of its scenario that counts.
 enum class NightNews { first, same, broke, repaired, unclear };
-std::string_view night_news_name(NightNews news);
+inline constexpr std::array<Named<NightNews>, 5> kNightNews{{
+    {NightNews::first, "first"},
+    {NightNews::same, "same"},
+    {NightNews::broke, "broke"},
+    {NightNews::repaired, "repaired"},
+    {NightNews::unclear, "unclear"},
+}};
 
 struct NightRun {
-  PastRun run;
+  RunSummary run;
   NightNews news = NightNews::unclear;
   std::string since_utc;                     // it has come out like this since then
   std::optional<OutageValue> outage_before;  // of the last one that counts
@@ -80,9 +92,9 @@ struct NightReport {
 inline constexpr const char* kNightFile = "night.json";
 
 // `past`: the runs before this one, the oldest first.
-NightRun night_run(PastRun run, const std::vector<PastRun>& past);
+NightRun night_run(RunSummary run, const std::vector<RunSummary>& past);
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
-                                         const std::vector<PastRun>& past);
+                                         const std::vector<RunSummary>& past);
 // Sets `outcome` by what ran and what ended it.
 void judge_night(NightReport& night);
 // Scenarios of which it became certain in this night that they are slower.
@@ -90,9 +102,5 @@ std::vector<std::string> slower_scenarios(const NightReport& night);
 // "kill-prod violated", "unwell" ...: equal for the same bad news in two nights.
 std::vector<std::string> bad_news(const NightReport& night);
 ExitCode exit_code_for(const NightReport& night);
-
-// Makes RUNS/TIME-night.
-Result<std::filesystem::path> create_night_folder(const std::filesystem::path& runs,
-                                                  const std::string& started_utc_compact);
 
 }  // namespace ernstfall

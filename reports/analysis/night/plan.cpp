@@ -5,8 +5,9 @@
 #include <array>
 #include <cmath>
 
+#include "harness/lang/named.h"
 #include "harness/suite/shortest_run.h"
-#include "reports/analysis/night/proof.h"
+#include "reports/analysis/archive/proof.h"
 
 namespace ernstfall {
 namespace {
@@ -42,23 +43,34 @@ int nights_at(Nanos all, const std::optional<Nanos>& budget) {
       std::ceil(static_cast<double>(all.count()) / static_cast<double>(budget->count())));
 }
 
-constexpr std::array<std::string_view, 10> kNotRunNames{
-    "over-budget", "never-fits",  "window",     "stopped",      "busy",
-    "unwell",      "unreachable", "left-dirty", "not-possible", "not-begun"};
+constexpr std::array<Named<NotRun>, 10> kNotRun{{
+    {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
+    {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
+    {NotRun::window, "window", Msg::ni_why_window},
+    {NotRun::stopped, "stopped", Msg::ni_why_stopped},
+    {NotRun::busy, "busy", Msg::ni_why_busy},
+    {NotRun::unwell, "unwell", Msg::ni_why_unwell},
+    {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
+    {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
+    {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},
+    {NotRun::not_begun, "not-begun", Msg::ni_why_not_begun},
+}};
 
 }  // namespace
 
 std::string_view not_run_name(NotRun reason) {
-  return kNotRunNames.at(static_cast<std::size_t>(reason));
+  return named(kNotRun, reason).name;
+}
+
+Text not_run_text(NotRun reason) {
+  return named(kNotRun, reason).words;
 }
 
 std::optional<NotRun> not_run_named(std::string_view name) {
-  const auto known = std::find(kNotRunNames.begin(), kNotRunNames.end(), name);
-  if (known == kNotRunNames.end()) return std::nullopt;
-  return static_cast<NotRun>(known - kNotRunNames.begin());
+  return value_named(kNotRun, name);
 }
 
-NightTurn turn_of(const Scenario& scenario, const std::vector<PastRun>& past) {
+NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past) {
   NightTurn turn;
   turn.scenario = &scenario;
   turn.cost = {shortest_run(scenario) + kAroundRun,
@@ -78,7 +90,7 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<PastRun>& past) {
 }
 
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
-                                   const std::vector<PastRun>& past, const NightBudget& budget) {
+                                   const std::vector<RunSummary>& past, const NightBudget& budget) {
   const Versions today = newest_versions(past);
   const Proofs proofs(past, today);
   std::vector<NightTurn> turns;

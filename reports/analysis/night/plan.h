@@ -13,7 +13,7 @@
 
 #include "harness/core/clock.h"
 #include "harness/scenario/scenario.h"
-#include "reports/analysis/night/past_run.h"
+#include "reports/analysis/archive/results.h"
 
 namespace ernstfall {
 
@@ -45,6 +45,7 @@ enum class NotRun {
   not_begun      // something of ours failed
 };
 std::string_view not_run_name(NotRun reason);
+Text not_run_text(NotRun reason);
 std::optional<NotRun> not_run_named(std::string_view name);
 
 struct NightTurn {
@@ -56,9 +57,9 @@ struct NightTurn {
 
 // Pure. `past`: runs of this cluster, the oldest first.
 // What a scenario costs, without its last proof.
-NightTurn turn_of(const Scenario& scenario, const std::vector<PastRun>& past);
+NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past);
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
-                                   const std::vector<PastRun>& past, const NightBudget& budget);
+                                   const std::vector<RunSummary>& past, const NightBudget& budget);
 // Whether its turn comes now, after `spent`; `open_for`: until the cluster's hours end, if they do.
 std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
                                   const NightCost& spent, const std::optional<Nanos>& open_for);

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "reports/analysis/overview/row.h"
@@ -10,26 +11,28 @@
 namespace ernstfall {
 namespace {
 
+namespace fs = std::filesystem;
+
 // Runs of one row.
 struct RowRuns {
-  std::vector<const ComparedRun*> runs;
+  std::vector<const StoredRun*> runs;
   bool version_known = true;
 };
 
-bool started_before(const ComparedRun* a, const ComparedRun* b) {
+bool started_before(const StoredRun* a, const StoredRun* b) {
   return std::tie(a->report.started_utc, a->report.run_id, a->folder) <
          std::tie(b->report.started_utc, b->report.run_id, b->folder);
 }
 
 // All runs of one scenario on one cluster, by version, the oldest version first. Runs whose version
 // is not known belong to the only one there is, and otherwise to a row of their own.
-std::vector<RowRuns> versions_of(std::vector<const ComparedRun*> runs) {
+std::vector<RowRuns> versions_of(std::vector<const StoredRun*> runs) {
   std::sort(runs.begin(), runs.end(), started_before);
   std::vector<RowRuns> rows;
   std::vector<std::string> identities;
   RowRuns unknown;
   unknown.version_known = false;
-  for (const ComparedRun* run : runs) {
+  for (const StoredRun* run : runs) {
     const std::string identity = test_identity(run->environment);
     if (identity.empty()) {
       unknown.runs.push_back(run);
@@ -57,7 +60,7 @@ std::vector<RowRuns> versions_of(std::vector<const ComparedRun*> runs) {
 std::vector<EnvironmentDifference> between_versions(const RowRuns& before, const RowRuns& row) {
   const auto environments = [](const RowRuns& from) {
     std::vector<const Environment*> list;
-    for (const ComparedRun* run : from.runs)
+    for (const StoredRun* run : from.runs)
       if (!test_identity(run->environment).empty()) list.push_back(&run->environment);
     return list;
   };
@@ -69,7 +72,7 @@ std::vector<EnvironmentDifference> between_versions(const RowRuns& before, const
   return kept;
 }
 
-std::vector<OverviewScenario> rows_of(const std::vector<const ComparedRun*>& runs) {
+std::vector<OverviewScenario> rows_of(const std::vector<const StoredRun*>& runs) {
   const std::vector<RowRuns> versions = versions_of(runs);
   const auto known = static_cast<std::size_t>(std::count_if(
       versions.begin(), versions.end(), [](const RowRuns& r) { return r.version_known; }));
@@ -95,7 +98,7 @@ std::size_t catalogue_rank(const OverviewScenario& row, const Catalogue& catalog
 
 void put_in_order(std::vector<OverviewScenario>& rows, const Catalogue& catalogue) {
   const auto rank = [&catalogue](const OverviewScenario& row) {
-    return std::make_pair(-severity_of(row.outcome), catalogue_rank(row, catalogue));
+    return std::make_pair(-static_cast<int>(row.outcome), catalogue_rank(row, catalogue));
   };
   std::stable_sort(rows.begin(), rows.end(),
                    [&rank](const OverviewScenario& a, const OverviewScenario& b) {
@@ -113,25 +116,57 @@ void take_span(Overview& overview, const std::string& started_utc) {
 }
 
 // Of the rows in their order; `unnamed`: runs that do not even say what they are runs of.
-void take_left_out(Overview& overview, const std::vector<const ComparedRun*>& unnamed) {
+void take_left_out(Overview& overview, const std::vector<const StoredRun*>& unnamed) {
   for (const OverviewScenario& row : overview.scenarios)
-    for (const OverviewRun& run : row.runs)
+    for (const RunSummary& run : row.runs)
       if (!run.counts) overview.left_out.push_back({run.run_id, row.scenario, run.why_not});
-  for (const ComparedRun* run : unnamed)
+  for (const StoredRun* run : unnamed)
     if (const auto out = left_out(*run))
       overview.left_out.push_back({run->report.run_id, {}, out->why});
 }
 
+OverviewSuite suite_at(const fs::path& folder) {
+  OverviewSuite suite{folder.string(), {}};
+  for (const char* page : {"suite.html", "threshold.html"})
+    if (std::error_code ec; fs::exists(folder / page, ec)) suite.page = folder / page;
+  return suite;
+}
+
 }  // namespace
+
+Result<OverviewInput> read_overview(const std::vector<fs::path>& paths,
+                                    const Catalogue& catalogue) {
+  OverviewInput input;
+  std::vector<fs::path> whole;
+  std::set<fs::path> broken;
+  for (const fs::path& path : paths) {
+    std::error_code ec;
+    const fs::path top = fs::canonical(path, ec);
+    if (ec) return fail_at(Errc::usage, path.string(), "no such folder");
+    const auto folders = is_run_folder(top) ? std::vector{top} : folders_in(top);
+    if (std::ranges::none_of(folders, is_run_folder))
+      return fail_at(Errc::usage, path.string(), "neither a run folder nor a folder with some");
+    for (const fs::path& folder : folders) {
+      const FolderKind kind = folder_kind(folder);
+      if (kind == FolderKind::run) whole.push_back(folder);
+      if (kind == FolderKind::broken_run) broken.insert(folder);
+      if (is_suite_folder(folder)) input.suites.push_back(suite_at(folder));
+    }
+  }
+  ERNSTFALL_TRY(input.runs, read_runs(whole, catalogue, kMaxRunsOfOverview));
+  Siblings siblings;
+  for (const fs::path& folder : broken) input.runs.push_back(read_run(folder, catalogue, siblings));
+  return input;
+}
 
 Overview overview_of(const OverviewInput& input, const Catalogue& catalogue) {
   Overview overview;
   overview.suites = input.suites;
   overview.runs = input.runs.size();
-  std::map<std::pair<std::string, std::string>, std::vector<const ComparedRun*>> by_scenario;
-  std::map<std::string, std::vector<const ComparedRun*>> by_cluster;
-  std::vector<const ComparedRun*> unnamed;
-  for (const ComparedRun& run : input.runs) {
+  std::map<std::pair<std::string, std::string>, std::vector<const StoredRun*>> by_scenario;
+  std::map<std::string, std::vector<const StoredRun*>> by_cluster;
+  std::vector<const StoredRun*> unnamed;
+  for (const StoredRun& run : input.runs) {
     take_span(overview, run.report.started_utc);
     if (run.report.scenario.empty()) {
       unnamed.push_back(&run);
@@ -143,8 +178,6 @@ Overview overview_of(const OverviewInput& input, const Catalogue& catalogue) {
   for (const auto& [name, runs] : by_scenario)
     for (OverviewScenario& row : rows_of(runs)) overview.scenarios.push_back(std::move(row));
   put_in_order(overview.scenarios, catalogue);
-  for (OverviewScenario& row : overview.scenarios)
-    for (OverviewRun& run : row.runs) run.has_page = input.without_page.count(run.folder) == 0;
   for (auto& [name, runs] : by_cluster) {
     std::sort(runs.begin(), runs.end(), started_before);
     overview.clusters.push_back(overview_cluster(name, runs));
@@ -153,14 +186,13 @@ Overview overview_of(const OverviewInput& input, const Catalogue& catalogue) {
   take_left_out(overview, unnamed);
   if (!overview.scenarios.empty()) overview.outcome = overview.scenarios.front().outcome;
   // What such a run has left on a node, nobody knows.
-  if (!unnamed.empty())
-    overview.outcome = worse_verdict(overview.outcome, RunVerdict::inconclusive);
+  if (!unnamed.empty()) overview.outcome = std::max(overview.outcome, RunVerdict::inconclusive);
   return overview;
 }
 
-const OverviewRun& newest_of(const OverviewScenario& row) {
+const RunSummary& newest_of(const OverviewScenario& row) {
   for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
-    if (run->verdict) return *run;
+    if (run->readable) return *run;
   return row.runs.back();
 }
 

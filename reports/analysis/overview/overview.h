@@ -9,13 +9,11 @@
 
 #include <filesystem>
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
-#include "harness/lang/language.h"
 #include "harness/lang/text.h"
-#include "reports/analysis/compare/comparison.h"
+#include "reports/analysis/archive/runs.h"
 #include "reports/analysis/suite/suite_report.h"
 
 namespace ernstfall {
@@ -29,40 +27,16 @@ struct OverviewSuite {
 };
 
 struct OverviewInput {
-  std::vector<ComparedRun> runs;  // `problem` says why one cannot be read
+  std::vector<StoredRun> runs;  // `problem` says why one cannot be read
   std::vector<OverviewSuite> suites;
-  std::set<std::string> without_page;  // folders of runs that have no report.html
 };
 // Each path is a run folder, or a folder of them (one level). What looks like a run folder and is
 // broken is among the runs. Errc::usage: a path that is neither, the same run twice, too many runs.
 constexpr std::size_t kMaxRunsOfOverview = 2000;
 Result<OverviewInput> read_overview(const std::vector<std::filesystem::path>& paths,
                                     const Catalogue& catalogue);
-// A folder that is no run and no suite, and holds runs, or what is left of some.
-bool is_folder_of_runs(const std::filesystem::path& folder);
 
 // --- what it comes to ---
-
-struct OverviewRun {
-  std::string folder;
-  std::string run_id;
-  bool has_page = true;               // report.html
-  std::string started_utc;            // empty: not known
-  std::optional<RunVerdict> verdict;  // none: it cannot be read
-  bool counts = false;
-  Text why_not;  // when it does not count
-  OutageValue outage;
-  std::optional<double> outage_allowed_ms;
-  std::optional<double> latency_before_ms;  // typical good answer
-  std::optional<double> latency_during_ms;  // the fault
-  std::uint64_t acknowledged = 0;           // writes; 0: nothing is known about lost ones
-  std::uint64_t lost = 0;
-  std::uint64_t not_read_back = 0;  // acknowledged, and stuck or never read: may be lost as well
-  std::optional<Bounds> redundancy_ms;  // as RtoResult
-  bool whole_at_end = false;            // a soak, which has no such time
-  ClusterClass cluster_class = ClusterClass::unknown;
-  std::optional<Acceptance> accepted = {};
-};
 
 // One fault of the scenario, with every node that it was made on.
 struct OverviewFault {
@@ -101,6 +75,8 @@ struct OutcomeCounts {
   std::size_t dirty = 0;
   std::size_t unreadable = 0;
 
+  void add(RunVerdict verdict);
+  void add(const RunSummary& run);
   std::size_t all() const { return passed + violated + inconclusive + dirty + unreadable; }
 };
 
@@ -122,7 +98,7 @@ struct OverviewScenario {
   RunVerdict outcome = RunVerdict::inconclusive;
   OutcomeCounts counts;
   std::size_t counted = 0;
-  std::vector<OverviewRun> runs;  // the oldest first
+  std::vector<RunSummary> runs;  // the oldest first
 
   // Of the runs that count. n 0: nothing was measured.
   SampleSummary outage;
@@ -184,7 +160,7 @@ struct Overview {
 };
 
 // The newest that can be read, if one can.
-const OverviewRun& newest_of(const OverviewScenario& row);
+const RunSummary& newest_of(const OverviewScenario& row);
 // Pure. `catalogue` gives the order of the faults.
 Overview overview_of(const OverviewInput& input, const Catalogue& catalogue);
 // The row's section in the page: "kill-prod", "kill-prod-2" when there are several.

@@ -20,65 +20,14 @@ ClusterClass worse_class(ClusterClass a, ClusterClass b) {
   return class_rank(a) <= class_rank(b) ? a : b;
 }
 
-OverviewRun overview_run(const ComparedRun& run) {
-  const RunReport& report = run.report;
-  OverviewRun row;
-  row.folder = run.folder;
-  row.run_id = report.run_id;
-  row.started_utc = report.started_utc;
-  if (const auto out = left_out(run))
-    row.why_not = out->why;
-  else
-    row.counts = true;
-  if (!run.problem.empty()) return row;
-  row.verdict = report.verdict;
-  row.accepted = report.accepted;
-  row.outage = {report.rto.lower_ms, report.rto.upper_ms, report.rto.outage_observed};
-  row.outage_allowed_ms = report.rto_allowed_ms;
-  if (!report.latencies.empty()) {
-    const ProbeLatency& latency = report.latencies.front();
-    if (latency.before.p50) row.latency_before_ms = latency.before.p50->ms;
-    if (latency.during.p50) row.latency_during_ms = latency.during.p50->ms;
-  }
-  row.acknowledged = report.rpo.acknowledged;
-  row.lost = report.rpo.lost;
-  row.not_read_back = report.rpo.stuck + report.rpo.unaudited;
-  row.redundancy_ms = report.rto.redundancy_ms;
-  row.whole_at_end = report.soak && is_whole_at_end(report);
-  row.cluster_class = report.cluster_class;
-  return row;
-}
-
 // What a run says about its scenario's outcome; none: nothing (it ended before its fault began).
-std::optional<RunVerdict> outcome_by(const ComparedRun& run) {
+std::optional<RunVerdict> outcome_by(const StoredRun& run) {
   if (!run.problem.empty()) return RunVerdict::inconclusive;
   const RunVerdict verdict = run.report.verdict;
   if (verdict == RunVerdict::dirty || verdict == RunVerdict::violated) return verdict;
   const auto out = left_out(run);
   if (!out) return verdict;
   return out->may_hide ? std::optional(RunVerdict::inconclusive) : std::nullopt;
-}
-
-void count_outcome(OutcomeCounts& counts, const ComparedRun& run) {
-  if (!run.problem.empty()) {
-    ++counts.unreadable;
-    return;
-  }
-  switch (run.report.verdict) {
-    case RunVerdict::pass:
-      // A run whose history is cut passed nothing.
-      ++(left_out(run) ? counts.inconclusive : counts.passed);
-      return;
-    case RunVerdict::violated:
-      ++counts.violated;
-      return;
-    case RunVerdict::inconclusive:
-      ++counts.inconclusive;
-      return;
-    case RunVerdict::dirty:
-      ++counts.dirty;
-      return;
-  }
 }
 
 void take_words(OverviewScenario& row, const RunReport& report) {
@@ -99,26 +48,12 @@ void take_faults_of(OverviewScenario& row, const RunReport& report) {
   }
 }
 
-void take_loss(OverviewScenario& row, const RunReport& report) {
-  if (report.rpo.acknowledged == 0) return;
+void take_loss(OverviewScenario& row, const RunSummary& run) {
+  if (run.acknowledged == 0) return;
   ++row.loss_known;
-  row.acknowledged += report.rpo.acknowledged;
-  row.lost += report.rpo.lost;
-  row.not_read_back += report.rpo.stuck + report.rpo.unaudited;
-}
-
-// The most frequent of them; of equals the one that was seen first.
-const StepType* most_frequent(const std::vector<const StepType*>& values) {
-  const StepType* best = nullptr;
-  std::ptrdiff_t most = 0;
-  for (const StepType* value : values) {
-    const auto n = std::count(values.begin(), values.end(), value);
-    if (n > most) {
-      most = n;
-      best = value;
-    }
-  }
-  return best;
+  row.acknowledged += run.acknowledged;
+  row.lost += run.lost;
+  row.not_read_back += run.not_read_back;
 }
 
 void take_largest(OverviewScenario& row, const std::vector<const RunReport*>& counted) {
@@ -127,9 +62,10 @@ void take_largest(OverviewScenario& row, const std::vector<const RunReport*>& co
     if (report->recovery.largest != nullptr) steps.push_back(report->recovery.largest);
   row.largest_known = steps.size();
   if (steps.empty()) return;
-  const StepType* const largest = most_frequent(steps);
+  const auto times = [&steps](const StepType* step) { return std::ranges::count(steps, step); };
+  const StepType* const largest = *std::ranges::max_element(steps, {}, times);
   row.largest = largest->words;
-  row.largest_in = static_cast<std::size_t>(std::count(steps.begin(), steps.end(), largest));
+  row.largest_in = static_cast<std::size_t>(times(largest));
   // The newest knows the setting as it is now.
   for (const RunReport* report : counted)
     if (report->recovery.largest == largest)
@@ -163,7 +99,7 @@ void take_finding(OverviewCheck& check, std::size_t run, const CheckResult& resu
   check.findings.push_back(std::move(finding));
 }
 
-void take_checks(OverviewScenario& row, const std::vector<const ComparedRun*>& runs) {
+void take_checks(OverviewScenario& row, const std::vector<const StoredRun*>& runs) {
   for (std::size_t i = 0; i < runs.size(); ++i) {
     if (!runs[i]->problem.empty()) continue;
     for (const CheckResult& result : runs[i]->report.checks) {
@@ -176,8 +112,7 @@ void take_checks(OverviewScenario& row, const std::vector<const ComparedRun*>& r
       if (result.verdict != Verdict::pass) take_finding(*check, i, result);
     }
   }
-  const auto passed = [](const OverviewCheck& check) { return check.findings.empty(); };
-  row.checks.erase(std::remove_if(row.checks.begin(), row.checks.end(), passed), row.checks.end());
+  std::erase_if(row.checks, [](const OverviewCheck& check) { return check.findings.empty(); });
   for (OverviewCheck& check : row.checks) {
     std::stable_sort(check.findings.begin(), check.findings.end(),
                      [](const OverviewFinding& a, const OverviewFinding& b) {
@@ -192,10 +127,10 @@ void take_checks(OverviewScenario& row, const std::vector<const ComparedRun*>& r
 }
 
 // Between runs of one cluster. With `scenario` also what is not the test itself, like limits.
-std::vector<EnvironmentDifference> around(const std::vector<const ComparedRun*>& runs,
-                                          bool scenario, std::size_t& more) {
+std::vector<EnvironmentDifference> around(const std::vector<const StoredRun*>& runs, bool scenario,
+                                          std::size_t& more) {
   std::vector<const Environment*> environments;
-  for (const ComparedRun* run : runs)
+  for (const StoredRun* run : runs)
     if (run->problem.empty()) environments.push_back(&run->environment);
   std::vector<EnvironmentDifference> kept;
   for (EnvironmentDifference& difference : environment_differences(environments, environments)) {
@@ -209,9 +144,9 @@ std::vector<EnvironmentDifference> around(const std::vector<const ComparedRun*>&
 }
 
 // "drbd@prod" 9.2.10, "drbd@mirror" 9.2.10 -> drbd 9.2.10 on prod, mirror.
-std::vector<OverviewVersion> versions_named(const std::vector<const ComparedRun*>& runs) {
+std::vector<OverviewVersion> versions_named(const std::vector<const StoredRun*>& runs) {
   std::map<std::pair<std::string, std::string>, std::set<std::string>> nodes_of;
-  for (const ComparedRun* run : runs)
+  for (const StoredRun* run : runs)
     for (const auto& [key, value] : run->report.versions) {
       const std::size_t at = key.find('@');
       auto& nodes = nodes_of[{key.substr(0, at), value}];
@@ -225,35 +160,17 @@ std::vector<OverviewVersion> versions_named(const std::vector<const ComparedRun*
 
 }  // namespace
 
-int severity_of(RunVerdict verdict) {
-  switch (verdict) {
-    case RunVerdict::pass:
-      return 0;
-    case RunVerdict::inconclusive:
-      return 1;
-    case RunVerdict::violated:
-      return 2;
-    case RunVerdict::dirty:
-      break;
-  }
-  return 3;
-}
-
-RunVerdict worse_verdict(RunVerdict a, RunVerdict b) {
-  return severity_of(a) >= severity_of(b) ? a : b;
-}
-
-OverviewScenario overview_row(const std::vector<const ComparedRun*>& runs) {
+OverviewScenario overview_row(const std::vector<const StoredRun*>& runs) {
   OverviewScenario row;
   row.scenario = runs.front()->report.scenario;
   row.cluster = runs.front()->report.cluster;
   std::vector<const RunReport*> counted;
-  std::vector<const ComparedRun*> counting;
+  std::vector<const StoredRun*> counting;
   std::optional<RunVerdict> outcome;
-  for (const ComparedRun* run : runs) {
-    row.runs.push_back(overview_run(*run));
-    count_outcome(row.counts, *run);
-    if (const auto by = outcome_by(*run)) outcome = worse_verdict(outcome.value_or(*by), *by);
+  for (const StoredRun* run : runs) {
+    row.runs.push_back(summary_of(*run));
+    row.counts.add(row.runs.back());
+    if (const auto by = outcome_by(*run)) outcome = std::max(outcome.value_or(*by), *by);
     if (!run->problem.empty()) continue;
     take_words(row, run->report);
     take_faults_of(row, run->report);
@@ -262,13 +179,13 @@ OverviewScenario overview_row(const std::vector<const ComparedRun*>& runs) {
     if (!row.runs.back().counts) continue;
     counting.push_back(run);
     counted.push_back(&run->report);
-    take_loss(row, run->report);
+    take_loss(row, row.runs.back());
     if (run->report.cluster_class != ClusterClass::unknown) ++row.class_known;
     row.at_most = worse_class(row.at_most, run->report.cluster_class);
   }
   row.counted = counted.size();
   row.outcome = outcome.value_or(RunVerdict::inconclusive);
-  if (row.counted == 0) row.outcome = worse_verdict(row.outcome, RunVerdict::inconclusive);
+  if (row.counted == 0) row.outcome = std::max(row.outcome, RunVerdict::inconclusive);
   take_largest(row, counted);
   take_measures(row, counted);
   take_checks(row, runs);
@@ -277,11 +194,11 @@ OverviewScenario overview_row(const std::vector<const ComparedRun*>& runs) {
 }
 
 OverviewCluster overview_cluster(const std::string& name,
-                                 const std::vector<const ComparedRun*>& runs) {
+                                 const std::vector<const StoredRun*>& runs) {
   OverviewCluster cluster;
   cluster.name = name;
   cluster.runs = runs.size();
-  for (const ComparedRun* run : runs) {
+  for (const StoredRun* run : runs) {
     const bool counts = !left_out(*run);
     if (counts) ++cluster.counted;
     if (counts || run->report.cluster_class == ClusterClass::unsafe)
@@ -290,6 +207,20 @@ OverviewCluster overview_cluster(const std::string& name,
   cluster.versions = versions_named(runs);
   cluster.differences = around(runs, false, cluster.differences_more);
   return cluster;
+}
+
+void OutcomeCounts::add(RunVerdict verdict) {
+  ++(verdict == RunVerdict::dirty          ? dirty
+     : verdict == RunVerdict::violated     ? violated
+     : verdict == RunVerdict::inconclusive ? inconclusive
+                                           : passed);
+}
+
+void OutcomeCounts::add(const RunSummary& run) {
+  if (!run.readable)
+    ++unreadable;
+  else  // a run whose history is cut has passed nothing
+    add(run.counts ? run.verdict : std::max(run.verdict, RunVerdict::inconclusive));
 }
 
 }  // namespace ernstfall

@@ -5,7 +5,7 @@
 #include "harness/cluster/cluster.h"
 #include "harness/scenario/scenario.h"
 #include "probes/checks/run_facts.h"
-#include "reports/analysis/compare/environment.h"
+#include "reports/analysis/run/environment.h"
 #include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {

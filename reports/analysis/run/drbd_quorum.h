@@ -6,7 +6,7 @@
 #include <string>
 
 #include "harness/cluster/cluster.h"
-#include "reports/analysis/compare/environment.h"
+#include "reports/analysis/run/environment.h"
 
 namespace ernstfall {
 

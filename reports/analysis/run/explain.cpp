@@ -263,12 +263,12 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   if (survivor.empty()) return;
   const TextValue victim = inner(victim_text(report));
   const bool attended_known =
-      report.sibling && report.sibling->attended && report.sibling->rto_upper_ms;
+      report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
   if (report.rto.recovered_by == RecoveredBy::undo ||
       report.rto.recovered_by == RecoveredBy::nobody)
     report.next_steps.push_back(
         attended_known
-            ? Text(Msg::next_runbook_at_hand, {report.sibling->outage(), report.sibling->scenario})
+            ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
             : Text(Msg::next_write_runbook, {survivor}));
   const Quorum quorum = quorum_of(report, cluster, settings, survivor);
   if (quorum == Quorum::on) {

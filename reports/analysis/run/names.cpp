@@ -62,17 +62,26 @@ constexpr std::array<Named<Verdict>, 3> kCheckVerdicts{{
 std::string_view run_verdict_name(RunVerdict verdict) {
   return named(kVerdicts, verdict).name;
 }
+std::optional<RunVerdict> run_verdict_named(std::string_view name) {
+  return value_named(kVerdicts, name);
+}
 Text verdict_text(RunVerdict verdict) {
   return named(kVerdicts, verdict).words;
 }
 std::string_view cluster_class_name(ClusterClass value) {
   return named(kClasses, value).name;
 }
+ClusterClass cluster_class_named(std::string_view name) {
+  return value_named(kClasses, name).value_or(ClusterClass::unknown);
+}
 Text class_text(ClusterClass value) {
   return named(kClasses, value).words;
 }
 std::string_view recovered_by_name(RecoveredBy value) {
   return named(kRecoveredBy, value).name;
+}
+RecoveredBy recovered_by_named(std::string_view name) {
+  return value_named(kRecoveredBy, name).value_or(RecoveredBy::nobody);
 }
 Text recovered_text(RecoveredBy value) {
   return named(kRecoveredBy, value).words;

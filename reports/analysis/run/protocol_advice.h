@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "harness/lang/text.h"
-#include "reports/analysis/compare/environment.h"
+#include "reports/analysis/run/environment.h"
 #include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {

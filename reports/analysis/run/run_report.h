@@ -18,25 +18,29 @@
 #include "probes/checks/latency.h"
 #include "probes/checks/node_time.h"
 #include "probes/checks/run_facts.h"
-#include "reports/analysis/compare/statistics.h"
 #include "reports/analysis/run/acceptance.h"
+#include "reports/analysis/run/environment.h"
+#include "reports/analysis/statistics.h"
 
 namespace ernstfall {
 
 struct StepType;  // see reports/analysis/recovery/steps.h
 
-enum class RunVerdict { pass, violated, inconclusive, dirty };
+enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
+std::optional<RunVerdict> run_verdict_named(std::string_view name);
 std::string_view run_verdict_name(RunVerdict verdict);
 Text verdict_text(RunVerdict verdict);  // "PASS", "VIOLATED" ...
 ExitCode exit_code_for(RunVerdict verdict);
 
 enum class ClusterClass { ha, data_ha, backup_like, unsafe, unknown };
 std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "backup-like" ...
-Text class_text(ClusterClass value);                      // what it means, one sentence
+ClusterClass cluster_class_named(std::string_view name);
+Text class_text(ClusterClass value);  // what it means, one sentence
 
 // Who ended the outage. `undo` means: nobody; service came back because the fault was taken away.
 enum class RecoveredBy { nobody, itself, operator_steps, undo };
 std::string_view recovered_by_name(RecoveredBy value);
+RecoveredBy recovered_by_named(std::string_view name);
 Text recovered_text(RecoveredBy value);  // "by itself", "by the operator" ...
 Text how_recovered(RecoveredBy value);   // "recovered by itself", "not recovered"
 
@@ -215,19 +219,41 @@ struct ClassReason {
   bool known = true;  // false: there is no evidence either way
 };
 
-// A short view of a sibling run (the attended one, for an unattended run; and the other way round).
-struct SiblingRun {
+// A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.
+// Fields that its source does not hold keep their defaults, which mean "unknown".
+struct RunSummary {
+  std::string run_id;  // the folder's name; a repeat's includes that of its suite
+  std::string folder;  // empty: deleted since
+  std::string cluster;
   std::string scenario;
-  std::string run_id;
-  std::string verdict;
-  std::string cluster_class;
-  RecoveredBy recovered_by = RecoveredBy::nobody;
-  std::optional<double> rto_lower_ms;
-  std::optional<double> rto_upper_ms;
-  bool attended = false;
-  bool outage_observed = false;
+  std::string started_utc;
+  double duration_s = 0;
+  RunVerdict verdict = RunVerdict::inconclusive;
+  bool counts = false;  // it ran to its end and the checks reached a verdict
+  std::string aborted;  // why it ended early, as recorded
+  std::string why;      // in English
+  OutageValue outage;
+  std::optional<double> outage_allowed_ms;
+  std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
+  std::optional<double> latency_during_ms;
+  std::uint64_t lost = 0;  // acknowledged writes
+  std::optional<Acceptance> accepted;
+  SharedSettings settings = make_settings({});
 
-  OutageValue outage() const { return {rto_lower_ms, rto_upper_ms, outage_observed}; }
+  // In result.json, but not in memory.sqlite.
+  bool attended = false;
+  ClusterClass cluster_class = ClusterClass::unknown;
+  RecoveredBy recovered_by = RecoveredBy::nobody;
+  std::vector<std::string> not_judged;  // checks whose verdict is unknown
+
+  // Only when recomputed from the history.
+  bool readable = true;
+  bool has_page = true;             // report.html
+  Text why_not;                     // why it does not count
+  std::uint64_t acknowledged = 0;   // writes; 0: nothing is known about lost ones
+  std::uint64_t not_read_back = 0;  // acknowledged, but stuck or never read: possibly lost
+  std::optional<Bounds> redundancy_ms;
+  bool whole_at_end = false;  // for a soak, which has no redundancy time
 };
 
 // How a node's power can be switched: what a cluster manager could fence it with.
@@ -304,7 +330,7 @@ struct RunReport {
   std::vector<ProbeSummary> probes;
   std::optional<RateFacts> rates;  // none: nothing asked the service, or an older run
   std::vector<TimelineMark> marks;
-  std::optional<SiblingRun> sibling;
+  std::optional<RunSummary> sibling;
   std::vector<Text> not_measured;  // stated, so that silence is not read as pass
   bool history_truncated = false;
   StorageTrouble storage;
@@ -319,7 +345,7 @@ struct AssembleInput {
   std::uint64_t seed = 0;
   bool journal_dirty = false;  // the journal holds an undo that was never proven
   Text journal_problem;
-  std::optional<SiblingRun> sibling;
+  std::optional<RunSummary> sibling;
   std::map<std::string, std::string> settings = {};  // see environment.h; empty: not recorded
 };
 

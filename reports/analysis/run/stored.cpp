@@ -4,14 +4,25 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/files.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 
 Result<nlohmann::json> read_json(const std::filesystem::path& path) {
-  ERNSTFALL_TRY(const std::string text, read_file(path, kMaxJsonBytes));
+  ERNSTFALL_TRY(const std::string text, read_file(path));
   nlohmann::json json = nlohmann::json::parse(text, nullptr, false);
   if (!json.is_object()) return fail_at(Errc::corrupt, path.string(), "not a JSON object");
   return json;
+}
+
+Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path) {
+  std::vector<nlohmann::json> records;
+  if (std::error_code ec; !std::filesystem::exists(path, ec)) return records;
+  ERNSTFALL_TRY(const std::string text, read_file(path));
+  for (const std::string& line : split(text, '\n'))
+    if (auto json = nlohmann::json::parse(line, nullptr, false); json.is_object())
+      records.push_back(std::move(json));
+  return records;
 }
 
 std::string text_of(const nlohmann::json& json, const char* key) {

@@ -12,10 +12,10 @@
 
 namespace ernstfall {
 
-constexpr std::uint64_t kMaxJsonBytes = 64ULL << 20U;
-
 // An object. Errc::corrupt: it is none; errors of read_file().
 Result<nlohmann::json> read_json(const std::filesystem::path& path);
+// One object per line. Damaged lines are skipped, and a missing file has none.
+Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path);
 
 // Of an object: empty, nullopt or false for what is not there, or is no such thing.
 std::string text_of(const nlohmann::json& json, const char* key);

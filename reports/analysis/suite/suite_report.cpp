@@ -9,8 +9,8 @@
 #include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
 #include "harness/suite/suite.h"
-#include "reports/analysis/compare/measures.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
+#include "reports/analysis/archive/measures.h"
 
 namespace ernstfall {
 namespace {
@@ -234,7 +234,7 @@ Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogu
   for (const SuiteRun& logged : state.runs) {
     SuiteRunResult& result = report.runs.emplace_back(as_logged(logged));
     if (logged.folder.empty()) continue;
-    auto run = load_run(folder / logged.folder, catalogue, siblings);
+    auto run = load_run(folder / logged.folder, catalogue, &siblings);
     take_folder(result, logged, run, scenario);
     if (run && run->report.verdict == RunVerdict::dirty) report.dirty = true;
     if (run && result.outcome != TrialOutcome::unclear) counted.push_back(std::move(run->report));

@@ -11,7 +11,7 @@
 #include "harness/core/exit_code.h"
 #include "harness/lang/language.h"
 #include "harness/suite/suite_log.h"
-#include "reports/analysis/compare/comparison.h"
+#include "reports/analysis/archive/measures.h"
 #include "reports/analysis/suite/trial.h"
 
 namespace ernstfall {

@@ -7,7 +7,7 @@
 #include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
-#include "reports/analysis/compare/comparison.h"
+#include "reports/analysis/archive/runs.h"
 
 namespace ernstfall {
 namespace {
@@ -98,7 +98,7 @@ Trial judge_trial(const RunReport& report, const History& history, const Thresho
     trial.why = why_violated(report);
     return trial;
   }
-  ComparedRun run;
+  StoredRun run;
   run.report = report;
   if (const auto out = left_out(run)) {
     trial.why = out->why;

@@ -7,7 +7,7 @@
 #include <limits>
 #include <optional>
 
-#include "reports/analysis/compare/statistics.h"
+#include "reports/analysis/statistics.h"
 
 namespace ernstfall {
 namespace {

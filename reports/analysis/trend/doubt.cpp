@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "reports/analysis/compare/sides.h"
-#include "reports/analysis/compare/statistics.h"
+#include "reports/analysis/statistics.h"
 #include "reports/analysis/trend/trend.h"
 
 namespace ernstfall {
@@ -12,28 +12,29 @@ namespace {
 
 constexpr std::size_t kSlowNights = 2;
 
-Result<ComparedSide> side_of(const std::vector<const PastRun*>& runs, const Catalogue& catalogue) {
+Result<ComparedSide> side_of(const std::vector<const RunSummary*>& runs,
+                             const Catalogue& catalogue) {
   std::vector<std::filesystem::path> folders;
-  for (const PastRun* run : runs)
+  for (const RunSummary* run : runs)
     if (!run->folder.empty()) folders.emplace_back(run->folder);
   ComparedSide side;
-  ERNSTFALL_TRY(side.runs, read_side(folders, catalogue));
+  ERNSTFALL_TRY(side.runs, read_runs(folders, catalogue));
   return side;
 }
 
-std::vector<double> worst_outages(const std::vector<const PastRun*>& runs) {
+std::vector<double> worst_outages(const std::vector<const RunSummary*>& runs) {
   std::vector<double> outages;
-  for (const PastRun* run : runs)
+  for (const RunSummary* run : runs)
     if (const auto outage = worst_outage(*run)) outages.push_back(*outage);
   return outages;
 }
 
 }  // namespace
 
-bool is_in_doubt(const std::string& scenario, const std::vector<PastRun>& runs,
+bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& runs,
                  const std::vector<NightReport>& nights) {
-  const std::vector<PastRun> same = runs_of_newest_test(runs, scenario);
-  const std::vector<const PastRun*> measured = measured_runs(same);
+  const std::vector<RunSummary> same = runs_of_newest_test(runs, scenario);
+  const std::vector<const RunSummary*> measured = measured_runs(same);
   if (measured.size() < kDoubtNights) return false;
   const std::vector<double> outages =
       worst_outages({measured.end() - static_cast<std::ptrdiff_t>(kDoubtNights), measured.end()});
@@ -48,15 +49,17 @@ bool is_in_doubt(const std::string& scenario, const std::vector<PastRun>& runs,
   });
 }
 
-Result<CompareOutcome> settle_doubt(const std::string& scenario, const std::vector<PastRun>& before,
-                                    const std::vector<PastRun>& more, const Catalogue& catalogue) {
-  const std::vector<PastRun> same = runs_of_newest_test(before, scenario);
-  std::vector<const PastRun*> base = measured_runs(same);
+Result<CompareOutcome> settle_doubt(const std::string& scenario,
+                                    const std::vector<RunSummary>& before,
+                                    const std::vector<RunSummary>& more,
+                                    const Catalogue& catalogue) {
+  const std::vector<RunSummary> same = runs_of_newest_test(before, scenario);
+  std::vector<const RunSummary*> base = measured_runs(same);
   base.resize(base.size() - std::min(base.size(), kSlowNights));
   if (base.size() > kDoubtNights)
     base.erase(base.begin(), base.end() - static_cast<std::ptrdiff_t>(kDoubtNights));
-  std::vector<const PastRun*> candidate;
-  for (const PastRun& run : more) candidate.push_back(&run);
+  std::vector<const RunSummary*> candidate;
+  for (const RunSummary& run : more) candidate.push_back(&run);
   ERNSTFALL_TRY(const ComparedSide base_side, side_of(base, catalogue));
   ERNSTFALL_TRY(const ComparedSide candidate_side, side_of(candidate, catalogue));
   ERNSTFALL_CHECK(check_sides_differ(base_side, candidate_side));

@@ -15,25 +15,27 @@ namespace {
 constexpr double kDaySeconds = 86'400;
 constexpr double kLate = 1.5;  // times the usual time between two nights
 
-std::optional<double> value_of(const PastRun& run, TrendOf of) {
+std::optional<double> value_of(const RunSummary& run, TrendOf of) {
   if (of == TrendOf::outage) return worst_outage(run);
   return run.counts ? run.latency_during_ms : std::nullopt;
 }
 
 // [begin, end) is not empty.
-OutageValue middle_value(const std::vector<const PastRun*>& runs, std::size_t begin,
+OutageValue middle_value(const std::vector<const RunSummary*>& runs, std::size_t begin,
                          std::size_t end, TrendOf of) {
-  std::vector<const PastRun*> some(runs.begin() + static_cast<std::ptrdiff_t>(begin),
-                                   runs.begin() + static_cast<std::ptrdiff_t>(end));
+  std::vector<const RunSummary*> some(runs.begin() + static_cast<std::ptrdiff_t>(begin),
+                                      runs.begin() + static_cast<std::ptrdiff_t>(end));
   const auto middle = some.begin() + static_cast<std::ptrdiff_t>((some.size() - 1) / 2);
-  std::nth_element(some.begin(), middle, some.end(), [of](const PastRun* a, const PastRun* b) {
-    return value_of(*a, of) < value_of(*b, of);
-  });
+  std::nth_element(some.begin(), middle, some.end(),
+                   [of](const RunSummary* a, const RunSummary* b) {
+                     return value_of(*a, of) < value_of(*b, of);
+                   });
   if (of == TrendOf::outage) return (*middle)->outage;
   return {(*middle)->latency_during_ms, (*middle)->latency_during_ms, true};
 }
 
-std::vector<DatedChange> changes_beside(const std::vector<const PastRun*>& runs, std::size_t at) {
+std::vector<DatedChange> changes_beside(const std::vector<const RunSummary*>& runs,
+                                        std::size_t at) {
   std::vector<DatedChange> changes;
   const std::size_t first = at > kChangesBeside ? at - kChangesBeside : 1;
   for (std::size_t i = first; i <= at + kChangesBeside && i < runs.size(); ++i)
@@ -42,8 +44,8 @@ std::vector<DatedChange> changes_beside(const std::vector<const PastRun*>& runs,
   return changes;
 }
 
-void add_proof(TrendScenario& row, const PastRun& newest_of_all, std::optional<double> now) {
-  const PastRun* proof = newest_proof(row.runs, row.scenario);
+void add_proof(TrendScenario& row, const RunSummary& newest_of_all, std::optional<double> now) {
+  const RunSummary* proof = newest_proof(row.runs, row.scenario);
   if (proof == nullptr) return;
   row.proof = *proof;
   row.since_utc = night_run(*proof, row.runs).since_utc;
@@ -102,37 +104,37 @@ std::vector<PastThreshold> newest_thresholds(const std::vector<PastThreshold>& a
 
 }  // namespace
 
-std::optional<double> worst_outage(const PastRun& run) {
+std::optional<double> worst_outage(const RunSummary& run) {
   if (!run.counts) return std::nullopt;
   if (run.outage.upper_ms) return run.outage.upper_ms;
   if (run.outage.observed) return std::numeric_limits<double>::infinity();
   return std::nullopt;
 }
 
-std::vector<const PastRun*> measured_runs(const std::vector<PastRun>& runs, TrendOf of) {
-  std::vector<const PastRun*> measured;
-  const auto day_of = [](const PastRun& run) { return run.started_utc.substr(0, 10); };
-  for (const PastRun& run : runs)
+std::vector<const RunSummary*> measured_runs(const std::vector<RunSummary>& runs, TrendOf of) {
+  std::vector<const RunSummary*> measured;
+  const auto day_of = [](const RunSummary& run) { return run.started_utc.substr(0, 10); };
+  for (const RunSummary& run : runs)
     if (value_of(run, of) && (measured.empty() || day_of(*measured.back()) != day_of(run)))
       measured.push_back(&run);
   return measured;
 }
 
-std::vector<PastRun> runs_of_newest_test(const std::vector<PastRun>& runs,
-                                         const std::string& scenario) {
-  std::vector<PastRun> same;
-  for (const PastRun& run : runs)
+std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
+                                            const std::string& scenario) {
+  std::vector<RunSummary> same;
+  for (const RunSummary& run : runs)
     if (run.scenario == scenario) same.push_back(run);
   if (same.empty()) return same;
   const std::string test = same.back().settings->test;
-  std::erase_if(same, [&test](const PastRun& run) { return run.settings->test != test; });
+  std::erase_if(same, [&test](const RunSummary& run) { return run.settings->test != test; });
   return same;
 }
 
-std::vector<TrendShift> shifts_of(const std::vector<PastRun>& runs, TrendOf of) {
-  const std::vector<const PastRun*> measured = measured_runs(runs, of);
+std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs, TrendOf of) {
+  const std::vector<const RunSummary*> measured = measured_runs(runs, of);
   std::vector<double> values;
-  for (const PastRun* run : measured) values.push_back(*value_of(*run, of));
+  for (const RunSummary* run : measured) values.push_back(*value_of(*run, of));
   const std::vector<ChangePoint> points = change_points(values);
   std::vector<TrendShift> shifts;
   for (std::size_t i = points.size(); i-- > 0;) {
@@ -147,7 +149,7 @@ std::vector<TrendShift> shifts_of(const std::vector<PastRun>& runs, TrendOf of) 
   return shifts;
 }
 
-void note_longer_outages(NightReport& night, const std::vector<PastRun>& runs) {
+void note_longer_outages(NightReport& night, const std::vector<RunSummary>& runs) {
   for (NightRun& run : night.runs) {
     for (const TrendShift& shift : shifts_of(runs_of_newest_test(runs, run.run.scenario)))
       if (shift.longer && shift.noticed_utc == run.run.started_utc)
@@ -159,14 +161,14 @@ bool fell_short(const NightReport& night) {
   return night.ended_by || night.ended_utc.empty() || night.outcome == NightOutcome::idle;
 }
 
-TrendReport trend_of(const std::string& cluster, const std::vector<PastRun>& runs,
+TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
                      const std::vector<NightReport>& nights,
                      const std::vector<PastThreshold>& thresholds, const std::string& now_utc) {
   TrendReport trend;
   trend.cluster = cluster;
   trend.now_utc = now_utc;
   std::map<std::string, std::size_t> counts;  // runs by scenario
-  for (const PastRun& run : runs) ++counts[run.scenario];
+  for (const RunSummary& run : runs) ++counts[run.scenario];
   for (const auto& [scenario, count] : counts) {
     TrendScenario row;
     row.scenario = scenario;

@@ -38,10 +38,10 @@ inline constexpr std::size_t kChangesBeside = 2;
 struct TrendScenario {
   std::string scenario;
   // Of the scenario as it was in its newest run, the oldest first. Never empty.
-  std::vector<PastRun> runs;
-  std::size_t other_versions = 0;  // runs that were another test
-  std::optional<PastRun> proof;    // the newest that counts
-  std::string since_utc;           // proofs have come out like it since then
+  std::vector<RunSummary> runs;
+  std::size_t other_versions = 0;   // runs that were another test
+  std::optional<RunSummary> proof;  // the newest that counts
+  std::string since_utc;            // proofs have come out like it since then
   std::optional<double> proof_age_days;
   std::vector<SettingChange> after_proof;  // versions that the cluster has since then
   std::size_t measured = 0;                // outages that the chart has, one a day
@@ -77,22 +77,23 @@ struct TrendReport {
 };
 
 // Pure. All of one cluster, the oldest first.
-TrendReport trend_of(const std::string& cluster, const std::vector<PastRun>& runs,
+TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
                      const std::vector<NightReport>& nights,
                      const std::vector<PastThreshold>& thresholds, const std::string& now_utc);
 // The least favourable bound in ms, infinity when it never recovered; none: not measured.
-std::optional<double> worst_outage(const PastRun& run);
+std::optional<double> worst_outage(const RunSummary& run);
 // Those that have a value, the first of each day: ten runs on one evening share that evening.
-std::vector<const PastRun*> measured_runs(const std::vector<PastRun>& runs,
-                                          TrendOf of = TrendOf::outage);
+std::vector<const RunSummary*> measured_runs(const std::vector<RunSummary>& runs,
+                                             TrendOf of = TrendOf::outage);
 // Of the scenario as it was in its newest run.
-std::vector<PastRun> runs_of_newest_test(const std::vector<PastRun>& runs,
-                                         const std::string& scenario);
+std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
+                                            const std::string& scenario);
 // The shifts of one scenario.
-std::vector<TrendShift> shifts_of(const std::vector<PastRun>& runs, TrendOf of = TrendOf::outage);
+std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs,
+                                  TrendOf of = TrendOf::outage);
 // Notes in the night which of its runs made it certain that outages are longer. `runs`: all of the
 // cluster, those of the night too.
-void note_longer_outages(NightReport& night, const std::vector<PastRun>& runs);
+void note_longer_outages(NightReport& night, const std::vector<RunSummary>& runs);
 // It tested less than it was to, or has no end: why is in the night.
 bool fell_short(const NightReport& night);
 

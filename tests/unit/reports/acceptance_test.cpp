@@ -115,10 +115,10 @@ TEST(Acceptance, TheProposedEntryAcceptsItsOwnRunAndNoMuchWorseOne) {
 }
 
 // A run as its folder tells of it.
-PastRun past(const RunReport& report, int day) {
+RunSummary past(const RunReport& report, int day) {
   const testing_support::TempFolder folder;
   EXPECT_TRUE(write_file_atomic(folder.path() / "result.json", render_json(report)));
-  auto run = read_past_run(folder.path());
+  auto run = read_summary(folder.path());
   EXPECT_TRUE(run) << to_string(run.error());
   run->started_utc = "2026-11-" + std::to_string(23 + day) + "T02:00:00.000Z";
   run->folder = "/runs/kill-prod";
@@ -126,7 +126,7 @@ PastRun past(const RunReport& report, int day) {
   return *run;
 }
 
-NightReport night_of(const PastRun& run, const std::vector<PastRun>& before) {
+NightReport night_of(const RunSummary& run, const std::vector<RunSummary>& before) {
   NightReport night;
   night.cluster = "homelab";
   night.night_id = run.run_id + "-night";
@@ -139,10 +139,10 @@ NightReport night_of(const PastRun& run, const std::vector<PastRun>& before) {
 
 // Red, accepted, green, worse: the phone rings on the first night and on the last.
 TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
-  const PastRun red = past(assembled(mocks::kill_prod()), 0);
+  const RunSummary red = past(assembled(mocks::kill_prod()), 0);
   const AcceptedOutcome by{.rto_max = std::chrono::seconds(120)};
-  const PastRun accepted = past(run_with(by), 1);
-  const PastRun worse = past(run_with(by, {.service_up_s = 150, .end_s = 170}), 2);
+  const RunSummary accepted = past(run_with(by), 1);
+  const RunSummary worse = past(run_with(by, {.service_up_s = 150, .end_s = 170}), 2);
   std::vector<NightReport> nights{night_of(red, {}), night_of(accepted, {red}),
                                   night_of(worse, {red, accepted})};
   EXPECT_EQ(nights[0].outcome, NightOutcome::violated);
@@ -191,8 +191,8 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
 }
 
 TEST(Acceptance, TheTrendShowsItAndIsNotAlarmed) {
-  const PastRun accepted = past(run_with({.rto_max = std::chrono::seconds(120)}), 1);
-  const auto trend = [](const PastRun& run) {
+  const RunSummary accepted = past(run_with({.rto_max = std::chrono::seconds(120)}), 1);
+  const auto trend = [](const RunSummary& run) {
     return render_trend_console(trend_of("homelab", {run}, {}, {}, run.started_utc),
                                 Language::english, false);
   };

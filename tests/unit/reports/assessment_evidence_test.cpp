@@ -126,7 +126,7 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
   AssessedRun broken = mocks::run_of(runs, "data-power-prod");
   broken.run.folder = "runs/broken";
   broken.run.report = RunReport{};
-  broken.has_page = false;
+  broken.run.has_page = false;
   broken.run.problem = "runs/broken/history: corrupt";
   runs.push_back(broken);
   Assessment a = assess(runs);

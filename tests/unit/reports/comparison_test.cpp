@@ -74,12 +74,12 @@ TEST(Compare, AnotherRateOfTheQuestionsIsNoRegression) {
 TEST(Compare, AnOutageThatTheBaseCouldNotSeeIsNoRegression) {
   const auto outcome_with = [](double base_period_ms) {
     Sides sides = ten_each({}, {});
-    for (ComparedRun& run : sides.base) {
+    for (StoredRun& run : sides.base) {
       run.report.rto.outage_observed = false;
       run.report.rto.lower_ms = run.report.rto.upper_ms = 0;
       run.report.rto.probe_period_ms = base_period_ms;
     }
-    for (ComparedRun& run : sides.candidate) {
+    for (StoredRun& run : sides.candidate) {
       run.report.rto.lower_ms = 1'900;
       run.report.rto.upper_ms = 2'100;
     }
@@ -90,8 +90,8 @@ TEST(Compare, AnOutageThatTheBaseCouldNotSeeIsNoRegression) {
 }
 
 // In the same moment of loss a ledger loses as many writes as it makes then.
-void answer_in(std::vector<ComparedRun>& runs, double ms) {
-  for (ComparedRun& run : runs) {
+void answer_in(std::vector<StoredRun>& runs, double ms) {
+  for (StoredRun& run : runs) {
     ProbeLatency& latency = run.report.latencies.emplace_back();
     latency.during.p50 = Latency::Value{ms, ms};
     ms *= 1.01;
@@ -129,11 +129,11 @@ TEST(Compare, LostWritesAreWeighedByTheRateOfTheLedger) {
   const auto outcome_with = [](double base_hz, std::uint64_t base_lost, double candidate_hz,
                                std::uint64_t candidate_lost) {
     Sides sides = ten_each({}, {});
-    for (ComparedRun& run : sides.base) {
+    for (StoredRun& run : sides.base) {
       run.report.rpo.rate_hz = base_hz;
       run.report.rpo.lost = base_lost;
     }
-    for (ComparedRun& run : sides.candidate) {
+    for (StoredRun& run : sides.candidate) {
       run.report.rpo.rate_hz = candidate_hz;
       run.report.rpo.lost = candidate_lost;
     }
@@ -194,7 +194,7 @@ TEST(Compare, LossOnBothSidesIsAMatterOfNumbers) {
     sides.candidate[i].report.rpo.lost = i;
   }
   EXPECT_NE(compare(sides).outcome, CompareOutcome::regression);
-  for (ComparedRun& run : sides.candidate) run.report.rpo.lost += 100;
+  for (StoredRun& run : sides.candidate) run.report.rpo.lost += 100;
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::regression);
 }
 
@@ -213,7 +213,7 @@ TEST(Compare, AcknowledgedBlocksThatTheBaseNeverLostAreARegression) {
   for (const char* name : {"block-loss", "write-order"}) {
     Sides sides = ten_each({}, {}, 1, 14);
     for (auto* side : {&sides.base, &sides.candidate})
-      for (ComparedRun& run : *side) run.report.checks.push_back({name, Verdict::pass, "", {}});
+      for (StoredRun& run : *side) run.report.checks.push_back({name, Verdict::pass, "", {}});
     EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
     sides.candidate[3].report.checks.back().verdict = Verdict::fail;
     sides.candidate[3].report.verdict = RunVerdict::violated;
@@ -222,7 +222,7 @@ TEST(Compare, AcknowledgedBlocksThatTheBaseNeverLostAreARegression) {
     EXPECT_THAT(report.scenarios[0].reasons,
                 Contains(HasSubstr(std::string(name) + ": broken in 1 of 14")));
     // Nobody watched the candidate's blocks.
-    for (ComparedRun& run : sides.candidate) run.report.checks.pop_back();
+    for (StoredRun& run : sides.candidate) run.report.checks.pop_back();
     EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
   }
 }

@@ -16,8 +16,8 @@ inline const Measure& measure_of(const ScenarioComparison& comparison, const std
 }
 
 struct Sides {
-  std::vector<ComparedRun> base;
-  std::vector<ComparedRun> candidate;
+  std::vector<StoredRun> base;
+  std::vector<StoredRun> candidate;
 };
 
 inline Sides ten_each(const Recovery& base, const Recovery& candidate, std::uint64_t seed = 1,

@@ -109,24 +109,24 @@ TEST(Compare, ACandidateThatEndsBadlyIsNoPass) {
     return compare(sides).outcome;
   };
   const CompareOutcome unknown = CompareOutcome::unknown;
-  EXPECT_EQ(planted([](ComparedRun& r) { r.report.aborted = "redundancy was not restored"; }),
+  EXPECT_EQ(planted([](StoredRun& r) { r.report.aborted = "redundancy was not restored"; }),
             unknown);
-  EXPECT_EQ(planted([](ComparedRun& r) { r.report.verdict = RunVerdict::dirty; }), unknown);
-  EXPECT_EQ(planted([](ComparedRun& r) { r.report.history_truncated = true; }), unknown);
-  EXPECT_EQ(planted([](ComparedRun& r) { r.problem = "history: corrupt"; }), unknown);
+  EXPECT_EQ(planted([](StoredRun& r) { r.report.verdict = RunVerdict::dirty; }), unknown);
+  EXPECT_EQ(planted([](StoredRun& r) { r.report.history_truncated = true; }), unknown);
+  EXPECT_EQ(planted([](StoredRun& r) { r.problem = "history: corrupt"; }), unknown);
 }
 
 TEST(Compare, AMeasureThatIsMissingIsUnknown) {
   Sides sides = ten_each({}, {}, 1, 14);
-  for (ComparedRun& run : sides.candidate) run.report.rto.lower_ms.reset();
+  for (StoredRun& run : sides.candidate) run.report.rto.lower_ms.reset();
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
-  for (ComparedRun& run : sides.base) run.report.rto.lower_ms.reset();
-  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
-  sides = ten_each({}, {}, 1, 14);
-  for (ComparedRun& run : sides.candidate) run.report.rto.redundancy_ms.reset();
+  for (StoredRun& run : sides.base) run.report.rto.lower_ms.reset();
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
   sides = ten_each({}, {}, 1, 14);
-  for (ComparedRun& run : sides.candidate) run.report.rpo.acknowledged = 0;
+  for (StoredRun& run : sides.candidate) run.report.rto.redundancy_ms.reset();
+  EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
+  sides = ten_each({}, {}, 1, 14);
+  for (StoredRun& run : sides.candidate) run.report.rpo.acknowledged = 0;
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::unknown);
 }
 
@@ -151,7 +151,7 @@ TEST(Compare, AMeasureThatSomeRunsLackIsUnknown) {
 TEST(Compare, OneRunThatNeverComesBackIsNoPass) {
   Sides sides = ten_each({}, {}, 1, 14);
   ASSERT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
-  const auto never_back = [](ComparedRun& run) {
+  const auto never_back = [](StoredRun& run) {
     run.report.rto.upper_ms.reset();
     run.report.verdict = RunVerdict::violated;
   };
@@ -167,7 +167,7 @@ TEST(Compare, OneRunThatNeverComesBackIsNoPass) {
 
 TEST(Compare, WhatNeverRecoversIsARegression) {
   Sides sides = ten_each({}, {});
-  for (ComparedRun& run : sides.candidate) {
+  for (StoredRun& run : sides.candidate) {
     run.report.rto.lower_ms = 300'000;
     run.report.rto.upper_ms.reset();
   }
@@ -181,12 +181,12 @@ TEST(Compare, WhatNeverRecoversIsARegression) {
 TEST(Compare, NoOutageOnBothSidesIsNoRegression) {
   Sides sides = ten_each({}, {}, 1, 14);
   for (auto* side : {&sides.base, &sides.candidate})
-    for (ComparedRun& run : *side) {
+    for (StoredRun& run : *side) {
       run.report.rto.outage_observed = false;
       run.report.rto.lower_ms = run.report.rto.upper_ms = 0;
     }
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
-  for (ComparedRun& run : sides.candidate) {
+  for (StoredRun& run : sides.candidate) {
     run.report.rto.outage_observed = true;
     run.report.rto.lower_ms = 900;
     run.report.rto.upper_ms = 1100;
@@ -196,7 +196,7 @@ TEST(Compare, NoOutageOnBothSidesIsNoRegression) {
 
 TEST(Compare, DifferencesAroundTheRunsComeFirst) {
   Sides sides = ten_each({}, {});
-  for (ComparedRun& run : sides.candidate) {
+  for (StoredRun& run : sides.candidate) {
     run.environment["version: drbd@prod"] = "9.2.12";
     run.environment["node: prod drbd-options r0 options on-no-quorum"] = "io-error";
   }
@@ -211,7 +211,7 @@ TEST(Compare, DifferencesAroundTheRunsComeFirst) {
 
 TEST(Compare, AnotherTestIsNeverAPass) {
   Sides sides = ten_each({}, {}, 1, 14);
-  for (ComparedRun& run : sides.candidate) run.environment["scenario: faults.0.hold"] = "5s";
+  for (StoredRun& run : sides.candidate) run.environment["scenario: faults.0.hold"] = "5s";
   ASSERT_EQ(compare(sides).outcome, CompareOutcome::unknown);
   EXPECT_THAT(compare(sides).scenarios[0].reasons[0], HasSubstr("not runs of the same test"));
   CompareSettings settings;
@@ -219,7 +219,7 @@ TEST(Compare, AnotherTestIsNeverAPass) {
   EXPECT_EQ(compare(sides, settings).outcome, CompareOutcome::no_regression);
   // Titles and limits change nothing that happens.
   sides = ten_each({}, {}, 1, 14);
-  for (ComparedRun& run : sides.candidate) run.environment["scenario: expect.rto_max"] = "5s";
+  for (StoredRun& run : sides.candidate) run.environment["scenario: expect.rto_max"] = "5s";
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);
 }
 

@@ -1,5 +1,5 @@
 // environment_test: what a run folder says about its surroundings, and planted changes of it.
-#include "reports/analysis/compare/environment.h"
+#include "reports/analysis/run/environment.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -13,9 +13,9 @@ using testing::IsEmpty;
 constexpr const char* kOld = "8.4.11";
 constexpr const char* kNew = "8.4.12";
 
-PastRun run(const std::string& id, const std::string& scenario, const std::string& drbd,
-            bool counts = true) {
-  PastRun run;
+RunSummary run(const std::string& id, const std::string& scenario, const std::string& drbd,
+               bool counts = true) {
+  RunSummary run;
   run.folder = id;
   run.scenario = scenario;
   run.counts = counts;
@@ -26,9 +26,9 @@ PastRun run(const std::string& id, const std::string& scenario, const std::strin
 const Versions kToday{{"drbd@prod", kNew}, {"os@prod", "Debian 12"}, {"k3s@load", "1.30"}};
 
 TEST(Gate, TellsBeforeAndAfterByTheVersions) {
-  const std::vector<PastRun> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
-                                  run("3", "fill", kOld),     run("4", "kill", kOld, false),
-                                  run("5", "kill", kNew),     run("6", "kill", "")};
+  const std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
+                                     run("3", "fill", kOld),     run("4", "kill", kOld, false),
+                                     run("5", "kill", kNew),     run("6", "kill", "")};
   const GatePlan plan = plan_gate({"kill", "fill"}, past, kToday);
   ASSERT_TRUE(plan.upgraded());
   ASSERT_EQ(plan.changes.size(), 1U);

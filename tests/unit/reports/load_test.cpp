@@ -1,5 +1,5 @@
 // load_test: a run folder on disk becomes the same report again, and finds its sibling.
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -9,10 +9,10 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/files.h"
+#include "reports/analysis/archive/proof.h"
 #include "reports/analysis/assess/assessment.h"
 #include "reports/analysis/compare/compare_results.h"
 #include "reports/analysis/compare/sides.h"
-#include "reports/analysis/night/proof.h"
 #include "reports/render.h"
 #include "tests/mocks/run_folder.h"
 
@@ -30,7 +30,7 @@ class RunFolders : public testing::Test {
     root_ = name;
   }
   ComparedSide side(const char* name) const {
-    return {*read_side({root_ / name}, catalogue()), {}};
+    return {*read_runs({root_ / name}, catalogue()), {}};
   }
   void TearDown() override {
     std::error_code ec;
@@ -88,7 +88,7 @@ TEST_F(RunFolders, NewestSiblingOfTheSameClusterIsFound) {
   EXPECT_EQ(report->sibling->run_id, "c-new");
   EXPECT_TRUE(report->sibling->attended);
   EXPECT_EQ(report->sibling->recovered_by, RecoveredBy::operator_steps);
-  EXPECT_NEAR(*report->sibling->rto_upper_ms, 26'300, 300);
+  EXPECT_NEAR(*report->sibling->outage.upper_ms, 26'300, 300);
   EXPECT_THAT(report->next_steps.front(), HasSubstr("keep the runbook at hand"));
 }
 
@@ -115,7 +115,7 @@ TEST_F(RunFolders, ManyRunsShareOneLookAtTheirSiblings) {
   std::map<std::string, std::string> shared;
   for (const char* id : {"a", "b", "c", "d", "e"}) {
     const auto alone = load_report(root_ / id, catalogue());
-    const auto report = load_report(root_ / id, catalogue(), siblings);
+    const auto report = load_report(root_ / id, catalogue(), &siblings);
     ASSERT_TRUE(alone && report);
     EXPECT_EQ(render_json(*report), render_json(*alone)) << id;
     shared[id] = report->sibling ? report->sibling->run_id : "";
@@ -128,7 +128,7 @@ TEST_F(RunFolders, ManyRunsShareOneLookAtTheirSiblings) {
     fs::remove(root_ / id / "result.json");
   }
   for (const char* id : {"a", "d"}) {
-    const auto again = load_report(root_ / id, catalogue(), siblings);
+    const auto again = load_report(root_ / id, catalogue(), &siblings);
     ASSERT_TRUE(again && again->sibling);
     EXPECT_EQ(again->sibling->run_id, "b") << id;
   }
@@ -236,9 +236,9 @@ TEST_F(RunFolders, ARunProvesTheSameScenarioWithTheSameVersions) {
     const auto loaded = load_run(folder, catalogue());
     EXPECT_TRUE(loaded &&
                 write_reports(folder, loaded->report, loaded->history, Language::english));
-    return std::vector<PastRun>{read_past_run(folder).value()};
+    return std::vector<RunSummary>{read_summary(folder).value()};
   };
-  std::vector<PastRun> past = read();
+  std::vector<RunSummary> past = read();
   const auto proven = [&past](const Scenario& scenario, const Versions& today) {
     return !Proofs(past, today).of(scenario).empty();
   };
@@ -280,7 +280,7 @@ TEST_F(RunFolders, TwoFoldersOfRunsAreCompared) {
       write_run(side + "/run-" + std::to_string(i),
                 mocks::kill_prod({.service_up_s = up_s + 0.1 * i}), "2026-11-23");
     fs::create_directory_symlink("run-3", root_ / side / "latest");
-    return read_side({root_ / side}, catalogue());
+    return read_runs({root_ / side}, catalogue());
   };
   const auto base = write_side("base", 94.3);
   ASSERT_TRUE(base) << to_string(base.error());
@@ -333,16 +333,16 @@ TEST_F(RunFolders, CopiesOfARunAreNoRepeats) {
 TEST_F(RunFolders, ARunThatCannotBeReadIsNamedAndNoFolderIsAnError) {
   const fs::path folder = write_run("a", mocks::kill_prod(), "2026-11-23");
   ASSERT_TRUE(write_file_atomic(folder / "cluster.yaml", "cluster: [\n"));
-  const auto side = read_side({root_}, catalogue());
+  const auto side = read_runs({root_}, catalogue());
   ASSERT_TRUE(side);
   ASSERT_EQ(side->size(), 1U);
   EXPECT_THAT((*side)[0].problem, HasSubstr("cluster.yaml"));
   EXPECT_EQ((*side)[0].report.scenario, "kill-prod");
   EXPECT_TRUE(left_out((*side)[0])->may_hide);
-  EXPECT_EQ(read_side({root_ / "none"}, catalogue()).error().code, Errc::usage);
-  EXPECT_EQ(read_side({folder, root_}, catalogue()).error().code, Errc::usage);  // twice
+  EXPECT_EQ(read_runs({root_ / "none"}, catalogue()).error().code, Errc::usage);
+  EXPECT_EQ(read_runs({folder, root_}, catalogue()).error().code, Errc::usage);  // twice
   fs::create_directory(root_ / "empty");
-  EXPECT_EQ(read_side({root_ / "empty"}, catalogue()).error().code, Errc::usage);
+  EXPECT_EQ(read_runs({root_ / "empty"}, catalogue()).error().code, Errc::usage);
 }
 
 }  // namespace

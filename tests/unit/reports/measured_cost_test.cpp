@@ -34,7 +34,7 @@ class MeasuredCosts : public testing::Test {
                    {"verdict", counts ? "violated" : "inconclusive"}});
     ASSERT_TRUE(make_directories(temp_.path() / id));
     ASSERT_TRUE(write_file_atomic(temp_.path() / id / "result.json", result.dump()));
-    const auto run = read_past_run(temp_.path() / id);
+    const auto run = read_summary(temp_.path() / id);
     ASSERT_TRUE(run) << to_string(run.error());
     past_.push_back(*run);
   }
@@ -61,7 +61,7 @@ class MeasuredCosts : public testing::Test {
 
  private:
   testing_support::TempFolder temp_;
-  std::vector<PastRun> past_;
+  std::vector<RunSummary> past_;
 };
 
 TEST_F(MeasuredCosts, AreSaidOfEachKindWithTheRunThatShowedThem) {

@@ -61,7 +61,7 @@ class RunsFolder : public testing::Test {
 
 std::vector<std::string> ids(const Remembered& known) {
   std::vector<std::string> ids;
-  for (const PastRun& run : known.runs) ids.push_back(run.run_id);
+  for (const RunSummary& run : known.runs) ids.push_back(run.run_id);
   return ids;
 }
 
@@ -70,8 +70,8 @@ TEST_F(RunsFolder, WhatIsReadBackIsWhatTheFolderSays) {
   write_run("a", 1);
   const Remembered known = recall();
   ASSERT_THAT(ids(known), ElementsAre("a", "b"));
-  const PastRun& run = known.runs[0];
-  const PastRun straight = read_past_run(root() / "a").value();
+  const RunSummary& run = known.runs[0];
+  const RunSummary straight = read_summary(root() / "a").value();
   EXPECT_EQ(run.folder, straight.folder);
   EXPECT_EQ(run.verdict, RunVerdict::violated);
   EXPECT_TRUE(run.counts);

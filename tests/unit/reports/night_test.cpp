@@ -30,9 +30,9 @@ Scenario scenario(const std::string& name, bool nightly = true) {
   return scenario;
 }
 
-PastRun run(const std::string& scenario, int day, RunVerdict verdict = RunVerdict::pass,
-            double minutes_long = 3) {
-  PastRun run;
+RunSummary run(const std::string& scenario, int day, RunVerdict verdict = RunVerdict::pass,
+               double minutes_long = 3) {
+  RunSummary run;
   run.cluster = "home";
   run.scenario = scenario;
   run.started_utc = "2026-11-" + std::to_string(10 + day) + "T02:00:00.000Z";
@@ -59,7 +59,8 @@ TEST(NightPlan, OldestProofFirstAndNeverProvenBeforeAll) {
   const std::vector<Scenario> scenarios{scenario("a"), scenario("b"), scenario("c"),
                                         scenario("d", false)};
   // The last run of b proved nothing, so its proof is older than that of a.
-  const std::vector<PastRun> past{run("b", 1), run("a", 2), run("b", 3, RunVerdict::inconclusive)};
+  const std::vector<RunSummary> past{run("b", 1), run("a", 2),
+                                     run("b", 3, RunVerdict::inconclusive)};
   EXPECT_THAT(names(night_turns(scenarios, past, {})), ElementsAre("c", "b", "a"));
   const NightBudget hour{std::chrono::minutes(60), {}};
   EXPECT_THAT(names(night_turns(scenarios, past, hour)), ElementsAre("c", "d", "b", "a"));
@@ -67,7 +68,7 @@ TEST(NightPlan, OldestProofFirstAndNeverProvenBeforeAll) {
 
 TEST(NightPlan, WhatWasProvenBeforeAnUpgradeIsNotProven) {
   const std::vector<Scenario> scenarios{scenario("a"), scenario("b")};
-  const std::vector<PastRun> past{run("a", 4), run("b", 6)};  // with an upgrade on day 5
+  const std::vector<RunSummary> past{run("a", 4), run("b", 6)};  // with an upgrade on day 5
   const std::vector<NightTurn> turns = night_turns(scenarios, past, {});
   EXPECT_THAT(names(turns), ElementsAre("a", "b"));
   EXPECT_EQ(turns[0].last_proof, "");
@@ -92,7 +93,7 @@ TEST(NightPlan, CostsAreThoseOfItsOwnLastRuns) {
   const NightTurn unknown = night_turns(scenarios, {}, {}).front();
   EXPECT_FALSE(unknown.measured);
   EXPECT_GT(unknown.cost.time, std::chrono::minutes(3));
-  const std::vector<PastRun> past{run("a", 1, RunVerdict::pass, 4), run("a", 2)};
+  const std::vector<RunSummary> past{run("a", 1, RunVerdict::pass, 4), run("a", 2)};
   const NightTurn known = night_turns(scenarios, past, {}).front();
   EXPECT_TRUE(known.measured);
   EXPECT_EQ(known.cost.time, std::chrono::minutes(4)) << "the longest";
@@ -116,21 +117,21 @@ TEST(NightPlan, NothingBeginsThatWouldNotEndInTime) {
 }
 
 // A night of these runs, after `past`.
-NightReport night(const std::vector<PastRun>& runs, const std::vector<PastRun>& past = {}) {
+NightReport night(const std::vector<RunSummary>& runs, const std::vector<RunSummary>& past = {}) {
   NightReport night;
   night.night_id = "20261116T020000Z-night";
   night.cluster = "home";
   night.started_utc = "2026-11-16T02:00:00.000Z";
   night.ended_utc = "2026-11-16T02:30:00.000Z";
-  for (const PastRun& one : runs) night.runs.push_back(night_run(one, past));
+  for (const RunSummary& one : runs) night.runs.push_back(night_run(one, past));
   night.changes = night_changes(night.runs, past);
   judge_night(night);
   return night;
 }
 
 TEST(Night, SaysWhatIsNewAndSinceWhen) {
-  const std::vector<PastRun> past{run("a", 1, RunVerdict::violated), run("a", 2), run("b", 2),
-                                  run("a", 3)};
+  const std::vector<RunSummary> past{run("a", 1, RunVerdict::violated), run("a", 2), run("b", 2),
+                                     run("a", 3)};
   const NightReport report = night({run("a", 6), run("b", 6, RunVerdict::violated)}, past);
   EXPECT_EQ(report.runs[0].news, NightNews::same);
   EXPECT_EQ(report.runs[0].since_utc, past[1].started_utc);
@@ -181,7 +182,7 @@ TEST(Night, TheWorstDecides) {
 }
 
 TEST(Night, SaysWhatCouldNotBeJudged) {
-  PastRun unclear = run("a", 6, RunVerdict::inconclusive);
+  RunSummary unclear = run("a", 6, RunVerdict::inconclusive);
   unclear.not_judged = {"rpo", "converged"};
   NightReport report = night({unclear});
   EXPECT_THAT(night_text(report, Language::english),

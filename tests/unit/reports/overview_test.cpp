@@ -50,13 +50,7 @@ class Nights : public testing::Test {
       for (std::size_t at = text.find(name); at != std::string::npos; at = text.find(name, at))
         text.replace(at, name.size(), "/runs");
     };
-    std::set<std::string> without_page;
-    for (std::string folder : input->without_page) {
-      rename(folder);
-      without_page.insert(folder);
-    }
-    input->without_page = without_page;
-    for (ComparedRun& run : input->runs) {
+    for (StoredRun& run : input->runs) {
       rename(run.folder);
       rename(run.problem);
     }
@@ -209,20 +203,20 @@ TEST_F(Nights, WhatIsNoRunIsAnErrorAndOnlyBrokenRunsAreNone) {
 
 // --- on reports in memory ---
 
-ComparedRun measured_run(int number) {
+StoredRun measured_run(int number) {
   std::mt19937_64 random(static_cast<std::uint64_t>(number) + 1);
-  ComparedRun run = mocks::recovery_run({}, random, number);
+  StoredRun run = mocks::recovery_run({}, random, number);
   run.report.cluster = "homelab";
   run.report.started_utc = "2026-11-" + std::to_string(10 + number) + "T03:12:05Z";
   return run;
 }
 
-Overview overview_of_runs(std::vector<ComparedRun> runs) {
+Overview overview_of_runs(std::vector<StoredRun> runs) {
   return overview_of({std::move(runs), {}, {}}, mocks::nights_catalogue());
 }
 
 TEST(Overview, WhatIsNotMeasuredIsUnknownAndNeverZero) {
-  ComparedRun run = measured_run(0);
+  StoredRun run = measured_run(0);
   run.report.rto.lower_ms = run.report.rto.upper_ms = std::nullopt;
   run.report.rto.redundancy_ms = std::nullopt;
   run.report.rpo = {};
@@ -248,8 +242,8 @@ TEST(Overview, WhatIsNotMeasuredIsUnknownAndNeverZero) {
 }
 
 TEST(Overview, RedundancyThatWasNeverLostIsSaidToBe) {
-  std::vector<ComparedRun> runs{measured_run(0), measured_run(1), measured_run(2)};
-  for (ComparedRun& run : runs) run.report.rto.redundancy_ms = Bounds{0, 0};
+  std::vector<StoredRun> runs{measured_run(0), measured_run(1), measured_run(2)};
+  for (StoredRun& run : runs) run.report.rto.redundancy_ms = Bounds{0, 0};
   runs[1].report.rto.redundancy_ms = Bounds{8'000, 9'000};
   Overview overview = overview_of_runs(runs);
   const Cell cell = redundancy_cell(overview.scenarios.front());
@@ -258,7 +252,7 @@ TEST(Overview, RedundancyThatWasNeverLostIsSaidToBe) {
               AllOf(HasSubstr("never lost"), HasSubstr("8.5 s"), Not(HasSubstr("not at all"))));
 
   // A soak has no such time, and is not unseen for that.
-  for (ComparedRun& run : runs) {
+  for (StoredRun& run : runs) {
     run.report.soak = true;
     run.report.rto.redundancy_ms.reset();
     run.report.checks.push_back({"converged", Verdict::pass, "", {}});
@@ -277,7 +271,7 @@ TEST(Overview, APhaseWithoutLengthIsNotSaidToBeNoOutage) {
 }
 
 TEST(Overview, OneRunWithoutAnEndIsTheWorst) {
-  std::vector<ComparedRun> runs{measured_run(0), measured_run(1), measured_run(2)};
+  std::vector<StoredRun> runs{measured_run(0), measured_run(1), measured_run(2)};
   runs[1].report.rto.upper_ms = std::nullopt;
   const Overview overview = overview_of_runs(runs);
   EXPECT_THAT(outage_cell(overview.scenarios.front()).notes.front().english(),
@@ -289,11 +283,11 @@ TEST(Overview, OneRunWithoutAnEndIsTheWorst) {
 
 // A run that ended before its fault began says nothing; one that ended after it hides something.
 TEST(Overview, OutcomeIsTheWorstOfWhatRunsSay) {
-  const auto outcome = [](const std::vector<ComparedRun>& runs) {
+  const auto outcome = [](const std::vector<StoredRun>& runs) {
     return overview_of_runs(runs).scenarios.front().outcome;
   };
-  const ComparedRun good = measured_run(0);
-  ComparedRun bad = measured_run(1);
+  const StoredRun good = measured_run(0);
+  StoredRun bad = measured_run(1);
   EXPECT_EQ(outcome({good}), RunVerdict::pass);
   bad.report.verdict = RunVerdict::inconclusive;
   EXPECT_EQ(outcome({good, bad}), RunVerdict::inconclusive);
@@ -307,7 +301,7 @@ TEST(Overview, OutcomeIsTheWorstOfWhatRunsSay) {
   EXPECT_EQ(outcome({good, bad}), RunVerdict::violated);
   bad.report.verdict = RunVerdict::dirty;
   EXPECT_EQ(outcome({good, bad}), RunVerdict::dirty);
-  ComparedRun unclear = measured_run(2);
+  StoredRun unclear = measured_run(2);
   unclear.report.verdict = RunVerdict::inconclusive;
   bad.report.verdict = RunVerdict::violated;
   EXPECT_EQ(outcome({bad, unclear}), RunVerdict::violated);
@@ -319,10 +313,10 @@ TEST(Overview, OutcomeIsTheWorstOfWhatRunsSay) {
 
 // Two versions, and one that cannot tell of which it is.
 TEST(Overview, RunOfAnUnknownVersionIsAddedToTheOnlyOne) {
-  ComparedRun lost = measured_run(2);
+  StoredRun lost = measured_run(2);
   lost.problem = "scenario.yaml: not readable";
   lost.environment.clear();
-  ComparedRun other = measured_run(1);
+  StoredRun other = measured_run(1);
   other.environment["scenario: faults.0.hold"] = "90s";
   EXPECT_EQ(overview_of_runs({measured_run(0), lost}).scenarios.size(), 1U);
   const Overview overview = overview_of_runs({measured_run(0), other, lost});
@@ -341,7 +335,7 @@ TEST(Overview, RunOfAnUnknownVersionIsAddedToTheOnlyOne) {
 }
 
 TEST(Overview, WhatNodesSaidIsEscaped) {
-  ComparedRun run = measured_run(0);
+  StoredRun run = measured_run(0);
   run.report.title = "<img src=x onerror=alert(1)> | [a](b)";
   run.report.scenario = "a\" onmouseover=\"b";
   run.report.checks = {{"rto", Verdict::fail, "<b>late</b>", {{0, "<i>", "</section>"}}}};

@@ -1,5 +1,5 @@
 // statistics_test: against published and hand-counted values, and properties that must hold.
-#include "reports/analysis/compare/statistics.h"
+#include "reports/analysis/statistics.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -13,9 +13,9 @@
 #include "harness/core/units.h"
 #include "harness/suite/levels.h"
 #include "harness/suite/suite.h"
+#include "reports/analysis/archive/load.h"
 #include "reports/analysis/compare/sides.h"
 #include "reports/analysis/compare/thresholds.h"
-#include "reports/analysis/run/load.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/mocks/golden.h"
@@ -329,10 +329,10 @@ TEST_F(SuiteFolders, AThresholdCanBeReportedInGerman) {
 TEST_F(SuiteFolders, ASuiteIsASideOfAComparison) {
   begin(false);
   go([](double) { return 60; });
-  const auto side = read_side({folder_}, suite_catalogue());
+  const auto side = read_runs({folder_}, suite_catalogue());
   ASSERT_TRUE(side) << to_string(side.error());
   EXPECT_THAT(*side, SizeIs(5));
-  for (const ComparedRun& run : *side) {
+  for (const StoredRun& run : *side) {
     EXPECT_EQ(run.problem, "");
     EXPECT_EQ(run.report.scenario, "kill-prod");
   }
@@ -342,19 +342,19 @@ TEST_F(SuiteFolders, ASuiteIsASideOfAComparison) {
 TEST_F(SuiteFolders, RepeatsInAFolderOfRunsCountAndTrialsDoNot) {
   begin(false);
   go([](double) { return 60; });
-  const auto side = read_side({root_.path()}, suite_catalogue());
+  const auto side = read_runs({root_.path()}, suite_catalogue());
   ASSERT_TRUE(side) << to_string(side.error());
   EXPECT_THAT(*side, SizeIs(5));
-  EXPECT_EQ(read_side({root_.path(), folder_}, suite_catalogue()).error().code, Errc::usage);
+  EXPECT_EQ(read_runs({root_.path(), folder_}, suite_catalogue()).error().code, Errc::usage);
   // Of which kind it is nobody knows any more: its runs might be trials.
   ASSERT_TRUE(write_file_atomic(folder_ / "suite.jsonl", "{\n"));
-  EXPECT_FALSE(read_side({root_.path()}, suite_catalogue()));
+  EXPECT_FALSE(read_runs({root_.path()}, suite_catalogue()));
 }
 
 TEST_F(SuiteFolders, ASearchIsComparedByItsLevelsNotByItsRuns) {
   begin(true);
-  EXPECT_EQ(read_side({root_.path()}, suite_catalogue()).error().code, Errc::usage);
-  EXPECT_TRUE(is_threshold_folder(folder_));
+  EXPECT_EQ(read_runs({root_.path()}, suite_catalogue()).error().code, Errc::usage);
+  EXPECT_TRUE(folder_kind(folder_) == FolderKind::threshold);
   EXPECT_FALSE(is_threshold_folder(root_.path()));
   const auto up = [](double level) { return level < 40 ? 60 : 200; };
   go(up);

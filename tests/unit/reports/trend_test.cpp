@@ -73,9 +73,9 @@ std::string utc_of(int day) {
          std::to_string(day % 31 + 1) + "T02:00:00.000Z";
 }
 
-PastRun kill_run(int day, double outage_s, const std::string& drbd = "9.2.10",
-                 const std::string& hold = "30s") {
-  PastRun run;
+RunSummary kill_run(int day, double outage_s, const std::string& drbd = "9.2.10",
+                    const std::string& hold = "30s") {
+  RunSummary run;
   run.run_id = utc_of(day) + "-kill-prod";
   run.cluster = "home";
   run.scenario = "kill-prod";
@@ -101,11 +101,11 @@ NightReport quiet_night(int day) {
 }
 
 // Slower by a third from day 25 on, with a newer DRBD since day 24.
-std::vector<PastRun> slower_since_an_upgrade() {
+std::vector<RunSummary> slower_since_an_upgrade() {
   std::vector<double> outages;
   add_around(outages, 40, 25);
   add_around(outages, 53, 9);
-  std::vector<PastRun> runs;
+  std::vector<RunSummary> runs;
   for (int day = 0; day < 34; ++day)
     runs.push_back(
         kill_run(day, outages[static_cast<std::size_t>(day)], day < 24 ? "9.2.10" : "9.2.11"));
@@ -113,7 +113,7 @@ std::vector<PastRun> slower_since_an_upgrade() {
 }
 
 TEST(Trend, AChangeStandsBesideWhatElseChangedThen) {
-  const std::vector<PastRun> runs = slower_since_an_upgrade();
+  const std::vector<RunSummary> runs = slower_since_an_upgrade();
   const TrendReport trend = trend_of("home", runs, {}, {}, utc_of(36));
   ASSERT_THAT(trend.scenarios, SizeIs(1));
   const TrendScenario& row = trend.scenarios[0];
@@ -131,7 +131,7 @@ TEST(Trend, AChangeStandsBesideWhatElseChangedThen) {
 
 TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
   const auto trend_with = [](double slower_ms) {
-    std::vector<PastRun> runs;
+    std::vector<RunSummary> runs;
     for (int day = 0; day < 34; ++day) {
       runs.push_back(kill_run(day, 40));
       runs.back().latency_before_ms = 20;
@@ -152,10 +152,10 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
 }
 
 TEST(Trend, TheRunThatMadeItCertainTellsTheNight) {
-  const std::vector<PastRun> runs = slower_since_an_upgrade();
+  const std::vector<RunSummary> runs = slower_since_an_upgrade();
   std::vector<int> told;
   for (std::size_t day = 20; day < runs.size(); ++day) {
-    const std::vector<PastRun> until(runs.begin(), runs.begin() + static_cast<int>(day) + 1);
+    const std::vector<RunSummary> until(runs.begin(), runs.begin() + static_cast<int>(day) + 1);
     NightReport report;
     report.runs = {night_run(until.back(), until)};
     note_longer_outages(report, until);
@@ -166,7 +166,7 @@ TEST(Trend, TheRunThatMadeItCertainTellsTheNight) {
 }
 
 TEST(Trend, AnotherTestBeginsAnew) {
-  std::vector<PastRun> runs = slower_since_an_upgrade();
+  std::vector<RunSummary> runs = slower_since_an_upgrade();
   runs.push_back(kill_run(35, 80, "9.2.11", "60s"));
   const TrendScenario row = trend_of("home", runs, {}, {}, utc_of(36)).scenarios.at(0);
   EXPECT_THAT(row.runs, SizeIs(1));
@@ -175,7 +175,7 @@ TEST(Trend, AnotherTestBeginsAnew) {
 }
 
 TEST(Trend, AProofSaysWhichVersionsCameAfterIt) {
-  std::vector<PastRun> runs{kill_run(0, 40), kill_run(1, 40, "9.2.11")};
+  std::vector<RunSummary> runs{kill_run(0, 40), kill_run(1, 40, "9.2.11")};
   runs[1].scenario = "other";
   const TrendReport trend = trend_of("home", runs, {}, {}, utc_of(9));
   ASSERT_THAT(trend.scenarios, SizeIs(2));
@@ -209,7 +209,7 @@ TEST(Trend, NightsThatNeverBeganAreMissed) {
 }
 
 TEST(TrendDoubt, TwoSlowestNightsInARowAreLookedIntoOnce) {
-  std::vector<PastRun> runs;
+  std::vector<RunSummary> runs;
   for (int day = 0; day < 20; ++day) runs.push_back(kill_run(day, 40 + day % 7));
   runs.push_back(kill_run(20, 50));
   EXPECT_FALSE(is_in_doubt("kill-prod", runs, {})) << "too few nights";
@@ -241,11 +241,11 @@ TEST(TrendDoubt, WhatTheyDecidedHoldsUntilTheChartSeesItItself) {
 
 TEST(TrendDoubt, MoreRunsDecide) {
   const testing_support::TempFolder root;
-  std::vector<PastRun> before;
-  std::vector<PastRun> slow;
-  std::vector<PastRun> usual;
+  std::vector<RunSummary> before;
+  std::vector<RunSummary> slow;
+  std::vector<RunSummary> usual;
   const auto make = [&root](int day, double up_s) {
-    PastRun made = kill_run(day, up_s);
+    RunSummary made = kill_run(day, up_s);
     made.folder = (root.path() / made.run_id).string();
     mocks::write_run_folder(made.folder, mocks::kill_prod({.service_up_s = up_s, .day = day}),
                             made.started_utc);
@@ -255,7 +255,7 @@ TEST(TrendDoubt, MoreRunsDecide) {
   for (int day = 10; day < 12; ++day) before.push_back(make(day, 180));  // on neither side
   for (int i = 0; i < 5; ++i) slow.push_back(make(12 + i, 175 + i * 0.4));
   for (int i = 0; i < 5; ++i) usual.push_back(make(20 + i, 124.1 + i * 0.5));
-  const auto answer = [&before](const std::vector<PastRun>& more) {
+  const auto answer = [&before](const std::vector<RunSummary>& more) {
     const auto settled = settle_doubt("kill-prod", before, more, mocks::nights_catalogue());
     EXPECT_TRUE(settled) << to_string(settled.error());
     return settled.value_or(CompareOutcome::unknown);

@@ -1,5 +1,5 @@
 // environment: a run folder's settings as one flat list, and the differences of two sets of them.
-#include "reports/analysis/compare/environment.h"
+#include "reports/analysis/run/environment.h"
 
 #include <fmt/core.h>
 #include <yaml-cpp/yaml.h>
@@ -12,12 +12,12 @@
 #include "harness/core/files.h"
 #include "harness/core/text.h"
 #include "harness/drbd/options.h"
+#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using EnvironmentJson = nlohmann::json;
 
 constexpr std::size_t kMaxValueShown = 200;
 constexpr int kMaxYamlDepth = 32;
@@ -83,34 +83,25 @@ void add_drbd_options(const std::string& prefix, const std::string& text, Enviro
   }
 }
 
-void add_node_settings(const std::string& node, const EnvironmentJson& sections, Environment& out) {
-  const auto text = [&sections](const char* name) {
-    const auto it = sections.find(name);
-    return it != sections.end() && it->is_string() ? it->get<std::string>() : std::string();
-  };
+void add_node_settings(const std::string& node, const nlohmann::json& sections, Environment& out) {
   const std::string prefix = "node: " + node + " ";
-  add_drbd_options(prefix + "drbd-options ", text("drbd-options"), out);
-  add_lines(prefix + "sysctl ", text("sysctls"), 1, ':', out);
-  add_lines(prefix + "unit ", text("units"), 1, ' ', out);
-  add_lines(prefix + "mount ", text("mounts"), 2, ' ', out);
+  add_drbd_options(prefix + "drbd-options ", text_of(sections, "drbd-options"), out);
+  add_lines(prefix + "sysctl ", text_of(sections, "sysctls"), 1, ':', out);
+  add_lines(prefix + "unit ", text_of(sections, "units"), 1, ' ', out);
+  add_lines(prefix + "mount ", text_of(sections, "mounts"), 2, ' ', out);
 }
 
 // The journal's record of every node before anything was touched.
 Status add_initial_state(const fs::path& path, Environment& out) {
-  std::error_code ec;
-  if (!fs::exists(path, ec)) return {};  // said by "not recorded"
-  ERNSTFALL_TRY(const std::string text, read_file(path));
-  for (const std::string& line : split(text, '\n')) {
-    const EnvironmentJson record = EnvironmentJson::parse(line, nullptr, false);
-    if (!record.is_object() || record.value("kind", EnvironmentJson()) != "initial-state" ||
-        !record.contains("state") || !record["state"].is_string())
+  ERNSTFALL_TRY(const auto records, read_json_lines(path));
+  for (const nlohmann::json& record : records) {
+    if (text_of(record, "kind") != "initial-state" || !record.contains("state") ||
+        !record["state"].is_string())
       continue;
-    const EnvironmentJson state =
-        EnvironmentJson::parse(record["state"].get<std::string>(), nullptr, false);
-    if (!state.is_object()) return fail_at(Errc::corrupt, path.string(), "its initial state");
-    for (const auto& [node, sections] : state.items())
-      if (sections.is_object()) add_node_settings(node, sections, out);
-    return {};
+    const auto state = nlohmann::json::parse(text_of(record, "state"), nullptr, false);
+    if (!state.is_object()) return fail_at(Errc::corrupt, path.string(), "damaged initial state");
+    for (const auto& [node, sections] : state.items()) add_node_settings(node, sections, out);
+    break;
   }
   return {};
 }
@@ -150,6 +141,34 @@ std::string shown_values(const std::set<std::string>& values) {
   return elide(join(list, " | "), kMaxValueShown);
 }
 
+constexpr std::string_view kVersionKey = "version: ";
+constexpr std::string_view kNodeKey = "node: ";
+
+// "node: prod sysctl " of "node: prod sysctl vm.swappiness"; empty of anything else.
+std::string section_of(const std::string& key) {
+  if (!key.starts_with(kNodeKey)) return {};
+  const std::size_t name = key.find(' ', kNodeKey.size());
+  const std::size_t section = name == std::string::npos ? name : key.find(' ', name + 1);
+  return section == std::string::npos ? std::string() : key.substr(0, section + 1);
+}
+
+bool changes_by_itself(const std::string& key) {
+  const std::string section = section_of(key);
+  return section.ends_with(" unit ") || section.ends_with(" mount ");
+}
+
+std::set<std::string> sections_of(const Environment& values) {
+  std::set<std::string> sections;
+  for (const auto& [key, value] : values) sections.insert(section_of(key));
+  sections.erase("");
+  return sections;
+}
+
+std::string value_in(const Environment& values, const std::string& key) {
+  const auto found = values.find(key);
+  return found == values.end() ? std::string() : found->second;
+}
+
 }  // namespace
 
 Result<Environment> read_environment(const fs::path& run_folder) {
@@ -181,8 +200,8 @@ std::string test_identity(const Environment& environment) {
   std::string identity;
   for (const auto& [key, value] : environment)
     if (is_other_test(key))
-      identity += EnvironmentJson{key, value}.dump(-1, ' ', false,
-                                                   EnvironmentJson::error_handler_t::replace);
+      identity +=
+          nlohmann::json{key, value}.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
   return identity;
 }
 
@@ -205,6 +224,47 @@ std::vector<EnvironmentDifference> environment_differences(
                      return rank_of(a.key) < rank_of(b.key);
                    });
   return differences;
+}
+
+SharedSettings make_settings(Environment values) {
+  std::string test = test_identity(values);
+  return std::make_shared<const RunSettings>(RunSettings{std::move(values), std::move(test)});
+}
+
+Environment read_settings(const std::filesystem::path& run_folder,
+                          const std::map<std::string, std::string>& versions) {
+  Environment values = read_environment(run_folder).value_or(Environment());
+  std::erase_if(values, [](const auto& entry) { return changes_by_itself(entry.first); });
+  add_versions(values, versions);
+  return values;
+}
+
+std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now) {
+  const std::set<std::string> known_before = sections_of(before.values);
+  const std::set<std::string> known_now = sections_of(now.values);
+  // DRBD prints no option that has its default: it may be on one side only.
+  const auto both_know = [&](const std::string& key) {
+    if (key.starts_with(kVersionKey))
+      return before.values.contains(key) && now.values.contains(key);
+    const std::string section = section_of(key);
+    return known_before.contains(section) && known_now.contains(section);
+  };
+  std::set<std::string> keys;
+  for (const Environment* side : {&before.values, &now.values})
+    for (const auto& [key, value] : *side)
+      if (both_know(key)) keys.insert(key);
+  std::vector<SettingChange> versions;
+  std::vector<SettingChange> options;
+  for (const std::string& key : keys) {
+    const std::string old = value_in(before.values, key);
+    const std::string value = value_in(now.values, key);
+    if (old == value) continue;
+    const bool is_version = key.starts_with(kVersionKey);
+    (is_version ? versions : options)
+        .push_back({key.substr(is_version ? kVersionKey.size() : kNodeKey.size()), old, value});
+  }
+  versions.insert(versions.end(), options.begin(), options.end());
+  return versions;
 }
 
 }  // namespace ernstfall

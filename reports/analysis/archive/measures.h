@@ -4,9 +4,35 @@
 #include <string>
 #include <vector>
 
-#include "reports/analysis/compare/comparison.h"
+#include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {
+
+// What one side came to. Of times in ms; of writes and runs a number.
+struct SampleSummary {
+  std::size_t n = 0;
+  std::size_t missing = 0;  // runs that count and have no such value
+  std::optional<Bounds> min;
+  std::optional<Bounds> median;
+  std::optional<Bounds> max;
+};
+
+enum class MeasureKind { outage, redundancy, loss, invariant, latency, phase };
+
+std::string_view measure_kind_name(MeasureKind kind);  // "outage" ...
+
+// What is compared: a value that each run has, a check, or the time between two steps of a recovery.
+struct MeasureId {
+  MeasureKind kind = MeasureKind::outage;
+  std::string_view check = {};      // of an invariant
+  const StepType* from = nullptr;   // of a phase; none: the fault
+  const StepType* until = nullptr;  // of a phase
+
+  bool is_time() const { return kind != MeasureKind::loss && kind != MeasureKind::invariant; }
+  std::string name() const;  // for machines: "users cut off", "fault -> noticed by DRBD"
+  Text words() const;
+  bool operator==(const MeasureId&) const = default;
+};
 
 // One value of one run. Its bounds are those between which the true one lies.
 struct MeasureValues : MeasureId {

@@ -1,16 +1,12 @@
 // load: what a run folder holds, put together to a report.
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 #include <vector>
 
 #include "harness/cluster/cluster.h"
-#include "harness/core/files.h"
-#include "harness/core/text.h"
 #include "harness/lang/messages.h"
-#include "reports/analysis/compare/environment.h"
-#include "reports/analysis/run/siblings.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -20,8 +16,8 @@ namespace fs = std::filesystem;
 using Json = nlohmann::json;
 
 struct JournalEnd {
-  Text owed;          // what it still owes to a node, in words; empty when nothing
-  bool ended = true;  // the harness itself ended the run
+  Text owed;           // what it still owes to a node, in words; empty when nothing
+  bool ended = false;  // the harness itself ended the run
 };
 
 struct OpenUndo {
@@ -49,17 +45,12 @@ Text owed_text(const OpenUndo& undo) {
 
 // A line that a crash cut is the last one, and nothing was touched before its flush.
 Result<JournalEnd> read_journal_end(const fs::path& path) {
-  std::error_code ec;
-  // It is begun before the history: without it nobody knows how the run ended, nor what it owes.
-  if (!fs::exists(path, ec)) return JournalEnd{{}, false};
-  ERNSTFALL_TRY(const std::string text, read_file(path, kMaxJsonBytes));
+  ERNSTFALL_TRY(const auto records, read_json_lines(path));
   std::vector<OpenUndo> open;
   JournalEnd end;
-  end.ended = false;
-  for (const std::string& line : split(text, '\n')) {
-    const Json json = Json::parse(line, nullptr, false);
-    if (json.is_object() && text_of(json, "kind") == "run-end") end.ended = true;
-    if (!json.is_object() || !json.contains("id") || !json["id"].is_number_integer()) continue;
+  for (const Json& json : records) {
+    if (text_of(json, "kind") == "run-end") end.ended = true;
+    if (!json.contains("id") || !json["id"].is_number_integer()) continue;
     const auto id = json["id"].get<std::int64_t>();
     const std::string kind = text_of(json, "kind");
     const auto same =
@@ -81,7 +72,7 @@ Result<JournalEnd> read_journal_end(const fs::path& path) {
 }  // namespace
 
 Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogue,
-                           Siblings& siblings) {
+                           Siblings* siblings) {
   std::error_code ec;
   if (!fs::is_directory(run_folder, ec))
     return fail_at(Errc::usage, run_folder.string(), "no such run folder");
@@ -100,32 +91,24 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   const auto seed = meta.find("seed");
   // What the nodes were set to before the fault; without it the defaults count, and are named so.
   const auto environment = read_environment(run_folder);
+  Siblings own;
   LoadedRun run{{}, std::move(history), std::move(scenario)};
   run.report =
       assemble({run.history, cluster, run.scenario,
                 seed != meta.end() && seed->is_number_unsigned() ? seed->get<std::uint64_t>() : 0,
                 !end.owed.empty(), end.owed,
-                siblings.newest(run_folder, run.scenario.compare_with, cluster.name),
+                (siblings != nullptr ? *siblings : own)
+                    .newest(run_folder, run.scenario.compare_with, cluster.name),
                 environment ? *environment : Environment{}});
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);
   return run;
 }
 
-Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogue) {
-  Siblings siblings;
-  return load_run(run_folder, catalogue, siblings);
-}
-
 Result<RunReport> load_report(const fs::path& run_folder, const Catalogue& catalogue,
-                              Siblings& siblings) {
+                              Siblings* siblings) {
   ERNSTFALL_TRY(LoadedRun run, load_run(run_folder, catalogue, siblings));
   return std::move(run.report);
-}
-
-Result<RunReport> load_report(const fs::path& run_folder, const Catalogue& catalogue) {
-  Siblings siblings;
-  return load_report(run_folder, catalogue, siblings);
 }
 
 }  // namespace ernstfall

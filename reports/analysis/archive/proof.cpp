@@ -1,5 +1,5 @@
 // proof: by what a run recorded of itself.
-#include "reports/analysis/night/proof.h"
+#include "reports/analysis/archive/proof.h"
 
 #include <algorithm>
 
@@ -10,7 +10,7 @@ constexpr std::string_view kVersion = "version: ";
 
 }  // namespace
 
-Versions versions_of_run(const PastRun& run) {
+Versions versions_of_run(const RunSummary& run) {
   Versions versions;
   for (const auto& [key, value] : run.settings->values)
     if (key.starts_with(kVersion)) versions[key.substr(kVersion.size())] = value;
@@ -26,16 +26,16 @@ std::vector<SettingChange> versions_that_differ(const Versions& before, const Ve
   return changes;
 }
 
-Versions newest_versions(const std::vector<PastRun>& past) {
+Versions newest_versions(const std::vector<RunSummary>& past) {
   for (auto run = past.rbegin(); run != past.rend(); ++run)
     if (Versions versions = versions_of_run(*run); !versions.empty()) return versions;
   return {};
 }
 
-std::vector<const PastRun*> Proofs::of(const Scenario& scenario) const {
+std::vector<const RunSummary*> Proofs::of(const Scenario& scenario) const {
   const Environment words = scenario_environment(scenario_once(scenario));
-  std::vector<const PastRun*> proofs;
-  for (const PastRun& run : past_)
+  std::vector<const RunSummary*> proofs;
+  for (const RunSummary& run : past_)
     if (run.counts && run.scenario == scenario.name &&
         scenario_part(run.settings->values) == words &&
         versions_that_differ(versions_of_run(run), today_).empty())

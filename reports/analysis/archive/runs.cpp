@@ -1,73 +1,33 @@
-// read_side: which runs a side has, and which of them count.
+// runs: reads run folders, and says why a run does not count.
+#include "reports/analysis/archive/runs.h"
+
 #include <algorithm>
-#include <iterator>
-#include <nlohmann/json.hpp>
 #include <set>
 
-#include "harness/core/files.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/suite_log.h"
-#include "reports/analysis/compare/comparison.h"
-#include "reports/analysis/run/load.h"
+#include "reports/analysis/archive/load.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
 
-bool is_run_folder(const fs::path& folder) {
-  std::error_code ec;
-  return fs::is_regular_file(folder / "meta.json", ec);
-}
-
-// Links such as `latest` left out.
-std::vector<fs::path> folders_in(const fs::path& folder) {
-  std::vector<fs::path> found;
-  std::error_code ec;
-  for (const fs::directory_entry& entry : fs::directory_iterator(folder, ec)) {
-    std::error_code ignored;
-    if (!entry.is_symlink(ignored) && entry.is_directory(ignored)) found.push_back(entry.path());
-  }
-  std::sort(found.begin(), found.end());
-  return found;
-}
-
-// The run folders that a path means, by name: also those of repeats among them, because the one
-// that failed is what somebody repeats for.
+// Includes repeats: the one that failed is the reason for repeating.
 Result<std::vector<fs::path>> folders_of(const fs::path& path) {
   std::error_code ec;
   const fs::path folder = fs::canonical(path, ec);
   if (ec) return fail_at(Errc::usage, path.string(), "no such folder");
-  if (is_run_folder(folder)) return std::vector<fs::path>{folder};
+  if (folder_kind(folder) == FolderKind::run) return std::vector<fs::path>{folder};
   std::vector<fs::path> found;
-  for (const fs::path& entry : folders_in(folder)) {
-    if (is_run_folder(entry))
-      found.push_back(entry);
-    else if (is_suite_folder(entry)) {
-      ERNSTFALL_TRY(const SuiteState suite, read_suite(entry));
-      // Trials are at levels that nobody wants to know the cluster by.
-      if (suite.kind != SuiteKind::threshold)
-        std::ranges::copy_if(folders_in(entry), std::back_inserter(found), is_run_folder);
-    }
+  for (const fs::path& entry : folders_with_repeats(folder)) {
+    const FolderKind kind = folder_kind(entry);
+    if (kind == FolderKind::run) found.push_back(entry);
+    if (kind == FolderKind::broken_suite) ERNSTFALL_CHECK(read_suite(entry));
   }
   if (found.empty())
     return fail_at(Errc::usage, path.string(), "neither a run folder nor a folder with some");
   return found;
-}
-
-// Of a run that cannot be read otherwise: it is named where it would have counted.
-void take_meta(const fs::path& folder, RunReport& report) {
-  const auto text = read_file(folder / "meta.json");
-  if (!text) return;
-  const auto meta = nlohmann::json::parse(*text, nullptr, false);
-  if (!meta.is_object()) return;
-  const auto word = [&meta](const char* key) {
-    const auto it = meta.find(key);
-    return it != meta.end() && it->is_string() ? it->get<std::string>() : std::string();
-  };
-  report.scenario = word("scenario");
-  report.cluster = word("cluster");
-  report.started_utc = word("started");
 }
 
 bool fault_had_begun(const RunReport& report) {
@@ -101,27 +61,33 @@ Text why_dirty(const RunReport& report) {
 
 }  // namespace
 
-ComparedRun read_run(const fs::path& folder, const Catalogue& catalogue, Siblings& siblings) {
-  ComparedRun run;
+StoredRun read_run(const fs::path& folder, const Catalogue& catalogue, Siblings& siblings) {
+  StoredRun run;
   run.folder = folder.string();
   run.report.run_id = folder.filename().string();
-  auto report = load_report(folder, catalogue, siblings);
+  auto report = load_report(folder, catalogue, &siblings);
   auto environment = read_environment(folder);
   if (!report)
     run.problem = to_string(report.error());
   else if (!environment)
     run.problem = to_string(environment.error());
-  if (report)
+  if (report) {
     run.report = std::move(*report);
-  else
-    take_meta(folder, run.report);
+  } else {
+    const RunSummary meta = read_meta(folder);
+    run.report.scenario = meta.scenario;
+    run.report.cluster = meta.cluster;
+    run.report.started_utc = meta.started_utc;
+  }
+  std::error_code ec;
+  run.has_page = fs::exists(folder / "report.html", ec);
   if (environment) run.environment = std::move(*environment);
   add_versions(run.environment, run.report.versions);
   return run;
 }
 
-Result<std::vector<ComparedRun>> read_side(const std::vector<fs::path>& paths,
-                                           const Catalogue& catalogue, std::size_t most) {
+Result<std::vector<StoredRun>> read_runs(const std::vector<fs::path>& paths,
+                                         const Catalogue& catalogue, std::size_t most) {
   std::vector<fs::path> folders;
   std::set<fs::path> known;
   for (const fs::path& path : paths) {
@@ -134,13 +100,13 @@ Result<std::vector<ComparedRun>> read_side(const std::vector<fs::path>& paths,
   }
   if (folders.size() > most)
     return fail(Errc::usage, "{} runs; {} are the most", folders.size(), most);
-  std::vector<ComparedRun> runs;
+  std::vector<StoredRun> runs;
   Siblings siblings;
   for (const fs::path& folder : folders) runs.push_back(read_run(folder, catalogue, siblings));
   return runs;
 }
 
-std::optional<LeftOutRun> left_out(const ComparedRun& run) {
+std::optional<LeftOutRun> left_out(const StoredRun& run) {
   const RunReport& report = run.report;
   if (!run.problem.empty())
     return LeftOutRun{report.run_id, {Msg::lo_not_readable, {run.problem}}, true};
@@ -157,6 +123,39 @@ std::optional<LeftOutRun> left_out(const ComparedRun& run) {
     return LeftOutRun{
         report.run_id, {Msg::lo_inconclusive, {inner(why_inconclusive(report))}}, begun};
   return std::nullopt;
+}
+
+RunSummary summary_of(const StoredRun& run) {
+  const RunReport& report = run.report;
+  RunSummary row;
+  row.folder = run.folder;
+  row.run_id = report.run_id;
+  row.cluster = report.cluster;
+  row.scenario = report.scenario;
+  row.started_utc = report.started_utc;
+  if (const auto out = left_out(run))
+    row.why_not = out->why;
+  else
+    row.counts = true;
+  row.has_page = run.has_page;
+  row.readable = run.problem.empty();
+  if (!row.readable) return row;
+  row.verdict = report.verdict;
+  row.accepted = report.accepted;
+  row.outage = report.rto.outage();
+  row.outage_allowed_ms = report.rto_allowed_ms;
+  if (!report.latencies.empty()) {
+    const ProbeLatency& latency = report.latencies.front();
+    if (latency.before.p50) row.latency_before_ms = latency.before.p50->ms;
+    if (latency.during.p50) row.latency_during_ms = latency.during.p50->ms;
+  }
+  row.acknowledged = report.rpo.acknowledged;
+  row.lost = report.rpo.lost;
+  row.not_read_back = report.rpo.stuck + report.rpo.unaudited;
+  row.redundancy_ms = report.rto.redundancy_ms;
+  row.whole_at_end = report.soak && is_whole_at_end(report);
+  row.cluster_class = report.cluster_class;
+  return row;
 }
 
 }  // namespace ernstfall

@@ -1,10 +1,11 @@
-// past_run: reads results back, also those of other versions.
-#include "reports/analysis/night/past_run.h"
+// results: reads results back, also those of other versions.
+#include "reports/analysis/archive/results.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "probes/checks/check.h"
+#include "reports/analysis/archive/folders.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -17,28 +18,33 @@ Json object_of(const Json& json, const char* key) {
   return it != json.end() && it->is_object() ? *it : Json::object();
 }
 
-}  // namespace
-
-std::optional<RunVerdict> run_verdict_named(const std::string& name) {
-  for (const RunVerdict verdict :
-       {RunVerdict::pass, RunVerdict::violated, RunVerdict::inconclusive, RunVerdict::dirty})
-    if (run_verdict_name(verdict) == name) return verdict;
-  return std::nullopt;
-}
-
-Result<PastRun> read_past_run(const std::filesystem::path& run_folder) {
-  ERNSTFALL_TRY(const Json json, read_json(run_folder / "result.json"));
-  PastRun run;
+// meta.json and result.json share these fields.
+RunSummary identity_from(const Json& json, const std::filesystem::path& run_folder) {
+  RunSummary run;
   run.folder = run_folder.string();
   run.run_id = run_folder.filename().string();
   run.cluster = text_of(json, "cluster");
   run.scenario = text_of(json, "scenario");
   run.started_utc = text_of(json, "started");
+  return run;
+}
+
+}  // namespace
+
+RunSummary read_meta(const std::filesystem::path& run_folder) {
+  return identity_from(read_json(run_folder / "meta.json").value_or(Json()), run_folder);
+}
+
+Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
+  ERNSTFALL_TRY(const Json json, read_json(run_folder / "result.json"));
+  RunSummary run = identity_from(json, run_folder);
   run.duration_s = number_of(json, "duration_s").value_or(0);
   const auto verdict = run_verdict_named(text_of(json, "verdict"));
   if (!verdict || run.scenario.empty())
     return fail_at(Errc::corrupt, (run_folder / "result.json").string(), "not the result of a run");
   run.verdict = *verdict;
+  run.cluster_class = cluster_class_named(text_of(json, "class"));
+  run.attended = flag_of(json, "attended");
   run.aborted = text_of(json, "aborted");
   run.why = text_of(json, "why");
   for (const Json& check : objects_of(json, "checks"))
@@ -49,6 +55,7 @@ Result<PastRun> read_past_run(const std::filesystem::path& run_folder) {
   const Json rto = object_of(json, "rto");
   run.outage = {number_of(rto, "lower_ms"), number_of(rto, "upper_ms"),
                 flag_of(rto, "outage_observed")};
+  run.recovered_by = recovered_by_named(text_of(rto, "recovered_by"));
   run.outage_allowed_ms = number_of(rto, "allowed_ms");
   const Json latency = object_of(json, "latency");
   run.latency_before_ms = number_of(object_of(latency, "before"), "p50_ms");
@@ -83,11 +90,33 @@ Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_fol
   return past;
 }
 
-const PastRun* newest_proof(const std::vector<PastRun>& runs, const std::string& scenario) {
-  const auto newest = std::find_if(runs.rbegin(), runs.rend(), [&scenario](const PastRun& run) {
+const RunSummary* newest_proof(const std::vector<RunSummary>& runs, const std::string& scenario) {
+  const auto newest = std::find_if(runs.rbegin(), runs.rend(), [&scenario](const RunSummary& run) {
     return run.counts && run.scenario == scenario;
   });
   return newest == runs.rend() ? nullptr : &*newest;
+}
+
+std::optional<RunSummary> Siblings::newest(const std::filesystem::path& run_folder,
+                                           const std::string& scenario,
+                                           const std::string& cluster) {
+  if (scenario.empty()) return std::nullopt;
+  std::error_code ec;
+  const std::filesystem::path self = std::filesystem::canonical(run_folder, ec);
+  const auto [entry, is_new] = listed_.try_emplace(self.parent_path());
+  std::vector<RunSummary>& runs = entry->second;
+  if (is_new) {
+    for (const auto& folder : folders_in(self.parent_path())) runs.push_back(read_meta(folder));
+    std::sort(runs.begin(), runs.end(), [](const RunSummary& a, const RunSummary& b) {
+      return std::tie(a.started_utc, a.folder) > std::tie(b.started_utc, b.folder);
+    });
+  }
+  for (const RunSummary& run : runs) {
+    if (run.scenario != scenario || run.cluster != cluster || run.folder == self) continue;
+    if (!results_.contains(run.folder)) results_.emplace(run.folder, read_summary(run.folder));
+    if (const auto& result = results_.at(run.folder)) return *result;
+  }
+  return std::nullopt;
 }
 
 }  // namespace ernstfall

@@ -1,16 +1,25 @@
 // measures: outage, redundancy, loss and phases of runs, as bounds.
-#include "reports/analysis/compare/measures.h"
+#include "reports/analysis/archive/measures.h"
 
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <limits>
 
-#include "harness/lang/messages.h"
+#include "harness/lang/named.h"
 #include "reports/analysis/recovery/steps.h"
 
 namespace ernstfall {
 namespace {
+
+constexpr std::array<Named<MeasureKind>, 6> kMeasureKinds{{
+    {MeasureKind::outage, "outage", Msg::rr_cut_off},
+    {MeasureKind::redundancy, "redundancy", Msg::rr_redundancy},
+    {MeasureKind::loss, "loss", Msg::rr_lost},
+    {MeasureKind::invariant, "invariant"},
+    {MeasureKind::latency, "latency", Msg::rr_latency},
+    {MeasureKind::phase, "phase"},
+}};
 
 std::optional<Bounds> outage_bounds(const RunReport& report) {
   const RtoResult& rto = report.rto;
@@ -101,26 +110,18 @@ std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base
   return all;
 }
 
+std::string_view measure_kind_name(MeasureKind kind) {
+  return named(kMeasureKinds, kind).name;
+}
+
 std::string MeasureId::name() const {
   if (kind != MeasureKind::phase) return words().english();
   return fmt::format("{} -> {}", from == nullptr ? "fault" : from->name, until->name);
 }
 
 Text MeasureId::words() const {
-  switch (kind) {
-    case MeasureKind::outage:
-      return Msg::rr_cut_off;
-    case MeasureKind::redundancy:
-      return Msg::rr_redundancy;
-    case MeasureKind::loss:
-      return Msg::rr_lost;
-    case MeasureKind::invariant:
-      return check;
-    case MeasureKind::latency:
-      return Msg::rr_latency;
-    case MeasureKind::phase:
-      break;
-  }
+  if (kind == MeasureKind::invariant) return check;
+  if (kind != MeasureKind::phase) return named(kMeasureKinds, kind).words;
   return {Msg::su_phase,
           {inner(from == nullptr ? Msg::su_from_fault : from->words), inner(until->words)}};
 }

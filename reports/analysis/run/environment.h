@@ -4,6 +4,7 @@
 
 #include <filesystem>
 #include <map>
+#include <memory>
 #include <string>
 #include <vector>
 
@@ -43,5 +44,26 @@ struct EnvironmentDifference {
 // runs of one side are differences as well.
 std::vector<EnvironmentDifference> environment_differences(
     const std::vector<const Environment*>& base, const std::vector<const Environment*>& candidate);
+
+// Shared by all runs that have the same.
+struct RunSettings {
+  Environment values;  // versions, kernel and DRBD options of the nodes, cluster file, scenario
+  std::string test;    // equal for two runs of the same test; empty: not known
+};
+using SharedSettings = std::shared_ptr<const RunSettings>;
+SharedSettings make_settings(Environment values);
+
+// Of a run folder, with the versions of its result. What cannot be read is not known. What changes
+// from run to run by itself is left out: mounts, and which units are up.
+Environment read_settings(const std::filesystem::path& run_folder,
+                          const std::map<std::string, std::string>& versions);
+
+struct SettingChange {
+  std::string what;  // "drbd@prod", "prod sysctl vm.swappiness"
+  std::string before;
+  std::string now;  // empty: not set, or the default
+};
+// Versions, and options of the nodes. What one of the two does not know is no change.
+std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now);
 
 }  // namespace ernstfall

@@ -6,8 +6,8 @@
 #include "harness/core/result.h"
 #include "harness/history/history.h"
 #include "harness/scenario/scenario.h"
+#include "reports/analysis/archive/results.h"
 #include "reports/analysis/run/run_report.h"
-#include "reports/analysis/run/siblings.h"
 
 namespace ernstfall {
 
@@ -19,12 +19,10 @@ struct LoadedRun {
 
 // Recomputes everything from RUN/history, the resolved RUN/scenario.yaml and RUN/cluster.yaml, and
 // what RUN/journal.jsonl still owes. A stored result.json of this run is not read.
-Result<LoadedRun> load_run(const std::filesystem::path& run_folder, const Catalogue& catalogue);
-Result<RunReport> load_report(const std::filesystem::path& run_folder, const Catalogue& catalogue);
-// Of many runs: what lies beside them is read once for all.
+// Share `siblings` when loading many runs.
 Result<LoadedRun> load_run(const std::filesystem::path& run_folder, const Catalogue& catalogue,
-                           Siblings& siblings);
+                           Siblings* siblings = nullptr);
 Result<RunReport> load_report(const std::filesystem::path& run_folder, const Catalogue& catalogue,
-                              Siblings& siblings);
+                              Siblings* siblings = nullptr);
 
 }  // namespace ernstfall

@@ -1,5 +1,5 @@
 // statistics: rank tests, shifts and sample sizes; the sources are in the header.
-#include "reports/analysis/compare/statistics.h"
+#include "reports/analysis/statistics.h"
 
 #include <algorithm>
 #include <cmath>

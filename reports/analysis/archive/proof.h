@@ -7,29 +7,29 @@
 #include <vector>
 
 #include "harness/scenario/scenario.h"
-#include "reports/analysis/night/past_run.h"
+#include "reports/analysis/archive/results.h"
 
 namespace ernstfall {
 
 using Versions = std::map<std::string, std::string>;  // "drbd@prod": "8.4.11"
 
-Versions versions_of_run(const PastRun& run);
+Versions versions_of_run(const RunSummary& run);
 // What only one of them names says nothing: a node may have been away.
 std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now);
 // Of the newest run that knows them: what a cluster runs, as far as files tell.
-Versions newest_versions(const std::vector<PastRun>& past);
+Versions newest_versions(const std::vector<RunSummary>& past);
 
 // Runs of one cluster, held against a scenario. Not counted: what came to no answer, or ended early;
 // other words or limits of the scenario; other versions on the nodes.
 class Proofs {
  public:
-  Proofs(const std::vector<PastRun>& past, const Versions& today) : past_(past), today_(today) {}
+  Proofs(const std::vector<RunSummary>& past, const Versions& today) : past_(past), today_(today) {}
 
   // The oldest first.
-  std::vector<const PastRun*> of(const Scenario& scenario) const;
+  std::vector<const RunSummary*> of(const Scenario& scenario) const;
 
  private:
-  const std::vector<PastRun>& past_;
+  const std::vector<RunSummary>& past_;
   const Versions& today_;
 };
 

@@ -1,0 +1,51 @@
+// results: the stored result of a run or a threshold search, read without recomputing it.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/core/result.h"
+#include "reports/analysis/run/run_report.h"
+
+namespace ernstfall {
+
+struct PastThreshold {
+  std::string suite_id;  // the folder's name
+  std::string folder;    // empty: it was deleted since
+  std::string cluster;
+  std::string scenario;
+  std::string started_utc;
+  std::string vary;    // "net.delay on mirror: delay"
+  std::string end;     // "found", "never-broke" ...
+  std::string held;    // last level that held; empty: none
+  std::string failed;  // first one that failed; empty: none
+};
+
+// Scenario, cluster and start from meta.json, which even an unfinished run has.
+RunSummary read_meta(const std::filesystem::path& run_folder);
+
+// Errors: there is no result (the run has not ended, or was killed), or it is damaged.
+Result<RunSummary> read_summary(const std::filesystem::path& run_folder);
+// From SUITE/threshold.json. The same errors.
+Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_folder);
+
+// The newest that counts; nullptr: there is none.
+const RunSummary* newest_proof(const std::vector<RunSummary>& runs, const std::string& scenario);
+
+// Finds the run that a scenario's `compare_with` names. Each folder is read once, however many
+// reports ask.
+class Siblings {
+ public:
+  // The newest run of `scenario` on `cluster` that is next to `run_folder` and has a result.
+  std::optional<RunSummary> newest(const std::filesystem::path& run_folder,
+                                   const std::string& scenario, const std::string& cluster);
+
+ private:
+  std::map<std::filesystem::path, std::vector<RunSummary>> listed_;  // newest first
+  std::map<std::string, Result<RunSummary>> results_;                // by run folder
+};
+
+}  // namespace ernstfall
