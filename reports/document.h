@@ -2,8 +2,8 @@
 //
 //   report -> pages/ -> Document -> writers/ -> HTML, Markdown or plain text
 //
-// A page is made once, by a function in pages/. The writers know the formats, and only they escape:
-// a text may hold whatever a node managed to say. What has no content is left out, with its title.
+// A function in pages/ describes each page once. Only the writers know the formats, and only they
+// escape: a text may hold anything that a node printed. Empty parts are left out, with their titles.
 #pragma once
 
 #include <filesystem>
@@ -32,6 +32,7 @@ struct Cell {
   Text mark = {};                // before the text, and not to be overlooked
   std::vector<Link> links = {};  // behind it
   std::vector<Text> notes = {};  // below it, in small print
+  bool is_command = false;       // meant to be pasted, so never wrapped
 
   // NOLINTNEXTLINE(bugprone-forwarding-reference-overload): a Cell is no Text
   template <typename Words>
@@ -40,6 +41,12 @@ struct Cell {
   Cell(Text words, Tone turned_out) : text(std::move(words)), tone(turned_out) {}
   Cell(Link link) { links.push_back(std::move(link)); }  // NOLINT
 };
+
+inline Cell with_notes(Cell cell, std::vector<Text> notes) {
+  for (Text& note : notes)
+    if (!note.empty()) cell.notes.push_back(std::move(note));
+  return cell;
+}
 
 enum class Weight { usual, lead, small, alarm };
 struct Paragraph {
@@ -55,17 +62,24 @@ struct Items {
 };
 
 struct Column {
+  enum Role {
+    plain,
+    verdict,    // leads its row on the console
+    detail,     // a sentence; on the console below the others, or shortened in a grid
+    page_only,  // the console has no room for it
+  };
   Text title;
   bool number = false;
-  bool detail = false;  // for the second look: on the console below the others
+  Role role = plain;
 };
 struct Table {
   Text title;
   std::vector<Column> columns;
-  std::vector<std::vector<Cell>> rows;
+  std::vector<std::vector<Cell>> rows = {};
   Text caption = {};
   bool folded = false;   // few need it: there for who opens it
   bool is_main = false;  // a row is a thing of its own: on a narrow page a card
+  bool is_grid = false;  // narrow enough to keep its columns on the console
 };
 
 // Numbers to be read from afar.
@@ -77,6 +91,7 @@ struct Cards {
     Text limit = {};  // "allowed 1 min 00.0 s"
     Text note = {};
     Tone tone = Tone::none;  // by its limit
+    Text line = {};          // for the console, where value and unit alone would say too little
   };
   std::vector<Card> cards;
 };
@@ -105,7 +120,8 @@ struct Conclusion {
   Text word;  // "FAIL"
   Text name;
   Text message;
-  Table evidence;
+  Table evidence = {};           // too long for the console
+  std::vector<Cell> lines = {};  // the gist; pages show it if there is no evidence
 };
 struct Conclusions {
   Text title = {};
@@ -137,8 +153,8 @@ struct Finding {
 };
 struct Section {
   Text title;
-  Finding finding;
-  std::vector<Part> parts;
+  std::vector<Part> parts = {};
+  Finding finding = {};
   std::string anchor = {};  // links lead here: a chapter, on a page of its own when printed
 };
 struct Document {

@@ -1,12 +1,9 @@
 // accept_command: `ernstfall accept RUN...` prints what to put into the cluster file, so that only
 // worse is news. The file is its owner's, and is never written.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
-#include <memory>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/options.h"
 #include "harness/cluster/cluster_keys.h"
 #include "reports/analysis/archive/load.h"
 #include "reports/analysis/run/to_accept.h"
@@ -27,9 +24,8 @@ void widen(std::optional<T>& limit, const std::optional<T>& other) {
 
 // Of several runs of a scenario the worst counts.
 void add_entry(std::vector<AcceptedOutcome>& entries, AcceptedOutcome entry) {
-  const auto known =
-      std::find_if(entries.begin(), entries.end(),
-                   [&entry](const AcceptedOutcome& one) { return one.scenario == entry.scenario; });
+  const auto known = std::ranges::find_if(
+      entries, [&entry](const AcceptedOutcome& one) { return one.scenario == entry.scenario; });
   if (known == entries.end()) return entries.push_back(std::move(entry));
   widen(known->rto_max, entry.rto_max);
   widen(known->lost_max, entry.lost_max);
@@ -52,8 +48,7 @@ Status print_entries(const AcceptArguments& arguments) {
   std::vector<AcceptedOutcome> read;
   ERNSTFALL_CHECK(yaml::read_keys(text, "accept", "the entry",
                                   [&read](yaml::Keys& keys) { accept_key(keys, read); }));
-  fmt::print(stderr,
-             "for the cluster file; where it has `accept` already, the entry belongs there:\n");
+  fmt::print(stderr, "add this to the cluster file, under `accept` if it already has that key:\n");
   fmt::print("{}", text);
   return {};
 }
@@ -61,19 +56,14 @@ Status print_entries(const AcceptArguments& arguments) {
 }  // namespace
 
 void add_accept(CLI::App& app, Context& context) {
-  auto options = std::make_shared<AcceptArguments>();
-  CLI::App* command = app.add_subcommand(
-      "accept",
-      "print what to put into the cluster file, so that only worse than these runs is news");
-  command->add_option("runs", options->runs, "run folders; of each scenario the worst run counts")
+  const auto [command, options] =
+      add_command<AcceptArguments>(app, context, "accept", print_entries,
+                                   "print a cluster file entry that accepts a known outcome");
+  command->add_option("runs", options->runs, "run folders; the worst run of each scenario counts")
       ->required();
-  command->add_option("--reason", options->reason, "why it is accepted (default: what happened)");
+  command->add_option("--reason", options->reason, "why it is acceptable (default: what happened)");
   command->add_option("--until", options->until,
-                      "day on which it is news again (default: in half a year)");
-  command->callback([options, &context] {
-    if (const Status printed = print_entries(*options); !printed)
-      report_error(context, printed.error());
-  });
+                      "day on which this expires (default: in six months)");
 }
 
 }  // namespace ernstfall::cli

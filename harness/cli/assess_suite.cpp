@@ -5,20 +5,15 @@
 
 #include <algorithm>
 
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/none_fits.h"
-#include "harness/cli/one_run.h"
 #include "harness/cli/trend.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/run/cluster_state.h"
-#include "harness/run/runner.h"
-#include "reports/analysis/archive/load.h"
 #include "reports/analysis/archive/proof.h"
 #include "reports/analysis/assess/plan.h"
-#include "reports/render.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -89,12 +84,10 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
 }
 
 Result<ExitCode> run_planned(const AssessSuite& suite, const Cluster& cluster,
-                             const Scenario& scenario, Nanos dead_man,
-                             const std::stop_token& stop) {
-  ERNSTFALL_TRY(
-      const MadeRun made,
-      run_once(cluster, scenario,
-               {.runs = suite.folder, .dead_man = dead_man, .language = suite.language}, stop));
+                             const Scenario& scenario, const std::stop_token& stop) {
+  RunRequest request = suite;
+  request.runs = suite.folder;
+  ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, request, stop));
   fmt::print(stderr, "{}: {}\n", scenario.name, run_verdict_name(made.loaded.report.verdict));
   return exit_code_for(made.loaded.report.verdict);
 }
@@ -102,10 +95,7 @@ Result<ExitCode> run_planned(const AssessSuite& suite, const Cluster& cluster,
 }  // namespace
 
 Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
-  ERNSTFALL_TRY(const Nanos dead_man, parse_dead_man(suite.dead_man));
-  ERNSTFALL_TRY(Cluster cluster, open_cluster(suite.cluster));
-  ERNSTFALL_CHECK(check_cluster(cluster));
-  ERNSTFALL_CHECK(confirm_destruction(cluster, suite.consent));
+  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(suite.cluster), suite));
   ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
                 load_scenarios_for(cluster, suite.scenarios));
   const auto none = [&] {
@@ -133,7 +123,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   std::optional<Error> refused;
   bool any = false;
   for (const PlannedScenario* planned : to_run) {
-    const auto code = run_planned(suite, cluster, *planned->scenario, dead_man, stop);
+    const auto code = run_planned(suite, cluster, *planned->scenario, stop);
     // A guard of the cluster file, as `max_nodes`, keeps one scenario from running, and not the others.
     if (!code && code.error().code == Errc::refused) {
       refused = code.error();

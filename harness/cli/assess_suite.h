@@ -5,25 +5,17 @@
 #include <string>
 #include <vector>
 
-#include "harness/cli/base/cluster_option.h"
+#include "harness/cli/one_run.h"
 #include "harness/core/exit_code.h"
-#include "harness/lang/language.h"
 
 namespace ernstfall::cli {
 
 // Of the newest runs elsewhere so many of each scenario speak for it.
 inline constexpr std::size_t kMostRunsElsewhere = 20;
 
-struct AssessSuite {
-  ClusterOption cluster;
-  Consent consent;
-  std::string scenarios;         // folder; empty: ./scenarios, or those that came with the program
-  std::filesystem::path folder;  // of the runs
-  // Others, as those of nights. What counts there or in `folder` already (proof.h) is not run again.
-  std::string runs = "runs";
-  std::string dead_man;
-  bool dry_run = false;
-  Language language = Language::english;  // of the runs' reports
+// A scenario that already has a run that counts (proof.h), in `runs` or `folder`, is not run again.
+struct AssessSuite : RunRequest {
+  std::string folder;  // for the new runs and the report
 };
 
 struct SuiteRuns {

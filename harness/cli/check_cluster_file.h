@@ -2,12 +2,15 @@
 #pragma once
 
 #include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/command.h"
-#include "harness/lang/language.h"
+#include "harness/core/exit_code.h"
+#include "harness/lint/lint.h"
 
 namespace ernstfall::cli {
 
-// Asks the nodes, prints what is wrong, and sets the exit code as `check` does.
-void check_and_print(const ClusterOption& cluster, Language language, Context& context);
+// Asks the nodes, again and again for up to `wait` while something is wrong.
+Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
+                                   const std::stop_token& stop);
+// The whole command, with its default options.
+Result<ExitCode> check_and_print(const ClusterOption& cluster, Language language);
 
 }  // namespace ernstfall::cli

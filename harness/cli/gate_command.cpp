@@ -1,47 +1,30 @@
 // gate_command: `ernstfall gate`: before an upgrade whether there is enough to compare with, after it whether the
 // cluster is as good as before.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
-#include <memory>
 
 #include "harness/cli/awake.h"
-#include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
-#include "harness/cli/base/terminal.h"
 #include "harness/cli/none_fits.h"
-#include "harness/cli/one_run.h"
+#include "harness/cli/options.h"
 #include "harness/cli/trend.h"
 #include "harness/core/files.h"
-#include "harness/core/installed.h"
-#include "harness/core/units.h"
 #include "harness/inject/executor.h"
-#include "harness/lang/messages.h"
 #include "harness/lint/gather.h"
 #include "harness/run/cluster_state.h"
+#include "reports/analysis/gate/gate.h"
 #include "reports/analysis/night/plan.h"
-#include "reports/gate_report.h"
 
 namespace ernstfall::cli {
 namespace {
 
 namespace fs = std::filesystem;
 
-struct GateArguments {
-  ClusterOption cluster;
-  Consent consent;
-  std::string scenarios;
+struct GateArguments : RunRequest {
   std::vector<std::string> wanted;
-  std::string runs = "runs";
   std::size_t repeats = 5;
-  std::string tolerance = "10%,250ms";
-  std::string dead_man = duration_literal(kDeadManDefault);
-  std::string language = "en";
-  bool dry_run = false;
-  bool json = false;
+  CompareSettings settings;
 };
 
 // Those named, or else those tagged nightly.
@@ -72,9 +55,8 @@ Result<std::vector<Scenario>> chosen(const GateArguments& arguments, const Clust
 
 class Gate {
  public:
-  Gate(const GateArguments& arguments, const Cluster& cluster, std::vector<Scenario> scenarios,
-       OneRun settings)
-      : cluster_(cluster), scenarios_(std::move(scenarios)), settings_(std::move(settings)) {
+  Gate(const GateArguments& arguments, const Cluster& cluster, std::vector<Scenario> scenarios)
+      : cluster_(cluster), scenarios_(std::move(scenarios)), arguments_(arguments) {
     report_.cluster = cluster.name;
     report_.repeats = arguments.repeats;
   }
@@ -82,7 +64,7 @@ class Gate {
   // What there is to compare, by the versions that the nodes have now.
   Status look(const std::stop_token& stop) {
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_));
-    now_ = check_cluster_now(
+    report_.check = check_cluster_now(
         cluster_, [&nodes](const std::string& node) { return nodes->remote(node); },
         {.rules = {}, .for_upgrade = true}, stop);
     auto versions = ask_versions(*nodes, stop);
@@ -98,11 +80,11 @@ class Gate {
   Result<ExitCode> make_missing_runs(const std::stop_token& stop) {
     std::map<std::string, std::size_t> in_vain;
     while (const auto name = report_.plan.next_missing(report_.repeats)) {
-      const auto scenario = std::find_if(scenarios_.begin(), scenarios_.end(),
-                                         [&](const Scenario& one) { return one.name == *name; });
+      const auto scenario =
+          std::ranges::find_if(scenarios_, [&](const Scenario& one) { return one.name == *name; });
       const std::size_t before = runs_of(*name);
       fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
-      ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, settings_, stop));
+      ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, arguments_, stop));
       if (made.loaded.report.verdict == RunVerdict::dirty) return ExitCode::dirty;
       ERNSTFALL_CHECK(plan());
       if (runs_of(*name) == before && ++in_vain[*name] == 2) break;
@@ -110,10 +92,8 @@ class Gate {
     return ExitCode::pass;
   }
 
-  Status compare(const std::string& tolerance) {
+  Status compare() {
     if (report_.plan.upgraded()) {
-      CompareSettings settings;
-      ERNSTFALL_TRY(settings.tolerance, parse_tolerance(tolerance));
       std::vector<fs::path> before;
       std::vector<fs::path> now;
       for (const GateScenario& scenario : report_.plan.scenarios) {
@@ -123,7 +103,7 @@ class Gate {
       if (!now.empty()) {
         ERNSTFALL_TRY(const auto base, read_runs(before, catalogue()));
         ERNSTFALL_TRY(const auto candidate, read_runs(now, catalogue()));
-        report_.comparison = compare_runs(base, candidate, settings);
+        report_.comparison = compare_runs(base, candidate, arguments_.settings);
       }
     }
     judge_gate(report_);
@@ -131,16 +111,15 @@ class Gate {
   }
 
   void keep_shut() {
-    report_.outcome =
-        now_.verdict() == LintOutcome::State::found ? GateOutcome::shut : GateOutcome::unknown;
+    report_.outcome = report_.check.verdict() == LintOutcome::State::found ? GateOutcome::shut
+                                                                           : GateOutcome::unknown;
   }
-  bool may_be_touched() const { return now_.verdict() == LintOutcome::State::passed; }
+  bool may_be_touched() const { return report_.check.verdict() == LintOutcome::State::passed; }
   const GateReport& report() const { return report_; }
-  const LintReport& now() const { return now_; }
 
  private:
   Status plan() {
-    ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
+    ERNSTFALL_TRY(const Remembered past, recall(arguments_.runs, cluster_.name));
     std::vector<std::string> names;
     for (const Scenario& scenario : scenarios_) names.push_back(scenario.name);
     report_.plan = plan_gate(names, past.runs, versions_);
@@ -154,26 +133,18 @@ class Gate {
 
   const Cluster& cluster_;
   std::vector<Scenario> scenarios_;
-  OneRun settings_;
+  const GateArguments& arguments_;
   Versions versions_;
-  LintReport now_;
   GateReport report_;
 };
 
 Result<ExitCode> gate(const GateArguments& arguments) {
-  OneRun settings;
-  settings.runs = arguments.runs;
-  ERNSTFALL_TRY(settings.language, parse_language(arguments.language));
-  ERNSTFALL_TRY(settings.dead_man, parse_dead_man(arguments.dead_man));
-  ERNSTFALL_CHECK(parse_tolerance(arguments.tolerance));
-  ERNSTFALL_TRY(Cluster cluster, open_cluster(arguments.cluster));
-  ERNSTFALL_CHECK(check_cluster(cluster));
-  ERNSTFALL_CHECK(confirm_destruction(cluster, arguments.consent));
+  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(arguments.cluster), arguments));
   ERNSTFALL_TRY(std::vector<Scenario> scenarios, chosen(arguments, cluster));
   if (!arguments.dry_run) ERNSTFALL_CHECK(check_consent(cluster, arguments.consent));
   const std::stop_token stop = stop_on_signals();
   const auto awake = stay_awake();
-  Gate gate(arguments, cluster, std::move(scenarios), settings);
+  Gate gate(arguments, cluster, std::move(scenarios));
   ERNSTFALL_CHECK(gate.look(stop));
   if (!gate.may_be_touched()) {
     gate.keep_shut();
@@ -182,55 +153,34 @@ Result<ExitCode> gate(const GateArguments& arguments) {
       ERNSTFALL_TRY(const ExitCode code, gate.make_missing_runs(stop));
       if (code == ExitCode::dirty) return code;
     }
-    ERNSTFALL_CHECK(gate.compare(arguments.tolerance));
+    ERNSTFALL_CHECK(gate.compare());
   }
-  if (arguments.json)
-    fmt::print("{}\n", render_gate_json(gate.report(), gate.now()));
-  else
-    fmt::print("{}", as_usable_here(render_gate_console(gate.report(), gate.now(),
-                                                        settings.language, colour_on_stdout())));
+  arguments.output.print(gate.report());
   if (arguments.dry_run) return exit_code_for(gate.report().outcome);
   const std::string stem = format_utc_compact(std::chrono::system_clock::now()) + "-gate";
-  ERNSTFALL_TRY(const fs::path folder, make_unique_folder(settings.runs, stem));
-  ERNSTFALL_CHECK(write_gate(folder, gate.report(), gate.now(), settings.language));
-  if (!arguments.json)
-    fmt::print("{}\n", say(settings.language, Msg::ga_page_at, (folder / "gate.html").string()));
+  ERNSTFALL_TRY(const fs::path folder, make_unique_folder(arguments.runs, stem));
+  ERNSTFALL_TRY(const fs::path page,
+                write_report(folder, "gate", gate.report(), arguments.output.language));
+  arguments.output.print_path(page);
   return exit_code_for(gate.report().outcome);
 }
 
 }  // namespace
 
 void add_gate(CLI::App& app, Context& context) {
-  auto options = std::make_shared<GateArguments>();
-  CLI::App* command = app.add_subcommand(
-      "gate", "before and after an upgrade: may it go on? Exits with 0 yes, 1 no, 2 not known");
-  add_cluster_options(*command, options->cluster);
-  command->add_option("--runs", options->runs, "folder with the runs so far, and for new ones")
-      ->capture_default_str();
-  command->add_option(
-      "--scenarios", options->scenarios,
-      "folder of scenarios (default: of home.yaml home/scenarios beside it, else ./scenarios, else "
-      "those that came along)");
-  command->add_option("--scenario", options->wanted,
-                      "compare by these (default: those tagged nightly)");
-  command->add_option("--repeat", options->repeats, "runs of each that are wanted on both sides")
+  const auto [command, options] = add_command<GateArguments>(
+      app, context, "gate", gate, "decide whether an upgrade may start or continue");
+  add_run_options(*command, *options, "compare the existing runs and run nothing");
+  add_scenarios_option(*command, options->scenarios);
+  command->add_option("--scenario", options->wanted, "scenarios (default: those tagged nightly)");
+  command->add_option("--repeat", options->repeats, "runs per scenario, before and after")
       ->check(CLI::Range(std::size_t{1}, kMaxGateRuns))
       ->capture_default_str();
-  command
-      ->add_option("--tolerance", options->tolerance,
-                   "slower by this much is accepted: 10%, 2s, or the larger of both")
-      ->capture_default_str();
-  command->add_flag("--dry-run", options->dry_run, "compare what there is, run nothing");
-  command->add_option("--lang", options->language, "language of the page: en or de")
-      ->capture_default_str();
-  command->add_flag("--json", options->json, "one JSON document on stdout");
-  add_dead_man_option(*command, options->dead_man);
-  add_consent_options(*command, options->consent);
-  command->callback([options, &context] {
-    const auto code = gate(*options);
-    if (!code) return report_error(context, code.error());
-    context.exit_code = *code;
-  });
+  add_parsed(*command, "--tolerance", options->settings.tolerance, parse_tolerance,
+             "acceptable slowdown: 10%, 2s, or the larger of both")
+      ->default_str("10%,250ms");
+  add_language_option(*command, options->output.language);
+  add_json_option(*command, options->output.json);
 }
 
 }  // namespace ernstfall::cli

@@ -1,16 +1,13 @@
 // history_command: `ernstfall history RUN`: the raw history of a run as JSON lines, in order of
 // time.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <cstdio>
-#include <memory>
-#include <nlohmann/json.hpp>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/options.h"
 #include "harness/cluster/yaml_decoder.h"
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/history/history.h"
 
 namespace ernstfall::cli {
@@ -64,8 +61,7 @@ std::vector<Line> select(const History& history, const HistoryOptions& options) 
   take(history.events, Line::Kind::event, "events", [](const Event& e) { return e.at; });
   take(history.ledger, Line::Kind::ledger, "ledger", [](const LedgerRecord& r) { return r.at; });
   // Records of one kind and time stay in the order in which they were appended.
-  std::stable_sort(lines.begin(), lines.end(),
-                   [](const Line& a, const Line& b) { return a.at < b.at; });
+  std::ranges::stable_sort(lines, [](const Line& a, const Line& b) { return a.at < b.at; });
   return lines;
 }
 
@@ -115,7 +111,7 @@ Json line_json(const History& history, const Line& line) {
 
 // A disk that is full must not look like a short history.
 Status write_line(const Json& json) {
-  const std::string text = json.dump(-1, ' ', false, Json::error_handler_t::replace) + "\n";
+  const std::string text = dump_json(json) + "\n";
   if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size())
     return tl::unexpected(errno_error("standard output", "cannot write"));
   return {};
@@ -149,19 +145,12 @@ Result<ExitCode> print_history(const HistoryOptions& options) {
 }  // namespace
 
 void add_history(CLI::App& app, Context& context) {
-  auto options = std::make_shared<HistoryOptions>();
-  CLI::App* command = app.add_subcommand(
-      "history",
-      "print what a run observed, one JSON object per line; exit 2 when some is missing");
+  const auto [command, options] = add_command<HistoryOptions>(
+      app, context, "history", print_history, "print a run's raw history as JSON lines");
   command->add_option("run", options->run, "run folder")->capture_default_str();
-  command->add_option("--kind", options->kind, "only samples, events or ledger")
+  command->add_option("--kind", options->kind, "only records of this kind")
       ->check(CLI::IsMember({"samples", "events", "ledger"}));
-  command->add_option("--source", options->source, "only this source, like webdav.write");
-  command->callback([options, &context] {
-    const auto code = print_history(*options);
-    if (!code) return report_error(context, code.error());
-    context.exit_code = *code;
-  });
+  command->add_option("--source", options->source, "only this source, such as webdav.write");
 }
 
 }  // namespace ernstfall::cli

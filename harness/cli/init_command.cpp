@@ -1,17 +1,13 @@
 // init_command: `ernstfall init NODE...`: a cluster file from what the nodes say, and what is wrong
 // with them. Changes nothing on a node, and no file that is there.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
-#include <memory>
 
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/check_cluster_file.h"
 #include "harness/cli/new_file.h"
+#include "harness/cli/options.h"
 #include "harness/core/files.h"
-#include "harness/core/installed.h"
 #include "harness/init/draft.h"
 #include "harness/inject/power.h"
 #include "harness/lint/service_facts.h"
@@ -29,7 +25,7 @@ struct InitArguments {
   std::string power;
   std::string identity;
   std::string known_hosts;
-  std::string language = "en";
+  Language language = Language::english;
 };
 
 // Nodes as they were typed: what was not is as `ssh` would have it.
@@ -81,7 +77,7 @@ void find_health(Draft& draft) {
         (draft.notes["service.url"].empty() ? "" : "; ") + std::string("it does not answer now");
 }
 
-Status init(InitArguments arguments) {
+Result<ExitCode> init(InitArguments arguments) {
   if (arguments.choice.name.empty()) arguments.choice.name = fs::path(arguments.output).stem();
   if (fs::exists(arguments.output)) return tl::unexpected(is_there(arguments.output));
   DraftChoice& choice = arguments.choice;
@@ -112,41 +108,28 @@ Status init(InitArguments arguments) {
   for (const auto& [key, note] : draft.notes) fmt::print("\n  {}: {}", key, note);
   fmt::print("\nLook it over, then: {}\n\n",
              as_usable_here("ernstfall validate " + shell_quote_word(arguments.output)));
-  return {};
+  return check_and_print({arguments.output, {}}, arguments.language);
 }
 
 }  // namespace
 
 void add_init(CLI::App& app, Context& context) {
-  auto arguments = std::make_shared<InitArguments>();
-  CLI::App* command = app.add_subcommand(
-      "init", "write a cluster file from what the nodes say, then `check` them; only reads there");
-  command->add_option("nodes", arguments->nodes, "every node, as ssh takes it: root@192.0.2.11")
+  const auto [command, options] = add_command<InitArguments>(
+      app, context, "init", init, "read the nodes, write a cluster file, and run `check`");
+  command->add_option("nodes", options->nodes, "every node, as given to ssh: root@192.0.2.11")
       ->required();
-  command->add_option("--output", arguments->output, "the new file")->capture_default_str();
-  command->add_option("--name", arguments->choice.name, "of the cluster (default: as the file)");
-  command->add_option("--url", arguments->choice.url,
-                      "what users call (default: as an Ingress of Kubernetes says)");
-  command->add_option("--ca", arguments->choice.ca_file,
-                      "whom to trust there (default: as the system)");
-  command->add_option("--user", arguments->choice.user,
-                      "of the service, for runs: a user of its own");
-  command->add_option("--password-file", arguments->choice.password.name,
-                      "with that user's password; mode 0600");
-  command->add_option("--power", arguments->power,
-                      "command that switches power; called with a node's name, and on, off or "
-                      "status: './power' or 'ernstfall lab power --lab NAME'");
-  command->add_option("--identity", arguments->identity, "private key (default: as ssh would)");
-  command->add_option("--known-hosts", arguments->known_hosts,
-                      "file with the nodes' host keys (default: as ssh would)");
-  command->add_option("--lang", arguments->language, "of what `check` says: en or de")
-      ->capture_default_str();
-  command->callback([arguments, &context] {
-    const auto language = parse_language(arguments->language);
-    if (!language) return report_error(context, language.error());
-    if (const Status done = init(*arguments); !done) return report_error(context, done.error());
-    check_and_print({arguments->output, {}}, *language, context);
-  });
+  command->add_option("--output", options->output, "the new file")->capture_default_str();
+  command->add_option("--name", options->choice.name, "cluster name (default: the file name)");
+  command->add_option("--url", options->choice.url, "service URL (default: from the Ingress)");
+  command->add_option("--ca", options->choice.ca_file, "its CA file (default: the system's)");
+  command->add_option("--user", options->choice.user, "a service user reserved for test runs");
+  command->add_option("--password-file", options->choice.password.name, "its password (mode 0600)");
+  command->add_option("--power", options->power,
+                      "command that switches power, called with a node name and on, off or status: "
+                      "'./power' or 'ernstfall lab power --lab NAME'");
+  command->add_option("--identity", options->identity, "private key (default: ssh's)");
+  command->add_option("--known-hosts", options->known_hosts, "host key file (default: ssh's)");
+  add_language_option(*command, options->language);
 }
 
 }  // namespace ernstfall::cli

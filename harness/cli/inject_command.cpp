@@ -1,18 +1,12 @@
 // inject_command: `ernstfall inject FAULT --on NODE`: one fault by the whole protocol, without
 // probes and load, and what could be proven of it.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
-#include <memory>
-#include <nlohmann/json.hpp>
-
-#include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/console_progress.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/one_fault.h"
-#include "harness/core/units.h"
+#include "harness/cli/options.h"
+#include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/inject/journal.h"
 #include "harness/run/runner.h"
@@ -23,14 +17,8 @@ namespace {
 
 using Json = nlohmann::ordered_json;
 
-struct InjectArguments {
+struct InjectArguments : RunRequest {
   FaultOptions fault{.fault = {}, .on = {}, .with = {}, .hold = "10s"};
-  ClusterOption cluster;
-  std::string runs = "runs";
-  bool dry_run = false;
-  bool json = false;
-  std::string dead_man = duration_literal(kDeadManDefault);
-  Consent consent;
 };
 
 Result<Scenario> scenario_of(const InjectArguments& options) {
@@ -86,7 +74,7 @@ void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
                  {"faults", faults},
                  {"start_skew", skews},
                  {"residue", outcome.residue}};
-  fmt::print("{}\n", all.dump(2, ' ', false, Json::error_handler_t::replace));
+  fmt::print("{}\n", dump_json(all, 2));
 }
 
 void print_lines(const Outcome& outcome) {
@@ -104,15 +92,12 @@ void print_lines(const Outcome& outcome) {
 }
 
 Result<ExitCode> inject(const InjectArguments& options) {
-  ERNSTFALL_TRY(const Nanos dead_man, parse_dead_man(options.dead_man));
-  ERNSTFALL_TRY(Cluster cluster, open_cluster(options.cluster));
-  ERNSTFALL_CHECK(check_cluster(cluster));
-  ERNSTFALL_CHECK(confirm_destruction(cluster, options.consent));
+  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(options.cluster), options));
   ERNSTFALL_TRY(const Scenario scenario, scenario_of(options));
   ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
   if (!options.dry_run) ERNSTFALL_CHECK(check_consent(cluster, options.consent));
-  RunOptions run = run_options(options.runs, dead_man, 0);
-  run.dry_run = options.dry_run;
+  RunOptions run = options.options();
+  run.seed = 0;
   const auto progress = make_console_progress();
   ERNSTFALL_TRY(const RunOutcome done,
                 run_scenario(cluster, scenario, run, *progress, stop_on_signals()));
@@ -121,7 +106,7 @@ Result<ExitCode> inject(const InjectArguments& options) {
     return ExitCode::pass;
   }
   ERNSTFALL_TRY(const Outcome outcome, outcome_of(done.folder));
-  if (options.json)
+  if (options.output.json)
     print_json(outcome, done.folder);
   else
     print_lines(outcome);
@@ -133,27 +118,14 @@ Result<ExitCode> inject(const InjectArguments& options) {
 }  // namespace
 
 void add_inject(CLI::App& app, Context& context) {
-  auto options = std::make_shared<InjectArguments>();
-  CLI::App* command =
-      app.add_subcommand("inject", "make one fault, prove it, take it away, prove that too");
-  command->add_option("fault", options->fault.fault, "name of a fault: ernstfall list faults")
-      ->required();
+  const auto [command, options] = add_command<InjectArguments>(
+      app, context, "inject", inject, "inject one fault and undo it, confirming both");
+  command->add_option("fault", options->fault.fault, "see `ernstfall list faults`")->required();
   command->add_option("--on", options->fault.on, "node, or role:ROLE")->required();
-  command->add_option("--with", options->fault.with,
-                      "a parameter of the fault, NAME=VALUE; repeatable");
-  command->add_option("--hold", options->fault.hold, "how long it stays")->capture_default_str();
-  add_cluster_options(*command, options->cluster);
-  command->add_option("--runs", options->runs, "folder for run folders")->capture_default_str();
-  command->add_flag("--dry-run", options->dry_run,
-                    "do every read, print every command, touch nothing");
-  command->add_flag("--json", options->json, "result as one JSON document on stdout");
-  add_dead_man_option(*command, options->dead_man);
-  add_consent_options(*command, options->consent);
-  command->callback([options, &context] {
-    const auto code = inject(*options);
-    if (!code) return report_error(context, code.error());
-    context.exit_code = *code;
-  });
+  command->add_option("--with", options->fault.with, "fault parameter, NAME=VALUE; repeatable");
+  command->add_option("--hold", options->fault.hold, "how long it lasts")->capture_default_str();
+  add_run_options(*command, *options, "read the nodes and print every command, but change nothing");
+  add_json_option(*command, options->output.json);
 }
 
 }  // namespace ernstfall::cli

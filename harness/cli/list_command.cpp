@@ -14,7 +14,6 @@
 #include "harness/faults/fault.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/assessment.h"
-#include "reports/lint_report.h"
 #include "reports/render.h"
 
 namespace ernstfall::cli {

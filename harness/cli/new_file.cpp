@@ -11,8 +11,8 @@
 namespace ernstfall::cli {
 
 Error is_there(const std::string& path) {
-  return {Errc::refused, "is there already, and never overwritten; --output names another one",
-          path};
+  return {Errc::refused,
+          "already exists and is never overwritten; choose another file with --output", path};
 }
 
 Status write_new_file(const std::string& path, const std::string& text) {

@@ -17,6 +17,7 @@
 #include "reports/analysis/run/to_accept.h"
 #include "reports/analysis/trend/doubt.h"
 #include "reports/analysis/trend/trend.h"
+#include "reports/json/night.h"
 #include "reports/render.h"
 
 namespace ernstfall::cli {
@@ -80,17 +81,14 @@ class NightInProgress {
     tell_first();
     for (const NightTurn& turn : turns) {
       ERNSTFALL_CHECK(take(turn));
-      ERNSTFALL_CHECK(write_night(folder_, night_, settings_.language));
+      ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
     }
     settle_doubts(turns, known.nights);
     close(before);
-    if (!settings_.metrics.empty())
-      if (const Status written = write_night_metrics(settings_.metrics, night_, past_); !written)
-        fmt::print(stderr, "!  {}\n", to_string(written.error()));
-    tell_end(cluster_, night_, before_ ? &*before_ : nullptr, settings_.language, stop_);
-    ERNSTFALL_CHECK(write_night(folder_, night_, settings_.language));
-    if (const auto trend = write_trend(settings_.runs, cluster_.name, settings_.language); !trend)
-      fmt::print(stderr, "!  {}\n", to_string(trend.error()));
+    if (!settings_.metrics.empty()) warn_on(write_night_metrics(settings_.metrics, night_, past_));
+    tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
+    ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
+    warn_on(write_trend(settings_.runs, cluster_.name, language_));
     return night_;
   }
 
@@ -110,7 +108,7 @@ class NightInProgress {
       night_.told = before_->told;  // a night that is killed forgets nothing
     }
     fmt::print(stderr, "{}\n", folder_.string());
-    return write_night(folder_, night_, settings_.language);
+    return write_report(folder_, "night", night_, language_);
   }
 
   // What keeps every run from beginning.
@@ -132,13 +130,11 @@ class NightInProgress {
 
   void tell_first() {
     if (before_ && !before_->not_told.empty()) {
-      tell_again(cluster_, *before_, settings_.language, stop_);
-      if (const Status written =
-              write_night(folder_.parent_path() / before_->night_id, *before_, settings_.language);
-          !written)
-        fmt::print(stderr, "!  {}\n", to_string(written.error()));
+      tell_again(cluster_, *before_, language_, stop_);
+      warn_on(
+          write_report(folder_.parent_path() / before_->night_id, "night", *before_, language_));
     }
-    if (!night_.ended_by) tell_begin(cluster_, night_, settings_.language, stop_);
+    if (!night_.ended_by) tell_begin(cluster_, night_, language_, stop_);
   }
 
   void end(NotRun reason, const std::string& why) {
@@ -169,9 +165,8 @@ class NightInProgress {
   void settle_doubts(const std::vector<NightTurn>& turns, const std::vector<NightReport>& nights) {
     for (const NightTurn& turn : turns) {
       const std::string& name = turn.scenario->name;
-      const bool ran =
-          std::any_of(night_.runs.begin(), night_.runs.end(),
-                      [&name](const NightRun& one) { return one.run.scenario == name; });
+      const bool ran = std::ranges::any_of(
+          night_.runs, [&name](const NightRun& one) { return one.run.scenario == name; });
       if (!ran || !is_in_doubt(name, past_, nights)) continue;
       fmt::print(stderr, "-- {}: its last two nights were its slowest; once more\n", name);
       const std::vector<RunSummary> before = past_;
@@ -185,7 +180,7 @@ class NightInProgress {
       }
       if (more.empty()) continue;
       const auto settled = settle_doubt(name, before, more, catalogue());
-      if (!settled) fmt::print(stderr, "!  {}\n", to_string(settled.error()));
+      warn_on(settled);
       const CompareOutcome answer = settled.value_or(CompareOutcome::unknown);
       night_.doubts.push_back({name, more.size(), std::string(compare_outcome_name(answer))});
     }
@@ -195,7 +190,7 @@ class NightInProgress {
   std::optional<NightRun> run(const NightTurn& turn) {
     const Scenario& scenario = *turn.scenario;
     fmt::print(stderr, "-- {}\n", scenario.name);
-    tell_run(cluster_, night_, scenario.name, turn.cost.time, settings_.language, stop_);
+    tell_run(cluster_, night_, scenario.name, turn.cost.time, language_, stop_);
     const SteadyTime begun = std::chrono::steady_clock::now();
     auto made = finish(scenario);
     spent_.time += std::chrono::steady_clock::now() - begun;
@@ -203,8 +198,7 @@ class NightInProgress {
   }
 
   std::optional<NightRun> finish(const Scenario& scenario) {
-    const OneRun settings{settings_.runs, {}, settings_.dead_man, settings_.language};
-    const auto made_run = run_once(cluster_, scenario_once(scenario), settings, stop_);
+    const auto made_run = run_once(cluster_, scenario_once(scenario), settings_, stop_);
     if (!made_run) return not_begun(scenario, made_run.error());
     fmt::print(stderr, "-- {}: {}\n", scenario.name,
                run_verdict_name(made_run->loaded.report.verdict));
@@ -250,7 +244,7 @@ class NightInProgress {
   void close(const std::vector<RunSummary>& before) {
     const auto too_late = [](const NightPassedOver& one) { return one.reason == NotRun::window; };
     if (!night_.ended_by && night_.runs.empty() &&
-        std::any_of(night_.passed_over.begin(), night_.passed_over.end(), too_late))
+        std::ranges::any_of(night_.passed_over, too_late))
       end(NotRun::window, {});
     night_.changes = night_changes(night_.runs, before);
     note_longer_outages(night_, past_);
@@ -260,16 +254,15 @@ class NightInProgress {
     for (const NightRun& run : night_.runs) folders.emplace_back(run.run.folder);
     if (folders.empty()) return;
     const auto input = read_overview(folders, catalogue());
-    if (const Status written =
-            input ? write_overview(folder_, overview_of(*input, catalogue()), settings_.language)
-                  : tl::unexpected(input.error());
-        !written)
-      fmt::print(stderr, "!  {}\n", to_string(written.error()));
+    warn_on(input);
+    if (input)
+      warn_on(write_report(folder_, "overview", overview_of(*input, catalogue()), language_));
   }
 
   const Cluster& cluster_;
   const NightSettings& settings_;
   const std::stop_token& stop_;
+  Language language_ = settings_.output.language;
   fs::path folder_;
   NightReport night_;
   std::optional<NightReport> before_;

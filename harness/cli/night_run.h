@@ -1,22 +1,18 @@
 // night_run: one night on a real cluster: the runs that are due, one after the other.
 #pragma once
 
-#include <filesystem>
 #include <stop_token>
 #include <vector>
 
-#include "harness/cluster/cluster.h"
-#include "harness/run/runner.h"
+#include "harness/cli/one_run.h"
 #include "reports/analysis/night/night.h"
 
 namespace ernstfall::cli {
 
-struct NightSettings {
-  std::filesystem::path runs = "runs";
-  std::filesystem::path metrics;  // folder of the node exporter; empty: nothing is written
+struct NightSettings : RunRequest {
+  std::string metrics;  // folder of the node exporter; empty: nothing is written
   NightBudget budget;
-  Nanos dead_man = kDeadManDefault;
-  Language language = Language::english;  // of the reports
+  bool on_twin = false;
 };
 
 // Until the hours end in which the cluster allows runs; none: they never end.

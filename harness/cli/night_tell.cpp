@@ -10,7 +10,6 @@
 #include "harness/notify/notify.h"
 #include "reports/analysis/night/tell.h"
 #include "reports/pages/night_words.h"
-#include "reports/render.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -67,7 +66,7 @@ std::vector<std::size_t> tell_all(const Cluster& cluster, const std::vector<std:
   for (std::size_t i = 0; i < whom.size(); ++i) {
     if (told[i]) continue;
     missed.push_back(whom[i]);
-    fmt::print(stderr, "!  {} was not told: {}\n", names[whom[i]], to_string(told[i].error()));
+    fmt::print(stderr, "!  could not notify {}: {}\n", names[whom[i]], to_string(told[i].error()));
   }
   return missed;
 }

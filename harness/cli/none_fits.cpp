@@ -47,9 +47,8 @@ Error none_fits(const Cluster& cluster, const std::vector<Scenario>& fitting,
             {}};
   const fs::path folder = scenario_folder(cluster, scenarios);
   const std::vector<Objection> all = objections(cluster, folder);
-  const auto nearest = std::min_element(
-      all.begin(), all.end(),
-      [](const Objection& one, const Objection& other) { return one.rank() < other.rank(); });
+  const auto nearest = std::ranges::min_element(
+      all, [](const Objection& one, const Objection& other) { return one.rank() < other.rank(); });
   std::string why;
   if (nearest != all.end())
     why = fmt::format("; {} comes nearest: {}", nearest->scenario, nearest->why);

@@ -4,16 +4,12 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <map>
-#include <memory>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
 #include "harness/cli/base/console_progress.h"
+#include "harness/cli/base/scenario_check.h"
+#include "harness/cli/check_cluster_file.h"
 #include "harness/core/files.h"
-#include "harness/lint/gather.h"
-#include "reports/lint_report.h"
-#include "reports/render.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -21,37 +17,51 @@ namespace {
 // Something was left on a node, or the copies are not whole: a run says that it is so, and `check` why.
 bool is_worse_than_before(const RunReport& report) {
   return report.verdict == RunVerdict::dirty ||
-         std::any_of(report.checks.begin(), report.checks.end(), [](const CheckResult& check) {
+         std::ranges::any_of(report.checks, [](const CheckResult& check) {
            return check.name == kConverged.name && check.verdict == Verdict::fail;
          });
 }
 
-Result<LintReport> ask_check(const Cluster& cluster, const std::stop_token& stop) {
-  std::map<std::string, std::unique_ptr<Remote>> remotes;
-  for (const Node& node : cluster.nodes) {
-    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh));
-  }
-  return check_cluster_now(
-      cluster, [&remotes](const std::string& node) { return remotes.at(node).get(); }, {}, stop);
-}
-
 }  // namespace
 
-Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario, const OneRun& settings,
-                         const std::stop_token& stop) {
-  const RunOptions options = run_options(settings.runs, settings.dead_man, settings.seed);
+RunOptions RunRequest::options() const {
+  RunOptions made = run_options(runs, dead_man, seed);
+  made.dry_run = dry_run;
+  return made;
+}
+
+Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request) {
+  if (!cluster) return cluster;
+  ERNSTFALL_CHECK(check_cluster(*cluster));
+  ERNSTFALL_CHECK(confirm_destruction(*cluster, request.consent));
+  return cluster;
+}
+
+Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
+                              const RunRequest& request, const std::stop_token& stop) {
+  RunOptions options = request.options();
+  options.dry_run = true;
   const auto progress = make_console_progress();
   ERNSTFALL_TRY(const RunOutcome outcome,
                 run_scenario(cluster, scenario, options, *progress, stop));
+  return outcome.plan_text;
+}
+
+Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
+                         const RunRequest& request, const std::stop_token& stop) {
+  const auto progress = make_console_progress();
+  ERNSTFALL_TRY(const RunOutcome outcome,
+                run_scenario(cluster, scenario, request.options(), *progress, stop));
   progress->phase("report", outcome.folder.string());
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
-  ERNSTFALL_CHECK(write_reports(outcome.folder, loaded.report, loaded.history, settings.language));
+  ERNSTFALL_CHECK(
+      write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
   MadeRun made{outcome.folder, std::move(loaded)};
   if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
   progress->phase("check", "what is wrong with the cluster now");
-  if (auto found = ask_check(cluster, stop)) {
-    ERNSTFALL_CHECK(
-        write_file_atomic(made.folder / "check.html", render_lint_html(*found, settings.language)));
+  if (auto found = check_until_fit(cluster, {}, {}, stop)) {
+    ERNSTFALL_CHECK(write_file_atomic(made.folder / "check.html",
+                                      render(*found, {Format::html, request.output.language})));
     made.found = std::move(*found);
   } else {
     progress->warn("check: " + to_string(found.error()));

@@ -1,4 +1,4 @@
-// one_run: a scenario run once, its reports written, and its verdict said. Every command that makes runs does it here.
+// one_run: what every command that makes runs needs: a request, a vetted cluster, and one run.
 #pragma once
 
 #include <cstdint>
@@ -6,19 +6,32 @@
 #include <optional>
 #include <stop_token>
 
-#include "harness/lang/language.h"
+#include "harness/cli/base/cluster_option.h"
+#include "harness/cli/output.h"
 #include "harness/lint/lint.h"
 #include "harness/run/runner.h"
 #include "reports/analysis/archive/load.h"
 
 namespace ernstfall::cli {
 
-struct OneRun {
-  std::filesystem::path runs = "runs";
-  std::optional<std::uint64_t> seed = {};  // none: by chance
+struct RunRequest {
+  ClusterOption cluster;
+  Consent consent;
+  std::string runs = "runs";
+  std::string scenarios;              // folder; empty: see scenario_folder()
+  std::optional<std::uint64_t> seed;  // none: random
   Nanos dead_man = kDeadManDefault;
-  Language language = Language::english;  // of the reports
+  bool dry_run = false;
+  Output output;
+
+  RunOptions options() const;
 };
+
+// Checks the cluster file, and records in it which destructive faults the user has allowed.
+Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request);
+// The commands that a run would send. Only reads the nodes.
+Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
+                              const RunRequest& request, const std::stop_token& stop);
 
 // The run as it was read back from its folder.
 struct MadeRun {
@@ -27,7 +40,7 @@ struct MadeRun {
   // What `check` finds in a cluster that is not as it was: also check.html in the folder. None: it was not asked.
   std::optional<LintReport> found = {};
 };
-Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario, const OneRun& settings,
-                         const std::stop_token& stop);
+Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
+                         const RunRequest& request, const std::stop_token& stop);
 
 }  // namespace ernstfall::cli

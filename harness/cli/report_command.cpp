@@ -1,90 +1,86 @@
 // report_command: `ernstfall report RUN...` renders a run again, or many on one page; `ernstfall
 // recheck RUN` recomputes its verdict from the raw history and says what differs from the stored
 // result.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
-#include <memory>
-#include <nlohmann/json.hpp>
-
-#include "harness/cli/base/command.h"
-#include "harness/cli/base/terminal.h"
-#include "harness/cli/overview_report.h"
+#include "harness/cli/options.h"
 #include "harness/core/files.h"
-#include "harness/core/installed.h"
-#include "harness/lang/messages.h"
+#include "harness/core/json.h"
 #include "reports/analysis/archive/load.h"
 #include "reports/analysis/compare/compare_results.h"
+#include "reports/analysis/overview/overview.h"
 #include "reports/analysis/suite/suite_report.h"
-#include "reports/render.h"
 
 namespace ernstfall::cli {
 namespace {
 
-constexpr std::uint64_t kMaxResultBytes = 64ULL << 20U;
+namespace fs = std::filesystem;
 
-Result<std::filesystem::path> run_folder_of(const std::string& run) {
+struct ReportArguments {
+  std::vector<std::string> runs = {"runs/latest"};
+  std::string folder;  // for an overview
+  Output output;       // without a format, the files are written as well
+};
+
+struct RecheckArguments {
+  std::string run = "runs/latest";
+  bool json = false;
+};
+
+Result<fs::path> run_folder_of(const std::string& run) {
   std::error_code ec;
-  const auto folder = std::filesystem::canonical(run, ec);
+  const auto folder = fs::canonical(run, ec);
   if (ec) return fail_at(Errc::usage, run, "no such run folder");
   return folder;
 }
 
-std::string render(const LoadedRun& run, const std::string& format, Language language) {
-  if (format == "json") return render_json(run.report) + "\n";
-  if (format == "md") return render_markdown(run.report, language);
-  if (format == "junit") return render_junit(run.report);
-  if (format == "html") return render_html(run.report, run.history, language);
-  return as_usable_here(render_console(run.report, colour_on_stdout(), language));
-}
-
-Result<ExitCode> report_suite(const std::filesystem::path& folder, const std::string& format,
-                              Language language) {
-  ERNSTFALL_TRY(const SuiteReport suite, load_suite(folder, catalogue()));
-  if (format == "junit") return fail(Errc::usage, "--format junit: of single runs only");
-  if (format == "json") fmt::print("{}\n", render_suite_json(suite));
-  if (format == "md") fmt::print("{}", render_suite_markdown(suite, language));
-  if (format == "html") fmt::print("{}", render_suite_html(suite, language));
-  if (!format.empty() && format != "console") return ExitCode::pass;
-  if (format.empty()) ERNSTFALL_CHECK(write_suite_reports(folder, suite, language));
-  fmt::print("{}", render_suite_console(suite, colour_on_stdout(), language));
-  if (format.empty())
-    fmt::print("\n{}\n",
-               say(language, Msg::rr_report_at, suite_html_path(folder, suite.kind).string()));
-  return ExitCode::pass;
-}
-
-// Without a format the files of the run folder are written again, and the first screen is shown.
-Result<ExitCode> report(const std::string& name, const std::string& format,
-                        const std::string& code) {
-  ERNSTFALL_TRY(const Language language, parse_language(code));
-  ERNSTFALL_TRY(const std::filesystem::path folder, run_folder_of(name));
-  if (is_suite_folder(folder)) return report_suite(folder, format, language);
-  ERNSTFALL_TRY(const LoadedRun run, load_run(folder, catalogue()));
-  if (!format.empty()) {
-    fmt::print("{}", render(run, format, language));
-  } else {
-    ERNSTFALL_CHECK(write_reports(folder, run.report, run.history, language));
-    fmt::print("{}\n{}\n", render(run, "console", language),
-               say(language, Msg::rr_report_at, (folder / "report.html").string()));
+template <typename Report>
+Status report_many(const Report& report, const fs::path& folder, const std::string& stem,
+                   const Output& output) {
+  if (output.format == "junit") return fail(Errc::usage, "--format junit: only for a single run");
+  fs::path page;
+  if (output.format.empty()) {
+    ERNSTFALL_TRY(page, write_report(folder, stem, report, output.language));
   }
-  return ExitCode::pass;
+  output.print(report);
+  if (!page.empty()) output.print_path(page);
+  return {};
 }
 
-Result<ExitCode> report_any(const OverviewArguments& arguments) {
-  if (means_overview(arguments.runs)) return report_overview(arguments);
-  // Refused, and not ignored.
-  if (!arguments.output.empty())
-    return fail(Errc::usage, "--output: of several runs; the files of one are in its folder");
-  return report(arguments.runs.front(), arguments.format, arguments.language);
+Status report_run(const fs::path& folder, const Output& output) {
+  ERNSTFALL_TRY(const LoadedRun run, load_run(folder, catalogue()));
+  if (output.format.empty())
+    ERNSTFALL_CHECK(write_reports(folder, run.report, run.history, output.language));
+  if (output.format == "junit")
+    fmt::print("{}", render_junit(run.report));
+  else
+    output.print(run.report, &run.history);
+  if (output.format.empty()) output.print_path(folder / "report.html");
+  return {};
 }
 
-Result<ExitCode> recheck(const std::string& name, bool json) {
-  ERNSTFALL_TRY(const std::filesystem::path folder, run_folder_of(name));
+Status report(const ReportArguments& arguments) {
+  const std::vector<fs::path> paths(arguments.runs.begin(), arguments.runs.end());
+  if (paths.size() > 1 || is_folder_of_runs(paths.front())) {
+    ERNSTFALL_TRY(const OverviewInput input, read_overview(paths, catalogue()));
+    fs::path folder = arguments.folder;
+    if (folder.empty()) folder = paths.size() == 1 ? paths.front() : "overview";
+    return report_many(overview_of(input, catalogue()), folder, "overview", arguments.output);
+  }
+  if (!arguments.folder.empty())
+    return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");
+  ERNSTFALL_TRY(const fs::path folder, run_folder_of(paths.front()));
+  if (!is_suite_folder(folder)) return report_run(folder, arguments.output);
+  ERNSTFALL_TRY(const SuiteReport suite, load_suite(folder, catalogue()));
+  return report_many(suite, folder, suite.file_stem(), arguments.output);
+}
+
+Result<ExitCode> recheck(const RecheckArguments& arguments) {
+  const auto& [name, json] = arguments;
+  ERNSTFALL_TRY(const fs::path folder, run_folder_of(name));
   if (is_suite_folder(folder))
     return fail_at(Errc::usage, name, "a suite: recheck its runs, or render it with `report`");
   ERNSTFALL_TRY(const RunReport now, load_report(folder, catalogue()));
-  const auto stored = read_file(folder / "result.json", kMaxResultBytes);
+  const auto stored = read_file(folder / "result.json");
   std::vector<std::string> differences;
   if (stored)
     differences = compare_results(*stored, render_json(now));
@@ -98,9 +94,9 @@ Result<ExitCode> recheck(const std::string& name, bool json) {
                                   {"same", differences.empty()},
                                   {"differences", differences},
                                   {"result", nlohmann::json::parse(render_json(now))}};
-    fmt::print("{}\n", document.dump(2, ' ', false, nlohmann::json::error_handler_t::replace));
+    fmt::print("{}\n", dump_json(document, 2));
   } else {
-    fmt::print("{}", as_usable_here(render_console(now, colour_on_stdout())));
+    Output().print(now);
     fmt::print("\n{}\n", differences.empty()
                              ? "recomputed from the history: the same as the stored result"
                              : "recomputed from the history, these differ:");
@@ -109,46 +105,28 @@ Result<ExitCode> recheck(const std::string& name, bool json) {
   return exit_code_for(now.verdict);
 }
 
-template <typename Fn>
-void finish(Context& context, const Fn& command) {
-  const Result<ExitCode> code = command();
-  if (!code) return report_error(context, code.error());
-  context.exit_code = *code;
-}
-
 }  // namespace
 
 void add_report(CLI::App& app, Context& context) {
-  auto options = std::make_shared<OverviewArguments>();
-  options->runs = {"runs/latest"};
-  CLI::App* show = app.add_subcommand(
-      "report", "render the report of a run again, from its history; of several runs an overview");
-  show->add_option("run", options->runs,
-                   "run folder, or folder of a suite; an overview: folder of runs, or several")
+  const auto [command, options] = add_command<ReportArguments>(
+      app, context, "report", report,
+      "rebuild the report of a run or suite, or an overview of several");
+  command
+      ->add_option("run", options->runs,
+                   "a run or suite; for an overview, several runs or their folder")
       ->capture_default_str();
-  show->add_option("--format", options->format,
-                   "print this to stdout instead of writing the report's files")
+  command
+      ->add_option("--format", options->output.format, "print this format instead of writing files")
       ->check(CLI::IsMember({"console", "json", "md", "html", "junit"}));
-  show->add_option("--lang", options->language, "language of the report: en or de")
-      ->capture_default_str();
-  show->add_option(
-      "--output", options->output,
-      "folder for overview.html, overview.md and overview.json (default: the folder of "
-      "runs; with several: overview)");
-  show->callback([options, &context] { finish(context, [&] { return report_any(*options); }); });
+  add_language_option(*command, options->output.language);
+  command->add_option("--output", options->folder,
+                      "folder for an overview (default: the folder of runs; if several, overview)");
 
-  struct RecheckOptions {
-    std::string run = "runs/latest";
-    bool json = false;
-  };
-  auto again = std::make_shared<RecheckOptions>();
-  CLI::App* judge = app.add_subcommand(
-      "recheck",
-      "recompute the verdict of a run from its raw history, and compare; exits as the run did");
-  judge->add_option("run", again->run, "run folder")->capture_default_str();
-  judge->add_flag("--json", again->json, "one JSON document on stdout");
-  judge->callback(
-      [again, &context] { finish(context, [&] { return recheck(again->run, again->json); }); });
+  const auto [again, what] =
+      add_command<RecheckArguments>(app, context, "recheck", recheck,
+                                    "recompute a run's result and compare it with the stored one");
+  again->add_option("run", what->run, "run folder")->capture_default_str();
+  add_json_option(*again, what->json);
 }
 
 }  // namespace ernstfall::cli

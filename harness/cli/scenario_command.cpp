@@ -1,18 +1,14 @@
 // scenario_command: `ernstfall scenario new`: a few answers become a commented scenario file for a
 // cluster.
-#include <fmt/core.h>
 #include <unistd.h>
 
-#include <CLI/CLI.hpp>
 #include <filesystem>
 #include <iostream>
-#include <memory>
 
-#include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/new_file.h"
 #include "harness/cli/one_fault.h"
+#include "harness/cli/options.h"
 #include "harness/core/text.h"
 #include "harness/faults/fault.h"
 
@@ -45,7 +41,7 @@ Status ask_for_fault(FaultOptions& fault) {
   for (std::size_t i = 0; i < usual.size(); ++i)
     fmt::print(stderr, "  {}  {}\n", i + 1, usual[i]->in_plain_words);
   ERNSTFALL_TRY(const std::string answer,
-                ask("What happens? A number, or a name of `ernstfall list faults`", "1"));
+                ask("What happens? A number, or a name from `ernstfall list faults`", "1"));
   const std::size_t number = answer.size() == 1 ? static_cast<std::size_t>(answer[0] - '1') : 99;
   fault.fault = number < usual.size() ? usual[number]->name : answer;
   const FaultType* type = find_fault(fault.fault);
@@ -61,7 +57,7 @@ Status ask_for_fault(FaultOptions& fault) {
   }
   if (more.empty()) return {};
   ERNSTFALL_TRY(const std::string given,
-                ask("Anything else, as NAME=VALUE? It knows " + join(more, ", "), ""));
+                ask("Anything else, as NAME=VALUE? Available: " + join(more, ", "), ""));
   for (const std::string& pair : split(given, ' '))
     if (!pair.empty()) fault.with.push_back(pair);
   return {};
@@ -85,7 +81,7 @@ Status ask_what_is_missing(NewScenario& wanted, const Cluster& cluster) {
 
 // JSON's texts, lists and mappings are YAML's.
 std::string as_yaml(const nlohmann::ordered_json& value) {
-  return value.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  return dump_json(value);
 }
 
 std::string scenario_text(const NewScenario& wanted, const nlohmann::ordered_json& fault,
@@ -105,19 +101,19 @@ effect: users are served again within {}
 # `nightly` makes it a part of `ernstfall night`.
 tags: [own]
 
-baseline: 10s      # the service has to be well for so long before anything is broken
+baseline: 10s      # the service must be healthy for this long before anything is broken
 stable: 5s         # and afterwards, to count as recovered
 settle_max: 10min  # until every replica has all data again
 
 faults:
   - {}
 
-# Who is asked all the time, as users would.
+# Requests that are sent throughout the run, as users would send them.
 probes:
 {}  - {{probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}}
 {}
 expect:
-  rto_max: {}  # users may be cut off for so long
+  rto_max: {}  # users may be cut off for this long
 {})",
       as_yaml(wanted.title), as_yaml(wanted.title), wanted.allowed, as_yaml(fault), probes,
       has_user ? "\n# Every write that the service acknowledged is looked for at the end.\nload:\n"
@@ -168,24 +164,19 @@ Status make(NewScenario wanted) {
 }  // namespace
 
 void add_scenario(CLI::App& app, Context& context) {
-  auto wanted = std::make_shared<NewScenario>();
-  CLI::App* scenario = app.add_subcommand("scenario", "write scenarios of your own");
+  CLI::App* scenario = app.add_subcommand("scenario", "write your own scenarios");
   scenario->require_subcommand(1);
-  CLI::App* command = scenario->add_subcommand(
-      "new", "a commented file for this cluster; asks for what the options leave open");
-  add_cluster_options(*command, wanted->cluster);
-  command->add_option("--fault", wanted->fault.fault, "what happens: ernstfall list faults");
-  command->add_option("--on", wanted->fault.on, "node, or role:ROLE");
-  command->add_option("--with", wanted->fault.with,
-                      "a parameter of the fault, NAME=VALUE; repeatable");
-  command->add_option("--hold", wanted->fault.hold, "how long it stays (default: 30s)");
-  command->add_option("--rto-max", wanted->allowed,
-                      "for how long users may be cut off (default: 60s)");
-  command->add_option("--title", wanted->title, "default: fault and node");
-  command->add_option("--output", wanted->output, "default: scenarios/TITLE.yaml");
-  command->callback([wanted, &context] {
-    if (const Status made = make(*wanted); !made) report_error(context, made.error());
-  });
+  const auto [command, options] =
+      add_command<NewScenario>(*scenario, context, "new", make,
+                               "write a commented scenario file, asking for missing options");
+  add_cluster_options(*command, options->cluster);
+  command->add_option("--fault", options->fault.fault, "see `ernstfall list faults`");
+  command->add_option("--on", options->fault.on, "node, or role:ROLE");
+  command->add_option("--with", options->fault.with, "fault parameter, NAME=VALUE; repeatable");
+  command->add_option("--hold", options->fault.hold, "how long the fault lasts (default: 30s)");
+  command->add_option("--rto-max", options->allowed, "longest acceptable outage (default: 60s)");
+  command->add_option("--title", options->title, "default: fault and node");
+  command->add_option("--output", options->output, "default: scenarios/TITLE.yaml");
 }
 
 }  // namespace ernstfall::cli

@@ -2,9 +2,7 @@
 #include "harness/cli/suite_run.h"
 
 #include <fmt/core.h>
-#include <unistd.h>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
 #include "harness/cli/base/console_progress.h"
 #include "harness/core/installed.h"
@@ -13,10 +11,8 @@
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
 #include "harness/suite/suite.h"
-#include "reports/analysis/archive/load.h"
 #include "reports/analysis/suite/suite_report.h"
 #include "reports/analysis/suite/trial.h"
-#include "reports/render.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -68,49 +64,48 @@ Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
   return run;
 }
 
-Status write_suite(const fs::path& folder, Language language) {
+Result<fs::path> write_suite(const fs::path& folder, Language language) {
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
-  return write_suite_reports(folder, report, language);
+  return write_report(folder, report.file_stem(), report, language);
+}
+
+Status check_may_begin(const Cluster& cluster, const fs::path& runs) {
+  ERNSTFALL_CHECK(check_nobody_runs(cluster));
+  const std::string owed = find_unhealed_run(runs, cluster.name);
+  if (owed.empty()) return {};
+  return fail_at(Errc::refused, owed, "this run still owes an undo; first: ernstfall heal {}",
+                 shell_quote_word(owed));
 }
 
 Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenario& scenario,
-                    const SuiteSettings& settings, const std::stop_token& stop) {
+                    std::uint64_t seed, const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto lock, FileLock::try_lock(folder / "lock"));
   if (!lock)
-    return fail_at(Errc::refused, folder.string(), "somebody else is at work on this suite");
-  ERNSTFALL_CHECK(check_nobody_runs(cluster));
-  if (const std::string owed = find_unhealed_run(folder, cluster.name); !owed.empty())
-    return fail_at(Errc::refused, owed, "this run still owes an undo; first: ernstfall heal {}",
-                   shell_quote_word(owed));
+    return fail_at(Errc::refused, folder.string(), "another process is running this suite");
+  ERNSTFALL_CHECK(check_may_begin(cluster, folder));
   ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
   fmt::print(stderr, "{}\n{}\n", folder.string(), cost);
-  const RunOptions options = run_options(folder, settings.dead_man, settings.seed);
+  const RunOptions options = run_options(folder, request.dead_man, seed);
   const Threshold* threshold = scenario.threshold ? &*scenario.threshold : nullptr;
   SuiteHooks hooks;
   hooks.run = [&](const Scenario& once, const SuiteStep&) {
-    return run_in_suite(cluster, once, threshold, options, settings.language, stop);
+    return run_in_suite(cluster, once, threshold, options, request.output.language, stop);
   };
   hooks.clear = [&folder] {
     const auto report = load_suite(folder, catalogue());
     return report ? clear_answer(*report) : std::string();
   };
   hooks.say = [](const std::string& text) { fmt::print(stderr, "-- {}\n", text); };
-  hooks.after_run = [&folder, &settings] {
-    if (const auto written = write_suite(folder, settings.language); !written)
-      fmt::print(stderr, "!  {}\n", to_string(written.error()));
-  };
+  hooks.after_run = [&folder, &request] { warn_on(write_suite(folder, request.output.language)); };
   ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
-  ERNSTFALL_CHECK(write_suite_reports(folder, report, settings.language));
+  ERNSTFALL_TRY(const fs::path page,
+                write_report(folder, report.file_stem(), report, request.output.language));
   if (state.end == kSuiteStopped)
-    fmt::print(stderr, "goes on with: {}\n",
+    fmt::print(stderr, "to continue: {}\n",
                as_usable_here("ernstfall run --resume " + shell_quote_word(folder.string())));
-  if (settings.json)
-    fmt::print("{}\n", render_suite_json(report));
-  else
-    fmt::print(
-        "{}\n{}\n", render_suite_console(report, ::isatty(STDOUT_FILENO) == 1, settings.language),
-        say(settings.language, Msg::rr_report_at, suite_html_path(folder, report.kind).string()));
+  request.output.print(report);
+  request.output.print_path(page);
   return exit_code_for(report);
 }
 
@@ -123,35 +118,20 @@ Result<Scenario> scenario_of_suite(const fs::path& folder) {
   return scenario;
 }
 
-Result<ExitCode> plan_suite(const Cluster& cluster, const Scenario& scenario,
-                            const SuiteSettings& settings, const std::stop_token& stop) {
-  ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
-  RunOptions options = run_options(settings.runs, settings.dead_man, settings.seed);
-  options.dry_run = true;
-  const auto progress = make_console_progress();
-  ERNSTFALL_TRY(const RunOutcome outcome,
-                run_scenario(cluster, scenario_once(scenario), options, *progress, stop));
-  fmt::print("{}; the first one:\n{}", cost, outcome.plan_text);
-  return ExitCode::pass;
-}
-
 Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
-                             const SuiteSettings& settings, const std::stop_token& stop) {
-  ERNSTFALL_CHECK(check_nobody_runs(cluster));
-  if (const std::string owed = find_unhealed_run(settings.runs, cluster.name); !owed.empty())
-    return fail_at(Errc::refused, owed, "this run still owes an undo; first: ernstfall heal {}",
-                   shell_quote_word(owed));
-  ERNSTFALL_TRY(const fs::path folder, create_suite_folder(settings.runs, cluster, scenario,
-                                                           settings.seed, ERNSTFALL_VERSION));
-  return go(folder, cluster, scenario, settings, stop);
+                             const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(check_may_begin(cluster, request.runs));
+  const std::uint64_t seed = request.options().seed;
+  ERNSTFALL_TRY(const fs::path folder,
+                create_suite_folder(request.runs, cluster, scenario, seed, ERNSTFALL_VERSION));
+  return go(folder, cluster, scenario, seed, request, stop);
 }
 
 Result<ExitCode> resume_suite(const fs::path& folder, const Cluster& cluster,
-                              SuiteSettings settings, const std::stop_token& stop) {
+                              const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(const Scenario scenario, scenario_of_suite(folder));
   ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
-  settings.seed = state.seed;
-  return go(folder, cluster, scenario, settings, stop);
+  return go(folder, cluster, scenario, state.seed, request, stop);
 }
 
 }  // namespace ernstfall::cli

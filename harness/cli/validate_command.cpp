@@ -1,17 +1,15 @@
 // validate_command: `ernstfall validate FILE...` says what is wrong in cluster, scenario and
 // topology files, and `ernstfall schema KIND` prints which keys they have. Neither reaches or
 // changes anything.
-#include <fmt/core.h>
 
-#include <CLI/CLI.hpp>
 #include <memory>
-#include <nlohmann/json.hpp>
 
 #include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/none_fits.h"
+#include "harness/cli/options.h"
 #include "harness/cluster/keys.h"
+#include "harness/core/json.h"
 #include "harness/inject/power.h"
 #include "harness/lint/lint.h"
 #include "lab/lab.h"
@@ -27,7 +25,7 @@ struct ValidateOptions {
   bool json = false;
 };
 
-struct Finding {
+struct FileFinding {
   std::string file;
   std::string kind;
   Status status;
@@ -49,18 +47,17 @@ Status examine_scenario(const std::string& file, const Cluster* cluster) {
   return {};
 }
 
-Status examine_cluster(Finding& finding) {
+Status examine_cluster(FileFinding& finding) {
   ERNSTFALL_TRY(finding.cluster, load_cluster(finding.file));
   ERNSTFALL_CHECK(check_ignored_rules(*finding.cluster));
   // The owner's own scenarios may lie anywhere.
-  if (const Status known = check_accepted_scenarios(*finding.cluster, {}); !known)
-    fmt::print(stderr, "!  {}\n", to_string(known.error()));
+  warn_on(check_accepted_scenarios(*finding.cluster, {}));
   return check_cluster(*finding.cluster);
 }
 
 // The cluster that scenarios must fit: the one that was named, else the only one among the files.
 Result<std::optional<Cluster>> cluster_to_fit(const ValidateOptions& options,
-                                              const std::vector<Finding>& findings) {
+                                              const std::vector<FileFinding>& findings) {
   std::string file = options.cluster.file;
   if (!options.cluster.lab.empty()) {
     ERNSTFALL_TRY(const std::filesystem::path path, lab_cluster_file(options.cluster.lab));
@@ -71,7 +68,7 @@ Result<std::optional<Cluster>> cluster_to_fit(const ValidateOptions& options,
     return std::optional(std::move(cluster));
   }
   std::optional<Cluster> only;
-  for (const Finding& finding : findings) {
+  for (const FileFinding& finding : findings) {
     if (!finding.cluster) continue;
     if (only) return std::optional<Cluster>();
     only = finding.cluster;
@@ -79,8 +76,8 @@ Result<std::optional<Cluster>> cluster_to_fit(const ValidateOptions& options,
   return only;
 }
 
-Finding examine(const std::string& file, const std::string& as) {
-  Finding finding{file, as, {}};
+FileFinding examine(const std::string& file, const std::string& as) {
+  FileFinding finding{file, as, {}};
   if (finding.kind.empty()) {
     auto kind = kind_of(file);
     if (kind)
@@ -102,9 +99,9 @@ nlohmann::ordered_json power_kinds(const Cluster& cluster) {
   return kinds;
 }
 
-void print_json(const std::vector<Finding>& findings) {
+void print_json(const std::vector<FileFinding>& findings) {
   nlohmann::ordered_json files = nlohmann::ordered_json::array();
-  for (const Finding& finding : findings) {
+  for (const FileFinding& finding : findings) {
     files.push_back(
         {{"file", finding.file},
          {"kind", finding.kind.empty() ? "unknown" : finding.kind},
@@ -114,8 +111,7 @@ void print_json(const std::vector<Finding>& findings) {
     if (finding.cluster) files.back()["power"] = power_kinds(*finding.cluster);
   }
   const nlohmann::ordered_json document{{"schema_version", 1}, {"files", files}};
-  fmt::print("{}\n",
-             document.dump(2, ' ', false, nlohmann::ordered_json::error_handler_t::replace));
+  fmt::print("{}\n", dump_json(document, 2));
 }
 
 // One line per node: who could cut its power is what an owner wants to see before a run.
@@ -126,24 +122,24 @@ void print_power(const Cluster& cluster) {
   }
 }
 
-void validate(const ValidateOptions& options, Context& context) {
-  std::vector<Finding> findings;
+Result<ExitCode> validate(const ValidateOptions& options) {
+  ExitCode code = ExitCode::pass;
+  std::vector<FileFinding> findings;
   for (const std::string& file : options.files) {
     std::error_code ec;
     // The name of a scenario will do.
     const auto named = std::filesystem::exists(file, ec) ? file : find_scenario(file);
     findings.push_back(examine(named ? named->string() : file, options.as));
   }
-  const auto fit = cluster_to_fit(options, findings);
-  if (!fit) return report_error(context, fit.error());
-  const Cluster* cluster = fit && fit->has_value() ? &**fit : nullptr;
-  for (Finding& finding : findings)
+  ERNSTFALL_TRY(const auto fit, cluster_to_fit(options, findings));
+  const Cluster* cluster = fit ? &*fit : nullptr;
+  for (FileFinding& finding : findings)
     if (finding.kind == "scenario") finding.status = examine_scenario(finding.file, cluster);
-  for (const Finding& finding : findings) {
+  for (const FileFinding& finding : findings) {
     if (!finding.status) {
       // Problems are the result here: on stdout, as compilers' messages that editors understand.
       if (!options.json) fmt::print("{}\n", as_usable_here(to_string(finding.status.error())));
-      context.exit_code = exit_code_for(finding.status.error());
+      code = exit_code_for(finding.status.error());
     } else if (!options.json) {
       fmt::print("{}: a valid {}\n", finding.file,
                  finding.kind == "topology" ? finding.kind : finding.kind + " file");
@@ -151,6 +147,7 @@ void validate(const ValidateOptions& options, Context& context) {
     }
   }
   if (options.json) print_json(findings);
+  return code;
 }
 
 struct SchemaOptions {
@@ -168,25 +165,23 @@ std::string schema_text(const SchemaOptions& options) {
 }  // namespace
 
 void add_validate(CLI::App& app, Context& context) {
-  auto options = std::make_shared<ValidateOptions>();
-  CLI::App* command = app.add_subcommand(
-      "validate", "check cluster, scenario and topology files; reaches and changes nothing");
+  const auto [command, options] = add_command<ValidateOptions>(
+      app, context, "validate", validate, "check cluster, scenario and topology files (offline)");
   command->add_option("files", options->files, "files")->required();
   auto* cluster = command->add_option("--cluster", options->cluster.file,
                                       "cluster file that the scenarios must fit");
-  command->add_option("--lab", options->cluster.lab, "the same: a lab, by name")->excludes(cluster);
-  command->add_option("--as", options->as, "what the files should be (default: by their keys)")
+  command->add_option("--lab", options->cluster.lab, "or a lab, by name")->excludes(cluster);
+  command->add_option("--as", options->as, "kind of file (default: detected from its keys)")
       ->check(CLI::IsMember({"cluster", "scenario", "topology"}));
-  command->add_flag("--json", options->json, "one JSON document on stdout");
-  command->callback([options, &context] { validate(*options, context); });
+  add_json_option(*command, options->json);
 
   auto schema = std::make_shared<SchemaOptions>();
-  CLI::App* print = app.add_subcommand("schema", "print which keys a kind of file has");
+  CLI::App* print = app.add_subcommand("schema", "print the keys of a file format");
   print->add_option("kind", schema->kind, "scenario, cluster or topology")
       ->required()
       ->check(CLI::IsMember({"scenario", "cluster", "topology"}));
   print->add_flag("--markdown", schema->markdown,
-                  "the tables of its reference page (default: JSON Schema, draft 2020-12)");
+                  "print Markdown tables (default: JSON Schema, draft 2020-12)");
   print->callback([schema] { fmt::print("{}", schema_text(*schema)); });
 }
 

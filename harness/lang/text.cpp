@@ -57,4 +57,18 @@ Text sentences(const Text& first, const Text& second) {
   return {Msg::two_sentences, {inner(first), inner(second)}};
 }
 
+Text sentences(const std::vector<Text>& all) {
+  Text text;
+  for (const Text& one : all) text = sentences(text, one);
+  return text;
+}
+
+Text labelled(const Text& label, const Text& text) {
+  return {Msg::labelled, {inner(label), inner(text)}};
+}
+
+Text with_note(const Text& text, const Text& note) {
+  return note.empty() ? text : Text(Msg::with_note, {inner(text), inner(note)});
+}
+
 }  // namespace ernstfall

@@ -64,6 +64,11 @@ struct Text {
   Text(const char* verbatim);       // NOLINT
   Text(std::string_view verbatim);  // NOLINT
 
+  // A number or a time on its own.
+  template <typename Value>
+  requires std::is_aggregate_v<Value> && std::convertible_to<Value, TextValue> Text(Value value)
+      : values{TextValue(std::move(value))} {}  // NOLINT
+
   bool empty() const;
   std::string english() const;
   explicit operator std::string() const { return english(); }
@@ -87,6 +92,9 @@ TextValue inner(Text text);
 // "{0}; {1}" and "{0} {1}"; one alone where the other is empty.
 Text clauses(const Text& first, const Text& second);
 Text sentences(const Text& first, const Text& second);
+Text sentences(const std::vector<Text>& all);
+Text labelled(const Text& label, const Text& text);  // "label: text"
+Text with_note(const Text& text, const Text& note);  // "text (note)", or the text alone
 
 inline DurationValue duration_value(Nanos duration) {
   return {static_cast<double>(duration.count()) / 1e6};

@@ -30,8 +30,8 @@ double normal_quantile(double p) {
 std::vector<std::size_t> double_midranks(const std::vector<double>& values) {
   std::vector<std::size_t> order(values.size());
   std::iota(order.begin(), order.end(), 0U);
-  std::sort(order.begin(), order.end(),
-            [&values](std::size_t a, std::size_t b) { return values[a] < values[b]; });
+  std::ranges::sort(order,
+                    [&values](std::size_t a, std::size_t b) { return values[a] < values[b]; });
   std::vector<std::size_t> ranks(values.size());
   for (std::size_t begin = 0; begin < order.size();) {
     std::size_t end = begin + 1;
@@ -121,7 +121,7 @@ std::vector<double> sorted_differences(const std::vector<Bounds>& base,
       const double d = difference(b, c);
       all.push_back(std::isnan(d) ? 0 : d);  // neither ever ended
     }
-  std::sort(all.begin(), all.end());
+  std::ranges::sort(all);
   return all;
 }
 
@@ -149,7 +149,7 @@ std::optional<double> upper_of(const std::optional<Bounds>& bounds) {
 
 std::optional<double> median(std::vector<double> values) {
   if (values.empty()) return std::nullopt;
-  std::sort(values.begin(), values.end());
+  std::ranges::sort(values);
   return middle_of_sorted(values);
 }
 
@@ -219,8 +219,8 @@ std::optional<Bounds> median_interval(const std::vector<Bounds>& values, double 
     lower.push_back(value.lower);
     upper.push_back(value.upper);
   }
-  std::sort(lower.begin(), lower.end());
-  std::sort(upper.begin(), upper.end());
+  std::ranges::sort(lower);
+  std::ranges::sort(upper);
   return Bounds{lower[left_out - 1], upper[n - left_out]};
 }
 
@@ -264,7 +264,7 @@ std::optional<std::size_t> repeats_to_find(double shift, double spread, double a
 std::vector<double> holm(const std::vector<double>& p) {
   std::vector<std::size_t> order(p.size());
   std::iota(order.begin(), order.end(), 0U);
-  std::sort(order.begin(), order.end(), [&p](std::size_t a, std::size_t b) { return p[a] < p[b]; });
+  std::ranges::sort(order, [&p](std::size_t a, std::size_t b) { return p[a] < p[b]; });
   std::vector<double> adjusted(p.size());
   double least = 0;
   for (std::size_t i = 0; i < order.size(); ++i) {

@@ -1,15 +1,11 @@
 // gate: an upgrade as JSON, schema version 1; docs/how-to/upgrade.md says what stands where.
-#include "reports/gate_report.h"
+#include "reports/analysis/gate/gate.h"
+
 #include "reports/json/parts.h"
-#include "reports/lint_report.h"
-#include "reports/render.h"
 
 namespace ernstfall {
 
-std::string render_gate_json(const GateReport& gate, const LintReport& now) {
-  ReportJson changes = ReportJson::array();
-  for (const SettingChange& change : gate.plan.changes)
-    changes.push_back({{"what", change.what}, {"before", change.before}, {"now", change.now}});
+std::string render_json(const GateReport& gate, const View& /*view*/) {
   ReportJson scenarios = ReportJson::array();
   for (const GateScenario& scenario : gate.plan.scenarios)
     scenarios.push_back(
@@ -19,12 +15,12 @@ std::string render_gate_json(const GateReport& gate, const LintReport& now) {
       {"cluster", gate.cluster},
       {"outcome", gate_outcome_name(gate.outcome)},
       {"repeats", gate.repeats},
-      {"changes", std::move(changes)},
+      {"changes", gate.plan.changes},
       {"scenarios", std::move(scenarios)},
-      {"check", ReportJson::parse(render_lint_json(now))},
-      {"comparison", gate.comparison ? ReportJson::parse(render_comparison_json(*gate.comparison))
-                                     : ReportJson(nullptr)}};
-  return root.dump(2, ' ', false, ReportJson::error_handler_t::replace);
+      {"check", ReportJson::parse(render_json(gate.check))},
+      {"comparison",
+       gate.comparison ? ReportJson::parse(render_json(*gate.comparison)) : ReportJson()}};
+  return dump_json(root, 2);
 }
 
 }  // namespace ernstfall

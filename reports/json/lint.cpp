@@ -1,18 +1,16 @@
 // lint: the findings of `check` as JSON; docs/reference/check.md says what stands where.
-#include <nlohmann/json.hpp>
 
-#include "reports/lint_report.h"
+#include "harness/lint/lint.h"
+
+#include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json json_places(const std::vector<LintPlace>& places, const char* what) {
-  Json all = Json::array();
+ReportJson json_places(const std::vector<LintPlace>& places, const char* what) {
+  ReportJson all = ReportJson::array();
   for (const LintPlace& place : places) {
-    Json one{{"node", place.node.empty() ? Json() : Json(place.node)},
-             {what, place.what.english()}};
+    ReportJson one{{"node", or_null(place.node)}, {what, place.what}};
     if (!place.command.empty()) one["command"] = place.command;
     all.push_back(std::move(one));
   }
@@ -21,38 +19,38 @@ Json json_places(const std::vector<LintPlace>& places, const char* what) {
 
 }  // namespace
 
-std::string render_lint_json(const LintReport& report) {
-  Json rules = Json::array();
+std::string render_json(const LintReport& report, const View& /*view*/) {
+  ReportJson rules = ReportJson::array();
   for (const LintOutcome& outcome : report.outcomes) {
     const LintRule& rule = *outcome.rule;
-    Json one{{"rule", rule.id},
-             {"severity", lint_severity_name(rule.severity)},
-             {"state", lint_state_name(outcome.state)},
-             {"title", say(Language::english, rule.title)},
-             {"why", say(Language::english, rule.why)},
-             {"source", rule.source}};
+    ReportJson one{{"rule", rule.id},
+                   {"severity", lint_severity_name(rule.severity)},
+                   {"state", lint_state_name(outcome.state)},
+                   {"title", say(Language::english, rule.title)},
+                   {"why", say(Language::english, rule.why)},
+                   {"source", rule.source}};
     if (!outcome.found.empty()) one["found"] = json_places(outcome.found, "what");
     if (!outcome.unknown.empty()) one["unknown"] = json_places(outcome.unknown, "why");
     for (const auto& [place, by] : outcome.ignored)
-      one["ignored"].push_back({{"node", place.node.empty() ? Json() : Json(place.node)},
-                                {"what", place.what.english()},
+      one["ignored"].push_back({{"node", or_null(place.node)},
+                                {"what", place.what},
                                 {"until", by.until},
                                 {"reason", by.reason}});
     if (const auto& cost = outcome.measured)
-      one["measured"] = {{"what", cost->what.english()},
+      one["measured"] = {{"what", cost->what},
                          {"scenario", cost->scenario},
                          {"started", cost->started_utc},
                          {"run", cost->folder}};
     rules.push_back(std::move(one));
   }
-  const Json document{{"schema_version", 1},
-                      {"cluster", report.cluster},
-                      {"for_upgrade", report.for_upgrade},
-                      {"verdict", lint_state_name(report.verdict())},
-                      {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
-                      {"nodes", report.nodes},
-                      {"rules", rules}};
-  return document.dump(2, ' ', false, Json::error_handler_t::replace) + "\n";
+  const ReportJson document{{"schema_version", 1},
+                            {"cluster", report.cluster},
+                            {"for_upgrade", report.for_upgrade},
+                            {"verdict", lint_state_name(report.verdict())},
+                            {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
+                            {"nodes", report.nodes},
+                            {"rules", rules}};
+  return dump_json(document, 2);
 }
 
 }  // namespace ernstfall

@@ -1,12 +1,11 @@
 // night: night.json, written and read back.
-#include "reports/analysis/night/night.h"
+#include "reports/json/night.h"
 
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "reports/analysis/run/stored.h"
-#include "reports/json/night_parts.h"
-#include "reports/render.h"
+#include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
@@ -19,27 +18,17 @@ OutageValue night_outage_from(const NightJson& json) {
 
 ReportJson night_run_json(const NightRun& one) {
   const RunSummary& run = one.run;
-  ReportJson json{{"scenario", run.scenario},
-                  {"run_id", run.run_id},
-                  {"started", run.started_utc},
-                  {"duration_s", run.duration_s},
-                  {"verdict", run_verdict_name(run.verdict)},
-                  {"counts", run.counts},
-                  {"why", run.why},
-                  {"not_judged", run.not_judged},
-                  {"aborted", run.aborted},
-                  {"outage_ms", outage_bounds_json(run.outage)},
-                  {"outage_allowed_ms", number_or_null(run.outage_allowed_ms)},
-                  {"latency_before_ms", number_or_null(run.latency_before_ms)},
-                  {"latency_during_ms", number_or_null(run.latency_during_ms)},
-                  {"lost", run.lost},
-                  {"news", named(kNightNews, one.news).name},
-                  {"since", one.since_utc},
-                  {"longer_since", one.longer_since_utc},
-                  {"can_be_accepted", one.can_be_accepted},
-                  {"outage_before_ms",
-                   one.outage_before ? outage_bounds_json(*one.outage_before) : ReportJson()}};
-  if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
+  ReportJson json = run;
+  json.update({{"scenario", run.scenario},
+               {"duration_s", run.duration_s},
+               {"why", run.why},
+               {"not_judged", run.not_judged},
+               {"aborted", run.aborted},
+               {"news", named(kNightNews, one.news).name},
+               {"since", one.since_utc},
+               {"longer_since", one.longer_since_utc},
+               {"can_be_accepted", one.can_be_accepted},
+               {"outage_before_ms", or_null(one.outage_before)}});
   return json;
 }
 
@@ -75,25 +64,11 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
 
 }  // namespace
 
-ReportJson outage_bounds_json(const OutageValue& outage) {
-  return {{"lower", number_or_null(outage.lower_ms)},
-          {"upper", number_or_null(outage.upper_ms)},
-          {"observed", outage.observed}};
-}
-
-ReportJson setting_change_json(const SettingChange& change) {
-  return {{"what", change.what}, {"before", change.before}, {"now", change.now}};
-}
-
-std::string render_night_json(const NightReport& night) {
-  ReportJson runs = ReportJson::array();
-  for (const NightRun& run : night.runs) runs.push_back(night_run_json(run));
+std::string render_json(const NightReport& night, const View& /*view*/) {
   ReportJson passed_over = ReportJson::array();
   for (const NightPassedOver& one : night.passed_over)
     passed_over.push_back(
         {{"scenario", one.scenario}, {"reason", not_run_name(one.reason)}, {"detail", one.detail}});
-  ReportJson changes = ReportJson::array();
-  for (const SettingChange& change : night.changes) changes.push_back(setting_change_json(change));
   ReportJson doubts = ReportJson::array();
   for (const NightDoubt& doubt : night.doubts)
     doubts.push_back(
@@ -104,19 +79,19 @@ std::string render_night_json(const NightReport& night) {
       {"cluster", night.cluster},
       {"outcome", night_outcome_name(night.outcome)},
       {"started", night.started_utc},
-      {"ended", night.ended_utc.empty() ? ReportJson() : ReportJson(night.ended_utc)},
+      {"ended", or_null(night.ended_utc)},
       {"ended_by", night.ended_by ? ReportJson(not_run_name(*night.ended_by)) : ReportJson()},
       {"why", night.why},
       {"night_before", night.night_before},
       {"night_before_cut", night.night_before_cut},
       {"nights_for_all", night.nights_for_all},
-      {"runs", std::move(runs)},
+      {"runs", json_list(night.runs, night_run_json)},
       {"doubts", std::move(doubts)},
       {"passed_over", std::move(passed_over)},
-      {"changes", std::move(changes)},
+      {"changes", night.changes},
       {"told", night.told},
       {"not_told", night.not_told}};
-  return root.dump(2, ' ', false, ReportJson::error_handler_t::replace);
+  return dump_json(root, 2);
 }
 
 Result<NightReport> parse_night(const std::string& text,

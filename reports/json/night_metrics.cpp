@@ -5,7 +5,7 @@
 
 #include "harness/core/files.h"
 #include "reports/analysis/night/night.h"
-#include "reports/render.h"
+#include "reports/json/night.h"
 
 namespace ernstfall {
 namespace {

@@ -1,32 +1,59 @@
-// parts: numbers, bounds, summaries, runs that do not count.
+// parts: bounds, summaries, runs and settings as JSON.
 #include "reports/json/parts.h"
-
-#include <cmath>
 
 namespace ernstfall {
 
-ReportJson number_or_null(const std::optional<double>& value) {
-  return value && std::isfinite(*value) ? ReportJson(*value) : ReportJson();
+ReportJson or_null(const std::string& text) {
+  return only_if(!text.empty(), text);
 }
 
-ReportJson bounds_json(const std::optional<Bounds>& bounds) {
-  if (!bounds) return {};
-  return {{"lower", number_or_null(bounds->lower)}, {"upper", number_or_null(bounds->upper)}};
+ReportJson only_if(bool known, ReportJson value) {
+  return known ? std::move(value) : ReportJson();
 }
 
-ReportJson summary_json(const SampleSummary& summary) {
-  return {{"n", summary.n},
+void to_json(ReportJson& json, const Bounds& bounds) {
+  json = {{"lower", bounds.lower}, {"upper", bounds.upper}};
+}
+
+void to_json(ReportJson& json, const SampleSummary& summary) {
+  json = {{"n", summary.n},
           {"missing", summary.missing},
-          {"min", bounds_json(summary.min)},
-          {"median", bounds_json(summary.median)},
-          {"max", bounds_json(summary.max)}};
+          {"min", or_null(summary.min)},
+          {"median", or_null(summary.median)},
+          {"max", or_null(summary.max)}};
 }
 
-ReportJson left_out_json(const std::vector<LeftOutRun>& runs) {
+void to_json(ReportJson& json, const OutageValue& outage) {
+  json = {{"lower", or_null(outage.lower_ms)},
+          {"upper", or_null(outage.upper_ms)},
+          {"observed", outage.observed}};
+}
+
+void to_json(ReportJson& json, const RunSummary& run) {
+  json = {{"run_id", run.run_id},
+          {"started", or_null(run.started_utc)},
+          {"verdict", only_if(run.readable, run_verdict_name(run.verdict))},
+          {"counts", run.counts},
+          {"outage_ms", run.outage},
+          {"outage_allowed_ms", or_null(run.outage_allowed_ms)},
+          {"latency_before_ms", or_null(run.latency_before_ms)},
+          {"latency_during_ms", or_null(run.latency_during_ms)},
+          {"lost", run.lost}};
+  if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
+}
+
+void to_json(ReportJson& json, const LeftOutRun& run) {
+  json = {{"run_id", run.run_id}, {"why", run.why}, {"may_hide", run.may_hide}};
+}
+
+void to_json(ReportJson& json, const SettingChange& change) {
+  json = {{"what", change.what}, {"before", change.before}, {"now", change.now}};
+}
+
+ReportJson differences_json(const std::vector<EnvironmentDifference>& differences) {
   ReportJson list = ReportJson::array();
-  for (const LeftOutRun& run : runs)
-    list.push_back(
-        {{"run_id", run.run_id}, {"why", run.why.english()}, {"may_hide", run.may_hide}});
+  for (const EnvironmentDifference& difference : differences)
+    list.push_back({{"key", difference.key}, {"values", difference.base}});
   return list;
 }
 

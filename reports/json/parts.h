@@ -1,20 +1,38 @@
-// parts: what several JSON documents of ours hold in the same form.
+// parts: what several JSON documents share. A type with a to_json() converts by itself, even in a vector.
 #pragma once
 
-#include <nlohmann/json.hpp>
 #include <optional>
-#include <vector>
 
-#include "reports/analysis/compare/comparison.h"
+#include "harness/core/json.h"
+#include "reports/analysis/archive/measures.h"
+#include "reports/analysis/archive/runs.h"
+#include "reports/render.h"
 
 namespace ernstfall {
 
 using ReportJson = nlohmann::ordered_json;
 
-// JSON has no infinity: null is "no such bound", or not known.
-ReportJson number_or_null(const std::optional<double>& value);
-ReportJson bounds_json(const std::optional<Bounds>& bounds);
-ReportJson summary_json(const SampleSummary& summary);
-ReportJson left_out_json(const std::vector<LeftOutRun>& runs);
+// JSON has no infinity: it is written as null, like a value that is unknown.
+template <typename T>
+ReportJson or_null(const std::optional<T>& value) {
+  return value ? ReportJson(*value) : ReportJson();
+}
+ReportJson or_null(const std::string& text);  // null if empty
+ReportJson only_if(bool known, ReportJson value);
+
+template <typename Items, typename Convert>
+ReportJson json_list(const Items& items, Convert convert) {
+  ReportJson list = ReportJson::array();
+  for (const auto& item : items) list.push_back(convert(item));
+  return list;
+}
+
+void to_json(ReportJson& json, const Bounds& bounds);
+void to_json(ReportJson& json, const SampleSummary& summary);
+void to_json(ReportJson& json, const OutageValue& outage);
+void to_json(ReportJson& json, const RunSummary& run);
+void to_json(ReportJson& json, const LeftOutRun& run);
+void to_json(ReportJson& json, const SettingChange& change);
+ReportJson differences_json(const std::vector<EnvironmentDifference>& differences);
 
 }  // namespace ernstfall

@@ -1,31 +1,16 @@
 // run: result.json, schema version 1; docs/reference/result-json.md describes every field.
-#include <nlohmann/json.hpp>
 
 #include "reports/analysis/recovery/steps.h"
-#include "reports/analysis/run/run_report.h"
-#include "reports/render.h"
+#include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
 
-using OrderedJson = nlohmann::ordered_json;
-
-template <typename T>
-OrderedJson nullable(const std::optional<T>& value) {
-  return value ? OrderedJson(*value) : OrderedJson(nullptr);
+ReportJson at_ms(const std::optional<TimeNs>& at) {
+  return at ? ReportJson(to_ms(*at)) : ReportJson();
 }
 
-OrderedJson english_of(const std::vector<Text>& texts) {
-  OrderedJson list = OrderedJson::array();
-  for (const Text& text : texts) list.push_back(text.english());
-  return list;
-}
-
-OrderedJson at_ms(const std::optional<TimeNs>& at) {
-  return at ? OrderedJson(to_ms(*at)) : OrderedJson(nullptr);
-}
-
-OrderedJson fault_json(const FaultResult& fault) {
+ReportJson fault_json(const FaultResult& fault) {
   return {{"fault", fault.fault},
           {"node", fault.node},
           {"intended", fault.intended},
@@ -39,31 +24,31 @@ OrderedJson fault_json(const FaultResult& fault) {
           {"problem", fault.problem}};
 }
 
-OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
+ReportJson past_ingress_json(const std::optional<PastIngress>& answers) {
   if (!answers) return nullptr;
   return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
 }
 
-OrderedJson rto_json(const RunReport& report) {
+ReportJson rto_json(const RunReport& report) {
   const RtoResult& rto = report.rto;
   return {{"probe", rto.probe},
-          {"lower_ms", nullable(rto.lower_ms)},
-          {"upper_ms", nullable(rto.upper_ms)},
+          {"lower_ms", or_null(rto.lower_ms)},
+          {"upper_ms", or_null(rto.upper_ms)},
           {"probe_period_ms", rto.probe_period_ms},
-          {"redundancy_restored_ms", nullable(upper_of(rto.redundancy_ms))},
-          {"redundancy_lower_ms", nullable(lower_of(rto.redundancy_ms))},
-          {"allowed_ms", nullable(report.rto_allowed_ms)},
-          {"redundancy_allowed_ms", nullable(report.redundancy_allowed_ms)},
+          {"redundancy_restored_ms", or_null(upper_of(rto.redundancy_ms))},
+          {"redundancy_lower_ms", or_null(lower_of(rto.redundancy_ms))},
+          {"allowed_ms", or_null(report.rto_allowed_ms)},
+          {"redundancy_allowed_ms", or_null(report.redundancy_allowed_ms)},
           {"outage_observed", rto.outage_observed},
           {"outages", rto.outages},
           {"recovered_by", recovered_by_name(rto.recovered_by)},
           {"down_at", at_ms(rto.down_at)},
           {"up_at", at_ms(rto.up_at)},
           {"past_ingress", past_ingress_json(report.past_ingress)},
-          {"problem", rto.problem.english()}};
+          {"problem", rto.problem}};
 }
 
-OrderedJson rpo_json(const RunReport& report) {
+ReportJson rpo_json(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   return {{"acknowledged", rpo.acknowledged},
           {"lost", rpo.lost},
@@ -71,11 +56,11 @@ OrderedJson rpo_json(const RunReport& report) {
           {"indeterminate", rpo.indeterminate},
           {"stuck", rpo.stuck},
           {"unaudited", rpo.unaudited},
-          {"seconds", nullable(rpo.seconds)},
+          {"seconds", or_null(rpo.seconds)},
           {"rate_hz", rpo.rate_hz}};
 }
 
-OrderedJson blocks_json(const RunReport& report) {
+ReportJson blocks_json(const RunReport& report) {
   if (!report.blocks) return nullptr;
   const BlockResult& blocks = *report.blocks;
   return {{"acknowledged", blocks.acknowledged},
@@ -84,58 +69,56 @@ OrderedJson blocks_json(const RunReport& report) {
           {"out_of_order", blocks.out_of_order},
           {"indeterminate", blocks.indeterminate},
           {"unaudited", blocks.unaudited},
-          {"last_before_ms", nullable(blocks.last_before_ms)},
+          {"last_before_ms", or_null(blocks.last_before_ms)},
           {"longest_write_ms", blocks.longest_write_ms}};
 }
 
-OrderedJson latency_part_json(const Latency& latency) {
+ReportJson latency_part_json(const Latency& latency) {
   const auto value = [](const std::optional<Latency::Value>& of, double Latency::Value::*member) {
-    return of ? OrderedJson((*of).*member) : OrderedJson(nullptr);
+    return of ? ReportJson((*of).*member) : ReportJson();
   };
   return {{"p50_ms", value(latency.p50, &Latency::Value::ms)},
           {"p99_ms", value(latency.p99, &Latency::Value::ms)},
           {"p50_lower_ms", value(latency.p50, &Latency::Value::lower_ms)},
           {"p99_lower_ms", value(latency.p99, &Latency::Value::lower_ms)},
           {"answers", latency.answers},
-          {"problem", latency.problem.english()}};
+          {"problem", latency.problem}};
 }
 
-OrderedJson latency_json(const RunReport& report) {
+ReportJson latency_json(const RunReport& report) {
   if (report.latencies.empty()) return nullptr;
-  OrderedJson probes = OrderedJson::array();
+  ReportJson probes = ReportJson::array();
   for (const ProbeLatency& probe : report.latencies)
     probes.push_back({{"probe", probe.probe},
                       {"before", latency_part_json(probe.before)},
                       {"during", latency_part_json(probe.during)},
                       {"after", latency_part_json(probe.after)}});
-  OrderedJson latency = probes.front();
-  latency["allowed_ms"] = nullable(report.latency_allowed_ms);
+  ReportJson latency = probes.front();
+  latency["allowed_ms"] = or_null(report.latency_allowed_ms);
   latency["probes"] = std::move(probes);
   return latency;
 }
 
-OrderedJson alarm_json(const RunReport& report) {
+ReportJson alarm_json(const RunReport& report) {
   if (!report.alarm) return nullptr;
   const AlarmResult& alarm = *report.alarm;
-  return {{"after_lower_ms", nullable(lower_of(alarm.after_ms))},
-          {"after_upper_ms", nullable(upper_of(alarm.after_ms))},
+  return {{"after_lower_ms", or_null(lower_of(alarm.after_ms))},
+          {"after_upper_ms", or_null(upper_of(alarm.after_ms))},
           {"watched_ms", alarm.watched_ms},
           {"problem", alarm.problem}};
 }
 
-OrderedJson check_json(const CheckResult& check) {
-  OrderedJson evidence = OrderedJson::array();
+ReportJson check_json(const CheckResult& check) {
+  ReportJson evidence = ReportJson::array();
   for (const Evidence& item : check.evidence)
-    evidence.push_back({{"at_ms", to_ms(item.at)},
-                        {"source", item.source.english()},
-                        {"text", item.text.english()}});
+    evidence.push_back({{"at_ms", to_ms(item.at)}, {"source", item.source}, {"text", item.text}});
   return {{"name", check.name},
           {"verdict", verdict_name(check.verdict)},
-          {"message", check.message.english()},
+          {"message", check.message},
           {"evidence", std::move(evidence)}};
 }
 
-OrderedJson sibling_json(const RunSummary& sibling) {
+ReportJson sibling_json(const RunSummary& sibling) {
   return {{"scenario", sibling.scenario},
           {"run_id", sibling.run_id},
           {"verdict", run_verdict_name(sibling.verdict)},
@@ -143,66 +126,64 @@ OrderedJson sibling_json(const RunSummary& sibling) {
           {"attended", sibling.attended},
           {"recovered_by", recovered_by_name(sibling.recovered_by)},
           {"outage_observed", sibling.outage.observed},
-          {"rto_lower_ms", nullable(sibling.outage.lower_ms)},
-          {"rto_upper_ms", nullable(sibling.outage.upper_ms)}};
+          {"rto_lower_ms", or_null(sibling.outage.lower_ms)},
+          {"rto_upper_ms", or_null(sibling.outage.upper_ms)}};
 }
 
-OrderedJson names_of(const std::vector<const StepType*>& steps) {
-  OrderedJson names = OrderedJson::array();
+ReportJson names_of(const std::vector<const StepType*>& steps) {
+  ReportJson names = ReportJson::array();
   for (const StepType* step : steps) names.push_back(step->name);
   return names;
 }
 
-OrderedJson recovery_json(const RecoverySteps& recovery) {
-  OrderedJson boundaries = OrderedJson::array();
+ReportJson recovery_json(const RecoverySteps& recovery) {
+  ReportJson boundaries = ReportJson::array();
   for (const Boundary& boundary : recovery.boundaries)
     boundaries.push_back(
         {{"name", boundary.step->name},
          {"at_ms", at_ms(boundary.at)},
-         {"lower_ms", boundary.at ? OrderedJson(to_ms(boundary.lower)) : OrderedJson(nullptr)},
-         {"upper_ms", boundary.at ? OrderedJson(to_ms(boundary.upper)) : OrderedJson(nullptr)},
-         {"proof", boundary.proof.english()},
-         {"gap", boundary.gap.english()},
+         {"lower_ms", boundary.at ? ReportJson(to_ms(boundary.lower)) : ReportJson()},
+         {"upper_ms", boundary.at ? ReportJson(to_ms(boundary.upper)) : ReportJson()},
+         {"proof", boundary.proof},
+         {"gap", boundary.gap},
          {"unordered_with", names_of(boundary.unordered_with)}});
   return {{"boundaries", std::move(boundaries)},
           {"largest", recovery.largest == nullptr ? "" : recovery.largest->name},
-          {"largest_governed_by", recovery.largest_governed_by.english()},
+          {"largest_governed_by", recovery.largest_governed_by},
           {"or_largest", names_of(recovery.or_largest)}};
 }
 
-OrderedJson predictions_json(const RunReport& report) {
-  OrderedJson predictions = OrderedJson::array();
+ReportJson predictions_json(const RunReport& report) {
+  ReportJson predictions = ReportJson::array();
   for (const Prediction& prediction : report.predictions) {
-    OrderedJson inputs = OrderedJson::array();
+    ReportJson inputs = ReportJson::array();
     for (const Prediction::Input& input : prediction.inputs)
-      inputs.push_back({{"name", input.name.english()},
-                        {"value", input.value.english()},
-                        {"from", input.from.english()}});
-    predictions.push_back({{"name", prediction.name.english()},
+      inputs.push_back({{"name", input.name}, {"value", input.value}, {"from", input.from}});
+    predictions.push_back({{"name", prediction.name},
                            {"verdict", prediction_verdict_name(prediction.verdict)},
-                           {"lower_ms", nullable(prediction.lower_ms)},
-                           {"upper_ms", nullable(prediction.upper_ms)},
-                           {"measured_lower_ms", nullable(prediction.measured_lower_ms)},
-                           {"measured_upper_ms", nullable(prediction.measured_upper_ms)},
-                           {"formula", prediction.formula.english()},
+                           {"lower_ms", or_null(prediction.lower_ms)},
+                           {"upper_ms", or_null(prediction.upper_ms)},
+                           {"measured_lower_ms", or_null(prediction.measured_lower_ms)},
+                           {"measured_upper_ms", or_null(prediction.measured_upper_ms)},
+                           {"formula", prediction.formula},
                            {"source", prediction.source},
                            {"inputs", std::move(inputs)},
-                           {"finding", prediction.finding.english()},
-                           {"why", prediction.why.english()}});
+                           {"finding", prediction.finding},
+                           {"why", prediction.why}});
   }
   return predictions;
 }
 
-OrderedJson clocks_json(const RunReport& report) {
-  OrderedJson clocks = OrderedJson::array();
+ReportJson clocks_json(const RunReport& report) {
+  ReportJson clocks = ReportJson::array();
   for (const NodeClockSummary& clock : report.clocks) {
-    OrderedJson steps = OrderedJson::array();
+    ReportJson steps = ReportJson::array();
     for (const ClockStep& step : clock.steps)
       steps.push_back({{"from_ms", to_ms(step.from)},
                        {"until_ms", to_ms(step.until)},
                        {"by_lower_ms", to_ms(step.by.lower_ns)},
                        {"by_upper_ms", to_ms(step.by.upper_ns)}});
-    OrderedJson rates = OrderedJson::array();
+    ReportJson rates = ReportJson::array();
     for (const ClockRate& rate : clock.rates)
       rates.push_back({{"from_ms", to_ms(rate.from)},
                        {"until_ms", to_ms(rate.until)},
@@ -215,34 +196,33 @@ OrderedJson clocks_json(const RunReport& report) {
          {"round_trips", clock.round_trips},
          {"one_way", clock.one_way},
          {"silent", clock.silent},
-         {"offset_ms", offset ? OrderedJson(to_ms(offset->middle_ns())) : OrderedJson(nullptr)},
-         {"uncertainty_ms",
-          offset ? OrderedJson(to_ms(offset->uncertainty_ns())) : OrderedJson(nullptr)},
-         {"at_ms", offset ? OrderedJson(to_ms(clock.offset_at)) : OrderedJson(nullptr)},
+         {"offset_ms", offset ? ReportJson(to_ms(offset->middle_ns())) : ReportJson()},
+         {"uncertainty_ms", offset ? ReportJson(to_ms(offset->uncertainty_ns())) : ReportJson()},
+         {"at_ms", offset ? ReportJson(to_ms(clock.offset_at)) : ReportJson()},
          {"uncertainty_max_ms",
-          offset ? OrderedJson(to_ms(clock.uncertainty_max_ns)) : OrderedJson(nullptr)},
-         {"drift_lower_ppm", drift ? OrderedJson(drift->lower_ppm) : OrderedJson(nullptr)},
-         {"drift_upper_ppm", drift ? OrderedJson(drift->upper_ppm) : OrderedJson(nullptr)},
+          offset ? ReportJson(to_ms(clock.uncertainty_max_ns)) : ReportJson()},
+         {"drift_lower_ppm", drift ? ReportJson(drift->lower_ppm) : ReportJson()},
+         {"drift_upper_ppm", drift ? ReportJson(drift->upper_ppm) : ReportJson()},
          {"rates", std::move(rates)},
          {"steps", std::move(steps)}});
   }
   return clocks;
 }
 
-OrderedJson rates_json_of(const RunReport& report) {
+ReportJson rates_json_of(const RunReport& report) {
   if (!report.rates) return nullptr;
-  OrderedJson sources = OrderedJson::array();
+  ReportJson sources = ReportJson::array();
   for (const RateFacts::Rate& rate : report.rates->rates)
     sources.push_back({{"name", rate.source},
                        {"rate_hz", rate.rate_hz},
                        {"wanted_hz", rate.wanted_hz},
                        {"fixed", rate.fixed}});
-  OrderedJson limit = nullptr;
+  ReportJson limit = nullptr;
   if (const auto& seen = report.rates->limit)
     limit = {{"name", seen->source},
              {"trouble", seen->late ? "late" : "failing"},
-             {"took_ms", seen->late ? OrderedJson(to_ms(seen->took_ns)) : OrderedJson(nullptr)},
-             {"alone_ms", seen->late ? OrderedJson(to_ms(seen->alone_ns)) : OrderedJson(nullptr)},
+             {"took_ms", seen->late ? ReportJson(to_ms(seen->took_ns)) : ReportJson()},
+             {"alone_ms", seen->late ? ReportJson(to_ms(seen->alone_ns)) : ReportJson()},
              {"said", seen->said}};
   return {{"known", report.rates->known},
           {"lowered", report.rates->lowered()},
@@ -250,13 +230,13 @@ OrderedJson rates_json_of(const RunReport& report) {
           {"limit", std::move(limit)}};
 }
 
-OrderedJson lists_json(const RunReport& report) {
-  OrderedJson reasons = OrderedJson::array();
+ReportJson lists_json(const RunReport& report) {
+  ReportJson reasons = ReportJson::array();
   for (const ClassReason& reason : report.class_reasons)
-    reasons.push_back({{"rule", reason.rule.english()},
-                       {"holds", reason.known ? OrderedJson(reason.holds) : OrderedJson(nullptr)},
-                       {"evidence", reason.evidence.english()}});
-  OrderedJson phases = OrderedJson::array();
+    reasons.push_back({{"rule", reason.rule},
+                       {"holds", reason.known ? ReportJson(reason.holds) : ReportJson()},
+                       {"evidence", reason.evidence}});
+  ReportJson phases = ReportJson::array();
   for (const PhaseSpan& phase : report.phases)
     phases.push_back({{"until", phase.until->name},
                       {"begin_ms", to_ms(phase.begin)},
@@ -264,9 +244,9 @@ OrderedJson lists_json(const RunReport& report) {
                       {"lower_ms", to_ms(phase.lower_ns)},
                       {"upper_ms", to_ms(phase.upper_ns)},
                       {"unordered", phase.unordered},
-                      {"governed_by", phase.governed_by.english()},
-                      {"proof", phase.proof.english()}});
-  OrderedJson probes = OrderedJson::array();
+                      {"governed_by", phase.governed_by},
+                      {"proof", phase.proof}});
+  ReportJson probes = ReportJson::array();
   for (const ProbeSummary& probe : report.probes)
     probes.push_back({{"name", probe.name},
                       {"node", probe.node},
@@ -278,7 +258,7 @@ OrderedJson lists_json(const RunReport& report) {
                       {"p50_ms", probe.p50_ms},
                       {"p99_ms", probe.p99_ms},
                       {"max_ms", probe.max_ms}});
-  OrderedJson skews = OrderedJson::array();
+  ReportJson skews = ReportJson::array();
   for (const StartSkew& skew : report.start_skews)
     skews.push_back({{"step", skew.step},
                      {"fault", skew.fault},
@@ -298,14 +278,10 @@ OrderedJson lists_json(const RunReport& report) {
 
 }  // namespace
 
-std::string render_json(const RunReport& report) {
-  OrderedJson faults = OrderedJson::array();
-  for (const FaultResult& fault : report.faults) faults.push_back(fault_json(fault));
-  OrderedJson checks = OrderedJson::array();
-  for (const CheckResult& check : report.checks) checks.push_back(check_json(check));
-  OrderedJson power = OrderedJson::object();
+std::string render_json(const RunReport& report, const View& /*view*/) {
+  ReportJson power = ReportJson::object();
   for (const NodePower& node : report.power) power[node.node] = node.kind;
-  OrderedJson root{
+  ReportJson root{
       {"schema_version", report.schema_version},
       {"verdict", run_verdict_name(report.verdict)},
       {"class", cluster_class_name(report.cluster_class)},
@@ -320,19 +296,19 @@ std::string render_json(const RunReport& report) {
       {"versions", report.versions},
       {"power", std::move(power)},
       {"evidence_level", report.evidence_level},
-      {"why", report.why.english()},
-      {"next_steps", english_of(report.next_steps)},
-      {"fault", report.faults.empty() ? OrderedJson(nullptr) : fault_json(report.faults.front())},
-      {"faults", std::move(faults)},
+      {"why", report.why},
+      {"next_steps", report.next_steps},
+      {"fault", report.faults.empty() ? ReportJson() : fault_json(report.faults.front())},
+      {"faults", json_list(report.faults, fault_json)},
       {"rto", rto_json(report)},
       {"latency", latency_json(report)},
       {"rpo", rpo_json(report)},
       {"blocks", blocks_json(report)},
       {"alarm", alarm_json(report)},
-      {"checks", std::move(checks)}};
+      {"checks", json_list(report.checks, check_json)}};
   root.update(lists_json(report));
-  root["sibling"] = report.sibling ? sibling_json(*report.sibling) : OrderedJson(nullptr);
-  root["not_measured"] = english_of(report.not_measured);
+  root["sibling"] = report.sibling ? sibling_json(*report.sibling) : ReportJson();
+  root["not_measured"] = report.not_measured;
   root["history_truncated"] = report.history_truncated;
   root["aborted"] = report.aborted;
   if (report.accepted) root["accepted"] = acceptance_json(report.accepted);
@@ -340,16 +316,16 @@ std::string render_json(const RunReport& report) {
     root["twin"] = {{"of", report.twin->name},
                     {"versions", report.twin->versions},
                     {"lacks", report.twin->lacks}};
-  OrderedJson refusing = OrderedJson::array();
+  ReportJson refusing = ReportJson::array();
   for (const StorageTrouble::Volume& volume : report.storage.refusing)
     refusing.push_back({{"node", volume.node},
                         {"volume", volume.what},
                         {"journal_aborted", volume.journal_aborted}});
   root["storage"] = {{"primary_without_quorum", report.storage.without_quorum},
                      {"refusing_writes", refusing}};
-  root["journal_problem"] = report.journal_problem.english();
+  root["journal_problem"] = report.journal_problem;
   // Node output may hold any bytes; they must not keep a result from being written.
-  return root.dump(2, ' ', false, OrderedJson::error_handler_t::replace);
+  return dump_json(root, 2);
 }
 
 }  // namespace ernstfall

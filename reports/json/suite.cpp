@@ -1,7 +1,6 @@
 // suite: suite.json and threshold.json, see docs/reference/json.md.
 #include "reports/json/parts.h"
 #include "reports/pages/suite_words.h"
-#include "reports/render.h"
 
 namespace ernstfall {
 namespace {
@@ -10,29 +9,26 @@ ReportJson run_json(const SuiteRunResult& run) {
   ReportJson json{{"number", run.number}, {"run", run.run_id}};
   if (!run.level.empty()) json["level"] = run.level;
   json["outcome"] = trial_outcome_name(run.outcome);
-  json["counts"] = !run.interrupted && run.outcome != TrialOutcome::unclear;
+  json["counts"] = run.counts();
   json["interrupted"] = run.interrupted;
-  json["why"] = run.why.english();
+  json["why"] = run.why;
   json["verdict"] = run.verdict ? ReportJson(run_verdict_name(*run.verdict)) : ReportJson();
-  json["outage_ms"] = {{"lower", number_or_null(run.outage_lower_ms)},
-                       {"upper", number_or_null(run.outage_upper_ms)}};
+  json["outage_ms"] = {{"lower", or_null(run.outage_lower_ms)},
+                       {"upper", or_null(run.outage_upper_ms)}};
   json["lost"] = run.lost ? ReportJson(*run.lost) : ReportJson();
   json["during_fault"] = {{"good", run.answers.good},
                           {"bad", run.answers.bad},
-                          {"error_rate_percent", number_or_null(run.answers.error_rate_percent())},
-                          {"p99_ms", number_or_null(run.answers.p99_ms)}};
+                          {"error_rate_percent", or_null(run.answers.error_rate_percent())},
+                          {"p99_ms", or_null(run.answers.p99_ms)}};
   return json;
 }
 
-ReportJson measure_json(const SuiteMeasure& measure) {
-  return {{"name", measure.name()},
-          {"unit", measure.kind == MeasureKind::loss ? "writes" : "ms"},
-          {"n", measure.values.n},
-          {"missing", measure.values.missing},
-          {"min", bounds_json(measure.values.min)},
-          {"median", bounds_json(measure.values.median)},
-          {"max", bounds_json(measure.values.max)},
-          {"median_interval_90", bounds_json(measure.median_interval)}};
+ReportJson suite_measure_json(const SuiteMeasure& measure) {
+  ReportJson json = measure.values;
+  json.update({{"name", measure.name()},
+               {"unit", measure.kind == MeasureKind::loss ? "writes" : "ms"},
+               {"median_interval_90", or_null(measure.median_interval)}});
+  return json;
 }
 
 ReportJson level_json(const ThresholdLevel& level) {
@@ -60,14 +56,14 @@ ReportJson threshold_json(const ThresholdReport& threshold) {
     inversions.push_back({{"broke", threshold.levels[inversion.broke].text},
                           {"held", threshold.levels[inversion.held].text}});
   return {{"vary", threshold.vary},
-          {"fault", threshold.fault.english()},
+          {"fault", threshold.fault},
           {"kind", threshold.kind},
           {"scale", threshold.log ? "log" : "linear"},
           {"worse", threshold.more_is_worse ? "more" : "less"},
           {"resolution", threshold.resolution},
           {"from", threshold.levels.front().text},
           {"to", threshold.levels.back().text},
-          {"broken_when", threshold.broken_when.english()},
+          {"broken_when", threshold.broken_when},
           {"repeat", threshold.repeat},
           {"end", search_end_name(result.end)},
           {"last_held", level_or_null(result.held)},
@@ -85,16 +81,14 @@ ReportJson threshold_json(const ThresholdReport& threshold) {
 
 }  // namespace
 
-std::string render_suite_json(const SuiteReport& report) {
-  ReportJson runs = ReportJson::array();
-  for (const SuiteRunResult& run : report.runs) runs.push_back(run_json(run));
+std::string render_json(const SuiteReport& report, const View& /*view*/) {
   ReportJson json{{"schema_version", report.schema_version},
                   {"suite", report.suite_id},
                   {"kind", suite_kind_name(report.kind)},
                   {"scenario", report.scenario},
                   {"title", report.title},
                   {"cluster", report.cluster},
-                  {"load", report.load.english()},
+                  {"load", report.load},
                   {"seed", report.seed},
                   {"started", report.started_utc},
                   {"program_version", report.program_version},
@@ -108,14 +102,12 @@ std::string render_suite_json(const SuiteReport& report) {
   if (report.threshold) {
     json["threshold"] = threshold_json(*report.threshold);
   } else {
-    ReportJson measures = ReportJson::array();
-    for (const SuiteMeasure& measure : report.measures) measures.push_back(measure_json(measure));
     json["repeat"] = {{"at_least", report.repeat.at_least}, {"at_most", report.repeat.at_most}};
-    json["measures"] = measures;
+    json["measures"] = json_list(report.measures, suite_measure_json);
   }
-  json["runs"] = runs;
+  json["runs"] = json_list(report.runs, run_json);
   json["remarks"] = suite_remarks(report);
-  return json.dump(2, ' ', false, ReportJson::error_handler_t::replace);
+  return dump_json(json, 2);
 }
 
 }  // namespace ernstfall

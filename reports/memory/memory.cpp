@@ -4,8 +4,8 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "reports/json/night.h"
 #include "reports/memory/take_up.h"
-#include "reports/render.h"
 
 namespace ernstfall {
 namespace {

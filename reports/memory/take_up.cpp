@@ -2,13 +2,13 @@
 #include "reports/memory/take_up.h"
 
 #include <map>
-#include <nlohmann/json.hpp>
 #include <vector>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/night/night.h"
-#include "reports/render.h"
+#include "reports/json/night.h"
 
 namespace ernstfall {
 namespace {
@@ -53,8 +53,7 @@ void add_if_there(Store store, const fs::path& runs, const fs::path& folder, con
 }
 
 Result<std::int64_t> id_of(SqliteFile& file, const RunSettings& settings) {
-  const std::string json = nlohmann::json(settings.values)
-                               .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+  const std::string json = dump_json(nlohmann::json(settings.values));
   ERNSTFALL_CHECK(file.run("INSERT OR IGNORE INTO settings (json) VALUES (?)", {json}));
   ERNSTFALL_TRY(const auto rows, file.run("SELECT id FROM settings WHERE json = ?", {json}));
   if (rows.empty()) return fail(Errc::internal, "settings that were stored are not there");
@@ -81,10 +80,8 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 sql_value(run->latency_before_ms), sql_value(run->latency_during_ms)}));
   ERNSTFALL_CHECK(file.run("DELETE FROM accepted WHERE name = ?", {found.name}));
   if (run->accepted)
-    ERNSTFALL_CHECK(file.run(
-        "INSERT INTO accepted VALUES (?, ?)",
-        {found.name, acceptance_json(run->accepted)
-                         .dump(-1, ' ', false, nlohmann::json::error_handler_t::replace)}));
+    ERNSTFALL_CHECK(file.run("INSERT INTO accepted VALUES (?, ?)",
+                             {found.name, dump_json(acceptance_json(run->accepted))}));
   return {};
 }
 

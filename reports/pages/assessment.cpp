@@ -1,14 +1,99 @@
 // assessment: what the page of an assessment says: the class, what it rests on, and what would be
 // better.
-#include <filesystem>
+
+#include "reports/analysis/assess/assessment.h"
+
+#include <algorithm>
+#include <cmath>
 
 #include "reports/document.h"
-#include "reports/pages/assessment_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
 namespace ernstfall {
 namespace {
+
+// with what it is at most, where it is unknown
+Text meaning_of(const Assessment& assessment) {
+  const Text meaning = class_meaning(assessment.cluster_class);
+  if (assessment.cluster_class != ClusterClass::unknown) return meaning;
+  return with_note(meaning, {Msg::as_at_most, {class_word(assessment.at_most)}});
+}
+
+Text runs_text(const Assessment& assessment) {
+  if (assessment.counted == 0) return Msg::as_no_runs;
+  return {
+      Msg::as_runs,
+      {CountValue{assessment.counted}, UtcValue{assessment.from_utc}, UtcValue{assessment.to_utc}}};
+}
+
+// "target: ..."
+Text target_text(const Assessment& assessment) {
+  Text target = Msg::as_target_own;
+  if (assessment.settings.target_ms)
+    target = {Msg::as_target, {DurationValue{*assessment.settings.target_ms}}};
+  return labelled(Msg::as_target_label, target);
+}
+
+// shortest to longest
+Text cut_off_text(const NeedResult& result) {
+  if (result.outcome == NeedOutcome::untested) return {};
+  // Nothing, where every question was answered; else what the slots without an answer leave room for.
+  if (result.outcome == NeedOutcome::served && result.worst.upper_ms) {
+    if (*result.worst.upper_ms <= 0) return {};
+    return {Msg::ov_up_to, {DurationValue{*result.worst.upper_ms}}};
+  }
+  const Text longest = result.worst;
+  const Text shortest = result.best;
+  if (longest == shortest) return longest;
+  return {Msg::as_range, {inner(shortest), inner(longest)}};
+}
+
+Text with_operator_text(const NeedResult& result) {
+  return result.with_operator ? *result.with_operator : Text();
+}
+
+Text files_lost_text(const NeedResult& result) {
+  if (result.runs.empty()) return {};
+  if (result.acknowledged == 0) return Msg::as_not_available;
+  return {Msg::as_of, {CountValue{result.lost}, CountValue{result.acknowledged}}};
+}
+
+Text copies_text(const NeedResult& result) {
+  if (result.runs.empty()) return {};
+  return result.safe ? Msg::as_safe : Msg::as_broken;
+}
+
+// What no loss in so many runs excludes; empty where writes were lost, or no run knows.
+Text repeats_text(const Assessment& assessment) {
+  // Also where it was seen in a run that does not count, or is of another fault.
+  const bool lost = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
+    return (result.rule == AssessRule::service_loss || result.rule == AssessRule::block_loss) &&
+           result.state == RuleState::not_met;
+  });
+  if (assessment.loss_known == 0 || lost) return {};
+  // Of n runs without one, 95 %: 1 - 0.05^(1/n) (Clopper-Pearson).
+  const double n = static_cast<double>(assessment.loss_known);
+  return {Msg::as_repeats,
+          {CountValue{assessment.loss_known}, NumberValue{100 * (1 - std::pow(0.05, 1 / n)), 0}}};
+}
+
+// Where none was seen; with how many faults nobody looked at.
+Text no_single_points(const Assessment& assessment) {
+  const auto untested = static_cast<std::size_t>(
+      std::ranges::count_if(assessment.needs, [](const NeedResult& result) {
+        return !result.need.is_pair() && result.outcome == NeedOutcome::untested;
+      }));
+  if (untested == 0) return Msg::as_no_single_points;
+  return {Msg::as_no_single_points_yet, {CountValue{untested}}};
+}
+
+Text other_runs_text(const Assessment& assessment) {
+  if (assessment.other_runs.empty()) return {};
+  std::vector<Text> names;
+  for (const RunRef& run : assessment.other_runs) names.emplace_back(run.scenario);
+  return {Msg::as_other_runs_about, {std::move(names)}};
+}
 
 Tone tone_of(RuleState state) {
   return state == RuleState::met       ? Tone::good
@@ -42,41 +127,61 @@ Cell outcome_cell(const NeedResult& result) {
   return cell;
 }
 
+// What is missing for many faults in the same way is said once, for all of them.
+std::vector<Statement> grouped(const std::vector<Statement>& statements) {
+  std::vector<Statement> shown;
+  for (const Statement& statement : statements) {
+    const Msg id = statement.text.id;
+    const bool of_run = id == Msg::ev_unreadable;
+    const bool joins = of_run || id == Msg::ev_no_run || id == Msg::ev_no_unattended_run ||
+                       id == Msg::ev_left_out || id == Msg::ev_no_canary;
+    const auto same = std::ranges::find_if(shown, [&](const Statement& other) {
+      return joins && other.text.id == id &&
+             (!of_run || other.run->folder == statement.run->folder);
+    });
+    if (same == shown.end()) {
+      shown.push_back(statement);
+      if (joins && !of_run) shown.back().run = std::nullopt;
+      continue;
+    }
+    auto& titles = std::get<std::vector<Text>>(same->text.values.front());
+    const Text& title = std::get<std::vector<Text>>(statement.text.values.front()).front();
+    const bool known = std::ranges::any_of(titles, [&](const Text& other) {
+      return say(Language::english, other) == say(Language::english, title);
+    });
+    if (!known) titles.push_back(title);
+  }
+  return shown;
+}
+
 class AssessmentPage {
  public:
-  AssessmentPage(const Assessment& assessment, std::filesystem::path where)
-      : a_(assessment), where_(std::move(where)) {}
+  AssessmentPage(const Assessment& assessment, const View& view) : a_(assessment), view_(view) {}
 
   Document page() const {
     Document page;
     page.title = {Msg::as_title, {a_.cluster}};
     page.about = {{{}, runs_text(a_)}};
-    page.finding = {tone_of(a_.cluster_class), class_word(a_.cluster_class), class_meaning(a_)};
+    page.finding = {tone_of(a_.cluster_class), class_word(a_.cluster_class), meaning_of(a_)};
     page.sections = {
         {{},
-         {},
-         {Paragraph{why_text(a_), Weight::lead}, Paragraph{target_text(a_), Weight::small}}},
+         {Paragraph{sentences(a_.why), Weight::lead}, Paragraph{target_text(a_), Weight::small}}},
         single_points(),
         matrix(),
         rules()};
     for (const NextClass& next : a_.next) page.sections.push_back(gaps(next));
     page.sections.push_back(left_out());
     page.sections.push_back(differences());
-    page.sections.push_back(
-        {{},
-         {},
-         {Paragraph{other_runs_text(a_), Weight::small}, Paragraph{repeats_text(a_), Weight::small},
-          Paragraph{Msg::as_runs_words, Weight::small}}});
-    page.footer = Msg::as_loads_nothing;
+    page.sections.push_back({{},
+                             {Paragraph{other_runs_text(a_), Weight::small},
+                              Paragraph{repeats_text(a_), Weight::small}}});
+    page.footer = sentences(Msg::as_runs_words, Msg::as_loads_nothing);
     return page;
   }
 
  private:
-  // To the run's own page, or to its folder where it has none; relative where the folders are
-  // together, so that both can be moved.
   Link link_to(const RunRef& run) const {
-    const std::filesystem::path folder = run.folder;
-    return {relative_link(run.has_page ? folder / "report.html" : folder, where_), run.scenario};
+    return run_link(run.folder, run.has_page, run.scenario, view_);
   }
 
   Section single_points() const {
@@ -85,8 +190,8 @@ class AssessmentPage {
       items.items.emplace_back(point.why);
       items.items.back().links.push_back(link_to(point.run));
     }
-    if (items.items.empty()) return {Msg::as_single_points, {}, {Paragraph{no_single_points(a_)}}};
-    return {Msg::as_single_points, {}, {std::move(items)}};
+    if (items.items.empty()) return {Msg::as_single_points, {Paragraph{no_single_points(a_)}}};
+    return {Msg::as_single_points, {std::move(items)}};
   }
 
   Section matrix() const {
@@ -94,6 +199,7 @@ class AssessmentPage {
     for (const Msg title : {Msg::as_fault, Msg::as_outcome, Msg::as_cut_off, Msg::as_with_operator,
                             Msg::as_lost, Msg::as_invariants, Msg::as_reports})
       table.columns.push_back({title});
+    table.columns.back().role = Column::page_only;
     table.caption = Msg::as_matrix_caption;
     table.is_main = true;
     for (const NeedResult& result : a_.needs) {
@@ -101,16 +207,41 @@ class AssessmentPage {
       for (const RunRef& run : result.runs) runs.links.push_back(link_to(run));
       table.rows.push_back({result.need.title(), outcome_cell(result), cut_off_text(result),
                             with_operator_text(result), files_lost_text(result),
-                            copies_text(result), std::move(runs)});
+                            view_.brief() && result.safe ? Text() : copies_text(result),
+                            std::move(runs)});
     }
-    return {Msg::as_faults, {}, {std::move(table)}};
+    return {Msg::as_faults, {std::move(table)}};
+  }
+
+  // Lists what is not met or untested, and only counts the rest.
+  std::vector<Cell> gist(const RuleResult& result) const {
+    const auto is_met = [](const Statement& one) { return one.state == RuleState::met; };
+    // If one of several ways is enough, the reader needs to see which one it was.
+    const bool by_one_way =
+        result.state == RuleState::met && !std::ranges::all_of(result.statements, is_met);
+    std::vector<Cell> lines;
+    std::size_t met = 0;
+    for (const Statement& statement : grouped(result.statements)) {
+      if (is_met(statement) && !by_one_way) {
+        ++met;
+        continue;
+      }
+      Cell& line = lines.emplace_back(statement.text);
+      line.mark = is_met(statement)                        ? "✓"
+                  : statement.state == RuleState::untested ? "?"
+                  : by_one_way                             ? "–"
+                                                           : "✕";
+      if (statement.run) line.links = {link_to(*statement.run)};
+    }
+    if (met > 0) lines.emplace_back(sentences("✓", {Msg::as_and_met, {CountValue{met}}}));
+    return lines;
   }
 
   Section rules() const {
     Conclusions all;
     for (const RuleResult& result : a_.rules) {
       const RuleEntry& entry = rule_entry(result.rule);
-      Table evidence{{}, {{Msg::as_state}, {Msg::as_evidence}, {Msg::as_run}}, {}};
+      Table evidence{{}, {{Msg::as_state}, {Msg::as_evidence}, {Msg::as_run}}};
       for (const Statement& statement : result.statements) {
         Cell run{Text()};
         if (statement.run) run.links.push_back(link_to(*statement.run));
@@ -119,59 +250,51 @@ class AssessmentPage {
                                  std::move(run)});
       }
       const Text needed(Msg::as_needed_for, {std::string(cluster_class_name(entry.needed))});
-      all.conclusions.push_back({tone_of(result.state),
-                                 rule_state_text(result.state),
-                                 entry.id,
-                                 {Msg::with_note, {inner(Text(entry.title)), inner(needed)}},
-                                 std::move(evidence)});
+      all.conclusions.push_back({tone_of(result.state), rule_state_text(result.state), entry.id,
+                                 with_note(entry.title, needed), std::move(evidence),
+                                 gist(result)});
     }
-    return {Msg::as_rules, {}, {std::move(all)}};
+    return {Msg::as_rules, {std::move(all)}};
   }
 
   static Section gaps(const NextClass& next) {
-    Section section{{Msg::as_next, {std::string(cluster_class_name(next.value))}}, {}, {}};
+    Conclusions all;
     for (const Gap& gap : next.gaps) {
-      Items options{
-          {Msg::labelled, {std::string(rule_entry(gap.rule).id), inner(gap.missing)}}, {}, true};
+      Conclusion one{tone_of(gap.state), rule_state_text(gap.state), rule_entry(gap.rule).id,
+                     gap.missing};
       for (const GapOption& option : gap.options) {
-        options.items.emplace_back(option.what);
-        options.items.back().notes.push_back(
-            {Msg::labelled, {inner(Text(Msg::as_trade_off)), inner(option.trade_off)}});
+        one.lines.push_back(
+            with_notes(option.what, {labelled(Msg::as_trade_off, option.trade_off)}));
+        one.lines.back().mark = std::to_string(one.lines.size()) + ".";
       }
-      if (options.items.empty())
-        section.parts.emplace_back(Paragraph{options.title});
-      else
-        section.parts.emplace_back(std::move(options));
+      all.conclusions.push_back(std::move(one));
     }
-    return section;
+    return {{Msg::as_next, {std::string(cluster_class_name(next.value))}}, {std::move(all)}};
   }
 
   Section left_out() const {
-    const std::vector<Text> runs = left_out_texts(a_);
-    return {Msg::as_left_out, {}, {Items{{}, {runs.begin(), runs.end()}}}};
+    Items runs;
+    for (const LeftOutRun& run : a_.left_out)
+      runs.items.emplace_back(labelled(run.run_id, run.why));
+    return {Msg::as_left_out, {std::move(runs)}};
   }
 
   Section differences() const {
-    Table table{{}, {{Msg::as_setting}, {Msg::as_values}}, {}};
+    Table table{{}, {{Msg::as_setting}, {Msg::as_values}}};
     table.caption = Msg::as_differences_about;
     for (const EnvironmentDifference& difference : a_.differences)
       table.rows.push_back({difference.key, recorded(difference.base)});
-    return {Msg::as_differences, {}, {std::move(table)}};
+    return {Msg::as_differences, {std::move(table)}};
   }
 
   const Assessment& a_;
-  std::filesystem::path where_;
+  const View& view_;
 };
 
 }  // namespace
 
-std::string render_assessment_markdown(const Assessment& assessment, Language language) {
-  return write_markdown(AssessmentPage(assessment, {}).page(), language);
-}
-
-std::string render_assessment_html(const Assessment& assessment, Language language,
-                                   const std::filesystem::path& where) {
-  return write_html(AssessmentPage(assessment, where).page(), language);
+Document page_of(const Assessment& assessment, const View& view) {
+  return AssessmentPage(assessment, view).page();
 }
 
 }  // namespace ernstfall

@@ -2,7 +2,8 @@
 #include <fmt/core.h>
 
 #include "harness/faults/fault.h"
-#include "reports/pages/assessment_words.h"
+#include "reports/analysis/assess/assessment.h"
+#include "reports/pages/run_words.h"
 #include "reports/render.h"
 
 namespace ernstfall {

@@ -1,16 +1,131 @@
 // comparison: what the page of a comparison says, scenario by scenario.
 #include "reports/analysis/compare/comparison.h"
 
+#include <fmt/core.h>
+
 #include <cmath>
 
+#include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "reports/document.h"
-#include "reports/pages/comparison_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
 namespace ernstfall {
 namespace {
+
+Text signed_amount(const Measure& measure, double value) {
+  if (std::isinf(value)) return value > 0 ? Msg::cmp_without_end : Msg::not_known;
+  const std::string_view sign = value < 0 ? "-" : "+";
+  const double size = std::abs(value);
+  return FigureValue{measure.is_time() ? fmt::format("{}{}", sign, format_duration_ms(size))
+                                       : fmt::format("{}{:.1f}", sign, size)};
+}
+
+// "ok", "better", "REGRESSION" ...
+Text measure_word(const Measure& measure) {
+  if (measure.outcome == CompareOutcome::regression) return Msg::cmp_m_regression;
+  if (measure.outcome == CompareOutcome::unknown) return Msg::cmp_m_unknown;
+  return measure.better ? Msg::cmp_m_better : Msg::cmp_m_ok;
+}
+
+// "1 min 44.3 s", "not recovered", "3"; "-" when there is none.
+// With its bounds: "9.2 s ± 0.1 s", of writes "2 to 5".
+Text value_text(const Measure& measure, const std::optional<Bounds>& value) {
+  if (!value) return "-";
+  if (std::isinf(value->upper)) return Msg::su_not_recovered;
+  if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
+  if (value->lower == value->upper)
+    return measure.is_time() ? Text(DurationValue{value->upper}) : Text(short_number(value->upper));
+  if (measure.is_time()) return OutageValue{value->lower, value->upper, true};
+  return {Msg::from_to, {short_number(value->lower), short_number(value->upper)}};
+}
+
+// "1 s .. 2 s"
+Text range_text(const Measure& measure, const SampleSummary& summary) {
+  return {Msg::cmp_range,
+          {inner(value_text(measure, summary.min)), inner(value_text(measure, summary.max))}};
+}
+
+// "+17.8 s (+17.1 %)"; empty: no such thing
+Text shift_text(const Measure& measure) {
+  if (!measure.shift || !measure.base.median) return {};
+  const Text amount = signed_amount(measure, measure.shift->estimate);
+  const double typical = measure.base.median->middle();
+  if (!(typical > 0) || !std::isfinite(typical) || !std::isfinite(measure.shift->estimate))
+    return amount;
+  return with_note(amount,
+                   FigureValue{fmt::format("{:+.1f} %", 100 * measure.shift->estimate / typical)});
+}
+
+// "+12.1 s to +24.0 s"
+Text interval_text(const Measure& measure) {
+  if (!measure.shift) return {};
+  const Shift& shift = *measure.shift;
+  if (std::isinf(shift.lower) && std::isinf(shift.upper)) return Msg::cmp_no_limits;
+  return {Msg::from_to,
+          {inner(signed_amount(measure, shift.lower)), inner(signed_amount(measure, shift.upper))}};
+}
+
+// "0.012", "< 0.0001"; empty: not tested
+Text p_text(const Measure& measure) {
+  if (!measure.p) return {};
+  return FigureValue{*measure.p < 0.0001 ? "< 0.0001" : fmt::format("{:.2g}", *measure.p)};
+}
+
+// "14, 14", and how many runs have no such value
+Text sizes_text(const Measure& measure) {
+  const std::size_t missing = measure.base.missing + measure.candidate.missing;
+  const Text sizes(Msg::cmp_sizes,
+                   {plain_number(measure.base.n), plain_number(measure.candidate.n)});
+  return missing == 0 ? sizes : clauses(sizes, {Msg::cmp_without, {plain_number(missing)}});
+}
+
+// "+0.98"
+Text delta_text(const Measure& measure) {
+  return measure.delta ? FigureValue{fmt::format("{:+.2f}", *measure.delta)} : Text();
+}
+
+// "held at 120ms, failed at 132ms", "held at 2s, the last one tried", "not searched"
+Text threshold_side_text(const ThresholdSide& side) {
+  if (side.suite_id.empty()) return Msg::th_not_searched;
+  if (side.held.empty() && side.failed.empty()) return Msg::th_nothing;
+  if (side.failed.empty()) return {Msg::th_held, {side.held}};
+  if (side.held.empty()) return {Msg::th_failed, {side.failed}};
+  return {Msg::th_held_failed, {side.held, side.failed}};
+}
+
+// The model has the names that JSON has; a name that is not known stays as it is.
+Text search_end_text(const std::string& ended) {
+  for (const Msg id : {Msg::th_end_open, Msg::th_end_found, Msg::th_end_never, Msg::th_end_always,
+                       Msg::th_end_noisy, Msg::th_end_incomplete})
+    if (Text(id) == ended) return id;
+  return ended;
+}
+
+// "between 4.2 % later and 12.0 % earlier"; empty: without limits on both ends
+Text threshold_shift_text(const ThresholdShift& shift) {
+  const auto one = [](double percent) {
+    return inner({percent < 0 ? Msg::th_later : Msg::th_earlier,
+                  {FigureValue{fmt::format("{:.1f} %", std::abs(percent))}}});
+  };
+  if (shift.lower_percent && shift.upper_percent)
+    return {Msg::th_between, {one(*shift.lower_percent), one(*shift.upper_percent)}};
+  if (shift.lower_percent) return {Msg::th_at_least, {one(*shift.lower_percent)}};
+  if (shift.upper_percent) return {Msg::th_at_most, {one(*shift.upper_percent)}};
+  return {};
+}
+
+// What a reader needs to judge the judgement, one sentence per entry.
+std::vector<Text> rules_text(const ComparisonReport& report) {
+  const CompareSettings& settings = report.settings;
+  return {{Msg::cmp_rule_regression,
+           {short_number(100 * settings.false_alarms), inner(tolerance_text(settings.tolerance))}},
+          {Msg::cmp_rule_none,
+           {inner(tolerance_text(settings.ruled_out())),
+            short_number(100 * (1 - (1 - kShiftConfidence) / 2))}},
+          Msg::cmp_rule_intervals};
+}
 
 Tone tone_of(CompareOutcome outcome) {
   return outcome == CompareOutcome::regression      ? Tone::bad
@@ -19,7 +134,7 @@ Tone tone_of(CompareOutcome outcome) {
 }
 
 Table differences(const ScenarioComparison& comparison) {
-  Table table{Msg::cmp_differs, {{{}}, {Msg::cmp_base}, {Msg::cmp_candidate}}, {}};
+  Table table{Msg::cmp_differs, {{{}}, {Msg::cmp_base}, {Msg::cmp_candidate}}};
   for (const EnvironmentDifference& difference : comparison.environment) {
     Cell key(difference.key);
     if (difference.other_test) key.mark = Msg::cmp_another_test;
@@ -58,18 +173,12 @@ Bars bars_of(const Measure& measure) {
 }
 
 Table numbers(const ScenarioComparison& comparison) {
-  Table table;
-  table.title = Msg::su_numbers;
-  table.columns = {{{}}, {{}}, {Msg::cmp_base, true}, {Msg::cmp_candidate, true}};
-  const auto add_detail = [&table](const Text& title, bool number) {
-    table.columns.push_back({title, number, true});
-  };
-  add_detail(Msg::cmp_shift, true);
-  add_detail("95 %", true);
-  add_detail({}, false);
-  add_detail("p", true);
-  add_detail(Msg::cmp_col_delta, true);
-  add_detail("n", true);
+  Table table{
+      Msg::su_numbers,
+      {{{}, false, Column::verdict}, {}, {Msg::cmp_base, true}, {Msg::cmp_candidate, true}}};
+  for (const Text& title :
+       std::vector<Text>{Msg::cmp_shift, "95 %", "", "p", Msg::cmp_col_delta, "n"})
+    table.columns.push_back({title, !title.empty(), Column::detail});
   for (const Measure& measure : comparison.measures) {
     const bool times = measure.kind != MeasureKind::invariant;  // else the note has the numbers
     const auto median = [&](const SampleSummary& side) {
@@ -92,11 +201,10 @@ Table numbers(const ScenarioComparison& comparison) {
 void add_threshold(const ScenarioComparison& comparison, std::vector<Part>& parts) {
   const ThresholdShift& shift = *comparison.threshold;
   Table table{{Msg::th_vary, {shift.vary, inner(shift.fault)}},
-              {{{}}, {Msg::th_col_levels}, {Msg::th_col_search}, {Msg::th_col_trials, true}, {{}}},
-              {}};
+              {{{}}, {Msg::th_col_levels}, {Msg::th_col_search}, {Msg::th_col_trials, true}, {{}}}};
   const auto side = [&table](Msg who, const ThresholdSide& one) {
     table.rows.push_back({who, threshold_side_text(one), search_end_text(one.ended),
-                          Text(Msg::name_only, {plain_number(one.trials)}),
+                          plain_number(one.trials),
                           one.confirmed ? Msg::th_confirmed : Msg::th_not_confirmed});
   };
   side(Msg::cmp_base, shift.base);
@@ -107,7 +215,7 @@ void add_threshold(const ScenarioComparison& comparison, std::vector<Part>& part
   parts.emplace_back(Paragraph{shift.note, Weight::small});
 }
 
-Section scenario_section(const ScenarioComparison& comparison) {
+Section scenario_section(const ScenarioComparison& comparison, const View& view) {
   Section section;
   section.title = comparison.title.empty()
                       ? Text(comparison.scenario)
@@ -132,7 +240,8 @@ Section scenario_section(const ScenarioComparison& comparison) {
   parts.emplace_back(left_out_runs(comparison));
   parts.emplace_back(Items{Msg::h_why, {comparison.reasons.begin(), comparison.reasons.end()}});
   for (const Measure& measure : comparison.measures)
-    if (measure.kind == MeasureKind::outage || measure.kind == MeasureKind::redundancy)
+    if (!view.brief() &&
+        (measure.kind == MeasureKind::outage || measure.kind == MeasureKind::redundancy))
       parts.emplace_back(bars_of(measure));
   if (comparison.threshold)
     add_threshold(comparison, parts);
@@ -143,7 +252,7 @@ Section scenario_section(const ScenarioComparison& comparison) {
 
 }  // namespace
 
-Document comparison_page(const ComparisonReport& report) {
+Document page_of(const ComparisonReport& report, const View& view) {
   Document page;
   page.title = Msg::cmp_title;
   page.about = {{Msg::cmp_base, report.base}, {Msg::cmp_candidate, report.candidate}};
@@ -151,24 +260,11 @@ Document comparison_page(const ComparisonReport& report) {
                   compare_outcome_text(report.outcome),
                   {Msg::cmp_tolerance, {inner(tolerance_text(report.settings.tolerance))}}};
   for (const ScenarioComparison& comparison : report.scenarios)
-    page.sections.push_back(scenario_section(comparison));
+    page.sections.push_back(scenario_section(comparison, view));
   const std::vector<Text> rules = rules_text(report);
-  page.sections.push_back({Msg::cmp_decided, {}, {Items{{}, {rules.begin(), rules.end()}}}});
+  page.sections.push_back({Msg::cmp_decided, {Items{{}, {rules.begin(), rules.end()}}}});
   page.footer = Msg::page_footer_plain;
   return page;
-}
-
-std::string render_comparison_console(const ComparisonReport& report, bool colour,
-                                      Language language) {
-  return write_console(comparison_page(report), colour, language);
-}
-
-std::string render_comparison_markdown(const ComparisonReport& report, Language language) {
-  return write_markdown(comparison_page(report), language);
-}
-
-std::string render_comparison_html(const ComparisonReport& report, Language language) {
-  return write_html(comparison_page(report), language);
 }
 
 }  // namespace ernstfall

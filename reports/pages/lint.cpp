@@ -1,74 +1,157 @@
-// lint: the findings of `check` as a page, the worst first.
+// lint: the findings of `check`, worst first.
+#include "harness/lint/lint.h"
+
+#include <algorithm>
+#include <map>
+
 #include "harness/lang/messages.h"
-#include "reports/lint_report.h"
-#include "reports/pages/lint_words.h"
+#include "reports/pages/run_words.h"
 
 namespace ernstfall {
 namespace {
 
-// Where, what, and the command.
-Table lint_places(const LintOutcome& outcome) {
-  Table table{{}, {{Msg::lint_col_where}, {Msg::lint_col_what}, {Msg::lint_col_command}}, {}};
-  const auto add = [&table](const LintPlace& place, std::vector<Text> notes) {
-    Cell what(place.what);
-    what.notes = std::move(notes);
-    table.rows.push_back({place.node.empty() ? Text(Msg::lint_everywhere) : Text(place.node),
-                          std::move(what), place.command});
-  };
-  for (const LintPlace& place : outcome.found) add(place, {});
-  for (const LintPlace& place : outcome.unknown) add(place, {Msg::lint_unknown});
-  for (const auto& [place, by] : outcome.ignored) add(place, {lint_ignored_text(by)});
-  for (const IgnoredFinding& by : outcome.no_longer_ignored)
-    table.rows.push_back({by.node, Text(Msg::lint_no_longer, {by.until, by.reason}), Text()});
-  if (const auto& cost = outcome.measured) {
-    Cell what(Text(Msg::lint_measured, {inner(cost->what)}));
-    what.links = {{relative_link(std::filesystem::path(cost->folder) / "report.html", {}),
-                   lint_measured_in(*cost)}};
-    table.rows.push_back({Text(), std::move(what), Text()});
+using LintState = LintOutcome::State;
+
+Finding lint_verdict(const LintReport& report) {
+  const bool asked = report.for_upgrade;
+  switch (report.verdict()) {
+    case LintOutcome::State::found:
+      return {Tone::bad, asked ? Msg::lint_unfit : Msg::lint_wrong, {}};
+    case LintOutcome::State::unknown:
+      return {Tone::unclear, asked ? Msg::lint_fit_unknown : Msg::lint_wrong_unknown, {}};
+    default:
+      return {Tone::good, asked ? Msg::lint_fit : Msg::lint_nothing_wrong, {}};
   }
-  if (!table.rows.empty())
-    table.caption =
-        sentences(outcome.rule->why, Text(Msg::lint_source, {std::string(outcome.rule->source)}));
-  return table;
 }
 
-Conclusion lint_conclusion(const LintOutcome& outcome) {
-  const LintTone tone = lint_tone(outcome);
-  return {tone.tone, tone.word, outcome.rule->id, outcome.rule->title, lint_places(outcome)};
-}
-
-Document lint_document(const LintReport& report) {
-  Document page;
-  page.title = {Msg::lint_title, {report.cluster}};
-  page.about = {{{}, lint_head(report)}};
-  page.finding = lint_verdict(report);
-  page.finding.meaning = lint_sum(report);
-  const auto section = [&](Text title, LintOutcome::State state, auto wanted) {
-    Conclusions all;
-    for (const LintOutcome& outcome : report.outcomes)
-      if (outcome.state == state && wanted(*outcome.rule))
-        all.conclusions.push_back(lint_conclusion(outcome));
-    if (!all.conclusions.empty()) page.sections.push_back({std::move(title), {}, {std::move(all)}});
+Text lint_sum(const LintReport& report) {
+  const auto found = [&report](LintSeverity severity) {
+    return plain_number(report.count(LintState::found, severity));
   };
-  const auto any = [](const LintRule&) { return true; };
-  for (const auto& [severity, title] : {std::pair{LintSeverity::error, Msg::lint_errors},
-                                        {LintSeverity::warning, Msg::lint_warnings},
-                                        {LintSeverity::notice, Msg::lint_notices}})
-    section(title, LintOutcome::State::found,
-            [severity = severity](const LintRule& rule) { return rule.severity == severity; });
-  section(Msg::lint_unknowns, LintOutcome::State::unknown, any);
-  section(Msg::lint_ignoreds, LintOutcome::State::ignored, any);
-  section(Msg::lint_passeds, LintOutcome::State::passed, any);
-  return page;
+  return {Msg::lint_sum,
+          {found(LintSeverity::error), found(LintSeverity::warning), found(LintSeverity::notice),
+           plain_number(report.count(LintState::passed)),
+           plain_number(report.count(LintState::unknown)),
+           plain_number(report.count(LintState::ignored)),
+           plain_number(report.count(LintState::skipped))}};
+}
+
+// Each distinct text once, with the nodes that it applies to.
+template <typename Member>
+auto by_text(const std::vector<LintPlace>& places, Member member) {
+  using Group = std::pair<Text, std::vector<std::string>>;
+  std::vector<Group> groups;
+  for (const LintPlace& place : places) {
+    const Text text = place.*member;
+    if (text.empty()) continue;
+    auto group = std::ranges::find(groups, text, &Group::first);
+    if (group == groups.end()) group = groups.insert(group, {text, {}});
+    if (!place.node.empty() && std::ranges::count(group->second, place.node) == 0)
+      group->second.push_back(place.node);
+  }
+  return groups;
+}
+
+std::vector<Cell> finding_lines(const LintOutcome& outcome, const View& view) {
+  std::vector<Cell> lines;
+  for (const auto& [what, nodes] : by_text(outcome.found, &LintPlace::what))
+    lines.emplace_back(nodes.empty() ? what : labelled(join(nodes, ", "), what));
+  lines.emplace_back(outcome.rule->why);
+  if (const auto& cost = outcome.measured) {
+    const Text run(Msg::lint_measured_in, {cost->scenario, UtcValue{cost->started_utc}});
+    lines.emplace_back(Text(Msg::lint_measured, {inner(cost->what)})).links = {
+        run_link(cost->folder, true, run, view)};
+  }
+  for (const IgnoredFinding& by : outcome.no_longer_ignored)
+    lines.emplace_back(Text(Msg::lint_no_longer, {by.until, by.reason}));
+  for (const auto& [command, nodes] : by_text(outcome.found, &LintPlace::command)) {
+    Cell& line = lines.emplace_back(command);
+    line.is_command = true;
+    if (!nodes.empty()) line.mark = Text(Msg::lint_on, {join(nodes, ", ")}) += ": ";
+  }
+  if (!view.brief())
+    lines.emplace_back(Text(Msg::lint_source, {std::string(outcome.rule->source)}));
+  return lines;
+}
+
+Conclusions found_rules(const LintReport& report, LintSeverity severity, Tone tone, Msg word,
+                        const View& view) {
+  Conclusions all;
+  for (const LintOutcome& one : report.outcomes)
+    if (one.state == LintState::found && one.rule->severity == severity)
+      all.conclusions.push_back(
+          {tone, word, one.rule->id, one.rule->title, {}, finding_lines(one, view)});
+  return all;
+}
+
+// By node and reason: one silent node makes most rules unknown, and should be reported once.
+Conclusions unknown_rules(const LintReport& report, const View& view) {
+  std::map<std::pair<std::string, std::string>, std::vector<std::string>> reasons;
+  for (const LintOutcome& outcome : report.outcomes)
+    for (const LintPlace& place : outcome.unknown) {
+      auto& rules = reasons[{place.node, say(view.language, place.what)}];
+      if (rules.empty() || rules.back() != outcome.rule->id) rules.emplace_back(outcome.rule->id);
+    }
+  Conclusions all;
+  for (const auto& [where, rules] : reasons) {
+    Text which = join(rules, ", ");
+    if (rules.size() > 2 && view.brief() && !view.all)
+      which = {Msg::lint_more_rules, {rules.front(), plain_number(rules.size() - 1)}};
+    const Text node = where.first.empty() ? Text(Msg::lint_everywhere) : where.first;
+    all.conclusions.push_back({Tone::unclear, Msg::lint_unknown, node, where.second, {}, {which}});
+  }
+  return all;
+}
+
+Conclusions ignored_rules(const LintReport& report) {
+  Conclusions all;
+  for (const LintOutcome& outcome : report.outcomes)
+    for (const auto& [place, by] : outcome.ignored) {
+      const Text until(Msg::lint_ignored_until, {by.until, by.reason});
+      all.conclusions.push_back({Tone::none,
+                                 Msg::lint_ignored,
+                                 outcome.rule->id,
+                                 until,
+                                 {},
+                                 {with_note(place.what, place.node)}});
+    }
+  return all;
+}
+
+Conclusions rules_in(const LintReport& report, LintState state, Tone tone, Msg word) {
+  Conclusions all;
+  for (const LintOutcome& one : report.outcomes)
+    if (one.state == state) all.conclusions.push_back({tone, word, one.rule->id, one.rule->title});
+  return all;
 }
 
 }  // namespace
 
-std::string render_lint_html(const LintReport& report, Language language) {
-  return write_html(lint_document(report), language);
-}
-std::string render_lint_markdown(const LintReport& report, Language language) {
-  return write_markdown(lint_document(report), language);
+Document page_of(const LintReport& report, const View& view) {
+  Document page;
+  page.title = {Msg::lint_title, {report.cluster}};
+  page.about = {
+      {{}, {Msg::lint_head, {plain_number(report.nodes.size()), duration_value(report.took)}}}};
+  page.finding = lint_verdict(report);
+  const auto add = [&page](const Text& title, const Part& part) {
+    page.sections.push_back({title, {part}});
+  };
+  add(Msg::lint_errors, found_rules(report, LintSeverity::error, Tone::bad, Msg::lint_error, view));
+  add(Msg::lint_warnings,
+      found_rules(report, LintSeverity::warning, Tone::between, Msg::lint_warning, view));
+  add(Msg::lint_notices,
+      found_rules(report, LintSeverity::notice, Tone::none, Msg::lint_notice, view));
+  add(Msg::lint_unknowns, unknown_rules(report, view));
+  add(Msg::lint_ignoreds, ignored_rules(report));
+  if (view.all || !view.brief())
+    add(Msg::lint_passeds, rules_in(report, LintState::passed, Tone::good, Msg::lint_passed));
+  if (view.all) add({}, rules_in(report, LintState::skipped, Tone::none, Msg::lint_skipped));
+  // A terminal shows the end of a long text, a browser its beginning.
+  if (view.brief())
+    add({}, Paragraph{lint_sum(report)});
+  else
+    page.finding.meaning = lint_sum(report);
+  return page;
 }
 
 }  // namespace ernstfall

@@ -1,5 +1,6 @@
 // lint_page: docs/reference/check.md, from the rules themselves.
-#include "reports/lint_report.h"
+#include "harness/lint/lint.h"
+#include "reports/render.h"
 
 namespace ernstfall {
 namespace {

@@ -4,7 +4,6 @@
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/compare/comparison.h"
-#include "reports/pages/acceptance_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -37,12 +36,8 @@ Text accepted_text(const NightReport& night) {
   return names.empty() ? Text() : some_of(Msg::ac_none_worse, names, night);
 }
 
-Text run_acceptance(const RunSummary& run) {
-  return acceptance_text(run.accepted, run.outage, run.lost);
-}
-
 Text broke_text(const RunSummary& run) {
-  if (run.accepted) return {Msg::ac_news, {run.scenario, inner(run_acceptance(run))}};
+  if (run.accepted) return {Msg::ac_news, {run.scenario, inner(acceptance_text(run))}};
   return {Msg::ni_broke, {run.scenario}};
 }
 
@@ -191,9 +186,16 @@ std::string night_text(const NightReport& night, Language language) {
   for (const NightRun& night_run : night.runs) {
     const RunSummary& run = night_run.run;
     const Text line(Msg::no_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});
-    text += say(language, clauses(clauses(line, run_acceptance(run)), no_answer_text(run))) + "\n";
+    text += say(language, clauses(clauses(line, acceptance_text(run)), no_answer_text(run))) + "\n";
   }
   return text;
+}
+
+std::vector<Text> recorded_lines(const std::string& text) {
+  std::vector<Text> lines;
+  for (const std::string& line : split(text, '\n'))
+    if (!trim(line).empty()) lines.push_back(recorded(std::string(trim(line))));
+  return lines;
 }
 
 }  // namespace ernstfall

@@ -21,4 +21,10 @@ std::vector<Text> night_news_texts(const NightReport& night);
 // Why a run has no answer, or not the whole one; empty: it has.
 Text no_answer_text(const RunSummary& run);
 
+std::vector<Text> recorded_lines(const std::string& text);
+
+// Subject and body of a notification.
+std::string night_title(const NightReport& night, Language language);
+std::string night_text(const NightReport& night, Language language);
+
 }  // namespace ernstfall

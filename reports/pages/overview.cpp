@@ -14,16 +14,12 @@ namespace {
 namespace fs = std::filesystem;
 class OverviewPage {
  public:
-  // `language` is that of the charts, which hold their words.
-  OverviewPage(const Overview& overview, Language language, fs::path where)
-      : o_(overview),
-        l_(language),
-        where_(std::move(where)),
-        anchors_(overview_anchors(overview)) {}
+  OverviewPage(const Overview& overview, const View& view)
+      : o_(overview), view_(view), anchors_(overview_anchors(overview)) {}
 
   Document page() const {
     Document page;
-    page.title = title_text(o_);
+    page.title = {Msg::ov_title, {CountValue{o_.runs}}};
     if (const Text span = span_text(o_); !span.empty()) page.about = {{{}, span}};
     page.finding = {tone_of(o_.outcome), verdict_text(o_.outcome), headline_text(o_)};
     page.sections = {alarms(), matrix()};
@@ -31,22 +27,19 @@ class OverviewPage {
     page.sections.push_back(left_out());
     page.sections.push_back(clusters());
     page.sections.push_back(suites());
-    page.footer = Msg::ov_loads_nothing;
+    page.footer = sentences(Msg::ov_said, Msg::ov_loads_nothing);
     page.wide = true;
     return page;
   }
 
  private:
   Link link_to(const RunSummary& run, Text label) const {
-    const fs::path folder = run.folder;
-    return {relative_link(run.has_page ? folder / "report.html" : folder, where_),
-            std::move(label)};
+    return run_link(run.folder, run.has_page, std::move(label), view_);
   }
 
   Section alarms() const {
     const std::vector<Text> mixed = mixed_runs(o_);
     return {{},
-            {},
             {Paragraph{dirty_alarm(o_), Weight::alarm},
              Items{Msg::ov_mixed, {mixed.begin(), mixed.end()}}}};
   }
@@ -58,6 +51,7 @@ class OverviewPage {
           Msg::ov_col_outage, Msg::rr_latency, Msg::ov_col_lost, Msg::ov_col_redundancy,
           Msg::ov_col_largest, Msg::ov_col_class, Msg::ov_col_newest})
       table.columns.push_back({title});
+    table.columns[1].role = Column::verdict;
     table.caption = Msg::ov_matrix_caption;
     table.is_main = true;
     for (std::size_t i = 0; i < o_.scenarios.size(); ++i) {
@@ -73,12 +67,13 @@ class OverviewPage {
            // What governs it is in the chapter; here it would take five lines.
            largest_cell(row).text, class_cell(row), link_to(newest, started_text(newest))});
     }
-    return {Msg::ov_matrix, {}, {std::move(table)}, "matrix"};
+    return {Msg::ov_matrix, {std::move(table)}, "matrix"};
   }
 
   Section chapter(std::size_t i) const {
     const OverviewScenario& row = o_.scenarios[i];
-    Section section{row_name(o_, row), {tone_of(row.outcome), verdict_text(row.outcome), {}}, {}};
+    if (view_.brief()) return {row_name(o_, row), {checks(row)}};
+    Section section{row_name(o_, row), {}, {tone_of(row.outcome), verdict_text(row.outcome), {}}};
     const std::vector<Text> notes = row_notes(row);
     if (!notes.empty()) section.finding.meaning = {Msg::name_only, {notes}};
     section.anchor = anchors_[i];
@@ -87,10 +82,13 @@ class OverviewPage {
                             {Msg::ov_col_fault, one_line(faults_cell(row))},
                             {Msg::ov_col_largest, one_line(largest_cell(row))}}},
                      changes(row)};
-    if (row.runs.size() > 1) section.parts.emplace_back(outage_chart(row.runs, l_));
+    if (row.runs.size() > 1) section.parts.emplace_back(outage_chart(row.runs, view_.language));
     section.parts.emplace_back(runs(row));
     section.parts.emplace_back(phases(row));
-    add_checks(row, section.parts);
+    section.parts.emplace_back(checks(row));
+    const bool readable = row.counts.unreadable < row.runs.size();
+    if (row.checks.empty())
+      section.parts.emplace_back(Paragraph{readable ? Msg::ov_checks_none : Msg::ov_checks_unread});
     section.parts.emplace_back(settings(row.differences, Msg::ov_around));
     section.parts.emplace_back(more(row.differences_more));
     section.parts.emplace_back(Paragraph{{}, Weight::small, Link{"#matrix", Msg::ov_back}});
@@ -98,7 +96,7 @@ class OverviewPage {
   }
 
   static Table changes(const OverviewScenario& row) {
-    Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::ov_before}, {Msg::ov_now}}, {}};
+    Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::ov_before}, {Msg::ov_now}}};
     table.caption = Msg::ov_version_changes_caption;
     for (const EnvironmentDifference& difference : row.version_differences)
       table.rows.push_back(
@@ -107,16 +105,14 @@ class OverviewPage {
   }
 
   Table runs(const OverviewScenario& row) const {
-    Table table{Msg::ov_runs, {}, {}};
+    Table table{Msg::ov_runs, {}};
     for (const Msg title : {Msg::ov_col_run, Msg::ov_col_started, Msg::ov_col_outcome,
                             Msg::ov_col_outage, Msg::rr_latency, Msg::ov_col_lost,
                             Msg::ov_col_redundancy, Msg::ov_col_class, Msg::ov_col_why_not})
       table.columns.push_back({title});
     for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
-      table.rows.push_back({link_to(*run, run->run_id), started_text(*run), outcome_cell(*run),
-                            outage_text(run->outage),
-                            latency_text(run->latency_before_ms, run->latency_during_ms),
-                            lost_text(*run),
+      table.rows.push_back({link_to(*run, run->run_id), started_text(*run), verdict_cell(*run),
+                            run->outage, latency_text(*run), lost_text(*run),
                             run->readable ? redundancy_text(run->redundancy_ms, run->whole_at_end)
                                           : Text(Msg::unknown),
                             class_name_text(*run), run->counts ? Text() : run->why_not});
@@ -129,26 +125,19 @@ class OverviewPage {
                  {Msg::ov_col_n, true},
                  {Msg::ov_col_min, true},
                  {Msg::ov_col_median, true},
-                 {Msg::ov_col_max, true}},
-                {}};
+                 {Msg::ov_col_max, true}}};
     table.caption = Msg::ov_phases_caption;
     for (const OverviewMeasure& phase : row.phases)
-      table.rows.push_back({phase.name, Text(Msg::name_only, {CountValue{phase.values.n}}),
+      table.rows.push_back({phase.name, CountValue{phase.values.n},
                             phase_time_text(phase.values.min), phase_time_text(phase.values.median),
                             phase_time_text(phase.values.max)});
     return table;
   }
 
-  void add_checks(const OverviewScenario& row, std::vector<Part>& parts) const {
-    const bool readable = row.counts.unreadable < row.runs.size();
-    if (row.checks.empty()) {
-      parts.emplace_back(Paragraph{readable ? Msg::ov_checks_none : Msg::ov_checks_unread});
-      return;
-    }
-    Conclusions all{Msg::ov_checks};
+  Conclusions checks(const OverviewScenario& row) const {
+    Conclusions all{view_.brief() ? Text() : Msg::ov_checks};
     for (const OverviewCheck& check : row.checks) {
-      Table evidence;
-      evidence.columns = {{}, {}};
+      Table evidence{{}, {{}, {}}};
       for (const OverviewFinding& finding : check.findings) {
         const RunSummary& run = row.runs[finding.run];
         Cell said(finding.message);
@@ -163,14 +152,17 @@ class OverviewPage {
         evidence.rows.push_back({Text(), Text(Msg::ov_findings_more, {CountValue{unsaid}})});
       const bool failed = check.failed > 0;
       all.conclusions.push_back({failed ? Tone::bad : Tone::unclear,
-                                 check_text(failed ? Verdict::fail : Verdict::unknown), check.name,
-                                 counts_text(check), std::move(evidence)});
+                                 check_text(failed ? Verdict::fail : Verdict::unknown),
+                                 check.name,
+                                 counts_text(check),
+                                 std::move(evidence),
+                                 {check.findings.front().message}});
     }
-    parts.emplace_back(std::move(all));
+    return all;
   }
 
   static Table settings(const std::vector<EnvironmentDifference>& differences, const Text& title) {
-    Table table{title, {{Msg::ov_setting}, {Msg::ov_values}}, {}};
+    Table table{title, {{Msg::ov_setting}, {Msg::ov_values}}};
     table.caption = Msg::ov_around_caption;
     for (const EnvironmentDifference& difference : differences)
       table.rows.push_back({difference.key, recorded(difference.base)});
@@ -182,35 +174,29 @@ class OverviewPage {
   }
 
   Section left_out() const {
-    if (o_.left_out.empty()) return {Msg::ov_left_out, {}, {Paragraph{Msg::ov_left_out_none}}};
-    Table table{{}, {{Msg::ov_col_run}, {Msg::ov_col_scenario}, {Msg::ov_col_why_not}}, {}};
-    table.caption = Msg::ov_left_out_caption;
+    if (o_.left_out.empty()) return {Msg::ov_left_out, {Paragraph{Msg::ov_left_out_none}}};
+    Items runs;
     for (const OverviewLeftOut& run : o_.left_out)
-      table.rows.push_back({run.run_id,
-                            run.scenario.empty() ? Text(Msg::ov_scenario_unknown) : run.scenario,
-                            run.why});
-    return {Msg::ov_left_out, {}, {std::move(table)}};
+      runs.items.push_back(with_notes(labelled(run.run_id, run.why), {run.scenario}));
+    return {Msg::ov_left_out, {std::move(runs)}};
   }
 
   Section clusters() const {
-    Table table{{}, {{Msg::ov_cluster}, {Msg::ov_col_runs}, {Msg::ov_versions}}, {}};
+    Table table{{}, {{Msg::ov_cluster}, {Msg::ov_col_runs}, {Msg::ov_versions}}};
     table.caption = Msg::ov_clusters_caption;
     std::vector<Part> mixed;
     for (const OverviewCluster& cluster : o_.clusters) {
       const Text name = cluster_name_text(cluster.name);
-      Cell versions(Msg::unknown);
-      if (std::vector<Text> known = version_texts(cluster); !known.empty()) {
-        versions.text = known.front();
-        versions.notes.assign(known.begin() + 1, known.end());
-      }
+      const Text versions =
+          cluster.versions.empty() ? Msg::unknown : Text(Msg::name_only, {version_texts(cluster)});
       table.rows.push_back(
           {name, Text(Msg::ov_of, {CountValue{cluster.counted}, CountValue{cluster.runs}}),
-           std::move(versions)});
+           versions});
       mixed.emplace_back(settings(cluster.differences, name));
       mixed.emplace_back(more(cluster.differences_more));
     }
-    Section section{Msg::ov_clusters, {}, {std::move(table)}};
-    section.parts.insert(section.parts.end(), mixed.begin(), mixed.end());
+    Section section{Msg::ov_clusters, {std::move(table)}};
+    if (!view_.brief()) section.parts.insert(section.parts.end(), mixed.begin(), mixed.end());
     return section;
   }
 
@@ -218,27 +204,20 @@ class OverviewPage {
     Items items{Msg::ov_suites, {}};
     for (const OverviewSuite& suite : o_.suites)
       items.items.emplace_back(
-          Link{relative_link(suite.page.empty() ? suite.folder : suite.page, where_),
+          Link{relative_link(suite.page.empty() ? suite.folder : suite.page, view_.folder),
                fs::path(suite.folder).filename().string()});
-    return {{}, {}, {std::move(items), Paragraph{Msg::ov_said, Weight::small}}};
+    return {{}, {std::move(items)}};
   }
 
   const Overview& o_;
-  Language l_;
-  fs::path where_;
+  const View& view_;
   std::vector<std::string> anchors_;
 };
 
 }  // namespace
 
-std::string render_overview_markdown(const Overview& overview, Language language,
-                                     const fs::path& where) {
-  return write_markdown(OverviewPage(overview, language, where).page(), language);
-}
-
-std::string render_overview_html(const Overview& overview, Language language,
-                                 const fs::path& where) {
-  return write_html(OverviewPage(overview, language, where).page(), language);
+Document page_of(const Overview& overview, const View& view) {
+  return OverviewPage(overview, view).page();
 }
 
 }  // namespace ernstfall

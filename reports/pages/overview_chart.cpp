@@ -9,6 +9,7 @@
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/pages/overview_words.h"
+#include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"
 
 namespace ernstfall {
@@ -90,7 +91,7 @@ class OutageChart {
   }
   std::string said_of(const RunSummary& run) const {
     return fmt::format("{}: {} ({})", say(l_, started_text(run)), outage_in(l_, run.outage),
-                       say(l_, outcome_cell(run).text));
+                       say(l_, verdict_cell(run).text));
   }
 
   std::string bar(std::size_t i) const {

@@ -5,7 +5,6 @@
 
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
-#include "reports/pages/acceptance_words.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
@@ -68,10 +67,6 @@ Text lost_of_text(std::uint64_t lost, std::uint64_t acknowledged) {
 }
 
 }  // namespace
-
-Text title_text(const Overview& overview) {
-  return overview.runs == 1 ? Text(Msg::ov_title_one) : number_text(Msg::ov_title, overview.runs);
-}
 
 Text span_text(const Overview& overview) {
   if (overview.from_utc.empty()) return {};
@@ -168,12 +163,8 @@ Cell faults_cell(const OverviewScenario& row) {
 }
 
 Cell outcome_cell(const OverviewScenario& row) {
-  Cell cell(verdict_text(row.outcome), tone_of(row.outcome));
-  cell.notes.push_back(outcomes_text(row.counts));
-  const RunSummary& newest = newest_of(row);
-  if (Text note = acceptance_text(newest.accepted, newest.outage, newest.lost); !note.empty())
-    cell.notes.push_back(std::move(note));
-  return cell;
+  return with_notes({verdict_text(row.outcome), tone_of(row.outcome)},
+                    {outcomes_text(row.counts), acceptance_text(newest_of(row))});
 }
 
 Text counted_text(const OverviewScenario& row) {
@@ -211,9 +202,8 @@ Cell lost_cell(const OverviewScenario& row) {
 Cell redundancy_cell(const OverviewScenario& row) {
   if (row.counted == 0) return Msg::unknown;
   if (row.redundancy.n == 0) {
-    const bool whole = std::all_of(row.runs.begin(), row.runs.end(), [](const RunSummary& run) {
-      return !run.counts || run.whole_at_end;
-    });
+    const bool whole = std::ranges::all_of(
+        row.runs, [](const RunSummary& run) { return !run.counts || run.whole_at_end; });
     return whole ? Msg::whole_at_end : Msg::ov_not_seen;
   }
   Cell cell = summary_cell(row.redundancy, Msg::never_lost);
@@ -245,24 +235,18 @@ Cell class_cell(const OverviewScenario& row) {
 Text one_line(const Cell& cell) {
   Text notes;
   for (const Text& note : cell.notes) notes = clauses(notes, note);
-  return notes.empty() ? cell.text : Text(Msg::with_note, {inner(cell.text), inner(notes)});
+  return with_note(cell.text, notes);
 }
 
 Text started_text(const RunSummary& run) {
   if (run.started_utc.empty()) return Msg::unknown;
-  return {Msg::name_only, {UtcValue{run.started_utc}}};
-}
-
-Cell outcome_cell(const RunSummary& run) {
-  if (!run.readable) return {Msg::ov_verdict_unreadable, Tone::unclear};
-  return verdict_cell(run.verdict, run.accepted, run.outage, run.lost);
+  return UtcValue{run.started_utc};
 }
 
 Text lost_text(const RunSummary& run) {
   Text lost = lost_of_text(run.lost, run.acknowledged);
   if (run.not_read_back == 0) return lost;
-  return {Msg::with_note,
-          {inner(lost), inner(number_text(Msg::ov_not_read_back, run.not_read_back))}};
+  return with_note(lost, number_text(Msg::ov_not_read_back, run.not_read_back));
 }
 
 Text class_name_text(const RunSummary& run) {
@@ -273,17 +257,16 @@ Text class_name_text(const RunSummary& run) {
 Text bounds_text(const std::optional<Bounds>& bounds) {
   if (!bounds) return Msg::unknown;
   if (std::isinf(bounds->lower)) return Msg::ov_not_seen;
-  if (std::isinf(bounds->upper)) return outage_text({bounds->lower, std::nullopt, true});
-  if (bounds->lower > 0 && bounds->lower == bounds->upper)
-    return {Msg::name_only, {DurationValue{bounds->lower}}};
-  if (bounds->upper <= 0) return outage_text({0.0, 0.0, false});
+  if (std::isinf(bounds->upper)) return OutageValue{bounds->lower, std::nullopt, true};
+  if (bounds->lower > 0 && bounds->lower == bounds->upper) return DurationValue{bounds->lower};
+  if (bounds->upper <= 0) return OutageValue{0.0, 0.0, false};
   // Whether there was anything at all is not known.
   if (bounds->lower <= 0) return {Msg::ov_up_to, {DurationValue{bounds->upper}}};
-  return outage_text({bounds->lower, bounds->upper, true});
+  return OutageValue{bounds->lower, bounds->upper, true};
 }
 
 Text phase_time_text(const std::optional<Bounds>& bounds) {
-  if (bounds && bounds->upper <= 0) return {Msg::name_only, {DurationValue{0}}};
+  if (bounds && bounds->upper <= 0) return DurationValue{0};
   return bounds_text(bounds);
 }
 

@@ -8,7 +8,6 @@
 
 namespace ernstfall {
 
-Text title_text(const Overview& overview);
 // "2026-11-23 03:12 UTC to 2026-11-24 05:00 UTC"; empty: no start is known
 Text span_text(const Overview& overview);
 // Scenarios by outcome, and runs that count.
@@ -40,7 +39,6 @@ Text one_line(const Cell& cell);  // "A (B; C)"
 
 // Of a run.
 Text started_text(const RunSummary& run);
-Cell outcome_cell(const RunSummary& run);
 Text lost_text(const RunSummary& run);
 Text class_name_text(const RunSummary& run);
 

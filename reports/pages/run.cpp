@@ -4,7 +4,6 @@
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/document.h"
-#include "reports/pages/acceptance_words.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/twin.h"
@@ -16,15 +15,8 @@ namespace {
 Text seconds_text(TimeNs at, int decimals = 1) {
   return {Msg::in_seconds, {NumberValue{to_seconds(at), decimals}}};
 }
-Text time_text(double ms) {
-  return {Msg::name_only, {DurationValue{ms}}};
-}
-Text count_text(std::uint64_t count) {
-  return {Msg::name_only, {CountValue{count}}};
-}
 Text allowed(const std::optional<double>& allowed_ms) {
-  if (!allowed_ms) return Msg::no_limit;
-  return {Msg::rr_allowed, {inner(allowed_text(allowed_ms))}};
+  return allowed_ms ? Text(Msg::rr_allowed, {DurationValue{*allowed_ms}}) : Text();
 }
 
 // Bounds that lie on both sides of what is allowed say neither.
@@ -46,7 +38,7 @@ Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
 
 Cards::Card outage_card(const RunReport& report) {
   const RtoResult& rto = report.rto;
-  Cards::Card card{Msg::rr_cut_off, outage_text(rto.outage())};
+  Cards::Card card{Msg::rr_cut_off, rto.outage()};
   card.limit = allowed(report.rto_allowed_ms);
   card.tone = within(rto, report.rto_allowed_ms);
   if (!rto.probe.empty())
@@ -57,18 +49,18 @@ Cards::Card outage_card(const RunReport& report) {
 }
 
 // What is typical: half of the answers came sooner.
-Cards::Card latency_card(const RunReport& report, const std::vector<const ProbeLatency*>& named) {
-  const ProbeLatency& latency = *named.front();
+Cards::Card latency_card(const RunReport& report, const ProbeLatency& latency) {
   LatencyWords words = latency_words(latency);
   Cards::Card card{Msg::rr_answers, std::move(words.value), std::move(words.figures)};
-  card.limit = report.latency_allowed_ms
-                   ? Text(Msg::lat_allowed, {DurationValue{*report.latency_allowed_ms}})
-                   : Text(Msg::no_limit);
-  card.tone = tone_of_checks(report, [](const std::string& name) { return name == kLatency.name; });
+  card.line = latency_text(latency);
   card.note = {Msg::card_latency, {latency.probe}};
-  for (const ProbeLatency* other : named)
-    if (other != &latency)
-      card.note = clauses(card.note, {Msg::labelled, {other->probe, inner(latency_text(*other))}});
+  if (&latency != &report.latencies.front()) {
+    card.label = "… " + latency.probe;
+    return card;
+  }
+  if (report.latency_allowed_ms)
+    card.limit = {Msg::lat_allowed, {DurationValue{*report.latency_allowed_ms}}};
+  card.tone = tone_of_checks(report, [](const std::string& name) { return name == kLatency.name; });
   return card;
 }
 
@@ -76,9 +68,10 @@ Cards::Card loss_card(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   Cards::Card card{Msg::rr_lost, Msg::unknown};
   if (rpo.acknowledged > 0) {
-    card.value = count_text(rpo.lost);
+    card.value = CountValue{rpo.lost};
     card.unit = {Msg::card_of, {CountValue{rpo.acknowledged}}};
   }
+  card.line = with_note(loss_text(rpo), report.evidence_level);
   card.limit = {Msg::rr_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
   card.note = report.evidence_level == "E5" ? Msg::card_read_back : Msg::card_not_read;
@@ -94,10 +87,11 @@ Cards::Card blocks_card(const RunReport& report) {
   const BlockResult& blocks = *report.blocks;
   Cards::Card card{Msg::rr_blocks, Msg::unknown};
   if (blocks.acknowledged > 0) {
-    card.value = count_text(blocks.lost);
+    card.value = CountValue{blocks.lost};
     card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
   }
-  card.limit = Msg::card_below;
+  card.line = with_note(loss_text(blocks), "E5");
+  card.limit = Msg::rr_below;
   card.tone = tone_of_checks(
       report, [](const std::string& name) { return invariant_of(name) == Invariant::data; });
   card.note = blocks.out_of_order > 0 ? Msg::card_order_broken : Msg::card_order_kept;
@@ -112,8 +106,9 @@ Cards::Card blocks_card(const RunReport& report) {
 
 Cards::Card redundancy_card(const RunReport& report) {
   Cards::Card card{Msg::rr_redundancy, redundancy_text(report)};
+  card.line = card.value;
   if (const auto& restored = report.rto.redundancy_ms; restored && restored->upper > 0)
-    card.value = outage_text({restored->lower, restored->upper, true});
+    card.value = OutageValue{restored->lower, restored->upper, true};
   card.limit = allowed(report.redundancy_allowed_ms);
   card.note = Msg::card_all_synced;
   card.tone =
@@ -123,8 +118,9 @@ Cards::Card redundancy_card(const RunReport& report) {
 
 Cards::Card alarm_card(const AlarmResult& alarm) {
   Cards::Card card{Msg::rr_alarm, alarm_text(alarm)};
+  card.line = card.value;
   if (alarm.after_ms) {
-    card.value = outage_text({alarm.after_ms->lower, alarm.after_ms->upper, true});
+    card.value = OutageValue{alarm.after_ms->lower, alarm.after_ms->upper, true};
     card.note = Msg::card_alarm;
   } else if (alarm.problem.empty()) {
     card.value = Msg::card_none;
@@ -135,32 +131,30 @@ Cards::Card alarm_card(const AlarmResult& alarm) {
 
 Section numbers(const RunReport& report) {
   Cards cards{{outage_card(report)}};
-  if (const auto named = latencies_to_name(report); !named.empty())
-    cards.cards.push_back(latency_card(report, named));
+  for (const ProbeLatency* latency : latencies_to_name(report))
+    cards.cards.push_back(latency_card(report, *latency));
   cards.cards.push_back(loss_card(report));
   if (report.blocks) cards.cards.push_back(blocks_card(report));
   cards.cards.push_back(redundancy_card(report));
   if (report.alarm) cards.cards.push_back(alarm_card(*report.alarm));
-  return {{}, {}, {std::move(cards)}};
+  return {{}, {std::move(cards)}};
 }
 
 // Unattended and attended recovery: the gap between them is the gap between HA and backup-like.
-Section side_by_side(const RunReport& report) {
-  Section section{Msg::h_sides, {}, {}};
+Section side_by_side(const RunReport& report, const View& view) {
+  Section section{Msg::h_sides};
   if (!report.sibling) return section;
   const RunSummary& sibling = *report.sibling;
-  const auto length = [](std::optional<double> lower, std::optional<double> upper) {
-    return upper.value_or(lower.value_or(0));
+  const auto bar = [](bool attended, const OutageValue& outage, RecoveredBy by) -> Bars::Bar {
+    return {attended ? Msg::rr_attended : Msg::rr_unattended,
+            outage.upper_ms.value_or(outage.lower_ms.value_or(0)), outage, recovered_text(by)};
   };
-  const Bars::Bar own{attended_text(report.attended),
-                      length(report.rto.lower_ms, report.rto.upper_ms),
-                      outage_text(report.rto.outage()), recovered_text(report.rto.recovered_by)};
-  const Bars::Bar other{attended_text(sibling.attended),
-                        length(sibling.outage.lower_ms, sibling.outage.upper_ms),
-                        outage_text(sibling.outage), recovered_text(sibling.recovered_by)};
+  const Bars::Bar own = bar(report.attended, report.rto.outage(), report.rto.recovered_by);
+  const Bars::Bar other = bar(sibling.attended, sibling.outage, sibling.recovered_by);
   Bars bars{{}, {own, other}, report.rto_allowed_ms};
   if (report.attended) std::swap(bars.bars[0], bars.bars[1]);
   section.parts.emplace_back(std::move(bars));
+  if (view.brief()) return section;
   Text caption(Msg::sides_caption, {sibling.scenario, sibling.run_id});
   if (report.rto_allowed_ms)
     caption = sentences(caption, {Msg::sides_line, {inner(allowed_text(report.rto_allowed_ms))}});
@@ -168,8 +162,8 @@ Section side_by_side(const RunReport& report) {
   return section;
 }
 
-Section explanation(const RunReport& report) {
-  Section section{Msg::h_why, {}, {Paragraph{report.why, Weight::lead}}};
+Section explanation(const RunReport& report, const View& view) {
+  Section section{Msg::h_why, {Paragraph{report.why, Weight::lead}}};
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
   if (!report.journal_problem.empty())
@@ -179,44 +173,48 @@ Section explanation(const RunReport& report) {
   if (!report.aborted.empty())
     section.parts.emplace_back(
         Paragraph{{Msg::alarm_early, {inner(recorded(report.aborted))}}, Weight::alarm});
+  if (report.rates && (report.rates->lowered() || !report.rates->known))
+    section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
   section.parts.emplace_back(
       Items{Msg::h_next, {report.next_steps.begin(), report.next_steps.end()}, true});
-  if (!report.effect.empty())
+  if (!report.effect.empty() && !view.brief())
     section.parts.emplace_back(Paragraph{{Msg::expected_by, {report.effect}}, Weight::small});
   return section;
 }
 
 Table phase_table(const RunReport& report) {
   Table table{Msg::h_time,
-              {{Msg::col_until},
-               {Msg::col_took, true},
-               {Msg::col_at, true},
-               {Msg::col_governed},
-               {Msg::col_proven}},
-              {}};
+              {{Msg::col_at, true},
+               {Msg::col_until},
+               {Msg::col_took},
+               {Msg::col_governed, false, Column::page_only},
+               {Msg::col_proven, false, Column::detail}}};
+  table.is_grid = true;
   for (const PhaseSpan& phase : report.phases)
-    table.rows.push_back({order_text(phase), took_text(phase), seconds_text(phase.end),
-                          phase.governed_by, phase.proof});
+    table.rows.push_back({seconds_text(phase.end),
+                          sentences(phase.until->words, phase.unordered ? "~" : ""),
+                          Text("+") += took_text(phase), phase.governed_by, phase.proof});
   return table;
 }
 
 Text not_observed(const RunReport& report) {
   Text gaps;
   for (const Boundary& boundary : report.recovery.boundaries)
-    if (!boundary.at)
-      gaps = clauses(gaps, {Msg::with_note, {inner(boundary.step->words), inner(boundary.gap)}});
+    if (!boundary.at) gaps = clauses(gaps, with_note(boundary.step->words, boundary.gap));
   return gaps.empty() ? gaps : Text(Msg::not_observed_list, {inner(gaps)});
 }
 
-Table prediction_table(const RunReport& report) {
+Table prediction_table(const RunReport& report, const View& view) {
   Table table{Msg::h_settings,
-              {{Msg::col_step}, {Msg::col_predicted}, {Msg::col_formula}, {Msg::col_settings}},
-              {}};
+              {{Msg::col_step},
+               {Msg::col_predicted},
+               {Msg::col_formula, false, Column::page_only},
+               {Msg::col_settings, false, Column::page_only}}};
+  table.is_grid = true;
   for (const Prediction& prediction : report.predictions) {
-    Cell predicted = predicted_text(prediction);
-    if (!prediction.finding.empty()) predicted.mark = Msg::finding;
+    if (view.brief() && !prediction.lower_ms) continue;
     table.rows.push_back(
-        {prediction.name, std::move(predicted), prediction.formula, inputs_text(prediction)});
+        {prediction.name, predicted_text(prediction), prediction.formula, inputs_text(prediction)});
   }
   return table;
 }
@@ -224,19 +222,17 @@ Table prediction_table(const RunReport& report) {
 Table clock_table(const RunReport& report) {
   Table table{
       Msg::h_clocks,
-      {{Msg::col_node}, {Msg::col_against}, {Msg::col_asked, true}, {Msg::col_silent, true}},
-      {}};
+      {{Msg::col_node}, {Msg::col_against}, {Msg::col_asked, true}, {Msg::col_silent, true}}};
   table.folded = true;
   for (const NodeClockSummary& clock : report.clocks)
     table.rows.push_back(
-        {clock.node, clock_text(clock), count_text(clock.round_trips), count_text(clock.silent)});
+        {clock.node, clock_text(clock), CountValue{clock.round_trips}, CountValue{clock.silent}});
   return table;
 }
 
 Table event_table(const RunReport& report) {
   Table table{{Msg::all_events, {plain_number(report.marks.size())}},
-              {{Msg::col_at, true}, {Msg::col_where}, {Msg::col_what}},
-              {}};
+              {{Msg::col_at, true}, {Msg::col_where}, {Msg::col_what}}};
   table.folded = true;
   for (const TimelineMark& mark : report.marks) {
     const Tone tone = mark.severity == Severity::bad    ? Tone::bad
@@ -247,19 +243,23 @@ Table event_table(const RunReport& report) {
   return table;
 }
 
-Section happened(const RunReport& report, std::string timeline) {
-  Section section{Msg::h_happened, {}, {}};
-  if (!timeline.empty())
-    section.parts.emplace_back(Drawing{Drawing::Kind::timeline, std::move(timeline)});
-  if (!report.phases.empty()) {
-    section.parts.emplace_back(phase_table(report));
-    section.parts.emplace_back(Paragraph{largest_text(report), Weight::small});
-    section.parts.emplace_back(Paragraph{not_observed(report), Weight::small});
-  }
-  section.parts.emplace_back(prediction_table(report));
-  section.parts.emplace_back(clock_table(report));
-  section.parts.emplace_back(event_table(report));
-  return section;
+Section happened(const RunReport& report, const View& view) {
+  std::vector<Part> parts;
+  if (view.format == Format::html && view.history != nullptr)
+    parts.emplace_back(
+        Drawing{Drawing::Kind::timeline, timeline_json(report, *view.history, view.language)});
+  parts.emplace_back(phase_table(report));
+  if (std::ranges::any_of(report.phases, &PhaseSpan::unordered))
+    parts.emplace_back(Paragraph{sentences("~", Msg::rr_swapped), Weight::small});
+  parts.emplace_back(Paragraph{largest_text(report), Weight::small});
+  if (!report.phases.empty() && !view.brief())
+    parts.emplace_back(Paragraph{not_observed(report), Weight::small});
+  parts.emplace_back(prediction_table(report, view));
+  for (const Prediction& prediction : report.predictions)
+    parts.emplace_back(Paragraph{prediction.finding, Weight::alarm});
+  parts.emplace_back(clock_table(report));
+  parts.emplace_back(event_table(report));
+  return {Msg::h_happened, std::move(parts)};
 }
 
 // Of a soak, which has many.
@@ -272,31 +272,31 @@ Section faults(const RunReport& report) {
       table.rows.push_back({fault.effect_at ? seconds_text(*fault.effect_at) : Text(), fault.fault,
                             fault.node, held_text(fault.outcome),
                             recorded(fault.problem.empty() ? fault.confirmed_by : fault.problem)});
-  return {Msg::h_faults, {}, {std::move(table)}};
+  return {Msg::h_faults, {std::move(table)}};
 }
 
 Section checks(const RunReport& report) {
   Conclusions all;
   for (const CheckResult& check : report.checks) {
-    Table evidence;
-    evidence.columns = {{{}, true}, {}, {}};
+    Table evidence{{}, {{{}, true}, {}, {}}};
     for (const Evidence& item : check.evidence)
       evidence.rows.push_back({seconds_text(item.at, 3), item.source, item.text});
     all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
                                check.message, std::move(evidence)});
   }
-  return {Msg::h_checks, {}, {std::move(all)}};
+  return {Msg::h_checks, {std::move(all)}};
 }
 
 Section class_section(const RunReport& report) {
-  Table table;
-  table.columns = {{Msg::col_rule}, {Msg::col_holds}, {Msg::col_evidence}};
+  Table table{{}, {{Msg::col_rule}, {Msg::col_holds}, {Msg::col_evidence}}};
   table.is_main = true;
   for (const ClassReason& reason : report.class_reasons) {
-    const Tone tone = !reason.known ? Tone::unclear : reason.holds ? Tone::good : Tone::bad;
-    table.rows.push_back({reason.rule, {class_holds_text(reason), tone}, reason.evidence});
+    const Cell holds = !reason.known  ? Cell(Msg::not_known, Tone::unclear)
+                       : reason.holds ? Cell(Msg::yes, Tone::good)
+                                      : Cell(Msg::no, Tone::bad);
+    table.rows.push_back({reason.rule, holds, reason.evidence});
   }
-  return {Msg::h_why_class, {}, {Paragraph{Msg::class_caveat}, std::move(table)}};
+  return {Msg::h_why_class, {Paragraph{Msg::class_caveat}, std::move(table)}};
 }
 
 Cell answers_cell(const Latency& latency) {
@@ -308,8 +308,7 @@ Cell answers_cell(const Latency& latency) {
 
 Table latency_table(const RunReport& report) {
   Table table{Msg::h_latency,
-              {{Msg::col_probe}, {Msg::col_before}, {Msg::col_during}, {Msg::col_after}},
-              {}};
+              {{Msg::col_probe}, {Msg::col_before}, {Msg::col_during}, {Msg::col_after}}};
   for (const ProbeLatency& latency : report.latencies)
     table.rows.push_back({latency.probe, answers_cell(latency.before), answers_cell(latency.during),
                           answers_cell(latency.after)});
@@ -323,20 +322,18 @@ Section probes(const RunReport& report) {
                           Msg::col_missed, Msg::col_p50, Msg::col_p99, Msg::col_max})
     table.columns.push_back({title, true});
   for (const ProbeSummary& probe : report.probes)
-    table.rows.push_back({probe.name, probe.period_ms > 0 ? time_text(probe.period_ms) : Text("-"),
-                          count_text(probe.good), count_text(probe.bad),
-                          count_text(probe.held_back), count_text(probe.missed),
-                          time_text(probe.p50_ms), time_text(probe.p99_ms),
-                          time_text(probe.max_ms)});
+    table.rows.push_back(
+        {probe.name, probe.period_ms > 0 ? DurationValue{probe.period_ms} : Text("-"),
+         CountValue{probe.good}, CountValue{probe.bad}, CountValue{probe.held_back},
+         CountValue{probe.missed}, DurationValue{probe.p50_ms}, DurationValue{probe.p99_ms},
+         DurationValue{probe.max_ms}});
   return {
       Msg::h_probes,
-      {},
       {std::move(table), latency_table(report), Paragraph{Msg::latency_caption, Weight::small}}};
 }
 
 Section limits(const RunReport& report) {
   return {Msg::h_not_measured,
-          {},
           {Items{{}, {report.not_measured.begin(), report.not_measured.end()}},
            Paragraph{Msg::quoted_as_said, Weight::small}}};
 }
@@ -347,7 +344,7 @@ Section about(const RunReport& report) {
                {Msg::fact_scenario, report.scenario},
                {Msg::fact_seed, std::to_string(report.seed)},
                {Msg::fact_started, report.started_utc},
-               {Msg::fact_length, time_text(report.duration_s * 1000)}}};
+               {Msg::fact_length, DurationValue{report.duration_s * 1000}}}};
   if (!report.soak)
     for (const FaultResult& fault : report.faults) {
       facts.facts.emplace_back(
@@ -365,11 +362,12 @@ Section about(const RunReport& report) {
   facts.facts.emplace_back(Msg::fact_rates, rates_text(report));
   facts.facts.emplace_back(Msg::fact_power, power_text(report));
   for (const auto& [name, version] : report.versions) facts.facts.emplace_back(name, version);
-  return {Msg::h_run, {}, {std::move(facts)}};
+  return {Msg::h_run, {std::move(facts)}};
 }
 
-// `timeline`: see timeline_json(); empty: the page draws none.
-Document run_page(const RunReport& report, std::string timeline) {
+}  // namespace
+
+Document page_of(const RunReport& report, const View& view) {
   Document page;
   page.title = report.title;
   page.about = {{{},
@@ -379,25 +377,29 @@ Document run_page(const RunReport& report, std::string timeline) {
                   verdict_text(report.verdict),
                   class_text(report.cluster_class),
                   {Msg::rr_class, {class_word(report.cluster_class)}}};
-  page.sections = {numbers(report),       side_by_side(report),
-                   explanation(report),   happened(report, std::move(timeline)),
-                   faults(report),        checks(report),
-                   class_section(report), probes(report),
-                   limits(report),        about(report)};
+  page.sections = {numbers(report), side_by_side(report, view), explanation(report, view),
+                   happened(report, view), checks(report)};
+  if (view.brief()) {
+    page.sections.push_back({{}, {Paragraph{Msg::class_caveat}}});
+    return page;
+  }
+  for (const auto section : {faults, class_section, probes, limits, about})
+    page.sections.push_back(section(report));
   if (report.twin)
     page.sections.insert(page.sections.begin(), twin_section(*report.twin, report.versions));
   page.footer = Msg::page_footer;
   return page;
 }
 
-}  // namespace
-
-std::string render_markdown(const RunReport& report, Language language) {
-  return write_markdown(run_page(report, {}), language);
-}
-
-std::string render_html(const RunReport& report, const History& history, Language language) {
-  return write_html(run_page(report, timeline_json(report, history, language)), language);
+Status write_reports(const std::filesystem::path& run_folder, const RunReport& report,
+                     const History& history, Language language) {
+  ERNSTFALL_CHECK(write_file_atomic(run_folder / "result.json", render_json(report) + "\n"));
+  ERNSTFALL_CHECK(write_file_atomic(run_folder / "junit.xml", render_junit(report)));
+  ERNSTFALL_CHECK(
+      write_file_atomic(run_folder / "report.md", render(report, {Format::markdown, language})));
+  return write_file_atomic(
+      run_folder / "report.html",
+      render(report, {.format = Format::html, .language = language, .history = &history}));
 }
 
 }  // namespace ernstfall

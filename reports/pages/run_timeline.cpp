@@ -6,8 +6,8 @@
 #include <algorithm>
 #include <iterator>
 #include <limits>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/rto.h"
@@ -184,8 +184,7 @@ std::string probes_json(const std::vector<ProbeData>& probes) {
                            {"service", service_rank(*probe.source) > 0},
                            {"period", to_ms(probe.source->period_ns)},
                            {"merged", probe.spans_merged}};
-    std::string object =
-        script_json(head.dump(-1, ' ', false, OrderedJson::error_handler_t::replace));
+    std::string object = script_json(dump_json(head));
     object.pop_back();
     text += object + ",\"spans\":" + spans_json(probe.spans);
     if (!probe.low.empty())
@@ -249,7 +248,7 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
                              {"text", mark_in(language, mark)},
                              {"severity", severity_name(mark.severity)}});
   if (language != Language::english) head["words"] = script_words(language);
-  std::string text = script_json(head.dump(-1, ' ', false, OrderedJson::error_handler_t::replace));
+  std::string text = script_json(dump_json(head));
   text.pop_back();
   return text + ",\"probes\":" + probes_json(thin(history, grid)) + "}";
 }

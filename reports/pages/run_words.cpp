@@ -17,8 +17,17 @@
 namespace ernstfall {
 namespace {
 
-Text figure(std::string english) {
-  return {Msg::name_only, {FigureValue{std::move(english)}}};
+Text worse_text(const Acceptance& accepted, const OutageValue& outage, std::uint64_t lost) {
+  std::vector<Text> parts;
+  for (const std::string& check : accepted.worse) {
+    if (check == kRto.name && accepted.by.rto_max)
+      parts.push_back({Msg::ac_cut_off, {outage, duration_value(*accepted.by.rto_max)}});
+    else if (check == kRpo.name && accepted.by.lost_max)
+      parts.push_back({Msg::ac_lost, {CountValue{lost}, CountValue{*accepted.by.lost_max}}});
+    else
+      parts.push_back({Msg::ac_check, {check}});
+  }
+  return parts.empty() ? Text(Msg::ac_unclear) : Text(Msg::ac_worse, {parts});
 }
 
 Text list_of(const std::vector<const StepType*>& steps) {
@@ -49,26 +58,9 @@ std::string class_word(ClusterClass value) {
   return word;
 }
 
-Text attended_text(bool attended) {
-  return attended ? Msg::rr_attended : Msg::rr_unattended;
-}
-
-Text order_text(const PhaseSpan& phase) {
-  if (!phase.unordered) return phase.until->words;
-  return {Msg::order_uncertain, {inner(phase.until->words)}};
-}
-
-Text class_holds_text(const ClassReason& reason) {
-  return !reason.known ? Msg::not_known : reason.holds ? Msg::yes : Msg::no;
-}
-
-Text outage_text(const OutageValue& outage) {
-  return {Msg::name_only, {outage}};
-}
-
 Text allowed_text(const std::optional<double>& allowed_ms) {
   if (!allowed_ms) return Msg::no_limit;
-  return {Msg::name_only, {DurationValue{*allowed_ms}}};
+  return DurationValue{*allowed_ms};
 }
 
 Text loss_text(const RpoResult& rpo) {
@@ -141,16 +133,15 @@ LatencyWords latency_words(const ProbeLatency& latency) {
 Text latency_text(const ProbeLatency& latency) {
   const LatencyWords words = latency_words(latency);
   if (!latency.during.p50 || !latency.before.p50) return words.figures;
-  return {Msg::with_note, {inner(words.value), inner(words.figures)}};
+  return with_note(words.value, words.figures);
 }
 
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
   std::vector<const ProbeLatency*> named;
   if (report.faults.empty()) return named;
   // Users who were cut off all the time waited for nothing: the outage says it.
-  const bool is_answered =
-      std::any_of(report.latencies.begin(), report.latencies.end(),
-                  [](const ProbeLatency& latency) { return latency.during.answers > 0; });
+  const bool is_answered = std::ranges::any_of(
+      report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
   if (!is_answered && !report.latency_allowed_ms) return named;
   for (const ProbeLatency& latency : report.latencies)
     if (named.empty() || (times_as_long(latency) > kAsLong * times_as_long(*named.front()) &&
@@ -159,11 +150,11 @@ std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
   return named;
 }
 
-Text latency_text(std::optional<double> before, std::optional<double> during) {
-  if (!during) return Msg::unknown;
-  const DurationValue value{*during};
-  return before ? Text(Msg::lat_with_before, {value, DurationValue{*before}})
-                : Text(Msg::name_only, {value});
+Text latency_text(const RunSummary& run) {
+  if (!run.latency_during_ms) return Msg::unknown;
+  const DurationValue during{*run.latency_during_ms};
+  if (!run.latency_before_ms) return during;
+  return {Msg::lat_with_before, {during, DurationValue{*run.latency_before_ms}}};
 }
 
 Text redundancy_text(const RunReport& report) {
@@ -218,9 +209,9 @@ Text took_text(const PhaseSpan& phase) {
   const std::string text = format_duration(Nanos(took));
   // What the digits show already needs no bounds.
   const TimeNs shown = took >= kNsPerSecond ? kNsPerSecond / 10 : kNsPerSecond / 100;
-  if (phase.upper_ns - phase.lower_ns <= shown) return figure(text);
+  if (phase.upper_ns - phase.lower_ns <= shown) return FigureValue{text};
   const TimeNs margin = std::max(phase.upper_ns - took, took - phase.lower_ns);
-  return figure(fmt::format("{} ± {}", text, format_duration(Nanos(margin))));
+  return FigureValue{fmt::format("{} ± {}", text, format_duration(Nanos(margin)))};
 }
 
 Text largest_text(const RunReport& report) {
@@ -284,9 +275,9 @@ Text rate_text(const ClockRate& rate, const Text& before) {
 Text clock_text(const NodeClockSummary& clock) {
   if (!clock.offset) return clock.silent > 0 ? Msg::clock_never_answered : Msg::clock_not_asked;
   const std::int64_t middle = clock.offset->middle_ns();
-  Text text = figure(fmt::format("{}{} ± {}", middle < 0 ? "-" : "+",
-                                 format_duration(Nanos(std::abs(middle))),
-                                 format_duration(Nanos(clock.offset->uncertainty_ns()))));
+  Text text = FigureValue{fmt::format("{}{} ± {}", middle < 0 ? "-" : "+",
+                                      format_duration(Nanos(std::abs(middle))),
+                                      format_duration(Nanos(clock.offset->uncertainty_ns())))};
   for (const ClockRate& rate : clock.rates) text = rate_text(rate, text);
   if (clock.drift && clock.rates.empty())
     text = {Msg::clock_drift,
@@ -301,6 +292,47 @@ Text clock_text(const NodeClockSummary& clock) {
              seconds_value(step.from), seconds_value(step.until)}};
   }
   return text;
+}
+
+Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValue& outage,
+                     std::uint64_t lost) {
+  if (!accepted) return {};
+  switch (accepted->state) {
+    case Acceptance::State::holds:
+      return {Msg::ac_holds, {accepted->by.until, accepted->by.reason}};
+    case Acceptance::State::ended:
+      return {Msg::ac_ended, {accepted->by.until, accepted->by.reason}};
+    case Acceptance::State::worse:
+      break;
+  }
+  return worse_text(*accepted, outage, lost);
+}
+
+Text acceptance_text(const RunSummary& run) {
+  return acceptance_text(run.accepted, run.outage, run.lost);
+}
+
+Cell verdict_cell(const RunSummary& run) {
+  if (!run.readable) return {Msg::ov_verdict_unreadable, Tone::unclear};
+  const Tone tone = is_accepted(run.accepted) ? Tone::none : tone_of(run.verdict);
+  return with_notes({verdict_text(run.verdict), tone}, {acceptance_text(run)});
+}
+
+Text time_text(const std::string& utc) {
+  return utc.empty() ? Text() : UtcValue{utc};
+}
+
+Link run_link(const std::filesystem::path& folder, bool has_page, Text label, const View& view) {
+  return {relative_link(has_page ? folder / "report.html" : folder, view.folder),
+          view.brief() ? Text(folder.string()) : std::move(label)};
+}
+
+Text class_meaning(ClusterClass value) {
+  return value == ClusterClass::ha            ? Msg::class_ha_meaning
+         : value == ClusterClass::data_ha     ? Msg::class_data_ha_meaning
+         : value == ClusterClass::backup_like ? Msg::class_backup_like_meaning
+         : value == ClusterClass::unsafe      ? Msg::class_unsafe_meaning
+                                              : Msg::class_unknown_meaning;
 }
 
 }  // namespace ernstfall

@@ -6,20 +6,16 @@
 
 #include "harness/lang/text.h"
 #include "reports/analysis/run/run_report.h"
-#include "reports/document.h"
+#include "reports/render.h"
 
 namespace ernstfall {
 
 Tone tone_of(RunVerdict verdict);
 Tone tone_of(Verdict verdict);  // of a check
 
+Text class_meaning(ClusterClass value);      // for a whole cluster
 std::string class_word(ClusterClass value);  // "BACKUP-LIKE": a name, the same in every language
 
-Text attended_text(bool attended);                 // "attended", "unattended"
-Text order_text(const PhaseSpan& phase);           // the same, and whether its order is not certain
-Text class_holds_text(const ClassReason& reason);  // "yes", "no", "not known"
-
-Text outage_text(const OutageValue& outage);
 Text allowed_text(const std::optional<double>& allowed_ms);  // "1 min 00.0 s", "no limit set"
 Text loss_text(const RpoResult& rpo);                        // "0 of 1,204"
 Text loss_text(const BlockResult& blocks);                   // "0 of 18,220, order intact"
@@ -40,8 +36,8 @@ Text latency_text(const ProbeLatency& latency);
 // The probe by which runs are compared, and others that became clearly slower than it did. Empty:
 // nothing was injected, or no probe asks the service.
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report);
-// "96 ms (before: 31 ms)"; both in ms
-Text latency_text(std::optional<double> before, std::optional<double> during);
+// "96 ms (before: 31 ms)"
+Text latency_text(const RunSummary& run);
 Text alarm_text(const AlarmResult& alarm);  // "after 31.0 s ± 0.5 s", "none within 2 min 10.0 s"
 
 // "6.3 s", or with its margin when it is wide: "6.3 s ± 0.2 s"
@@ -59,5 +55,14 @@ Text clock_text(const NodeClockSummary& clock);
 Text power_text(const RunReport& report);
 // How often the service was asked, and why not more often; empty: not known.
 Text rates_text(const RunReport& report);
+
+// "accepted until 2027-03-01: no fencing yet"; empty: nothing was accepted.
+Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValue& outage,
+                     std::uint64_t lost);
+Text acceptance_text(const RunSummary& run);
+Cell verdict_cell(const RunSummary& run);  // an accepted outcome is not shown as an alarm
+Text time_text(const std::string& utc);    // empty stays empty
+// To a run's page, or to its folder if it has none. The console cannot link, so it shows the folder.
+Link run_link(const std::filesystem::path& folder, bool has_page, Text label, const View& view);
 
 }  // namespace ernstfall

@@ -1,7 +1,9 @@
 // suite: what the page of repeats or of a search for a threshold says.
 #include <algorithm>
-#include <nlohmann/json.hpp>
+#include <cmath>
 
+#include "harness/core/json.h"
+#include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/run_timeline.h"
@@ -13,69 +15,127 @@
 namespace ernstfall {
 namespace {
 
-bool counts(const SuiteRunResult& run) {
-  return !run.interrupted && run.outcome != TrialOutcome::unclear;
+Text varied_text(const SuiteReport& report) {
+  if (!report.threshold) return {};
+  const ThresholdReport& threshold = *report.threshold;
+  return {threshold.more_is_worse ? Msg::su_varied_more : Msg::su_varied_less,
+          {threshold.vary, inner(threshold.fault),
+           inner(threshold.log ? Msg::su_log : Msg::su_linear), threshold.resolution}};
+}
+
+Text trial_text(const SuiteRunResult& run) {
+  if (run.interrupted) return Msg::so_cut_off;
+  if (run.outcome == TrialOutcome::unclear) return Msg::so_not_counted;
+  return run.outcome == TrialOutcome::held ? Msg::so_held : Msg::so_broke;
+}
+
+Text outage_of(const SuiteRunResult& run) {
+  if (!run.outage_lower_ms) return "-";
+  if (run.outage_upper_ms == 0.0) return Msg::outage_none;
+  if (!run.outage_upper_ms) return {Msg::pred_at_least, {DurationValue{*run.outage_lower_ms}}};
+  return FigureValue{
+      fmt::format("{} ± {}", format_duration_ms((*run.outage_lower_ms + *run.outage_upper_ms) / 2),
+                  format_duration_ms((*run.outage_upper_ms - *run.outage_lower_ms) / 2))};
+}
+
+Text error_rate_of(const SuiteRunResult& run) {
+  const auto rate = run.answers.error_rate_percent();
+  return rate ? FigureValue{fmt::format("{:.1f} %", *rate)} : Text("-");
+}
+
+Text p99_of(const SuiteRunResult& run) {
+  return run.answers.p99_ms ? Text(DurationValue{*run.answers.p99_ms}) : Text("-");
+}
+
+Text lost_of(const SuiteRunResult& run) {
+  return run.lost ? Text(CountValue{*run.lost}) : Text("-");
+}
+
+Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& value) {
+  if (!value) return "-";
+  if (measure.kind == MeasureKind::loss) {
+    if (value->lower == value->upper) return short_number(value->lower);
+    return {Msg::from_to, {short_number(value->lower), short_number(value->upper)}};
+  }
+  if (std::isinf(value->upper)) return Msg::su_not_recovered;
+  if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
+  return FigureValue{fmt::format("{} ± {}", format_duration_ms(value->middle()),
+                                 format_duration_ms((value->upper - value->lower) / 2))};
+}
+
+std::vector<const SuiteRunResult*> runs_by_level(const SuiteReport& report) {
+  std::vector<const SuiteRunResult*> runs;
+  for (const SuiteRunResult& run : report.runs) runs.push_back(&run);
+  if (!report.threshold) return runs;
+  const auto rank = [&report](const SuiteRunResult* run) {
+    const auto& levels = report.threshold->levels;
+    return std::ranges::find_if(
+               levels, [run](const ThresholdLevel& level) { return level.text == run->level; }) -
+           levels.begin();
+  };
+  std::ranges::stable_sort(runs,
+                           [&rank](const auto* a, const auto* b) { return rank(a) < rank(b); });
+  return runs;
+}
+
+Tone suite_tone(const SuiteReport& report) {
+  switch (exit_code_for(report)) {
+    case ExitCode::pass:
+      return Tone::good;
+    case ExitCode::violated:
+      return Tone::bad;
+    case ExitCode::dirty:
+      return Tone::alarm;
+    default:
+      return Tone::unclear;
+  }
+}
+
+Cards::Card noted_card(Text label, Text value, Text note, Tone tone = Tone::none) {
+  return {std::move(label), std::move(value), {}, {}, std::move(note), tone};
 }
 
 Cards::Card level_card(const ThresholdReport& threshold, std::optional<std::size_t> level,
                        bool held) {
   const Text label(held ? Msg::su_last_held : Msg::su_first_failed);
-  if (!level) return {label, Msg::not_known, {}, {}, Msg::su_no_level, Tone::unclear};
+  if (!level) return noted_card(label, Msg::not_known, Msg::su_no_level, Tone::unclear);
   const ThresholdLevel& found = threshold.levels[*level];
-  return {label,
-          found.text,
-          {},
-          {},
-          {held ? Msg::su_card_held : Msg::su_card_broke,
-           {plain_number(held ? found.count.held : found.count.broke),
-            plain_number(found.count.counted())}},
-          held ? Tone::good : Tone::bad};
+  const Text note(held ? Msg::su_card_held : Msg::su_card_broke,
+                  {plain_number(held ? found.count.held : found.count.broke),
+                   plain_number(found.count.counted())});
+  return noted_card(label, found.text, note, held ? Tone::good : Tone::bad);
 }
 
 Cards threshold_cards(const ThresholdReport& threshold) {
+  const Text most(Msg::su_card_most, {plain_number(threshold.most_trials), threshold.resolution,
+                                      inner(threshold.log ? Msg::su_log : Msg::su_linear)});
   return {{level_card(threshold, threshold.result.held, true),
            level_card(threshold, threshold.result.failed, false),
-           {Msg::su_card_runs,
-            std::to_string(threshold.trials),
-            {},
-            {},
-            {Msg::su_card_most,
-             {plain_number(threshold.most_trials), threshold.resolution,
-              inner(threshold.log ? Msg::su_log : Msg::su_linear)}}}}};
+           noted_card(Msg::su_card_runs, plain_number(threshold.trials), most)}};
 }
 
 Cards repeat_cards(const SuiteReport& report) {
-  const auto outage =
-      std::find_if(report.measures.begin(), report.measures.end(),
-                   [](const SuiteMeasure& measure) { return measure.kind == MeasureKind::outage; });
+  const auto outage = std::ranges::find_if(report.measures, [](const SuiteMeasure& measure) {
+    return measure.kind == MeasureKind::outage;
+  });
   const bool known = outage != report.measures.end() && outage->values.n > 0;
   const auto bound = [&](const std::optional<Bounds> SampleSummary::*which) {
     return known ? measure_bound(*outage, outage->values.*which) : Text(Msg::unknown);
   };
-  return {{{Msg::su_card_runs_held,
-            {Msg::as_of, {plain_number(report.held), plain_number(report.held + report.broke)}},
-            {},
-            {},
-            {Msg::su_card_more, {plain_number(report.not_counted)}},
-            report.broke > 0  ? Tone::bad
-            : report.held > 0 ? Tone::good
-                              : Tone::unclear},
-           {Msg::su_card_median,
-            bound(&SampleSummary::median),
-            {},
-            {},
-            known ? Text("n " + std::to_string(outage->values.n)) : Text()},
-           {Msg::su_card_worst,
-            bound(&SampleSummary::max),
-            {},
-            {},
-            known ? Text(Msg::su_card_best, {inner(bound(&SampleSummary::min))}) : Text()}}};
+  const Text held(Msg::as_of,
+                  {plain_number(report.held), plain_number(report.held + report.broke)});
+  const Text more(Msg::su_card_more, {plain_number(report.not_counted)});
+  const Text best(Msg::su_card_best, {inner(bound(&SampleSummary::min))});
+  const Tone tone = report.broke > 0 ? Tone::bad : report.held > 0 ? Tone::good : Tone::unclear;
+  return {{noted_card(Msg::su_card_runs_held, held, more, tone),
+           noted_card(Msg::su_card_median, bound(&SampleSummary::median),
+                      known ? "n " + std::to_string(outage->values.n) : ""),
+           noted_card(Msg::su_card_worst, bound(&SampleSummary::max), known ? best : Text())}};
 }
 
 Section headline(const SuiteReport& report) {
   const std::vector<Text> remarks = suite_remarks(report);
   return {{},
-          {},
           {report.threshold ? threshold_cards(*report.threshold) : repeat_cards(report),
            Paragraph{suite_headline(report), Weight::lead}, Paragraph{report.cause, Weight::small},
            Items{{}, {remarks.begin(), remarks.end()}}}};
@@ -96,21 +156,21 @@ Section measures(const SuiteReport& report) {
                           measure_bound(measure, values.min), measure_bound(measure, values.median),
                           measure_bound(measure, values.max)});
   }
-  return {Msg::su_numbers, {}, {std::move(table)}};
+  return {Msg::su_numbers, {std::move(table)}};
 }
 
 Section runs(const SuiteReport& report) {
   Table table;
-  table.columns = {{{}},
+  table.columns = {{{}, false, Column::verdict},
                    {report.threshold ? Text(report.threshold->vary) : Text("n"), true},
                    {Msg::rr_cut_off, true},
                    {Msg::su_col_bad, true},
                    {"p99", true},
                    {Msg::su_col_lost, true},
-                   {Msg::su_col_why, false, true},
-                   {Msg::su_col_run, false, true}};
+                   {Msg::su_col_why, false, Column::detail},
+                   {Msg::su_col_run, false, Column::page_only}};
   for (const SuiteRunResult* run : runs_by_level(report)) {
-    const Tone tone = !counts(*run)                        ? Tone::unclear
+    const Tone tone = !run->counts()                       ? Tone::unclear
                       : run->outcome == TrialOutcome::held ? Tone::good
                                                            : Tone::bad;
     // The run's own report lies beside this page.
@@ -125,7 +185,7 @@ Section runs(const SuiteReport& report) {
                           run->why,
                           page});
   }
-  return {Msg::su_runs, {}, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
+  return {Msg::su_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
 }
 
 // What threshold.js draws: levels as numbers, and per run what it came to.
@@ -137,13 +197,13 @@ std::string curve_json(const SuiteReport& report, Language language) {
   };
   Curve runs = Curve::array();
   for (const SuiteRunResult& run : report.runs) {
-    const auto level = std::find_if(
-        threshold.levels.begin(), threshold.levels.end(),
+    const auto level = std::ranges::find_if(
+        threshold.levels,
         [&run](const ThresholdLevel& candidate) { return candidate.text == run.level; });
     if (level == threshold.levels.end()) continue;
     const auto rate = run.answers.error_rate_percent();
     runs.push_back({{"x", level->value},
-                    {"outcome", counts(run) ? trial_outcome_name(run.outcome) : "unclear"},
+                    {"outcome", run.counts() ? trial_outcome_name(run.outcome) : "unclear"},
                     {"rate", rate ? Curve(*rate) : Curve()},
                     {"p99", run.answers.p99_ms ? Curve(*run.answers.p99_ms) : Curve()}});
   }
@@ -157,11 +217,12 @@ std::string curve_json(const SuiteReport& report, Language language) {
              {"failed", value_of(threshold.result.failed)},
              {"runs", runs}};
   if (language != Language::english) json["words"] = script_words(language);
-  return script_json(json.dump(-1, ' ', false, Curve::error_handler_t::replace));
+  return script_json(dump_json(json));
 }
 
-// `language`: of the words in the drawing.
-Document suite_page(const SuiteReport& report, Language language) {
+}  // namespace
+
+Document page_of(const SuiteReport& report, const View& view) {
   Document page;
   page.title = report.title;
   page.about = {{{},
@@ -170,28 +231,13 @@ Document suite_page(const SuiteReport& report, Language language) {
   page.finding = {suite_tone(report), suite_word(report), varied_text(report)};
   page.sections.push_back(headline(report));
   if (report.threshold)
-    page.sections.push_back(
-        {Msg::su_curve,
-         {},
-         {Drawing{Drawing::Kind::curve, curve_json(report, language), Msg::su_curve_caption}}});
+    page.sections.push_back({Msg::su_curve,
+                             {Drawing{Drawing::Kind::curve, curve_json(report, view.language),
+                                      Msg::su_curve_caption}}});
   page.sections.push_back(measures(report));
   page.sections.push_back(runs(report));
   page.footer = report.threshold ? Msg::page_footer : Msg::page_footer_plain;
   return page;
-}
-
-}  // namespace
-
-std::string render_suite_console(const SuiteReport& report, bool colour, Language language) {
-  return write_console(suite_page(report, language), colour, language);
-}
-
-std::string render_suite_markdown(const SuiteReport& report, Language language) {
-  return write_markdown(suite_page(report, language), language);
-}
-
-std::string render_suite_html(const SuiteReport& report, Language language) {
-  return write_html(suite_page(report, language), language);
 }
 
 }  // namespace ernstfall

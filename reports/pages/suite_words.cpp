@@ -1,25 +1,16 @@
 // suite_words: sentences and numbers of a suite.
 #include "reports/pages/suite_words.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
-#include <cmath>
 
-#include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/suite.h"
-#include "reports/pages/run_words.h"
 
 namespace ernstfall {
 namespace {
 
 const std::string& level_at(const ThresholdReport& threshold, std::size_t level) {
   return threshold.levels.at(level).text;
-}
-
-Text figure_text(std::string english) {
-  return {Msg::name_only, {FigureValue{std::move(english)}}};
 }
 
 Text threshold_headline(const ThresholdReport& threshold) {
@@ -128,27 +119,6 @@ Text suite_word(const SuiteReport& report) {
   return Msg::sw_incomplete;
 }
 
-Tone suite_tone(const SuiteReport& report) {
-  switch (exit_code_for(report)) {
-    case ExitCode::pass:
-      return Tone::good;
-    case ExitCode::violated:
-      return Tone::bad;
-    case ExitCode::dirty:
-      return Tone::alarm;
-    default:
-      return Tone::unclear;
-  }
-}
-
-Text varied_text(const SuiteReport& report) {
-  if (!report.threshold) return {};
-  const ThresholdReport& threshold = *report.threshold;
-  return {threshold.more_is_worse ? Msg::su_varied_more : Msg::su_varied_less,
-          {threshold.vary, inner(threshold.fault),
-           inner(threshold.log ? Msg::su_log : Msg::su_linear), threshold.resolution}};
-}
-
 Text suite_headline(const SuiteReport& report) {
   if (report.threshold) return threshold_headline(*report.threshold);
   return {Msg::su_held_of, {plain_number(report.held), plain_number(report.held + report.broke)}};
@@ -176,62 +146,6 @@ std::vector<Text> suite_remarks(const SuiteReport& report) {
     remarks.push_back({Msg::su_ended, {inner(recorded(report.end))}});
   if (report.end.empty()) remarks.push_back(Msg::su_goes_on);
   return remarks;
-}
-
-Text trial_text(const SuiteRunResult& run) {
-  if (run.interrupted) return Msg::so_cut_off;
-  if (run.outcome == TrialOutcome::unclear) return Msg::so_not_counted;
-  return run.outcome == TrialOutcome::held ? Msg::so_held : Msg::so_broke;
-}
-
-Text outage_of(const SuiteRunResult& run) {
-  if (!run.outage_lower_ms) return "-";
-  if (run.outage_upper_ms == 0.0) return Msg::outage_none;
-  if (!run.outage_upper_ms) return {Msg::pred_at_least, {DurationValue{*run.outage_lower_ms}}};
-  return figure_text(
-      fmt::format("{} ± {}", format_duration_ms((*run.outage_lower_ms + *run.outage_upper_ms) / 2),
-                  format_duration_ms((*run.outage_upper_ms - *run.outage_lower_ms) / 2)));
-}
-
-Text error_rate_of(const SuiteRunResult& run) {
-  const auto rate = run.answers.error_rate_percent();
-  return rate ? figure_text(fmt::format("{:.1f} %", *rate)) : Text("-");
-}
-
-Text p99_of(const SuiteRunResult& run) {
-  return run.answers.p99_ms ? Text(Msg::name_only, {DurationValue{*run.answers.p99_ms}})
-                            : Text("-");
-}
-
-Text lost_of(const SuiteRunResult& run) {
-  return run.lost ? Text(Msg::name_only, {CountValue{*run.lost}}) : Text("-");
-}
-
-Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& value) {
-  if (!value) return "-";
-  if (measure.kind == MeasureKind::loss) {
-    if (value->lower == value->upper) return {Msg::name_only, {short_number(value->lower)}};
-    return {Msg::from_to, {short_number(value->lower), short_number(value->upper)}};
-  }
-  if (std::isinf(value->upper)) return Msg::su_not_recovered;
-  if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
-  return figure_text(fmt::format("{} ± {}", format_duration_ms(value->middle()),
-                                 format_duration_ms((value->upper - value->lower) / 2)));
-}
-
-std::vector<const SuiteRunResult*> runs_by_level(const SuiteReport& report) {
-  std::vector<const SuiteRunResult*> runs;
-  for (const SuiteRunResult& run : report.runs) runs.push_back(&run);
-  if (!report.threshold) return runs;
-  const auto rank = [&report](const SuiteRunResult* run) {
-    const auto& levels = report.threshold->levels;
-    return std::find_if(levels.begin(), levels.end(),
-                        [run](const ThresholdLevel& level) { return level.text == run->level; }) -
-           levels.begin();
-  };
-  std::stable_sort(runs.begin(), runs.end(),
-                   [&rank](const auto* a, const auto* b) { return rank(a) < rank(b); });
-  return runs;
 }
 
 }  // namespace ernstfall

@@ -2,16 +2,114 @@
 // short, and each scenario's outages over time.
 #include "reports/analysis/trend/trend.h"
 
+#include <algorithm>
+#include <functional>
+
 #include "harness/lang/messages.h"
-#include "reports/pages/acceptance_words.h"
+#include "reports/analysis/trend/chart.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/overview_chart.h"
 #include "reports/pages/run_words.h"
-#include "reports/pages/trend_words.h"
 #include "reports/render.h"
 
 namespace ernstfall {
 namespace {
+
+constexpr std::size_t kMostChangesInCell = 3;
+
+template <typename Has>
+std::vector<Text> rows_that(const TrendReport& trend, Has has) {
+  std::vector<Text> names;
+  for (const TrendScenario& row : trend.scenarios)
+    if (has(row)) names.emplace_back(row.scenario);
+  return names;
+}
+
+Finding trend_finding(const TrendReport& trend) {
+  const auto all = CountValue{trend.scenarios.size()};
+  if (trend.scenarios.empty()) return {Tone::unclear, Msg::unknown, Msg::tr_nothing};
+  const auto dirty = rows_that(
+      trend, [](const TrendScenario& row) { return row.runs.back().verdict == RunVerdict::dirty; });
+  if (!dirty.empty()) return {Tone::alarm, Msg::verdict_dirty, {Msg::tr_dirty, {dirty}}};
+  const auto violated = rows_that(trend, std::mem_fn(&TrendScenario::breaks_expectation));
+  if (!violated.empty())
+    return {Tone::bad,
+            Msg::verdict_violated,
+            {Msg::tr_violated, {CountValue{violated.size()}, all, violated}}};
+  if (const auto longer = rows_that(trend, std::mem_fn(&TrendScenario::is_slower)); !longer.empty())
+    return {Tone::bad, Msg::tr_word_slower, {Msg::tr_slower, {longer}}};
+  const auto unproven = rows_that(trend, [](const TrendScenario& row) { return !row.proof; });
+  if (!unproven.empty())
+    return {Tone::unclear,
+            Msg::verdict_inconclusive,
+            {Msg::tr_unproven, {CountValue{unproven.size()}, all, unproven}}};
+  const auto accepted =
+      rows_that(trend, [](const TrendScenario& row) { return is_accepted(row.proof->accepted); });
+  if (!accepted.empty())
+    return {Tone::good,
+            Msg::ni_word_good,
+            {Msg::ac_none_worse, {CountValue{accepted.size()}, all, accepted}}};
+  return {Tone::good, Msg::ni_word_good, {Msg::tr_good, {all}}};
+}
+
+// "PASS"; what came after it, where that proves nothing.
+Cell proof_cell(const TrendScenario& row) {
+  const RunSummary& newest = row.runs.back();
+  if (!row.proof) {
+    Cell never(Msg::tr_never, Tone::unclear);
+    never.notes = {{Msg::tr_newest_was, {inner(verdict_text(newest.verdict))}}};
+    return never;
+  }
+  Cell cell = verdict_cell(*row.proof);
+  if (newest.run_id != row.proof->run_id)
+    cell.notes.push_back({Msg::tr_newest_was, {inner(verdict_text(newest.verdict))}});
+  return cell;
+}
+
+// "3 days", and the versions that the cluster has since then.
+Cell proof_age_cell(const TrendScenario& row) {
+  if (!row.proof_age_days) return Text();
+  const auto days = static_cast<std::uint64_t>(*row.proof_age_days);
+  Cell cell(days == 0   ? Text(Msg::tr_today)
+            : days == 1 ? Text(Msg::tr_one_day)
+                        : Text(Msg::tr_days, {CountValue{days}}));
+  const std::size_t shown = std::min(row.after_proof.size(), kMostChangesInCell);
+  for (std::size_t i = 0; i < shown; ++i)
+    cell.notes.push_back({Msg::tr_since_then, {inner(change_text(row.after_proof[i]))}});
+  if (row.after_proof.size() > shown)
+    cell.notes.push_back({Msg::ov_and_more, {CountValue{row.after_proof.size() - shown}}});
+  return cell;
+}
+
+// "longer since 2026-11-20", "steady", "7 of 12 runs that it takes to tell".
+Cell trend_cell(const TrendScenario& row) {
+  if (!row.slower_since_utc.empty())
+    return {Text(Msg::tr_longer_since, {UtcValue{row.slower_since_utc}}), Tone::bad};
+  if (!row.shifts.empty()) {
+    const TrendShift& shift = row.shifts.front();
+    return {Text(shift.longer ? Msg::tr_longer_since : Msg::tr_shorter_since,
+                 {UtcValue{shift.since_utc}}),
+            shift.longer ? Tone::bad : Tone::good};
+  }
+  if (!row.latency_shifts.empty()) {
+    const TrendShift& shift = row.latency_shifts.front();
+    return {Text(shift.longer ? Msg::tr_slower_answers_since : Msg::tr_faster_answers_since,
+                 {UtcValue{shift.since_utc}}),
+            shift.longer ? Tone::bad : Tone::good};
+  }
+  if (row.measured >= kChartBegins) return Text(Msg::tr_steady);
+  return Text(Msg::tr_too_few, {CountValue{row.measured}, CountValue{kChartBegins}});
+}
+
+Text shift_text(const std::string& scenario, const TrendShift& shift) {
+  if (shift.of == TrendOf::latency)
+    return {shift.longer ? Msg::tr_slower_answers : Msg::tr_faster_answers,
+            {scenario, UtcValue{shift.since_utc}, DurationValue{*shift.after.upper_ms},
+             DurationValue{*shift.before.upper_ms}, UtcValue{shift.noticed_utc}}};
+  return {shift.longer ? Msg::tr_longer : Msg::tr_shorter,
+          {scenario, UtcValue{shift.since_utc}, shift.after, shift.before,
+           UtcValue{shift.noticed_utc}}};
+}
 
 constexpr std::size_t kMostBars = 120;
 constexpr std::size_t kMostNights = 40;
@@ -19,23 +117,26 @@ constexpr std::size_t kMostShifts = 3;  // of a scenario
 
 Section standing(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::tr_col_now},    {Msg::ov_col_scenario}, {Msg::ni_col_since},
-                   {Msg::ov_col_outage}, {Msg::ni_col_allowed},  {Msg::rr_latency},
-                   {Msg::ov_col_lost},   {Msg::tr_col_trend},    {Msg::tr_col_age}};
+  table.columns = {{Msg::tr_col_now, false, Column::verdict},
+                   {Msg::ov_col_scenario},
+                   {Msg::ni_col_since},
+                   {Msg::ov_col_outage},
+                   {Msg::ni_col_allowed},
+                   {Msg::rr_latency},
+                   {Msg::ov_col_lost},
+                   {Msg::tr_col_trend},
+                   {Msg::tr_col_age}};
   table.caption = Msg::tr_scenarios_caption;
   table.is_main = true;
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
-    Cell lost(Text(Msg::name_only, {CountValue{shown.lost}}));
+    Cell lost(Text(CountValue{shown.lost}));
     if (shown.lost > 0) lost.tone = Tone::bad;
-    table.rows.push_back(
-        {proof_cell(row), row.scenario,
-         row.since_utc.empty() ? Text() : Text(Msg::name_only, {UtcValue{row.since_utc}}),
-         outage_text(shown.outage), allowed_text(shown.outage_allowed_ms),
-         latency_text(shown.latency_before_ms, shown.latency_during_ms), std::move(lost),
-         trend_cell(row), proof_age_cell(row)});
+    table.rows.push_back({proof_cell(row), row.scenario, time_text(row.since_utc), shown.outage,
+                          allowed_text(shown.outage_allowed_ms), latency_text(shown),
+                          std::move(lost), trend_cell(row), proof_age_cell(row)});
   }
-  return {Msg::tr_scenarios, {}, {std::move(table)}};
+  return {Msg::tr_scenarios, {std::move(table)}};
 }
 
 Text or_not_set(const std::string& value) {
@@ -49,16 +150,15 @@ void add_shift(const std::string& scenario, const TrendShift& shift, std::vector
     return;
   }
   Table table{Msg::tr_beside,
-              {{Msg::tr_col_since}, {Msg::ov_setting}, {Msg::ov_before}, {Msg::tr_col_now_is}},
-              {}};
+              {{Msg::tr_col_since}, {Msg::ov_setting}, {Msg::ov_before}, {Msg::tr_col_now_is}}};
   for (const DatedChange& one : shift.changes)
-    table.rows.push_back({Text(Msg::name_only, {UtcValue{one.started_utc}}), one.change.what,
-                          or_not_set(one.change.before), or_not_set(one.change.now)});
+    table.rows.push_back({UtcValue{one.started_utc}, one.change.what, or_not_set(one.change.before),
+                          or_not_set(one.change.now)});
   parts.emplace_back(std::move(table));
 }
 
 Section shifts(const TrendReport& trend) {
-  Section section{Msg::tr_shifts, {}, {}};
+  Section section{Msg::tr_shifts};
   for (const TrendScenario& row : trend.scenarios)
     for (const auto* of : {&row.shifts, &row.latency_shifts})
       for (std::size_t i = 0; i < std::min(of->size(), kMostShifts); ++i)
@@ -67,7 +167,7 @@ Section shifts(const TrendReport& trend) {
 }
 
 Section nights_that_fell_short(const TrendReport& trend) {
-  Section section{Msg::tr_nights, {}, {}};
+  Section section{Msg::tr_nights};
   std::size_t whole = 0;
   Table table;
   table.columns = {{Msg::tr_col_night}, {Msg::ov_col_outcome}, {Msg::ni_col_why}};
@@ -80,9 +180,8 @@ Section nights_that_fell_short(const TrendReport& trend) {
     if (table.rows.size() == kMostNights) continue;
     Cell why(night.ended_utc.empty() ? Text(Msg::ni_not_ended) : night_ended_text(night));
     if (why.text.empty()) why.text = Msg::ni_nothing;
-    for (const std::string& line : split(night.why, '\n'))
-      if (!trim(line).empty()) why.notes.emplace_back(recorded(std::string(trim(line))));
-    table.rows.push_back({Text(Msg::name_only, {UtcValue{night.started_utc}}),
+    why.notes = recorded_lines(night.why);
+    table.rows.push_back({UtcValue{night.started_utc},
                           Cell(night_outcome_text(night.outcome), tone_of(night.outcome)),
                           std::move(why)});
   }
@@ -105,9 +204,8 @@ Section limits(const TrendReport& trend) {
                    {Msg::ov_col_started}};
   table.caption = Msg::tr_thresholds_caption;
   for (const PastThreshold& one : trend.thresholds)
-    table.rows.push_back({one.scenario, one.vary, one.held, one.failed,
-                          Text(Msg::name_only, {UtcValue{one.started_utc}})});
-  return {Msg::tr_thresholds, {}, {std::move(table)}};
+    table.rows.push_back({one.scenario, one.vary, one.held, one.failed, UtcValue{one.started_utc}});
+  return {Msg::tr_thresholds, {std::move(table)}};
 }
 
 // The newest first.
@@ -118,23 +216,20 @@ Table run_table(const TrendScenario& row) {
                {Msg::ov_col_outcome},
                {Msg::ov_col_outage},
                {Msg::rr_latency},
-               {Msg::ov_col_lost}},
-              {}};
+               {Msg::ov_col_lost}}};
   table.folded = true;
   for (auto run = row.runs.rbegin(); run != row.runs.rend() && table.rows.size() < kMostBars; ++run)
-    table.rows.push_back(
-        {run->folder.empty() ? Cell(run->run_id)
-                             : Cell(Link{run->run_id + "/report.html", run->run_id}),
-         Text(Msg::name_only, {UtcValue{run->started_utc}}),
-         verdict_cell(run->verdict, run->accepted, run->outage, run->lost),
-         outage_text(run->outage), latency_text(run->latency_before_ms, run->latency_during_ms),
-         Text(Msg::name_only, {CountValue{run->lost}})});
+    table.rows.push_back({run->folder.empty()
+                              ? Cell(run->run_id)
+                              : Cell(Link{run->run_id + "/report.html", run->run_id}),
+                          UtcValue{run->started_utc}, verdict_cell(*run), run->outage,
+                          latency_text(*run), CountValue{run->lost}});
   return table;
 }
 
 // One below the other, so that days stand below days; the first one says how to read them.
 Section charts(const TrendReport& trend, Language language) {
-  Section section{Msg::tr_charts, {}, {}};
+  Section section{Msg::tr_charts};
   for (const TrendScenario& row : trend.scenarios) {
     const auto bars = std::span(row.runs).last(std::min(row.runs.size(), kMostBars));
     if (bars.size() < 2) continue;
@@ -150,30 +245,18 @@ Section charts(const TrendReport& trend, Language language) {
   return section;
 }
 
-Document trend_page(const TrendReport& trend, Language language) {
+}  // namespace
+
+Document page_of(const TrendReport& trend, const View& view) {
   Document page;
   page.title = {Msg::tr_title, {trend.cluster}};
-  page.about = {{{}, {Msg::name_only, {UtcValue{trend.now_utc}}}}};
+  page.about = {{{}, UtcValue{trend.now_utc}}};
   page.finding = trend_finding(trend);
   page.sections = {standing(trend), shifts(trend), nights_that_fell_short(trend), limits(trend),
-                   charts(trend, language)};
+                   charts(trend, view.language)};
   page.footer = Msg::tr_footer;
   page.wide = true;
   return page;
-}
-
-}  // namespace
-
-std::string render_trend_html(const TrendReport& trend, Language language) {
-  return write_html(trend_page(trend, language), language);
-}
-
-std::string render_trend_markdown(const TrendReport& trend, Language language) {
-  return write_markdown(trend_page(trend, language), language);
-}
-
-std::string render_trend_console(const TrendReport& trend, Language language, bool colour) {
-  return write_console(trend_page(trend, language), colour, language);
 }
 
 }  // namespace ernstfall

@@ -19,13 +19,13 @@ Msg lack_word(const std::string& lack) {
 Section twin_section(const TwinOf& twin, const std::map<std::string, std::string>& versions) {
   Items lacks{Msg::tw_lacks, {}};
   for (const std::string& lack : twin.lacks) lacks.items.emplace_back(lack_word(lack));
-  Table table{{}, {{{}}, {{Msg::tw_there, {twin.name}}}, {Msg::tw_here}}, {}};
+  Table table{{}, {{{}}, {{Msg::tw_there, {twin.name}}}, {Msg::tw_here}}};
   for (const auto& [what, there] : twin.versions) {
     const auto here = versions.find(what);
     if (here != versions.end() && here->second != there)
       table.rows.push_back({what, there, here->second});
   }
-  Section section{{Msg::tw_title, {twin.name}}, {}, {std::move(lacks)}};
+  Section section{{Msg::tw_title, {twin.name}}, {std::move(lacks)}};
   if (table.rows.empty())
     section.parts.emplace_back(Paragraph{Msg::tw_same});
   else

@@ -1,9 +1,9 @@
-// console: a document in 80 columns. A row of a table becomes a line of its own, with the titles of
-// its columns in it: no terminal is wide enough for ten of them beside each other.
+// console: a document in 80 columns.
 #include <fmt/core.h>
 
 #include <algorithm>
 
+#include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/text_width.h"
@@ -12,139 +12,246 @@ namespace ernstfall {
 namespace {
 
 constexpr std::size_t kPageColumns = 80;
-constexpr std::size_t kToneWidth = 12;
-constexpr std::size_t kNameWidth = 26;
+constexpr std::size_t kValueColumn = 27;
+constexpr std::size_t kLimitColumn = 60;
+constexpr std::size_t kVerdictWidth = 12;
 
-std::string_view colour_of(Tone tone) {
-  return tone == Tone::good ? "1;32" : tone == Tone::bad ? "1;31" : "1;33";
+// Wrapped lines of `text` start below its first word.
+std::string hanging(const std::string& head, const std::string& text) {
+  return wrap(head + text, kPageColumns, display_width(head));
+}
+
+std::string indented(std::size_t indent, const std::string& text, std::size_t more = 2) {
+  return text.empty() ? text : wrap(std::string(indent, ' ') + text, kPageColumns, indent + more);
+}
+
+// `right` is right-aligned, or on the next line if both do not fit.
+std::string spread(const std::string& left, const std::string& right) {
+  if (right.empty() || display_width(left + right) + 2 > kPageColumns)
+    return indented(0, left) + indented(0, right);
+  return pad_right(left, kPageColumns - display_width(right)) + right + "\n";
 }
 
 class DocumentConsole {
  public:
   DocumentConsole(bool colour, Language language) : colour_(colour), l_(language) {}
 
-  std::string page(const Document& document) const {
-    std::size_t width = 0;
-    for (const auto& [name, value] : document.about)
-      if (!name.empty()) width = std::max(width, display_width(word(name)) + 2);
-    std::string text;
-    for (const auto& [name, value] : document.about)
-      text += name.empty()
-                  ? wrap(word(document.title) + " · " + word(value), kPageColumns, 2)
-                  : wrap(pad_right(word(name) + ":", width) + word(value), kPageColumns, width);
-    text += finding(document.finding);
+  std::string page(const Document& document) {
+    std::string beside;
+    std::string below;
+    for (const auto& [name, value] : document.about) {
+      if (name.empty())
+        beside += word(value);
+      else
+        below += hanging(word(name) + ": ", word(value));
+    }
+    std::string text = paint(spread(word(document.title), beside), document.title) + below +
+                       finding(document.finding);
     for (const Section& section : document.sections) {
+      indent_ = section.title.empty() ? 0 : 2;
       std::string content = finding(section.finding);
       for (const Part& part : section.parts) content += std::visit(*this, part);
-      if (content.empty()) continue;
-      text += "\n" + (section.title.empty() ? "" : word(section.title) + "\n") + content;
+      // One heading directly below another says nothing new.
+      if (!content.empty() && content.front() != '\n')
+        text += section.title.empty() ? "\n" : heading(section.title);
+      text += content;
     }
     return text;
   }
 
   std::string operator()(const Paragraph& paragraph) const {
-    return paragraph.text.empty() ? std::string() : wrap(word(paragraph.text), kPageColumns, 2);
+    if (paragraph.text.empty() || paragraph.weight != Weight::alarm)
+      return indented(indent_, word(paragraph.text), 0);
+    return indented(indent_, "! " + word(paragraph.text));
   }
 
   std::string operator()(const Items& list) const {
-    if (list.items.empty()) return {};
-    std::string text = heading(list.title);
-    for (const Cell& item : list.items) text += wrap("  " + word(item.text), kPageColumns, 4);
-    return text;
+    std::string text;
+    int number = 0;
+    for (const Cell& item : list.items)
+      text += list.numbered ? hanging(fmt::format("  {}. ", ++number), cell(item)) : line(2, item);
+    return titled(list.title, text);
   }
 
   std::string operator()(const Table& table) const {
-    if (table.rows.empty() || table.folded) return {};
-    std::string text = heading(table.title);
-    for (const std::vector<Cell>& cells : table.rows) text += row(table.columns, cells);
-    return text;
+    if (table.folded) return {};
+    if (table.is_grid) return titled(table.title, grid(table));
+    std::string text;
+    for (const std::vector<Cell>& cells : table.rows) text += row(table, cells);
+    return titled(table.title, text);
   }
 
   std::string operator()(const Cards& cards) const {
     std::string text;
-    for (const Cards::Card& card : cards.cards) {
-      std::string line = "  " + pad_right(word(card.label), kNameWidth) + " " + word(card.value);
-      for (const Text* more : {&card.unit, &card.limit})
-        if (!more->empty()) line += " " + word(*more);
-      text += wrap(line, kPageColumns, kNameWidth + 3);
-    }
-    return text.empty() ? text : "\n" + text;
+    for (const Cards::Card& card : cards.cards)
+      text += figure(word(card.label),
+                     card.line.empty() ? sentences(card.value, card.unit) : card.line, card.limit);
+    return text;
+  }
+
+  std::string operator()(const Bars& bars) const {
+    std::string text;
+    for (const Bars::Bar& bar : bars.bars)
+      text += figure("  " + word(bar.who), bar.value, bar.note);
+    return titled(bars.title, text);
   }
 
   std::string operator()(const Facts& facts) const {
     std::string text;
     for (const auto& [name, value] : facts.facts)
-      text += wrap("  " + word(name) + ": " + word(value), kPageColumns, 4);
+      text += indented(2, word(name) + ": " + word(value));
     return text;
   }
 
+  // Three columns, unless there are lines below them, which need the room.
   std::string operator()(const Conclusions& all) const {
-    if (all.conclusions.empty()) return {};
-    std::string text = heading(all.title);
+    std::size_t word_width = 0;
+    std::size_t name_width = 0;
+    bool has_lines = false;
     for (const Conclusion& one : all.conclusions) {
-      const std::string verdict = word(one.word);
-      text += paint_prefix(
-          wrap(pad_right(verdict, kToneWidth) + word(one.name) + ": " + word(one.message),
-               kPageColumns, kToneWidth),
-          verdict, painted(colour_, colour_of(one.tone), verdict));
+      word_width = std::max(word_width, display_width(word(one.word)) + 4);
+      name_width = std::max(name_width, display_width(word(one.name)) + 2);
+      has_lines = has_lines || !one.lines.empty();
     }
-    return text;
+    std::string text;
+    for (const Conclusion& one : all.conclusions) {
+      const std::string head = pad_right("  " + word(one.word), word_width);
+      if (has_lines && !text.empty()) text += "\n";
+      text += paint(has_lines
+                        ? hanging(head, word(one.name) + ": " + word(one.message))
+                        : hanging(head + pad_right(word(one.name), name_width), word(one.message)),
+                    one.word, one.tone);
+      for (const Cell& more : one.lines) text += line(word_width, more);
+    }
+    return titled(all.title, text);
   }
 
-  // What is drawn or folded away is for a page.
-  std::string operator()(const Bars&) const { return {}; }
   std::string operator()(const Drawing&) const { return {}; }
   std::string operator()(const Picture&) const { return {}; }
 
  private:
   std::string word(const Text& text) const { return say(l_, text); }
+
+  // Colours the first `part` in `text`. Comes after the layout, because escape codes have no width.
+  std::string paint(std::string text, const Text& part, Tone tone = Tone::none) const {
+    const std::string shown = word(part);
+    const std::size_t at = text.find(shown);
+    if (!colour_ || at == std::string::npos) return text;
+    const char* const code = tone == Tone::none    ? ""
+                             : tone == Tone::good  ? ";32"
+                             : tone == Tone::bad   ? ";31"
+                             : tone == Tone::alarm ? ";37;41"
+                                                   : ";33";
+    return text.replace(at, shown.size(), fmt::format("\x1b[1{}m{}\x1b[0m", code, shown));
+  }
+
   std::string heading(const Text& title) const {
-    return title.empty() ? std::string() : "\n" + word(title) + ":\n";
+    const std::string text = word(title);
+    const bool is_sentence = text.ends_with('.') || text.find(": ") != std::string::npos;
+    return "\n" + paint(indented(0, is_sentence ? text : text + ":"), title);
+  }
+
+  std::string titled(const Text& title, const std::string& content) const {
+    return title.empty() || content.empty() ? content : heading(title) + content;
   }
 
   std::string finding(const Finding& finding) const {
     if (finding.tone == Tone::none) return {};
-    const std::string verdict = word(finding.word);
-    const std::string meaning = finding.meaning.empty() ? "" : "   " + word(finding.meaning);
-    return paint_prefix(wrap(verdict + meaning, kPageColumns, 2), verdict,
-                        painted(colour_, colour_of(finding.tone), verdict));
+    const bool explained = finding.also.empty() && !finding.meaning.empty();
+    return paint(explained ? indented(0, word(finding.word) + "   " + word(finding.meaning))
+                           : spread(word(finding.word), word(finding.also)),
+                 finding.word, finding.tone);
   }
 
-  // "ok          users cut off              base 9.2 s · candidate 9.4 s"
-  // "            shift +200 ms · ..."
-  std::string row(const std::vector<Column>& columns, const std::vector<Cell>& cells) const {
-    const bool toned = cells.front().tone != Tone::none;
-    const std::size_t name = toned ? 1 : 0;
-    const std::size_t indent = toned ? kToneWidth : 6;
-    std::string head = toned ? pad_right(word(cells[0].text), kToneWidth) : "  ";
-    if (!cells[name].mark.empty()) head += word(cells[name].mark) + " ";
-    head += word(cells[name].text);
-    std::string values;
-    std::string details;
-    for (std::size_t i = name + 1; i < cells.size(); ++i) {
-      if (cells[i].text.empty()) continue;
-      const std::string title = word(columns[i].title);
-      std::string& to = columns[i].detail ? details : values;
-      to += (to.empty() ? "" : " · ") + (title.empty() ? "" : title + " ") + word(cells[i].text);
-    }
-    const std::string line = pad_right(head, indent + kNameWidth) + " " + values;
+  // "mark text [link] (note; note)"
+  std::string cell(const Cell& cell) const {
+    std::string text = word(sentences(cell.mark, cell.text));
+    for (const Link& link : cell.links)
+      text += text.empty() ? word(link.label) : " [" + word(link.label) + "]";
+    Text notes;
+    for (const Text& note : cell.notes) notes = clauses(notes, note);
+    return notes.empty() ? text : text + " (" + word(notes) + ")";
+  }
+
+  std::string line(std::size_t indent, const Cell& one) const {
+    if (!one.is_command) return indented(indent, cell(one));
+    return paint(std::string(indent, ' ') + cell(one) + "\n", one.text);
+  }
+
+  // "users cut off              50.3 s ± 0.5 s                   limit 45.0 s"
+  std::string figure(const std::string& label, const Text& value, const Text& limit) const {
+    const std::string head = pad_right(label + " ", kValueColumn);
+    const std::string all = pad_right(head + word(value) + "  ", kLimitColumn) + word(limit);
+    if (!limit.empty() && display_width(all) <= kPageColumns) return all + "\n";
+    return hanging(head, word(value)) + indented(kValueColumn, word(limit), 0);
+  }
+
+  // Aligned columns; the last one takes the room that is left.
+  std::string grid(const Table& table) const {
+    std::vector<std::size_t> shown;
+    for (std::size_t i = 0; i < table.columns.size(); ++i)
+      if (table.columns[i].role != Column::page_only) shown.push_back(i);
+    const std::size_t last = shown.back();
+    shown.pop_back();
+    std::vector<std::size_t> widths(last);
+    for (const auto& cells : table.rows)
+      for (const std::size_t i : shown)
+        widths[i] = std::max(widths[i], display_width(cell(cells[i])));
     std::string text;
-    if (values.empty() || display_width(line) > kPageColumns)
-      text = wrap(head, kPageColumns, indent) + below(values, indent);
-    else
-      text = line + "\n";
-    text += below(details, indent);
-    if (!toned) return text;
-    const std::string verdict = word(cells[0].text);
-    return paint_prefix(text, verdict, painted(colour_, colour_of(cells[0].tone), verdict));
+    for (const auto& cells : table.rows) {
+      std::string head = "  ";
+      for (const std::size_t i : shown) {
+        const std::string value = cell(cells[i]);
+        const std::string gap(widths[i] - display_width(value), ' ');
+        head += (table.columns[i].number ? gap + value : value + gap) + "  ";
+      }
+      const std::size_t room = kPageColumns - std::min(kPageColumns, display_width(head) + 1);
+      text +=
+          hanging(head, table.columns[last].role == Column::detail ? elide(cell(cells[last]), room)
+                                                                   : cell(cells[last]));
+    }
+    return text;
   }
 
-  static std::string below(const std::string& text, std::size_t indent) {
-    return text.empty() ? text : wrap(std::string(indent, ' ') + text, kPageColumns, indent);
+  // No terminal is wide enough for ten columns, so each value comes with its column's title:
+  //   ok          users cut off              base 9.2 s · candidate 9.4 s
+  //               shift +200 ms · ...
+  // A main table's row that needs attention gets a line per value.
+  std::string row(const Table& table, const std::vector<Cell>& cells) const {
+    const auto column = std::ranges::find(table.columns, Column::verdict, &Column::role);
+    const Cell* const verdict = column == table.columns.end()
+                                    ? nullptr
+                                    : &*(cells.begin() + (column - table.columns.begin()));
+    const std::size_t name = verdict == cells.data() ? 1 : 0;
+    const std::size_t indent = verdict != nullptr ? kVerdictWidth : 6;
+    const bool line_each = table.is_main && verdict != nullptr && verdict->tone != Tone::good;
+    std::vector<std::string> values;
+    std::vector<std::string> details;
+    std::string lines;
+    for (std::size_t i = name + 1; i < cells.size(); ++i) {
+      const auto& [title, number, role] = table.columns[i];
+      const std::string value = cell(cells[i]);
+      if (value.empty() || role == Column::verdict || role == Column::page_only) continue;
+      const std::string titled =
+          title.empty() ? value : word(title) + (table.is_main ? ": " : " ") + value;
+      if (line_each)
+        lines += indented(indent, titled);
+      else
+        (role == Column::detail ? details : values).push_back(titled);
+    }
+    const std::string head = verdict == nullptr ? "  " + cell(cells[name])
+                                                : pad_right(word(verdict->text) + " ", indent) +
+                                                      cell(with_notes(cells[name], verdict->notes));
+    std::string text = pad_right(head + " ", indent + kValueColumn) + join(values, " · ") + "\n";
+    if (values.empty() || display_width(text) > kPageColumns + 1)
+      text = wrap(head, kPageColumns, indent) + indented(indent, join(values, " · "), 0);
+    text += indented(indent, join(details, " · "), 0) + lines;
+    return verdict == nullptr ? text : paint(text, verdict->text, verdict->tone);
   }
 
   bool colour_;
   Language l_;
+  std::size_t indent_ = 0;  // of the current section's paragraphs
 };
 
 }  // namespace

@@ -122,11 +122,13 @@ class DocumentHtml {
       const std::string head =
           fmt::format("{}<span class=\"name\">{}</span><span class=\"message\">{}</span>",
                       badge(one.tone, one.word), word(one.name), word(one.message));
-      if (one.evidence.rows.empty())
+      const std::string body =
+          one.evidence.rows.empty() ? (*this)(Items{{}, one.lines}) : table_of(one.evidence);
+      if (body.empty())
         html += html_tag("div", "check", head);
       else
         html += fmt::format("<details class=\"check\"{}><summary>{}</summary>{}</details>",
-                            one.tone == Tone::good ? "" : " open", head, table_of(one.evidence));
+                            one.tone == Tone::good ? "" : " open", head, body);
     }
     return html;
   }
@@ -180,7 +182,9 @@ class DocumentHtml {
 
   // Sentences of a wide table keep a width that can be read; the table scrolls then.
   static std::string_view css_of(const Column& column) {
-    return column.number ? " class=\"n\"" : column.detail ? " class=\"sentence\"" : "";
+    return column.number                   ? " class=\"n\""
+           : column.role == Column::detail ? " class=\"sentence\""
+                                           : "";
   }
 
   std::string table_of(const Table& table) const {
@@ -246,7 +250,9 @@ class DocumentHtml {
 
   std::string cell(const Cell& cell) const {
     std::string html = cell.mark.empty() ? "" : "<b>" + word(cell.mark) + "</b> ";
-    html += cell.tone == Tone::none ? sentence(cell.text) : badge(cell.tone, cell.text);
+    html += cell.is_command           ? html_tag("code", "", word(cell.text))
+            : cell.tone == Tone::none ? sentence(cell.text)
+                                      : badge(cell.tone, cell.text);
     std::string links;
     for (const Link& one : cell.links) links += (links.empty() ? "" : ", ") + link(one);
     if (!links.empty()) html += (html.empty() ? "" : " ") + links;

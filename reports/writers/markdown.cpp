@@ -81,6 +81,8 @@ class DocumentMarkdown {
     text += "\n";
     for (const Conclusion& one : all.conclusions) {
       text += fmt::format("* **{}** {}: {}\n", word(one.word), word(one.name), word(one.message));
+      if (one.evidence.rows.empty())
+        for (const Cell& line : one.lines) text += "  * " + cell(line) + "\n";
       for (const std::vector<Cell>& row : one.evidence.rows) {
         std::string line;
         for (const Cell& part : row) line += (line.empty() ? "" : " · ") + cell(part);

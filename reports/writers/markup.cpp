@@ -3,6 +3,8 @@
 
 #include <fmt/core.h>
 
+#include <array>
+
 #include "reports/document.h"
 
 namespace ernstfall {
@@ -26,28 +28,15 @@ std::string escape_markdown(std::string_view text) {
 }
 
 std::string escape_html(std::string_view text) {
+  constexpr std::string_view kSpecial = "<>&\"'";
+  constexpr std::array kEntities{"&lt;", "&gt;", "&amp;", "&quot;", "&#39;"};
   std::string out;
   out.reserve(text.size());
   for (const char c : text) {
-    switch (c) {
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '&':
-        out += "&amp;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      case '\'':
-        out += "&#39;";
-        break;
-      default:
-        out += static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t' ? '?' : c;
-    }
+    if (const std::size_t special = kSpecial.find(c); special != std::string_view::npos)
+      out += kEntities[special];
+    else
+      out += static_cast<unsigned char>(c) < 0x20 && c != '\n' && c != '\t' ? '?' : c;
   }
   return out;
 }
@@ -56,12 +45,8 @@ std::string script_json(std::string_view json) {
   std::string safe;
   safe.reserve(json.size());
   for (const char c : json) {
-    if (c == '<')
-      safe += "\\u003c";
-    else if (c == '>')
-      safe += "\\u003e";
-    else if (c == '&')
-      safe += "\\u0026";
+    if (c == '<' || c == '>' || c == '&')
+      safe += fmt::format("\\u{:04x}", int{c});
     else
       safe += c;
   }

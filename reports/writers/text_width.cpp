@@ -1,16 +1,13 @@
 // text_width: padding, wrapping and short times.
 #include "reports/writers/text_width.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 namespace ernstfall {
 
 std::size_t display_width(std::string_view utf8) {
-  return static_cast<std::size_t>(std::count_if(utf8.begin(), utf8.end(), [](char c) {
-    return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U;
-  }));
+  return static_cast<std::size_t>(std::ranges::count_if(
+      utf8, [](char c) { return (static_cast<unsigned char>(c) & 0xC0U) != 0x80U; }));
 }
 
 std::string pad_right(std::string_view text, std::size_t width) {
@@ -44,17 +41,6 @@ std::string wrap(std::string_view text, std::size_t columns, std::size_t indent)
     at = end + 1;
   }
   return result + "\n";
-}
-
-std::string painted(bool colour, std::string_view code, std::string_view text) {
-  return colour ? fmt::format("\x1b[{}m{}\x1b[0m", code, text) : std::string(text);
-}
-
-std::string paint_prefix(std::string text, std::string_view placeholder,
-                         const std::string& painted) {
-  const std::size_t at = text.find(placeholder);
-  if (at != std::string::npos) text.replace(at, placeholder.size(), painted);
-  return text;
 }
 
 }  // namespace ernstfall

@@ -74,8 +74,7 @@ void render_page(benchmark::State& state) {
   if (!input) return state.SkipWithError(to_string(input.error()).c_str());
   std::size_t bytes = 0;
   for (auto _ : state)
-    bytes =
-        render_overview_html(overview_of(*input, ManyRuns::catalogue()), Language::english).size();
+    bytes = render(overview_of(*input, ManyRuns::catalogue()), {Format::html}).size();
   state.counters["MB"] = static_cast<double>(bytes) / 1e6;
 }
 BENCHMARK(render_page)->Arg(500)->Arg(2000)->Iterations(1)->Unit(benchmark::kMillisecond);

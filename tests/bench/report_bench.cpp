@@ -29,7 +29,8 @@ BENCHMARK(assemble_million)->Unit(benchmark::kMillisecond);
 void render_html_million(benchmark::State& state) {
   const RunReport report = assembled();
   std::size_t bytes = 0;
-  for (auto _ : state) bytes = render_html(report, million().history).size();
+  for (auto _ : state)
+    bytes = render(report, {.format = Format::html, .history = &million().history}).size();
   state.counters["samples"] = static_cast<double>(million().history.samples.size());
   state.counters["MB"] = static_cast<double>(bytes) / 1e6;
 }
@@ -39,7 +40,8 @@ BENCHMARK(render_html_million)->Unit(benchmark::kMillisecond);
 void report_million(benchmark::State& state) {
   million();
   std::size_t bytes = 0;
-  for (auto _ : state) bytes = render_html(assembled(), million().history).size();
+  for (auto _ : state)
+    bytes = render(assembled(), {.format = Format::html, .history = &million().history}).size();
   state.counters["samples"] = static_cast<double>(million().history.samples.size());
   state.counters["MB"] = static_cast<double>(bytes) / 1e6;
 }
@@ -56,7 +58,8 @@ void render_html_million_flapping(benchmark::State& state) {
   }();
   const RunReport report = assemble({run.history, run.cluster, run.scenario, 71, false, "", {}});
   std::size_t bytes = 0;
-  for (auto _ : state) bytes = render_html(report, run.history).size();
+  for (auto _ : state)
+    bytes = render(report, {.format = Format::html, .history = &run.history}).size();
   state.counters["MB"] = static_cast<double>(bytes) / 1e6;
 }
 BENCHMARK(render_html_million_flapping)->Unit(benchmark::kMillisecond);

@@ -28,7 +28,7 @@ std::vector<fs::path> folders_in(const fs::path& folder) {
     std::error_code ignored;
     if (!entry.is_symlink(ignored) && entry.is_directory(ignored)) found.push_back(entry.path());
   }
-  std::sort(found.begin(), found.end());
+  std::ranges::sort(found);
   return found;
 }
 

@@ -39,8 +39,7 @@ Text owed_text(const OpenUndo& undo) {
   const Text what =
       undo.what.empty() ? Text(Msg::owed_undo, {std::to_string(undo.id)}) : recorded(undo.what);
   const Text owed(undo.applied ? Msg::owed_not_undone : Msg::owed_never_applied, {inner(what)});
-  return undo.problem.empty() ? owed
-                              : Text(Msg::with_note, {inner(owed), inner(recorded(undo.problem))});
+  return undo.problem.empty() ? owed : with_note(owed, recorded(undo.problem));
 }
 
 // A line that a crash cut is the last one, and nothing was touched before its flush.
@@ -53,8 +52,7 @@ Result<JournalEnd> read_journal_end(const fs::path& path) {
     if (!json.contains("id") || !json["id"].is_number_integer()) continue;
     const auto id = json["id"].get<std::int64_t>();
     const std::string kind = text_of(json, "kind");
-    const auto same =
-        std::find_if(open.begin(), open.end(), [id](const OpenUndo& o) { return o.id == id; });
+    const auto same = std::ranges::find_if(open, [id](const OpenUndo& o) { return o.id == id; });
     if (kind == "undo-planned" && same == open.end())
       open.push_back(planned_undo(id, json));
     else if ((kind == "applying" || kind == "applied" || kind == "confirmed") && same != open.end())

@@ -60,7 +60,7 @@ std::vector<ComparedPhase> phases_in(const RunReport& report) {
     const MeasureId id{.kind = MeasureKind::phase, .from = from, .until = span.until};
     const auto again = [&id](const ComparedPhase& phase) { return phase.id == id; };
     // One that comes twice means two nodes or faults: the first is compared.
-    if (std::none_of(phases.begin(), phases.end(), again))
+    if (std::ranges::none_of(phases, again))
       phases.push_back({id, {to_ms(span.lower_ns), to_ms(span.upper_ns)}});
     from = span.until;
   }
@@ -137,8 +137,8 @@ SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t m
     lower.push_back(value.lower);
     upper.push_back(value.upper);
   }
-  std::sort(lower.begin(), lower.end());
-  std::sort(upper.begin(), upper.end());
+  std::ranges::sort(lower);
+  std::ranges::sort(upper);
   summary.min = Bounds{lower.front(), upper.front()};
   summary.max = Bounds{lower.back(), upper.back()};
   summary.median = Bounds{*median(lower), *median(upper)};

@@ -107,7 +107,7 @@ std::optional<RunSummary> Siblings::newest(const std::filesystem::path& run_fold
   std::vector<RunSummary>& runs = entry->second;
   if (is_new) {
     for (const auto& folder : folders_in(self.parent_path())) runs.push_back(read_meta(folder));
-    std::sort(runs.begin(), runs.end(), [](const RunSummary& a, const RunSummary& b) {
+    std::ranges::sort(runs, [](const RunSummary& a, const RunSummary& b) {
       return std::tie(a.started_utc, a.folder) > std::tie(b.started_utc, b.folder);
     });
   }

@@ -31,8 +31,8 @@ Result<std::vector<fs::path>> folders_of(const fs::path& path) {
 }
 
 bool fault_had_begun(const RunReport& report) {
-  return std::any_of(report.faults.begin(), report.faults.end(),
-                     [](const FaultResult& fault) { return fault.effect_at.has_value(); });
+  return std::ranges::any_of(report.faults,
+                             [](const FaultResult& fault) { return fault.effect_at.has_value(); });
 }
 
 Text why_inconclusive(const RunReport& report) {
@@ -46,8 +46,7 @@ Text why_inconclusive(const RunReport& report) {
       return what;
     }
   for (const CheckResult& check : report.checks)
-    if (check.verdict == Verdict::unknown)
-      return {Msg::labelled, {check.name, inner(check.message)}};
+    if (check.verdict == Verdict::unknown) return labelled(check.name, check.message);
   return report.why;
 }
 

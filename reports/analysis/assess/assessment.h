@@ -2,7 +2,7 @@
 // rules.cpp, published as docs/reference/rubric.md; why it is so:
 // docs/explanation/rubric.md.
 //
-//   read_assessed -> assess_runs -> render_assessment_* (reports/render.h)
+//   read_assessed -> assess_runs -> render() (reports/render.h)
 //
 // A rule is met, not met, or untested. Missing data never meets a rule: a fault that no run made,
 // a run that does not count, a value that was not measured leave it untested.

@@ -5,8 +5,8 @@
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -20,7 +20,7 @@ constexpr std::array kAddedSince{"latency"};
 constexpr std::size_t kMaxValueBytes = 80;
 
 std::string shown(const Json& value) {
-  return elide(value.dump(-1, ' ', false, Json::error_handler_t::replace), kMaxValueBytes);
+  return elide(dump_json(value), kMaxValueBytes);
 }
 
 void walk(const std::string& path, const Json& stored, const Json& now,

@@ -52,11 +52,11 @@ void conclude(ScenarioComparison& result, const CompareSettings& settings, bool 
   for (const Measure& measure : result.measures) {
     if (measure.outcome == CompareOutcome::regression) {
       regression = true;
-      result.reasons.push_back({Msg::labelled, {inner(measure.words()), inner(measure.note)}});
+      result.reasons.push_back(labelled(measure.words(), measure.note));
     }
     if (measure.outcome != CompareOutcome::unknown || !measure.decides) continue;
     unknown = true;
-    result.reasons.push_back({Msg::labelled, {inner(measure.words()), inner(measure.note)}});
+    result.reasons.push_back(labelled(measure.words(), measure.note));
     if (measure.repeats) result.repeats = std::max(result.repeats.value_or(0), *measure.repeats);
     if (measure.repeats_least)
       result.repeats_least = std::max(result.repeats_least.value_or(0), *measure.repeats_least);
@@ -84,9 +84,9 @@ ScenarioComparison compare_scenario(const std::string& name,
     for (const StoredRun* run : *side)
       if (!run->report.title.empty()) result.title = run->report.title;
   result.environment = environment_differences(environments_of(base), environments_of(candidate));
-  const bool other_test =
-      std::any_of(result.environment.begin(), result.environment.end(),
-                  [](const EnvironmentDifference& difference) { return difference.other_test; });
+  const bool other_test = std::ranges::any_of(
+      result.environment,
+      [](const EnvironmentDifference& difference) { return difference.other_test; });
   if (result.environment.size() > kMaxDifferencesListed) {
     result.environment_more = result.environment.size() - kMaxDifferencesListed;
     result.environment.resize(kMaxDifferencesListed);
@@ -131,9 +131,8 @@ Tolerance CompareSettings::ruled_out() const {
 Result<Tolerance> parse_tolerance(std::string_view text) {
   Tolerance tolerance;
   const std::vector<std::string> parts = split(text, ',');
-  const auto shares = std::count_if(parts.begin(), parts.end(), [](const std::string& part) {
-    return !part.empty() && part.back() == '%';
-  });
+  const auto shares = std::ranges::count_if(
+      parts, [](const std::string& part) { return !part.empty() && part.back() == '%'; });
   if (parts.size() > 2 || (parts.size() == 2 && shares != 1))
     return fail(Errc::usage, "\"{}\": expected e.g. 10%, 2s or 10%,250ms", text);
   for (const std::string& part : parts) {

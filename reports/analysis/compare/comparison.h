@@ -1,7 +1,7 @@
 // comparison: are the runs of a candidate worse than those of a baseline? The rules are in
 // docs/explanation/comparison.md, the formulas in statistics.h.
 //
-//   read_runs -> compare_runs -> render_comparison_* (reports/render.h)
+//   read_runs -> compare_runs -> render() (reports/render.h)
 //
 // Three answers, and the third is never taken for the second:
 //   regression     slower beyond chance and beyond the tolerance, or a write lost, or an invariant

@@ -107,8 +107,8 @@ void say_what_is_missing(Measure& measure, const MeasureValues& values) {
 // never came back than the base had, and runs of which nothing is known.
 Text hidden_in(const MeasureValues& values) {
   const auto open = [](const std::vector<Bounds>& side) {
-    return static_cast<std::size_t>(std::count_if(
-        side.begin(), side.end(), [](const Bounds& value) { return std::isinf(value.upper); }));
+    return static_cast<std::size_t>(
+        std::ranges::count_if(side, [](const Bounds& value) { return std::isinf(value.upper); }));
   };
   const std::size_t never = open(values.candidate);
   const std::size_t known = values.candidate.size();

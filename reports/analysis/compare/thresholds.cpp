@@ -136,7 +136,7 @@ ScenarioComparison compare_two(const ComparedThreshold& base, const ComparedThre
     result.reasons.push_back(why);
   }
   if (result.outcome != CompareOutcome::no_regression && !shift.note.empty())
-    result.reasons.push_back({Msg::labelled, {shift.vary, inner(shift.note)}});
+    result.reasons.push_back(labelled(shift.vary, shift.note));
   if (other && !settings.accept_scenario_changes) {
     result.outcome = CompareOutcome::unknown;
     result.reasons.insert(result.reasons.begin(), Msg::th_other);

@@ -18,7 +18,7 @@ using Json = nlohmann::json;
 
 bool has_failed(const Json& result, const CheckType& type) {
   const std::vector<Json> checks = objects_of(result, "checks");
-  return std::any_of(checks.begin(), checks.end(), [&type](const Json& check) {
+  return std::ranges::any_of(checks, [&type](const Json& check) {
     return text_of(check, "name") == type.name &&
            text_of(check, "verdict") == verdict_name(Verdict::fail);
   });

@@ -30,10 +30,10 @@ std::vector<std::string> runs_with(const std::vector<RunSummary>& past, const st
 }  // namespace
 
 std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {
-  const auto fewest = std::min_element(scenarios.begin(), scenarios.end(),
-                                       [](const GateScenario& one, const GateScenario& other) {
-                                         return one.now.size() < other.now.size();
-                                       });
+  const auto fewest =
+      std::ranges::min_element(scenarios, [](const GateScenario& one, const GateScenario& other) {
+        return one.now.size() < other.now.size();
+      });
   if (fewest == scenarios.end() || fewest->now.size() >= repeats) return std::nullopt;
   return fewest->name;
 }

@@ -1,13 +1,14 @@
 // gate: is a cluster at least as good after an upgrade as it was before? Says which runs tell, and
 // which are still to be made. Before and after are told apart by the versions that runs record.
 //
-//   plan_gate -> the missing runs -> plan_gate -> judge_gate -> reports/gate_report.h
+//   plan_gate -> the missing runs -> plan_gate -> judge_gate -> reports/render.h
 #pragma once
 
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/lint/lint.h"
 #include "reports/analysis/archive/proof.h"
 #include "reports/analysis/compare/comparison.h"
 
@@ -42,6 +43,7 @@ ExitCode exit_code_for(GateOutcome outcome);
 struct GateReport {
   std::string cluster;
   std::size_t repeats = 0;  // wanted of each scenario
+  LintReport check;         // whether the cluster may be touched now
   GatePlan plan;
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
   GateOutcome outcome = GateOutcome::unknown;

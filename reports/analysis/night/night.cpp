@@ -73,10 +73,10 @@ void judge_night(NightReport& night) {
     night.outcome = std::max(night.outcome, outcome);
   };
   for (const NightRun& run : night.runs) take(outcome_of_run(run.run));
-  const bool all_good = !night.runs.empty() &&
-                        std::all_of(night.runs.begin(), night.runs.end(), [](const NightRun& run) {
-                          return outcome_of_run(run.run) == NightOutcome::good;
-                        });
+  const bool all_good =
+      !night.runs.empty() && std::ranges::all_of(night.runs, [](const NightRun& run) {
+        return outcome_of_run(run.run) == NightOutcome::good;
+      });
   if (all_good)
     night.outcome = slower_scenarios(night).empty() ? NightOutcome::good : NightOutcome::slower;
   if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable)
@@ -104,7 +104,7 @@ std::vector<std::string> bad_news(const NightReport& night) {
   if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
       night.ended_by == NotRun::left_dirty || night.ended_by == NotRun::not_begun)
     news.emplace_back(not_run_name(*night.ended_by));
-  std::sort(news.begin(), news.end());
+  std::ranges::sort(news);
   return news;
 }
 

@@ -102,9 +102,8 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
     if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
       turn.last_proof = proven.back()->started_utc;
   // One that was never proven is before everything.
-  std::stable_sort(turns.begin(), turns.end(), [](const NightTurn& a, const NightTurn& b) {
-    return a.last_proof < b.last_proof;
-  });
+  std::ranges::stable_sort(
+      turns, [](const NightTurn& a, const NightTurn& b) { return a.last_proof < b.last_proof; });
   return turns;
 }
 

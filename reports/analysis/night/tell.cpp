@@ -22,8 +22,7 @@ bool is_among(const std::vector<std::string>& all, const std::string& one) {
 bool still_holds(const std::string& news, const NightReport& night) {
   if (is_among(bad_news(night), news)) return true;
   const std::size_t space = news.find(' ');
-  return space != std::string::npos &&
-         std::none_of(night.runs.begin(), night.runs.end(), [&](const NightRun& run) {
+  return space != std::string::npos && std::ranges::none_of(night.runs, [&](const NightRun& run) {
            return run.run.scenario == news.substr(0, space);
          });
 }
@@ -63,8 +62,8 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   if (who.repeat || *event == NightEvent::good) return true;
   const std::vector<std::string> known = known_before(name, before);
   const std::vector<std::string> news = bad_news(night);
-  return std::any_of(news.begin(), news.end(),
-                     [&known](const std::string& one) { return !is_among(known, one); });
+  return std::ranges::any_of(news,
+                             [&known](const std::string& one) { return !is_among(known, one); });
 }
 
 std::vector<std::string> known_after(const std::string& name, const NightReport& night,

@@ -27,7 +27,7 @@ bool started_before(const StoredRun* a, const StoredRun* b) {
 // All runs of one scenario on one cluster, by version, the oldest version first. Runs whose version
 // is not known belong to the only one there is, and otherwise to a row of their own.
 std::vector<RowRuns> versions_of(std::vector<const StoredRun*> runs) {
-  std::sort(runs.begin(), runs.end(), started_before);
+  std::ranges::sort(runs, started_before);
   std::vector<RowRuns> rows;
   std::vector<std::string> identities;
   RowRuns unknown;
@@ -50,7 +50,7 @@ std::vector<RowRuns> versions_of(std::vector<const StoredRun*> runs) {
   if (rows.size() == 1) {
     auto& all = rows.front().runs;
     all.insert(all.end(), unknown.runs.begin(), unknown.runs.end());
-    std::sort(all.begin(), all.end(), started_before);
+    std::ranges::sort(all, started_before);
   } else {
     rows.push_back(std::move(unknown));
   }
@@ -74,8 +74,8 @@ std::vector<EnvironmentDifference> between_versions(const RowRuns& before, const
 
 std::vector<OverviewScenario> rows_of(const std::vector<const StoredRun*>& runs) {
   const std::vector<RowRuns> versions = versions_of(runs);
-  const auto known = static_cast<std::size_t>(std::count_if(
-      versions.begin(), versions.end(), [](const RowRuns& r) { return r.version_known; }));
+  const auto known = static_cast<std::size_t>(
+      std::ranges::count_if(versions, [](const RowRuns& r) { return r.version_known; }));
   std::vector<OverviewScenario> rows;
   for (std::size_t i = 0; i < versions.size(); ++i) {
     OverviewScenario row = overview_row(versions[i].runs);
@@ -100,13 +100,12 @@ void put_in_order(std::vector<OverviewScenario>& rows, const Catalogue& catalogu
   const auto rank = [&catalogue](const OverviewScenario& row) {
     return std::make_pair(-static_cast<int>(row.outcome), catalogue_rank(row, catalogue));
   };
-  std::stable_sort(rows.begin(), rows.end(),
-                   [&rank](const OverviewScenario& a, const OverviewScenario& b) {
-                     const auto first = rank(a);
-                     const auto second = rank(b);
-                     return std::tie(first, a.scenario, a.cluster, a.version) <
-                            std::tie(second, b.scenario, b.cluster, b.version);
-                   });
+  std::ranges::stable_sort(rows, [&rank](const OverviewScenario& a, const OverviewScenario& b) {
+    const auto first = rank(a);
+    const auto second = rank(b);
+    return std::tie(first, a.scenario, a.cluster, a.version) <
+           std::tie(second, b.scenario, b.cluster, b.version);
+  });
 }
 
 void take_span(Overview& overview, const std::string& started_utc) {
@@ -179,7 +178,7 @@ Overview overview_of(const OverviewInput& input, const Catalogue& catalogue) {
     for (OverviewScenario& row : rows_of(runs)) overview.scenarios.push_back(std::move(row));
   put_in_order(overview.scenarios, catalogue);
   for (auto& [name, runs] : by_cluster) {
-    std::sort(runs.begin(), runs.end(), started_before);
+    std::ranges::sort(runs, started_before);
     overview.clusters.push_back(overview_cluster(name, runs));
   }
   for (const OverviewScenario& row : overview.scenarios) overview.counted += row.counted;

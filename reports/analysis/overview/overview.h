@@ -1,7 +1,7 @@
 // overview: many runs on one page, for the morning after: scenario by scenario what they came to,
 // the worst first, and which of them do not count.
 //
-//   read_overview -> overview_of -> render_overview_* (reports/render.h)
+//   read_overview -> overview_of -> render() (reports/render.h)
 //
 // A row is one scenario in one version on one cluster: runs of two tests, or of two clusters, are
 // never counted together. What was not measured is not known, and never 0.

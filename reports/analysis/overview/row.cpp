@@ -39,9 +39,8 @@ void take_words(OverviewScenario& row, const RunReport& report) {
 
 void take_faults_of(OverviewScenario& row, const RunReport& report) {
   for (const FaultResult& result : report.faults) {
-    auto same = std::find_if(row.faults.begin(), row.faults.end(), [&](const OverviewFault& fault) {
-      return fault.fault == result.fault;
-    });
+    auto same = std::ranges::find_if(
+        row.faults, [&](const OverviewFault& fault) { return fault.fault == result.fault; });
     if (same == row.faults.end()) same = row.faults.insert(same, {result.fault, {}});
     if (std::find(same->nodes.begin(), same->nodes.end(), result.node) == same->nodes.end())
       same->nodes.push_back(result.node);
@@ -103,8 +102,8 @@ void take_checks(OverviewScenario& row, const std::vector<const StoredRun*>& run
   for (std::size_t i = 0; i < runs.size(); ++i) {
     if (!runs[i]->problem.empty()) continue;
     for (const CheckResult& result : runs[i]->report.checks) {
-      auto check = std::find_if(row.checks.begin(), row.checks.end(),
-                                [&](const OverviewCheck& c) { return c.name == result.name; });
+      auto check = std::ranges::find_if(
+          row.checks, [&](const OverviewCheck& c) { return c.name == result.name; });
       if (check == row.checks.end()) check = row.checks.insert(check, {result.name, 0, 0, 0, {}});
       ++(result.verdict == Verdict::pass   ? check->passed
          : result.verdict == Verdict::fail ? check->failed
@@ -114,16 +113,15 @@ void take_checks(OverviewScenario& row, const std::vector<const StoredRun*>& run
   }
   std::erase_if(row.checks, [](const OverviewCheck& check) { return check.findings.empty(); });
   for (OverviewCheck& check : row.checks) {
-    std::stable_sort(check.findings.begin(), check.findings.end(),
-                     [](const OverviewFinding& a, const OverviewFinding& b) {
-                       return std::make_pair(a.verdict, a.run) > std::make_pair(b.verdict, b.run);
-                     });
+    std::ranges::stable_sort(
+        check.findings, [](const OverviewFinding& a, const OverviewFinding& b) {
+          return std::make_pair(a.verdict, a.run) > std::make_pair(b.verdict, b.run);
+        });
     if (check.findings.size() > kMaxFindings) check.findings.resize(kMaxFindings);
   }
-  std::stable_sort(row.checks.begin(), row.checks.end(),
-                   [](const OverviewCheck& a, const OverviewCheck& b) {
-                     return (a.failed > 0) > (b.failed > 0);
-                   });
+  std::ranges::stable_sort(row.checks, [](const OverviewCheck& a, const OverviewCheck& b) {
+    return (a.failed > 0) > (b.failed > 0);
+  });
 }
 
 // Between runs of one cluster. With `scenario` also what is not the test itself, like limits.

@@ -94,8 +94,8 @@ void take_blocks(RunReport& report, const CanaryMeasurement& canary, const RunFa
   blocks.indeterminate = canary.indeterminate;
   blocks.unaudited = canary.unaudited;
   blocks.out_of_order = canary.out_of_order.size();
-  blocks.went_back = std::all_of(canary.out_of_order.begin(), canary.out_of_order.end(),
-                                 [](const OrderViolation& v) { return v.other_stretch; });
+  blocks.went_back = std::ranges::all_of(canary.out_of_order,
+                                         [](const OrderViolation& v) { return v.other_stretch; });
   if (canary.last_before_effect && facts.effect_at())
     blocks.last_before_ms = to_ms(*facts.effect_at() - *canary.last_before_effect);
   blocks.longest_write_ms = canary.longest_write_ms;
@@ -175,8 +175,8 @@ void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts
 // dirty > violated > inconclusive > pass. A run whose fault or baseline is not proven cannot fail
 // an expectation; a broken invariant is a finding all the same.
 RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const RunFacts& facts) {
-  const bool fault_dirty = std::any_of(report.faults.begin(), report.faults.end(),
-                                       [](const FaultResult& fault) { return fault.dirty; });
+  const bool fault_dirty =
+      std::ranges::any_of(report.faults, [](const FaultResult& fault) { return fault.dirty; });
   if (input.journal_dirty || fault_dirty) return RunVerdict::dirty;
   const bool valid = facts.baseline_ok.value_or(true) &&
                      (!input.scenario.touches_anything() || facts.all_confirmed());
@@ -253,7 +253,7 @@ void take_identity(RunReport& report, const AssembleInput& input, const RunFacts
 }  // namespace
 
 bool is_whole_at_end(const RunReport& report) {
-  return std::any_of(report.checks.begin(), report.checks.end(), [](const CheckResult& check) {
+  return std::ranges::any_of(report.checks, [](const CheckResult& check) {
     return check.name == kConverged.name && check.verdict == Verdict::pass;
   });
 }

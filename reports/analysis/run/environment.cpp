@@ -6,10 +6,10 @@
 
 #include <algorithm>
 #include <array>
-#include <nlohmann/json.hpp>
 #include <set>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/drbd/options.h"
 #include "reports/analysis/run/stored.h"
@@ -199,9 +199,7 @@ Environment scenario_part(const Environment& environment) {
 std::string test_identity(const Environment& environment) {
   std::string identity;
   for (const auto& [key, value] : environment)
-    if (is_other_test(key))
-      identity +=
-          nlohmann::json{key, value}.dump(-1, ' ', false, nlohmann::json::error_handler_t::replace);
+    if (is_other_test(key)) identity += dump_json(nlohmann::json{key, value});
   return identity;
 }
 
@@ -219,10 +217,10 @@ std::vector<EnvironmentDifference> environment_differences(
     if (before.size() == 1 && before == after) continue;
     differences.push_back({key, shown_values(before), shown_values(after), is_other_test(key)});
   }
-  std::stable_sort(differences.begin(), differences.end(),
-                   [](const EnvironmentDifference& a, const EnvironmentDifference& b) {
-                     return rank_of(a.key) < rank_of(b.key);
-                   });
+  std::ranges::stable_sort(differences,
+                           [](const EnvironmentDifference& a, const EnvironmentDifference& b) {
+                             return rank_of(a.key) < rank_of(b.key);
+                           });
   return differences;
 }
 

@@ -25,8 +25,7 @@ std::vector<Span> spans_of(const std::vector<const Sample*>& samples, const Sour
                     std::min(sample->scheduled + source.period_ns, within.end)};
     if (span.begin < span.end) spans.push_back(span);
   }
-  std::sort(spans.begin(), spans.end(),
-            [](const Span& a, const Span& b) { return a.begin < b.begin; });
+  std::ranges::sort(spans, [](const Span& a, const Span& b) { return a.begin < b.begin; });
   return spans;
 }
 
@@ -45,9 +44,9 @@ std::optional<PastIngress> past_ingress(const History& history, const RtoResult&
   if (!rto.down_at || !rto.up_at) return std::nullopt;
   const Span outage{*rto.down_at, *rto.up_at};
   const auto samples = samples_by_source(history);
-  const auto page = std::find_if(
-      history.sources.begin(), history.sources.end(),
-      [](const Source& source) { return source.kind == kHttpGet.name && source.node.empty(); });
+  const auto page = std::ranges::find_if(history.sources, [](const Source& source) {
+    return source.kind == kHttpGet.name && source.node.empty();
+  });
   if (page == history.sources.end()) return std::nullopt;
   const std::vector<Span> cut_off = spans_of(samples[page->id], *page, false, outage);
   std::optional<PastIngress> best;

@@ -41,7 +41,7 @@ std::vector<EarlyProtocol> early_protocols(const Environment& settings) {
 
 void add_protocols(std::vector<EarlyProtocol>& to, const std::vector<EarlyProtocol>& more) {
   for (const EarlyProtocol& added : more) {
-    const auto known = std::find_if(to.begin(), to.end(), [&added](const EarlyProtocol& have) {
+    const auto known = std::ranges::find_if(to, [&added](const EarlyProtocol& have) {
       return have.resource == added.resource && have.protocol == added.protocol;
     });
     if (known == to.end()) {

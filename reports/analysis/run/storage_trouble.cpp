@@ -12,9 +12,9 @@ namespace {
 
 bool is_primary_without_quorum(const DrbdObservation& seen) {
   const auto& volumes = seen.state.volumes;
-  return seen.state.role == "Primary" &&
-         std::any_of(volumes.begin(), volumes.end(),
-                     [](const auto& volume) { return volume.second.quorum == false; });
+  return seen.state.role == "Primary" && std::ranges::any_of(volumes, [](const auto& volume) {
+           return volume.second.quorum == false;
+         });
 }
 
 }  // namespace
@@ -23,16 +23,15 @@ StorageTrouble storage_trouble(const History& history, const RunFacts& facts,
                                const DrbdTimeline& drbd) {
   StorageTrouble trouble;
   for (const DrbdNodeTimeline& node : drbd.nodes)
-    if (std::any_of(node.stream.begin(), node.stream.end(), is_primary_without_quorum))
+    if (std::ranges::any_of(node.stream, is_primary_without_quorum))
       trouble.without_quorum.push_back(node.node);
   if (facts.refusing_volumes.empty()) return trouble;
   const std::vector<JournalLine> journal = journal_lines(history);
   for (const RefusingVolume& volume : facts.refusing_volumes) {
-    const bool aborted =
-        std::any_of(journal.begin(), journal.end(), [&volume](const JournalLine& line) {
-          return line.kernel && line.node == volume.node &&
-                 line.message.find("Aborting journal") != std::string::npos;
-        });
+    const bool aborted = std::ranges::any_of(journal, [&volume](const JournalLine& line) {
+      return line.kernel && line.node == volume.node &&
+             line.message.find("Aborting journal") != std::string::npos;
+    });
     trouble.refusing.push_back({volume.node, volume.what, aborted});
   }
   return trouble;

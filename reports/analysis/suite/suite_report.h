@@ -29,6 +29,8 @@ struct SuiteRunResult {
   std::optional<double> outage_lower_ms;
   std::optional<double> outage_upper_ms;
   std::optional<std::uint64_t> lost;  // acknowledged writes
+
+  bool counts() const { return !interrupted && outcome != TrialOutcome::unclear; }
 };
 
 // One value over the runs that count. Times in ms.
@@ -79,6 +81,8 @@ struct SuiteReport {
   std::optional<ThresholdReport> threshold;
   std::string end;  // why it ended; empty: it goes on
   bool dirty = false;
+
+  std::string file_stem() const { return threshold ? "threshold" : "suite"; }
 };
 
 constexpr double kMedianConfidence = 0.9;  // five runs can give it

@@ -34,7 +34,7 @@ std::optional<Window> effect_of(const RunReport& report) {
 
 Text why_violated(const RunReport& report) {
   for (const CheckResult& check : report.checks)
-    if (check.verdict == Verdict::fail) return {Msg::labelled, {check.name, inner(check.message)}};
+    if (check.verdict == Verdict::fail) return labelled(check.name, check.message);
   return report.why;
 }
 

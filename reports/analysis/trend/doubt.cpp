@@ -42,10 +42,10 @@ bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& run
   if (*std::min_element(slow, outages.end()) <= *std::max_element(outages.begin(), slow))
     return false;
   const std::string& since = measured[measured.size() - kDoubtNights]->started_utc;
-  return std::none_of(nights.begin(), nights.end(), [&](const NightReport& night) {
+  return std::ranges::none_of(nights, [&](const NightReport& night) {
     return night.started_utc >= since &&
-           std::any_of(night.doubts.begin(), night.doubts.end(),
-                       [&](const NightDoubt& doubt) { return doubt.scenario == scenario; });
+           std::ranges::any_of(night.doubts,
+                               [&](const NightDoubt& doubt) { return doubt.scenario == scenario; });
   });
 }
 
@@ -66,8 +66,8 @@ Result<CompareOutcome> settle_doubt(const std::string& scenario,
   const CompareOutcome outcome = compare_runs(base_side.runs, candidate_side.runs, {}).outcome;
   if (outcome != CompareOutcome::regression) return outcome;
   const std::vector<double> nights = worst_outages(base);
-  const bool slower_than_each = std::all_of(
-      nights.begin(), nights.end(),
+  const bool slower_than_each = std::ranges::all_of(
+      nights,
       [tonight = median(worst_outages(candidate))](double night) { return tonight > night; });
   return slower_than_each ? outcome : CompareOutcome::unknown;
 }

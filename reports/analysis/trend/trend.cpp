@@ -83,7 +83,7 @@ std::vector<TrendGap> gaps_between(const std::vector<NightReport>& nights,
       between.push_back(apart);  // several tries of one night are one night
   if (between.size() < 3) return {};
   std::vector<double> sorted = between;
-  std::sort(sorted.begin(), sorted.end());
+  std::ranges::sort(sorted);
   const double usual = sorted[sorted.size() / 2];
   starts.push_back(parse_utc(now_utc).value_or(starts.back()));
   std::vector<TrendGap> gaps;
@@ -186,9 +186,9 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
     row.slower_since_utc = slower_since(row, nights);
     trend.scenarios.push_back(std::move(row));
   }
-  std::stable_sort(
-      trend.scenarios.begin(), trend.scenarios.end(),
-      [](const TrendScenario& a, const TrendScenario& b) { return urgency(a) > urgency(b); });
+  std::ranges::stable_sort(trend.scenarios, [](const TrendScenario& a, const TrendScenario& b) {
+    return urgency(a) > urgency(b);
+  });
   trend.nights.assign(nights.rbegin(), nights.rend());
   trend.gaps = gaps_between(nights, now_utc);
   trend.thresholds = newest_thresholds(thresholds);

@@ -2,7 +2,7 @@
 // whether recoveries changed for good and what became another just then, and which nights did not
 // run.
 //
-//   Memory::recall -> trend_of -> render_trend_* (docs/reference/trend-json.md)
+//   Memory::recall -> trend_of -> render() (docs/reference/trend-json.md)
 #pragma once
 
 #include <optional>

@@ -9,6 +9,8 @@
 #include "reports/analysis/night/tell.h"
 #include "reports/analysis/run/to_accept.h"
 #include "reports/analysis/trend/trend.h"
+#include "reports/json/night.h"
+#include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/run_folder.h"
@@ -46,7 +48,7 @@ TEST(Acceptance, OnlyWorseIsNews) {
   EXPECT_EQ(report.verdict, RunVerdict::violated);
   EXPECT_EQ(report.cluster_class, ClusterClass::backup_like);
   EXPECT_EQ(report_testing::check_of(report, "rto").verdict, Verdict::fail);
-  EXPECT_THAT(render_console(report, false),
+  EXPECT_THAT(render(report),
               AllOf(HasSubstr("VIOLATED"), HasSubstr("accepted until 2027-06-01: no fencing yet")));
   const RunReport worse = run_with({.rto_max = std::chrono::seconds(100)});
   EXPECT_EQ(worse.accepted->state, State::worse);
@@ -172,16 +174,15 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
                     HasSubstr("allowed_seconds{cluster=\"homelab\",scenario=\"kill-prod\"} 120")));
   EXPECT_THAT(render_night_metrics(nights[2], {red, accepted, worse}),
               HasSubstr("scenario_held{cluster=\"homelab\",scenario=\"kill-prod\"} 0"));
-  EXPECT_THAT(render_night_console(nights[1], Language::english, false),
+  EXPECT_THAT(render(nights[1]),
               HasSubstr("kill-prod: accepted until 2027-06-01: no fencing yet."));
   nights[0].runs[0].can_be_accepted = true;
-  EXPECT_THAT(render_night_console(nights[0], Language::english, false),
-              HasSubstr("ernstfall accept /runs/kill-prod"));
+  EXPECT_THAT(render(nights[0]), HasSubstr("ernstfall accept /runs/kill-prod"));
   for (const NightReport& night : nights) {
-    const auto back = parse_night(render_night_json(night), night.night_id);
+    const auto back = parse_night(render_json(night), night.night_id);
     ASSERT_TRUE(back);
-    EXPECT_EQ(render_night_json(*back), render_night_json(night));
-    auto words = mocks::unmarked_words(render_night_html(night, Language::marked));
+    EXPECT_EQ(render_json(*back), render_json(night));
+    auto words = mocks::unmarked_words(render(night, {Format::html, Language::marked}));
     std::erase_if(words, [](const std::string& word) {
       return std::string("accept runs kill-prod homelab no fencing yet availability rto")
                  .find(word) != std::string::npos;
@@ -193,8 +194,7 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
 TEST(Acceptance, TheTrendShowsItAndIsNotAlarmed) {
   const RunSummary accepted = past(run_with({.rto_max = std::chrono::seconds(120)}), 1);
   const auto trend = [](const RunSummary& run) {
-    return render_trend_console(trend_of("homelab", {run}, {}, {}, run.started_utc),
-                                Language::english, false);
+    return render(trend_of("homelab", {run}, {}, {}, run.started_utc));
   };
   EXPECT_THAT(trend(accepted),
               AllOf(HasSubstr("GOOD"), HasSubstr("VIOLATED"), HasSubstr("no worse than you")));

@@ -42,7 +42,7 @@ TEST(Assemble, AnOutageOfARunThatInjectedNothingIsNoRecoveryTime) {
   EXPECT_EQ(report.rto.recovered_by, RecoveredBy::nobody);
   EXPECT_EQ(report.rto.redundancy_ms, std::nullopt);
   EXPECT_THAT(report.rto.problem, HasSubstr("nothing was injected"));
-  EXPECT_THAT(render_console(report, false), testing::ContainsRegex("users cut off +unknown"));
+  EXPECT_THAT(render(report), testing::ContainsRegex("users cut off +unknown"));
 }
 
 TEST(Assemble, WithoutReplicationThereIsNoRedundancyToTime) {
@@ -58,7 +58,7 @@ TEST(Assemble, RedundancyLiesBetweenDrbdsLineAndOurLook) {
   EXPECT_NEAR(report.rto.redundancy_ms->upper, 111'420, 1);
   EXPECT_GT(report.rto.redundancy_ms->lower, 97'000);  // mirror was Connected again, and not whole
   EXPECT_LE(report.rto.redundancy_ms->lower, 111'220);
-  EXPECT_THAT(render_console(report, false),
+  EXPECT_THAT(render(report),
               testing::ContainsRegex("redundancy restored +after [^ ]+ min [0-9.]+ s ± "));
 }
 
@@ -261,8 +261,8 @@ TEST(Assemble, NothingRecordedIsInconclusiveAndUnknown) {
   const RunReport report = assembled(run);
   EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
   EXPECT_EQ(report.cluster_class, ClusterClass::unknown);
-  EXPECT_FALSE(render_console(report, false).empty());
-  EXPECT_FALSE(render_html(report, run.history).empty());
+  EXPECT_FALSE(render(report).empty());
+  EXPECT_FALSE(render(report, {.format = Format::html, .history = &run.history}).empty());
 }
 
 TEST(Assemble, PhasesAreContiguousAndProven) {

@@ -137,14 +137,14 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
                                           "be read: runs/broken/history: corrupt"),
                                 HasSubstr("| runs/broken"))));
   // A link to a page that nobody wrote would be no evidence.
-  EXPECT_THAT(render_assessment_html(a, Language::english),
+  EXPECT_THAT(render(a, {Format::html}),
               AllOf(HasSubstr("href=\"runs/broken\""), Not(HasSubstr("runs/broken/report.html"))));
   // It does not even say what it was: it may have been any of them.
   runs.back().scenario = Scenario{};
   a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
   EXPECT_EQ(evidence_of(a, AssessRule::one_primary, RuleState::untested).size(), a.needs.size());
-  EXPECT_THAT(render_assessment_console(a, Language::english, false), HasSubstr("runs/broken"));
+  EXPECT_THAT(render(a), HasSubstr("runs/broken"));
   // What it was is known, and no class rests on it.
   runs.back().scenario = broken.scenario;
   runs.back().scenario.faults.front().fault = "net.delay";

@@ -25,14 +25,12 @@ using testing::Not;
 
 TEST(AssessReport, IsTheGoldenPage) {
   const Assessment a = assess(mocks::homelab_runs());
-  mocks::expect_golden("assessment/assessment.txt",
-                       render_assessment_console(a, Language::english, false));
-  mocks::expect_golden("assessment/assessment.md",
-                       render_assessment_markdown(a, Language::english));
+  mocks::expect_golden("assessment/assessment.txt", render(a));
+  mocks::expect_golden("assessment/assessment.md", render(a, {Format::markdown}));
   mocks::expect_golden("assessment/assessment.de.md",
-                       render_assessment_markdown(a, Language::german));
-  mocks::keep_page("assessment.html", render_assessment_html(a, Language::english));
-  mocks::expect_golden("assessment/assessment.json", render_assessment_json(a) + "\n");
+                       render(a, {Format::markdown, Language::german}));
+  mocks::keep_page("assessment.html", render(a, {Format::html}));
+  mocks::expect_golden("assessment/assessment.json", render_json(a) + "\n");
 }
 
 // A slot without an answer is no outage, and no proof that there was none.
@@ -42,11 +40,9 @@ TEST(AssessReport, WhereNoOutageWasSeenItSaysHowLongOneCouldHaveBeen) {
     return !run.run.report.rto.outage_observed;
   });
   ASSERT_NE(served, runs.end());
-  EXPECT_THAT(render_assessment_markdown(assess(runs), Language::english),
-              Not(HasSubstr("at most 414 ms")));
+  EXPECT_THAT(render(assess(runs), {Format::markdown}), Not(HasSubstr("at most 414 ms")));
   served->run.report.rto.upper_ms = 414;
-  EXPECT_THAT(render_assessment_markdown(assess(runs), Language::english),
-              HasSubstr("| at most 414 ms |"));
+  EXPECT_THAT(render(assess(runs), {Format::markdown}), HasSubstr("| at most 414 ms |"));
 }
 
 // The sentence about how little no loss proves is only said where there was none, and of runs in
@@ -54,34 +50,31 @@ TEST(AssessReport, WhereNoOutageWasSeenItSaysHowLongOneCouldHaveBeen) {
 TEST(Assess, NoLossIsSaidOfRunsThatWouldHaveSeenIt) {
   std::vector<AssessedRun> runs = recovering_runs();
   const std::size_t all = runs.size();
-  EXPECT_THAT(render_assessment_markdown(assess(runs), Language::english),
+  EXPECT_THAT(render(assess(runs), {Format::markdown}),
               HasSubstr("No loss in " + std::to_string(all) + " runs"));
   runs[0].run.report.rpo.acknowledged = 0;
-  EXPECT_THAT(render_assessment_markdown(assess(runs), Language::english),
+  EXPECT_THAT(render(assess(runs), {Format::markdown}),
               HasSubstr("No loss in " + std::to_string(all - 1) + " runs"));
   AssessedRun other = mocks::run_of(runs, "disk-prod");
   other.run.folder = "runs/fill";
   mocks::set_fault(other.run.report.faults.front(), "disk.fill");
   other.run.report.rpo.lost = 3;
   runs.push_back(other);
-  EXPECT_THAT(render_assessment_markdown(assess(runs), Language::english),
-              Not(HasSubstr("No loss in")));
+  EXPECT_THAT(render(assess(runs), {Format::markdown}), Not(HasSubstr("No loss in")));
 }
 
 TEST(Assess, NoSinglePointSeenIsNotSaidWithoutWhatWasNotTested) {
   const std::vector<AssessedRun> all = recovering_runs();
-  EXPECT_THAT(render_assessment_markdown(assess(all), Language::english),
-              HasSubstr("None was seen."));
+  EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("None was seen."));
   const std::vector<AssessedRun> few{all[0], all[1]};
   const Assessment a = assess(few);
-  for (const std::string& text : {render_assessment_markdown(a, Language::english),
-                                  render_assessment_html(a, Language::english),
-                                  render_assessment_console(a, Language::english, false)})
+  for (const std::string& text :
+       {render(a, {Format::markdown}), render(a, {Format::html}), render(a)})
     EXPECT_THAT(text, HasSubstr("None was seen; untested faults: "));
 }
 
 TEST(AssessReport, JsonHoldsEveryRuleWithItsEvidence) {
-  const auto json = nlohmann::json::parse(render_assessment_json(assess(homelab_runs())));
+  const auto json = nlohmann::json::parse(render_json(assess(homelab_runs())));
   EXPECT_EQ(json["class"], "backup-like");
   EXPECT_EQ(json["rules"].size(), assessment_rules().size());
   for (const auto& rule : json["rules"]) {
@@ -93,7 +86,7 @@ TEST(AssessReport, JsonHoldsEveryRuleWithItsEvidence) {
 TEST(AssessReport, PageIsAccessibleAndLoadsNothing) {
   std::vector<AssessedRun> runs = homelab_runs();
   runs[0].run.report.scenario = "<script>alert(1)</script>";
-  const std::string html = render_assessment_html(assess(runs), Language::german);
+  const std::string html = render(assess(runs), {Format::html, Language::german});
   EXPECT_THAT(html, AllOf(HasSubstr("<html lang=\"de\">"), HasSubstr("<caption>"),
                           HasSubstr("<th scope=\"col\">"), HasSubstr("<th scope=\"row\">"),
                           HasSubstr("/report.html\"")));
@@ -108,16 +101,15 @@ TEST(AssessReport, APairThatWaitedForTheUndoIsNoFailure) {
                 80'500);
   const Assessment a = assess(runs);
   ASSERT_EQ(a.cluster_class, ClusterClass::ha);
-  const std::string html = render_assessment_html(a, Language::english);
+  const std::string html = render(a, {Format::html});
   EXPECT_THAT(html,
               AllOf(HasSubstr("two faults at once"), Not(HasSubstr("✕</b>&nbsp;served again"))));
-  EXPECT_THAT(render_assessment_markdown(a, Language::german),
+  EXPECT_THAT(render(a, {Format::markdown, Language::german}),
               HasSubstr("zwei Störungen zugleich"));
 
   // The same of one fault is one.
   mocks::outage(mocks::run_of(runs, "data-power-prod"), RecoveredBy::undo, 80'000, 80'500);
-  EXPECT_THAT(render_assessment_html(assess(runs), Language::english),
-              HasSubstr("✕</b>&nbsp;served again"));
+  EXPECT_THAT(render(assess(runs), {Format::html}), HasSubstr("✕</b>&nbsp;served again"));
 }
 
 // A quorum, and no way to fence: what is met has to be read, not counted.
@@ -128,7 +120,7 @@ TEST(AssessReport, ConsoleNamesTheWayByWhichARuleIsMet) {
   const auto not_met = evidence_of(a, AssessRule::fencing, RuleState::not_met);
   ASSERT_FALSE(met.empty());
   ASSERT_FALSE(not_met.empty());
-  const std::string text = render_assessment_console(a, Language::english, false);
+  const std::string text = render(a);
   const std::string rule = text.substr(text.find("fencing: "));
   EXPECT_THAT(rule, AllOf(HasSubstr("✓ " + met.front().substr(0, 20)),
                           HasSubstr("– " + not_met.front().substr(0, 20)), Not(HasSubstr("✕"))));
@@ -136,7 +128,7 @@ TEST(AssessReport, ConsoleNamesTheWayByWhichARuleIsMet) {
 
 TEST(AssessReport, ConsoleFitsEightyColumns) {
   for (const Language language : {Language::english, Language::german}) {
-    const std::string text = render_assessment_console(assess(homelab_runs()), language, false);
+    const std::string text = render(assess(homelab_runs()), {Format::console, language});
     EXPECT_THAT(text, HasSubstr("BACKUP-LIKE"));
     for (const std::string& line : split(text, '\n'))
       EXPECT_LE(

@@ -149,8 +149,7 @@ TEST(Assess, TheRulesAboutBlocksHaveChecksAndScenariosThatFeedThem) {
 
 TEST(Assess, ClusterThatRecoversByItselfIsHa) {
   const Assessment a = assess(recovering_runs());
-  EXPECT_EQ(a.cluster_class, ClusterClass::ha)
-      << render_assessment_console(a, Language::english, false);
+  EXPECT_EQ(a.cluster_class, ClusterClass::ha) << render(a);
   EXPECT_THAT(a.single_points, IsEmpty());
   EXPECT_THAT(a.next, IsEmpty());
 }

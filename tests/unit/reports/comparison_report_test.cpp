@@ -34,23 +34,23 @@ TEST(Compare, IsTheGoldenPage) {
   ComparisonReport report = compare(sides);
   report.base = "runs/before";
   report.candidate = "runs/after";
-  mocks::expect_golden("comparison/comparison.txt", render_comparison_console(report, false));
-  mocks::expect_golden("comparison/comparison.md", render_comparison_markdown(report));
+  mocks::expect_golden("comparison/comparison.txt", render(report));
+  mocks::expect_golden("comparison/comparison.md", render(report, {Format::markdown}));
   mocks::expect_golden("comparison/comparison.de.md",
-                       render_comparison_markdown(report, Language::german));
-  mocks::expect_golden("comparison/comparison.json", render_comparison_json(report) + "\n");
-  mocks::expect_golden("comparison/comparison.html", render_comparison_html(report));
+                       render(report, {Format::markdown, Language::german}));
+  mocks::expect_golden("comparison/comparison.json", render_json(report) + "\n");
+  mocks::expect_golden("comparison/comparison.html", render(report, {Format::html}));
 }
 
 TEST(Compare, EveryRendererSaysTheOutcome) {
   const ComparisonReport report = compare(ten_each({}, mocks::slower({}, 2)));
-  EXPECT_THAT(render_comparison_console(report, false), HasSubstr("REGRESSION  users cut off"));
-  EXPECT_THAT(render_comparison_markdown(report), HasSubstr("# Comparison: REGRESSION"));
-  const auto json = nlohmann::json::parse(render_comparison_json(report));
+  EXPECT_THAT(render(report), HasSubstr("REGRESSION  users cut off"));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("# Comparison: REGRESSION"));
+  const auto json = nlohmann::json::parse(render_json(report));
   EXPECT_EQ(json["outcome"], "regression");
   EXPECT_EQ(json["schema_version"], 1);
   EXPECT_EQ(json["scenarios"][0]["measures"][0]["base"]["n"], 10);
-  const std::string html = render_comparison_html(report);
+  const std::string html = render(report, {Format::html});
   EXPECT_THAT(html, AllOf(HasSubstr("verdict violated"), HasSubstr("users cut off")));
 }
 
@@ -65,8 +65,7 @@ TEST(Compare, ValuesAreShownWithTheirBounds) {
   }
   const ComparisonReport report = compare(sides);
   for (const std::string& text :
-       {render_comparison_console(report, false), render_comparison_markdown(report),
-        render_comparison_html(report)})
+       {render(report), render(report, {Format::markdown}), render(report, {Format::html})})
     EXPECT_THAT(text, AllOf(HasSubstr("9.2 s ± 0.1 s"), HasSubstr("2 to 5")));
 }
 
@@ -75,8 +74,8 @@ TEST(Compare, TextOfNodesCannotBecomeMarkup) {
   for (StoredRun& run : sides.candidate)
     run.environment["version: x"] = "<script>alert(1)</script>|";
   const ComparisonReport report = compare(sides);
-  EXPECT_THAT(render_comparison_html(report), Not(HasSubstr("<script>alert")));
-  EXPECT_THAT(render_comparison_markdown(report), HasSubstr("\\|"));
+  EXPECT_THAT(render(report, {Format::html}), Not(HasSubstr("<script>alert")));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("\\|"));
 }
 
 // Both sides with every kind of note: worse, not enough, left out, another test.
@@ -99,9 +98,9 @@ TEST(CompareLanguage, EveryReportOfAComparisonCanBeSaidInGerman) {
     report.base = "runs/base";
     report.candidate = "runs/candidate";
     const auto all = [&report](Language language) {
-      return std::vector<std::string>{render_comparison_console(report, false, language),
-                                      render_comparison_markdown(report, language),
-                                      render_comparison_html(report, language)};
+      return std::vector<std::string>{render(report, {Format::console, language}),
+                                      render(report, {Format::markdown, language}),
+                                      render(report, {Format::html, language})};
     };
     for (const std::string& text : all(Language::marked))
       EXPECT_THAT(mocks::unmarked_words(text), testing::IsEmpty());

@@ -34,9 +34,8 @@ TEST(Compare, FewRunsAreNotEnoughAndItSaysHowManyAre) {
   EXPECT_EQ(exit_code_for(report.outcome), ExitCode::inconclusive);
   ASSERT_TRUE(report.scenarios[0].repeats);
   EXPECT_THAT(*report.scenarios[0].repeats, AllOf(Ge(5U), Le(40U)));
-  EXPECT_THAT(
-      render_comparison_console(report, false),
-      AllOf(HasSubstr("UNKNOWN"), HasSubstr("not enough data"), Not(HasSubstr("NO REGRESSION"))));
+  EXPECT_THAT(render(report), AllOf(HasSubstr("UNKNOWN"), HasSubstr("not enough data"),
+                                    Not(HasSubstr("NO REGRESSION"))));
 }
 
 // One value has no spread: how many repeats would be enough is not guessed from it, however wide or
@@ -57,16 +56,15 @@ TEST(Compare, OneRunOnEachSideGivesNoNumberThatWouldBeEnough) {
       const Text& note = measure_of(scenario, "users cut off").note;
       EXPECT_THAT(note, HasSubstr("at least 4 repeats on each side"));
       EXPECT_THAT(note, wide ? HasSubstr("a higher `rate`") : HasSubstr("seen in their spread"));
-      for (const std::string& text :
-           {render_comparison_console(report, false), render_comparison_markdown(report),
-            render_comparison_html(report), render_comparison_json(report)})
+      for (const std::string& text : {render(report), render(report, {Format::markdown}),
+                                      render(report, {Format::html}), render_json(report)})
         EXPECT_THAT(text,
                     Not(testing::AnyOf(HasSubstr("would be enough"), HasSubstr("nough would be"))));
-      for (const std::string& text : {render_comparison_console(report, false, Language::marked),
-                                      render_comparison_markdown(report, Language::marked),
-                                      render_comparison_html(report, Language::marked)})
+      for (const std::string& text : {render(report, {Format::console, Language::marked}),
+                                      render(report, {Format::markdown, Language::marked}),
+                                      render(report, {Format::html, Language::marked})})
         EXPECT_THAT(mocks::unmarked_words(text), testing::IsEmpty());
-      EXPECT_THAT(render_comparison_console(report, false),
+      EXPECT_THAT(render(report),
                   HasSubstr("To say anything, at least 4 repeats on each side are needed."));
     }
 }
@@ -92,7 +90,7 @@ TEST(Compare, RunsThatDoNotCountAreNamedWithTheirReason) {
   const ScenarioComparison& comparison = report.scenarios[0];
   EXPECT_EQ(comparison.base_runs, 12U);
   EXPECT_EQ(comparison.candidate_runs, 13U);
-  EXPECT_THAT(render_comparison_console(report, false),
+  EXPECT_THAT(render(report),
               AllOf(HasSubstr("base run-0: ended early: there is no steady state"),
                     HasSubstr("base run-1: inconclusive: node.power-off on prod not seen"),
                     HasSubstr("candidate run-2: ended early: stopped by the user")));
@@ -173,8 +171,8 @@ TEST(Compare, WhatNeverRecoversIsARegression) {
   }
   const ComparisonReport report = compare(sides);
   EXPECT_EQ(measure_of(report.scenarios[0], "users cut off").outcome, CompareOutcome::regression);
-  EXPECT_THAT(render_comparison_console(report, false), HasSubstr("not recovered"));
-  const auto json = nlohmann::json::parse(render_comparison_json(report));
+  EXPECT_THAT(render(report), HasSubstr("not recovered"));
+  const auto json = nlohmann::json::parse(render_json(report));
   EXPECT_TRUE(json["scenarios"][0]["measures"][0]["shift"]["upper"].is_null());
 }
 
@@ -201,7 +199,7 @@ TEST(Compare, DifferencesAroundTheRunsComeFirst) {
     run.environment["node: prod drbd-options r0 options on-no-quorum"] = "io-error";
   }
   const ComparisonReport report = compare(sides);
-  const std::string text = render_comparison_console(report, false);
+  const std::string text = render(report);
   EXPECT_THAT(text,
               AllOf(HasSubstr("version: drbd@prod             base 9.2.10 · candidate 9.2.12"),
                     HasSubstr("base not recorded")));

@@ -78,10 +78,10 @@ TEST(Messages, GermanAssessmentHoldsNoEnglishSentence) {
     const auto assessment = assess_runs(runs, {30'000.0});
     ASSERT_TRUE(assessment);
     // The search finds what it has to find.
-    EXPECT_GE(english_in(render_assessment_markdown(*assessment, Language::english)).size(), 20U);
-    for (const std::string& text : {render_assessment_console(*assessment, Language::german, false),
-                                    render_assessment_markdown(*assessment, Language::german),
-                                    render_assessment_html(*assessment, Language::german)}) {
+    EXPECT_GE(english_in(render(*assessment, {Format::markdown})).size(), 20U);
+    for (const std::string& text : {render(*assessment, {Format::console, Language::german}),
+                                    render(*assessment, {Format::markdown, Language::german}),
+                                    render(*assessment, {Format::html, Language::german})}) {
       EXPECT_THAT(english_in(text), testing::IsEmpty());
     }
   }
@@ -92,8 +92,8 @@ std::vector<std::string> run_reports(const mocks::RunWithSettings& run, Language
   AssembleInput input{run.history, run.cluster, run.scenario, 71, false, "", mocks::sibling()};
   input.settings = run.settings;
   const RunReport report = assemble(input);
-  return {render_console(report, false, language), render_markdown(report, language),
-          render_html(report, run.history, language)};
+  return {render(report, {Format::console, language}), render(report, {Format::markdown, language}),
+          render(report, {.format = Format::html, .language = language, .history = &run.history})};
 }
 
 TEST(Messages, AReportOfARunSaysNothingThatCannotBeSaidInGerman) {
@@ -109,8 +109,10 @@ TEST(Messages, ASentenceThatNobodyTranslatedIsFound) {
   RunReport report = assemble(input);
   report.why = "Somebody forgot to translate this.";
   for (const std::string& text :
-       {render_console(report, false, Language::marked), render_markdown(report, Language::marked),
-        render_html(report, run.history, Language::marked)})
+       {render(report, {Format::console, Language::marked}),
+        render(report, {Format::markdown, Language::marked}),
+        render(report,
+               {.format = Format::html, .language = Language::marked, .history = &run.history})})
     EXPECT_THAT(mocks::unmarked_words(text), testing::Contains("forgot"));
 }
 

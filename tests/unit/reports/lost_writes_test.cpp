@@ -49,7 +49,7 @@ TEST_F(Protocol, ThatAcknowledgesTooEarlyIsNamedWhereDataWasLost) {
               HasSubstr("protocol A was recorded on mirror, prod)"));
   EXPECT_THAT(advice(with(lost_, {{kNine, "C, A"}})), HasSubstr("protocol A was recorded on prod"))
       << "one connection of several";
-  EXPECT_THAT(render_markdown(with(lost_, {{kNine, "A"}}), Language::german),
+  EXPECT_THAT(render(with(lost_, {{kNine, "A"}}), {Format::markdown, Language::german}),
               HasSubstr("für die DRBD-Ressource r0 Protokoll C einstellen (Abschnitt net; auf prod "
                         "war Protokoll A eingestellt)"));
 }
@@ -91,11 +91,13 @@ TEST(Blocks, ThatAreAllThereSayWhoLostTheWrites) {
   EXPECT_THAT(report.why, HasSubstr("DRBD did not lose them: all 150 blocks"));
   EXPECT_THAT(report.next_steps, ::testing::Contains(HasSubstr("make the service flush")));
   EXPECT_THAT(report.not_measured, Not(::testing::Contains(HasSubstr("block canary"))));
-  EXPECT_THAT(render_console(report, false),
-              HasSubstr("acknowledged blocks lost   0 of 150, order intact (E5)"));
-  EXPECT_THAT(render_markdown(report), HasSubstr("acknowledged blocks lost: **0 of 150**"));
-  EXPECT_THAT(render_html(report, run.history), HasSubstr("acknowledged blocks lost"));
-  EXPECT_THAT(render_html(report, run.history), HasSubstr("write order intact"));
+  EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150, order intact (E5)"));
+  EXPECT_THAT(render(report, {Format::markdown}),
+              HasSubstr("acknowledged blocks lost: **0 of 150**"));
+  EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}),
+              HasSubstr("acknowledged blocks lost"));
+  EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}),
+              HasSubstr("write order intact"));
   const Json blocks = Json::parse(render_json(report))["blocks"];
   EXPECT_EQ(blocks["lost"], 0);
   EXPECT_EQ(blocks["indeterminate"], 1);
@@ -111,7 +113,7 @@ TEST(Blocks, ThatAreLostAreUnsafeAndViolatedWhateverElseHolds) {
   EXPECT_EQ(report.verdict, RunVerdict::violated);
   EXPECT_EQ(report.cluster_class, ClusterClass::unsafe);
   EXPECT_THAT(report.why, HasSubstr("what is on the volume never was its state"));
-  EXPECT_THAT(render_console(report, false), HasSubstr("1 of 150 (1 torn), order violated"));
+  EXPECT_THAT(render(report), HasSubstr("1 of 150 (1 torn), order violated"));
 }
 
 // A stale replica was promoted: what is missing is the end of what the first writer was told.
@@ -132,7 +134,7 @@ TEST(Blocks, ThatNobodyReadBackKeepTheClassUnknown) {
   const RunReport report = assembled(run);
   EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
   EXPECT_EQ(report.cluster_class, ClusterClass::unknown);
-  EXPECT_THAT(render_console(report, false), HasSubstr("0 of 150 (150 not read back)"));
+  EXPECT_THAT(render(report), HasSubstr("0 of 150 (150 not read back)"));
 }
 
 TEST(Blocks, ARunWithoutACanaryIsJudgedAsBefore) {
@@ -140,7 +142,7 @@ TEST(Blocks, ARunWithoutACanaryIsJudgedAsBefore) {
   EXPECT_FALSE(report.blocks);
   EXPECT_EQ(report.cluster_class, ClusterClass::data_ha);
   EXPECT_TRUE(Json::parse(render_json(report))["blocks"].is_null());
-  EXPECT_THAT(render_console(report, false), Not(HasSubstr("blocks lost")));
+  EXPECT_THAT(render(report), Not(HasSubstr("blocks lost")));
 }
 
 }  // namespace

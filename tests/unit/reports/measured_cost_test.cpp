@@ -8,7 +8,7 @@
 
 #include "harness/core/files.h"
 #include "harness/lang/messages.h"
-#include "reports/lint_report.h"
+#include "reports/render.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/unit/lint/lint_planted.h"
 #include "tests/unit/lint/lint_worlds.h"
@@ -85,10 +85,10 @@ TEST_F(MeasuredCosts, AreSaidOfEachKindWithTheRunThatShowedThem) {
 
   const LintReport report = check("drbd.protocol");
   const std::string run = (folder() / "lose-2").string();
-  EXPECT_THAT(render_lint_console(report, {}), HasSubstr("measured: 3 of 496"));
-  EXPECT_THAT(render_lint_html(report, Language::german),
+  EXPECT_THAT(render(report), HasSubstr("measured: 3 of 496"));
+  EXPECT_THAT(render(report, {Format::html, Language::german}),
               testing::AllOf(HasSubstr("gemessen: 3 von 496"), HasSubstr(run + "/report.html")));
-  const Json json = Json::parse(render_lint_json(report));
+  const Json json = Json::parse(render_json(report));
   EXPECT_EQ(json["rules"][0]["measured"]["run"], run);
   EXPECT_EQ(json["rules"][0]["measured"]["scenario"], "lose");
 }

@@ -189,12 +189,12 @@ TEST_F(RunsFolder, ANightIsReadBackAsItWas) {
   night.started_utc = "2026-11-16T02:00:00.000Z";
   night.told = {{"ntfy", {"a violated"}}};
   ASSERT_TRUE(make_directories(root() / night.night_id));
-  ASSERT_TRUE(write_night(root() / night.night_id, night, Language::english));
+  ASSERT_TRUE(write_report(root() / night.night_id, "night", night, Language::english));
   recall();
   fs::remove_all(root() / night.night_id);
   const Remembered known = recall();
   ASSERT_THAT(known.nights, SizeIs(1));
-  EXPECT_EQ(render_night_json(known.nights[0]), render_night_json(night));
+  EXPECT_EQ(render_json(known.nights[0]), render_json(night));
   EXPECT_THAT(Memory::open(root())->recall("other")->nights, IsEmpty());
 }
 

@@ -6,6 +6,8 @@
 
 #include "harness/core/files.h"
 #include "reports/analysis/night/tell.h"
+#include "reports/json/night.h"
+#include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/temp_folder.h"
@@ -153,7 +155,7 @@ TEST(Night, ASickClusterIsNoFailure) {
   judge_night(report);
   EXPECT_EQ(report.outcome, NightOutcome::unwell);
   EXPECT_EQ(exit_code_for(report), ExitCode::unreachable);
-  EXPECT_THAT(render_night_console(report, Language::english, false),
+  EXPECT_THAT(render(report),
               testing::AllOf(HasSubstr("NOT TESTED"), HasSubstr("no answer on port 22")));
 }
 
@@ -187,8 +189,7 @@ TEST(Night, SaysWhatCouldNotBeJudged) {
   NightReport report = night({unclear});
   EXPECT_THAT(night_text(report, Language::english),
               HasSubstr("could not be judged: rpo, converged"));
-  EXPECT_EQ(parse_night(render_night_json(report), "night")->runs[0].run.not_judged,
-            unclear.not_judged);
+  EXPECT_EQ(parse_night(render_json(report), "night")->runs[0].run.not_judged, unclear.not_judged);
   report.runs[0].run.aborted = "stopped by the user";
   EXPECT_THAT(night_text(report, Language::english),
               AllOf(HasSubstr("stopped by the user"), Not(HasSubstr("could not be judged"))));
@@ -219,10 +220,10 @@ TEST(Night, IsReadBackAsItWas) {
   report.night_before = "20261115T020000Z-night";
   const fs::path night_folder = folder.path() / report.night_id;
   ASSERT_TRUE(make_directories(night_folder));
-  ASSERT_TRUE(write_night(night_folder, report, Language::german));
+  ASSERT_TRUE(write_report(night_folder, "night", report, Language::german));
   const auto back = parse_night(read_file(night_folder / kNightFile).value(), night_folder);
   ASSERT_TRUE(back);
-  EXPECT_EQ(render_night_json(*back), render_night_json(report));
+  EXPECT_EQ(render_json(*back), render_json(report));
 }
 
 TEST(Night, EverySentenceIsInTheCatalogue) {
@@ -236,8 +237,8 @@ TEST(Night, EverySentenceIsInTheCatalogue) {
                               NotRun::left_dirty, NotRun::not_possible, NotRun::not_begun}) {
     report.passed_over.push_back({"b", reason, {}});
     report.ended_by = reason;
-    for (const std::string& text : {render_night_html(report, Language::marked),
-                                    render_night_console(report, Language::marked, false),
+    for (const std::string& text : {render(report, {Format::html, Language::marked}),
+                                    render(report, {Format::console, Language::marked}),
                                     night_title(report, Language::marked)}) {
       auto words = mocks::unmarked_words(text);
       std::erase_if(words, [](const std::string& word) {

@@ -71,13 +71,15 @@ class Nights : public testing::Test {
 TEST_F(Nights, AreTheGoldenOverview) {
   const Overview overview = golden();
   mocks::expect_golden("overview/overview.md",
-                       render_overview_markdown(overview, Language::english, "/runs"));
-  mocks::expect_golden("overview/overview.de.md",
-                       render_overview_markdown(overview, Language::german, "/runs"));
-  mocks::keep_page("overview.html", render_overview_html(overview, Language::german, "/runs"));
-  mocks::expect_golden("overview/overview.json", render_overview_json(overview, "/runs") + "\n");
-  mocks::expect_golden("overview/overview.txt",
-                       render_overview_console(overview, Language::english, false));
+                       render(overview, {.format = Format::markdown, .folder = "/runs"}));
+  mocks::expect_golden("overview/overview.de.md", render(overview, {.format = Format::markdown,
+                                                                    .language = Language::german,
+                                                                    .folder = "/runs"}));
+  mocks::keep_page(
+      "overview.html",
+      render(overview, {.format = Format::html, .language = Language::german, .folder = "/runs"}));
+  mocks::expect_golden("overview/overview.json", render_json(overview, {.folder = "/runs"}) + "\n");
+  mocks::expect_golden("overview/overview.txt", render(overview));
 }
 
 TEST_F(Nights, WorstComesFirstAndEqualsAreInTheOrderOfTheCatalogue) {
@@ -162,16 +164,16 @@ TEST_F(Nights, NumbersAreThoseOfTheRuns) {
 
 TEST_F(Nights, FilesAreTheSameEachTimeAndLinkToTheRuns) {
   const Overview overview = read();
-  ASSERT_TRUE(write_overview(root(), overview, Language::english));
+  ASSERT_TRUE(write_report(root(), "overview", overview, Language::english));
   const auto first = read_file(root() / "overview.html");
   ASSERT_TRUE(first);
   // Written beside the runs, and read again with its own files there.
-  ASSERT_TRUE(write_overview(root(), read(), Language::english));
+  ASSERT_TRUE(write_report(root(), "overview", read(), Language::english));
   EXPECT_EQ(*read_file(root() / "overview.html"), *first);
   EXPECT_THAT(*first, AllOf(HasSubstr("href=\"kill-prod-2/report.html\""),
                             HasSubstr("href=\"threshold-home-delay\""),
                             HasSubstr("href=\"delay-2-cut\""), Not(HasSubstr("<script"))));
-  ASSERT_TRUE(write_overview(folder_.path() / "elsewhere", overview, Language::english));
+  ASSERT_TRUE(write_report(folder_.path() / "elsewhere", "overview", overview, Language::english));
   EXPECT_THAT(*read_file(folder_.path() / "elsewhere" / "overview.html"),
               HasSubstr("href=\"../runs/kill-prod-2/report.html\""));
   // Every link inside the page has its target.
@@ -198,7 +200,7 @@ TEST_F(Nights, WhatIsNoRunIsAnErrorAndOnlyBrokenRunsAreNone) {
   EXPECT_EQ(broken.runs, 1U);
   EXPECT_EQ(broken.counted, 0U);
   EXPECT_EQ(broken.outcome, RunVerdict::inconclusive);
-  EXPECT_THAT(render_overview_html(broken, Language::english), HasSubstr("no-meta"));
+  EXPECT_THAT(render(broken, {Format::html}), HasSubstr("no-meta"));
 }
 
 // --- on reports in memory ---
@@ -231,7 +233,7 @@ TEST(Overview, WhatIsNotMeasuredIsUnknownAndNeverZero) {
     EXPECT_EQ(say(language, class_cell(row).text), unknown);
   }
   EXPECT_EQ(redundancy_cell(row).text, "not seen");
-  const auto json = nlohmann::json::parse(render_overview_json(overview));
+  const auto json = nlohmann::json::parse(render_json(overview));
   const auto& scenario = json["scenarios"][0];
   EXPECT_TRUE(scenario["writes"]["lost"].is_null());
   EXPECT_TRUE(scenario["outage_ms"]["median"].is_null());
@@ -276,9 +278,9 @@ TEST(Overview, OneRunWithoutAnEndIsTheWorst) {
   const Overview overview = overview_of_runs(runs);
   EXPECT_THAT(outage_cell(overview.scenarios.front()).notes.front().english(),
               HasSubstr("not recovered"));
-  const std::string html = render_overview_html(overview, Language::english);
+  const std::string html = render(overview, {Format::html});
   EXPECT_THAT(html, AllOf(HasSubstr("↑"), HasSubstr("role=\"img\"")));
-  EXPECT_THAT(render_overview_json(overview), Not(HasSubstr("inf")));
+  EXPECT_THAT(render_json(overview), Not(HasSubstr("inf")));
 }
 
 // A run that ended before its fault began says nothing; one that ended after it hides something.
@@ -340,10 +342,10 @@ TEST(Overview, WhatNodesSaidIsEscaped) {
   run.report.scenario = "a\" onmouseover=\"b";
   run.report.checks = {{"rto", Verdict::fail, "<b>late</b>", {{0, "<i>", "</section>"}}}};
   const Overview overview = overview_of_runs({run});
-  const std::string html = render_overview_html(overview, Language::english);
+  const std::string html = render(overview, {Format::html});
   EXPECT_THAT(html, AllOf(Not(HasSubstr("<img")), Not(HasSubstr("<b>late")), Not(HasSubstr("<i>")),
                           Not(HasSubstr("a\" onmouseover"))));
-  EXPECT_THAT(render_overview_markdown(overview, Language::english), Not(HasSubstr("<img")));
+  EXPECT_THAT(render(overview, {Format::markdown}), Not(HasSubstr("<img")));
 }
 
 TEST_F(Nights, GermanOverviewHoldsNoEnglishSentenceOfOurs) {
@@ -360,15 +362,14 @@ TEST_F(Nights, GermanOverviewHoldsNoEnglishSentenceOfOurs) {
     return found;
   };
   // The search finds what it has to find.
-  EXPECT_GE(english_in(render_overview_html(overview, Language::english)).size(), 40U);
-  EXPECT_THAT(english_in(mocks::own_text(render_overview_markdown(overview, Language::german))),
+  EXPECT_GE(english_in(render(overview, {Format::html})).size(), 40U);
+  EXPECT_THAT(english_in(mocks::own_text(render(overview, {Format::markdown, Language::german}))),
               testing::IsEmpty());
-  EXPECT_THAT(
-      english_in(mocks::own_text(render_overview_console(overview, Language::german, false))),
-      testing::IsEmpty());
-  for (const std::string& text : {render_overview_console(overview, Language::marked, false),
-                                  render_overview_markdown(overview, Language::marked),
-                                  render_overview_html(overview, Language::marked)})
+  EXPECT_THAT(english_in(mocks::own_text(render(overview, {Format::console, Language::german}))),
+              testing::IsEmpty());
+  for (const std::string& text : {render(overview, {Format::console, Language::marked}),
+                                  render(overview, {Format::markdown, Language::marked}),
+                                  render(overview, {Format::html, Language::marked})})
     EXPECT_THAT(mocks::unmarked_words(text), testing::IsEmpty());
 }
 

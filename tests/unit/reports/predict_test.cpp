@@ -56,8 +56,7 @@ TEST(Predict, ADeviationBeyondTheBoundsIsAFinding) {
   EXPECT_EQ(early.lower_ms, 30'000);
   EXPECT_EQ(early.verdict, Prediction::Verdict::sooner);
   EXPECT_FALSE(early.finding.empty());
-  EXPECT_THAT(render_console(report_of(mocks::takeover(), kPingEverySecond), false),
-              HasSubstr("! DRBD notices"));
+  EXPECT_THAT(render(report_of(mocks::takeover(), kPingEverySecond)), HasSubstr("! DRBD notices"));
 }
 
 TEST(Predict, OnlyWhatIsSurelyOutsideIsAFinding) {

@@ -71,8 +71,9 @@ TEST(Advice, IsNeverRecoveredNotRecovered) {
   const RunReport report =
       assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
   ASSERT_EQ(report.rto.recovered_by, RecoveredBy::nobody);
-  for (const std::string& text : {render_console(report, false), render_markdown(report),
-                                  render_html(report, run.history), render_json(report)}) {
+  for (const std::string& text :
+       {render(report), render(report, {Format::markdown}),
+        render(report, {.format = Format::html, .history = &run.history}), render_json(report)}) {
     EXPECT_THAT(text, Not(HasSubstr("recovered not recovered")));
     EXPECT_THAT(text, HasSubstr("not recovered"));
   }

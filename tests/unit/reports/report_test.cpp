@@ -27,17 +27,18 @@ using testing::Not;
 
 TEST(RunReportPages, AreTheGoldenOnes) {
   const RunReport report = assembled(mocks::kill_prod());
-  mocks::expect_golden("run/report.txt", render_console(report, false));
-  mocks::expect_golden("run/report.md", render_markdown(report));
-  mocks::expect_golden("run/report.de.md", render_markdown(report, Language::german));
+  mocks::expect_golden("run/report.txt", render(report));
+  mocks::expect_golden("run/report.md", render(report, {Format::markdown}));
+  mocks::expect_golden("run/report.de.md", render(report, {Format::markdown, Language::german}));
   mocks::expect_golden("run/result.json", render_json(report));
-  mocks::keep_page("run.html", render_html(report, mocks::kill_prod().history));
+  const History history = mocks::kill_prod().history;
+  mocks::keep_page("run.html", render(report, {.format = Format::html, .history = &history}));
 }
 
 TEST(RunReportPages, SayWhyTheRunEndedEarlyInTheReadersLanguage) {
   RunReport report = assembled(mocks::kill_prod());
   report.aborted = "the fault was not seen to take effect: no answer in 5.0 s";
-  EXPECT_THAT(render_markdown(report, Language::german),
+  EXPECT_THAT(render(report, {Format::markdown, Language::german}),
               HasSubstr("die Wirkung der Störung wurde nicht beobachtet: keine Antwort in"));
 }
 
@@ -57,16 +58,16 @@ TEST(Words, MarginNeverPromisesMoreThanTheInterval) {
 
 TEST(Console, FitsEightyColumnsAndAnswersFirst) {
   for (const bool attended : {false, true}) {
-    const std::string text =
-        render_console(assembled(mocks::kill_prod({.attended = attended})), false);
+    const std::string text = render(assembled(mocks::kill_prod({.attended = attended})));
     for (const std::string& line : split(text, '\n')) EXPECT_LE(display_width(line), 80U) << line;
     EXPECT_EQ(text.find('\x1b'), std::string::npos);
-    EXPECT_LT(text.find("users cut off"), text.find("why:"));
+    EXPECT_LT(text.find("users cut off"), text.find("Why:"));
   }
 }
 
 TEST(Console, ColourOnlyWhenAsked) {
-  EXPECT_THAT(render_console(assembled(mocks::kill_prod()), true), HasSubstr("\x1b[1;31mVIOLATED"));
+  EXPECT_THAT(render(assembled(mocks::kill_prod()), {.colour = true}),
+              HasSubstr("\x1b[1;31mVIOLATED"));
 }
 
 TEST(Rates, EveryReportSaysHowOftenTheServiceWasAskedAndWhy) {
@@ -79,19 +80,20 @@ TEST(Rates, EveryReportSaysHowOftenTheServiceWasAskedAndWhy) {
                                                  "wanted_hz": 5.0, "fixed": false})"));
   EXPECT_EQ(rates["limit"]["took_ms"], 2000);
   EXPECT_EQ(rates["limit"]["alone_ms"], 150);
-  for (const std::string& text : {render_markdown(report, Language::english),
-                                  render_html(report, run.history, Language::english)})
+  for (const std::string& text :
+       {render(report, {Format::markdown}),
+        render(report, {.format = Format::html, .history = &run.history})})
     EXPECT_THAT(text, HasSubstr("webdav.write 1.2 Hz instead of 5 Hz, http.get 2 Hz (fixed by the "
                                 "scenario); the service carries no more: http.get took 2.0 s"));
-  EXPECT_THAT(render_console(report, false), HasSubstr("1.2 Hz instead of 5 Hz"));
-  EXPECT_THAT(render_markdown(report, Language::german), HasSubstr("1,2 Hz statt 5 Hz"));
+  EXPECT_THAT(render(report), HasSubstr("1.2 Hz instead of 5 Hz"));
+  EXPECT_THAT(render(report, {Format::markdown, Language::german}), HasSubstr("1,2 Hz statt 5 Hz"));
 }
 
 // Of an older run nothing is made up.
 TEST(Rates, WithoutARecordThereIsNone) {
   const RunReport report = assembled(mocks::kill_prod());
   EXPECT_TRUE(Json::parse(render_json(report))["rates"].is_null());
-  EXPECT_THAT(render_markdown(report, Language::english), Not(HasSubstr("the service was asked")));
+  EXPECT_THAT(render(report, {Format::markdown}), Not(HasSubstr("the service was asked")));
 }
 
 TEST(ResultJson, HoldsEverythingThatTheSchemaPromises) {
@@ -125,8 +127,8 @@ TEST(PowerControl, OfEveryNodeIsInTheReport) {
   EXPECT_EQ(result["power"][run.cluster.nodes[0].name], "redfish");
   EXPECT_EQ(result["power"]["mirror"], "none");
   const std::string words = "prod redfish; none: mirror, load";
-  EXPECT_THAT(render_markdown(report), HasSubstr("* power control: " + words));
-  EXPECT_THAT(render_html(report, run.history), HasSubstr(words));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("* power control: " + words));
+  EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}), HasSubstr(words));
 }
 
 TEST(PowerControl, AVictimWithoutOneCannotBeFencedByAClusterManager) {
@@ -152,7 +154,8 @@ TEST(ResultJson, NotRecoveredIsNull) {
 TEST(ResultJson, TheSameHistoryGivesTheSameBytes) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   EXPECT_EQ(render_json(assembled(run)), render_json(assembled(run)));
-  EXPECT_EQ(render_html(assembled(run), run.history), render_html(assembled(run), run.history));
+  EXPECT_EQ(render(assembled(run), {.format = Format::html, .history = &run.history}),
+            render(assembled(run), {.format = Format::html, .history = &run.history}));
 }
 
 // Texts from nodes may hold anything.
@@ -191,14 +194,15 @@ TEST(Junit, UnknownIsAnErrorNeverASuccess) {
 }
 
 TEST(Markdown, EscapesWhatWouldBecomeMarkup) {
-  const std::string text = render_markdown(assembled(hostile_run()));
+  const std::string text = render(assembled(hostile_run()), {Format::markdown});
   EXPECT_THAT(text, Not(HasSubstr("<script>")));
   EXPECT_THAT(text, Not(HasSubstr("<img")));
 }
 
 TEST(Html, EscapesEverythingAndLoadsNothing) {
   const mocks::SyntheticRun run = hostile_run();
-  const std::string html = render_html(assembled(run), run.history);
+  const std::string html =
+      render(assembled(run), {.format = Format::html, .history = &run.history});
   EXPECT_THAT(html, Not(HasSubstr("<script>alert")));
   EXPECT_THAT(html, Not(HasSubstr("<img")));
   EXPECT_THAT(html, HasSubstr("default-src 'none'"));
@@ -210,7 +214,8 @@ TEST(Html, EscapesEverythingAndLoadsNothing) {
 
 TEST(Html, VerdictAndNumbersComeBeforeTheTimeline) {
   const mocks::SyntheticRun run = mocks::kill_prod();
-  const std::string html = render_html(assembled(run), run.history);
+  const std::string html =
+      render(assembled(run), {.format = Format::html, .history = &run.history});
   const std::size_t timeline = html.find("id=\"timeline\"");
   for (const char* first : {"VIOLATED</span>", "BACKUP-LIKE</span>", "users cut off",
                             "acknowledged writes lost", "redundancy restored"})

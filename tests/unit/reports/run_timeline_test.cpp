@@ -22,7 +22,9 @@ using testing::MatchesRegex;
 TEST(ReportHtml, ItsScriptsDrawInEveryLanguage) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   for (const Language language : {Language::english, Language::german})
-    EXPECT_THAT(mocks::run_page_scripts(render_html(assembled(run), run.history, language)),
+    EXPECT_THAT(mocks::run_page_scripts(render(
+                    assembled(run),
+                    {.format = Format::html, .language = language, .history = &run.history})),
                 MatchesRegex("1 charts, [1-9][0-9]* points, [0-9]+ alone, 6 gaps"));
 }
 
@@ -37,7 +39,8 @@ TEST(ReportHtml, ALineOfLatencyDoesNotLeadOverAFailure) {
     };
     std::find_if(run.history.samples.begin(), run.history.samples.end(), of_writes)->outcome =
         Outcome::failed;
-    EXPECT_THAT(mocks::run_page_scripts(render_html(assembled(run), run.history)),
+    EXPECT_THAT(mocks::run_page_scripts(
+                    render(assembled(run), {.format = Format::html, .history = &run.history})),
                 HasSubstr(" 8 gaps"))
         << rate_hz;
   }
@@ -46,7 +49,8 @@ TEST(ReportHtml, ALineOfLatencyDoesNotLeadOverAFailure) {
 // A question a second falls into every other bucket or less: its line must not vanish.
 TEST(ReportHtml, TheLatencyOfASlowProbeIsDrawnAsALine) {
   const mocks::SyntheticRun run = mocks::kill_prod({.rate_hz = 1});
-  EXPECT_THAT(mocks::run_page_scripts(render_html(assembled(run), run.history)),
+  EXPECT_THAT(mocks::run_page_scripts(
+                  render(assembled(run), {.format = Format::html, .history = &run.history})),
               MatchesRegex("1 charts, [1-9][0-9]* points, 0 alone, 6 gaps"));
 }
 

@@ -57,8 +57,8 @@ TEST(StartSkewReport, SaysHowFarApartTheTargetsOfAStepBegan) {
   EXPECT_NEAR(result["start_skew"][0]["uncertainty_ms"].get<double>(), 2, 0.01);
   EXPECT_EQ(result["start_skew"][0]["by_nodes_clocks"], true);
   const std::string line = "net.loss on prod, mirror: began 30.0 ms ± 2.0 ms apart";
-  EXPECT_THAT(render_markdown(report), HasSubstr(line));
-  EXPECT_THAT(render_html(report, run.history), HasSubstr(line));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr(line));
+  EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}), HasSubstr(line));
   EXPECT_TRUE(Json::parse(render_json(assembled(mocks::kill_prod())))["start_skew"].empty());
 }
 
@@ -70,8 +70,10 @@ TEST(SoakReport, ListsEveryFaultWithItsOutcome) {
   EXPECT_EQ(faults[3]["outcome"], "skipped");
   EXPECT_EQ(faults[3]["problem"], "max-nodes: too many");
   EXPECT_THAT(report.why, HasSubstr("Of 4 faults 3 held for their whole time, 1 skipped"));
-  EXPECT_THAT(render_markdown(report), HasSubstr("| net.loss | load | skipped | max-nodes"));
-  EXPECT_THAT(render_html(report, soak_run().history),
+  EXPECT_THAT(render(report, {Format::markdown}),
+              HasSubstr("| net.loss | load | skipped | max-nodes"));
+  const History history = soak_run().history;
+  EXPECT_THAT(render(report, {.format = Format::html, .history = &history}),
               HasSubstr("<td>net.loss</td><td>load</td><td>skipped</td><td>max-nodes"));
   for (const CheckResult& check : report.checks) EXPECT_NE(check.name, "rto");
   EXPECT_FALSE(report.rto.lower_ms);

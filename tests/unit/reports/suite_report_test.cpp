@@ -132,8 +132,7 @@ TEST_F(SuiteFolders, BothOutcomesAreNeverClear) {
   EXPECT_EQ(report.held + report.broke, 6U);
   EXPECT_EQ(report.end, kSuiteComplete);
   EXPECT_EQ(exit_code_for(report), ExitCode::violated);
-  EXPECT_THAT(render_suite_console(report, false),
-              AllOf(HasSubstr("MIXED"), HasSubstr("both outcomes")));
+  EXPECT_THAT(render(report), AllOf(HasSubstr("MIXED"), HasSubstr("both outcomes")));
 }
 
 TEST_F(SuiteFolders, TimesFarApartAreNotClear) {
@@ -155,23 +154,23 @@ TEST_F(SuiteFolders, AThresholdIsFoundAndItsReportIsMadeAgainFromRawFiles) {
   EXPECT_LE(report.runs.size(), 15U);
   EXPECT_EQ(exit_code_for(report), ExitCode::pass);
   // The outcomes in the log are not believed: they are judged again from the histories.
-  const std::string before = render_suite_json(report);
+  const std::string before = render_json(report);
   std::string log = *read_file(folder_ / kSuiteLogName);
   for (std::size_t at = 0; (at = log.find("\"broke\"", at)) != std::string::npos;)
     log.replace(at, 7, "\"held\"");
   ASSERT_TRUE(write_file_atomic(folder_ / kSuiteLogName, log));
-  EXPECT_EQ(render_suite_json(load()), before);
-  ASSERT_TRUE(write_suite_reports(folder_, report));
+  EXPECT_EQ(render_json(load()), before);
+  ASSERT_TRUE(write_report(folder_, report.file_stem(), report, Language::english));
   for (const char* name : {"threshold.json", "threshold.md", "threshold.html"})
     EXPECT_TRUE(fs::exists(folder_ / name)) << name;
   const auto parsed = nlohmann::json::parse(before);
   EXPECT_EQ(parsed["threshold"]["last_held"]["level"], "22%");
   EXPECT_EQ(parsed["threshold"]["monotonic"], true);
-  EXPECT_THAT(render_suite_console(report, false), HasSubstr("level: held at 22%, failed at 23%"));
-  EXPECT_THAT(render_suite_html(report), AllOf(HasSubstr("id=\"curve\""), HasSubstr("uPlot")));
-  mocks::keep_page("threshold.html", render_suite_html(report));
+  EXPECT_THAT(render(report), HasSubstr("level: held at 22%, failed at 23%"));
+  EXPECT_THAT(render(report, {Format::html}), AllOf(HasSubstr("id=\"curve\""), HasSubstr("uPlot")));
+  mocks::keep_page("threshold.html", render(report, {Format::html}));
   for (const Language language : {Language::english, Language::german})
-    EXPECT_THAT(mocks::run_page_scripts(render_suite_html(report, language)),
+    EXPECT_THAT(mocks::run_page_scripts(render(report, {Format::html, language})),
                 MatchesRegex("2 charts, [1-9][0-9]* points, [0-9]+ alone, [0-9]+ gaps"));
 }
 
@@ -180,17 +179,17 @@ TEST_F(SuiteFolders, AServiceThatNeverOrAlwaysBreaksIsSaidAndIsNotZero) {
   go([](double) { return 60; });
   SuiteReport report = load();
   EXPECT_EQ(report.threshold->result.end, SearchEnd::never_broke);
-  auto parsed = nlohmann::json::parse(render_suite_json(report));
+  auto parsed = nlohmann::json::parse(render_json(report));
   EXPECT_TRUE(parsed["threshold"]["first_failed"].is_null());
-  EXPECT_THAT(render_suite_markdown(report), HasSubstr("never broke; it still held at 64%"));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("never broke; it still held at 64%"));
   begin(true);
   go([](double) { return 120; });
   report = load();
   EXPECT_EQ(report.threshold->result.end, SearchEnd::always_broke);
-  parsed = nlohmann::json::parse(render_suite_json(report));
+  parsed = nlohmann::json::parse(render_json(report));
   EXPECT_TRUE(parsed["threshold"]["last_held"].is_null());
   EXPECT_EQ(exit_code_for(report), ExitCode::violated);
-  EXPECT_THAT(render_suite_markdown(report), HasSubstr("broke already at 0%"));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("broke already at 0%"));
 }
 
 TEST_F(SuiteFolders, AFlappingServiceIsNoisy) {
@@ -199,7 +198,7 @@ TEST_F(SuiteFolders, AFlappingServiceIsNoisy) {
   const SuiteReport report = load();
   EXPECT_EQ(report.threshold->result.end, SearchEnd::noisy);
   EXPECT_EQ(exit_code_for(report), ExitCode::inconclusive);
-  EXPECT_THAT(render_suite_console(report, false),
+  EXPECT_THAT(render(report),
               testing::AnyOf(HasSubstr("both held and broke"), HasSubstr("Not monotonic")));
 }
 
@@ -302,9 +301,9 @@ TEST_F(SuiteFolders, ATrialOfAnotherLevelIsNoTrialOfThisOne) {
 
 void expect_german(const SuiteReport& report) {
   const auto all = [&report](Language language) {
-    return std::vector<std::string>{render_suite_console(report, false, language),
-                                    render_suite_markdown(report, language),
-                                    render_suite_html(report, language)};
+    return std::vector<std::string>{render(report, {Format::console, language}),
+                                    render(report, {Format::markdown, language}),
+                                    render(report, {Format::html, language})};
   };
   for (const std::string& text : all(Language::marked))
     EXPECT_THAT(mocks::unmarked_words(text), IsEmpty());

@@ -121,14 +121,13 @@ TEST(CompareThresholds, EveryRendererSaysTheLevels) {
   ComparisonReport report;
   ASSERT_TRUE(compare_thresholds({searched(6, 7)}, {searched(2, 3)}, report));
   for (const std::string& text :
-       {render_comparison_console(report, false), render_comparison_markdown(report),
-        render_comparison_html(report)}) {
+       {render(report), render(report, {Format::markdown}), render(report, {Format::html})}) {
     EXPECT_THAT(text, HasSubstr("held at 70ms, failed at 80ms"));
     EXPECT_THAT(text, HasSubstr("held at 30ms, failed at 40ms"));
     EXPECT_THAT(text, HasSubstr("between 42.9 % earlier and 71.4 % earlier"));
     EXPECT_THAT(text, HasSubstr("REGRESSION"));
   }
-  const auto document = nlohmann::json::parse(render_comparison_json(report));
+  const auto document = nlohmann::json::parse(render_json(report));
   const auto& shift = document["scenarios"][0]["threshold"];
   EXPECT_EQ(shift["candidate"]["first_failed"], "40ms");
   EXPECT_NEAR(shift["earlier_percent"]["lower"].get<double>(), 42.857, 0.001);
@@ -177,9 +176,9 @@ std::vector<ComparisonReport> comparisons_of_every_kind() {
 
 TEST(CompareThresholds, CanBeReportedInGerman) {
   const auto rendered = [](const ComparisonReport& report, Language language) {
-    return std::vector<std::string>{render_comparison_console(report, false, language),
-                                    render_comparison_markdown(report, language),
-                                    render_comparison_html(report, language)};
+    return std::vector<std::string>{render(report, {Format::console, language}),
+                                    render(report, {Format::markdown, language}),
+                                    render(report, {Format::html, language})};
   };
   const std::vector<ComparisonReport> all = comparisons_of_every_kind();
   for (const ComparisonReport& report : all)

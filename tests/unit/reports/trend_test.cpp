@@ -125,7 +125,7 @@ TEST(Trend, AChangeStandsBesideWhatElseChangedThen) {
   ASSERT_THAT(row.shifts[0].changes, SizeIs(1));
   EXPECT_EQ(row.shifts[0].changes[0].started_utc, utc_of(24));
   EXPECT_EQ(row.shifts[0].changes[0].change.now, "9.2.11");
-  const std::string page = render_trend_console(trend, Language::english, false);
+  const std::string page = render(trend);
   EXPECT_THAT(page, testing::AllOf(HasSubstr("SLOWER"), HasSubstr("drbd@prod")));
 }
 
@@ -145,7 +145,7 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
   ASSERT_THAT(row.latency_shifts, SizeIs(1));
   EXPECT_EQ(row.latency_shifts[0].since_utc, utc_of(25));
   EXPECT_TRUE(row.is_slower());
-  EXPECT_THAT(render_trend_markdown(slower, Language::english),
+  EXPECT_THAT(render(slower, {Format::markdown}),
               testing::AllOf(HasSubstr("users wait longer for an answer during the fault since"),
                              HasSubstr("(before: 20 ms)")));
   EXPECT_FALSE(trend_with(80).scenarios.at(0).is_slower()) << "nobody notices 20 ms";
@@ -275,8 +275,8 @@ TEST(Trend, EverySentenceIsInTheCatalogue) {
                             "found", "1ms", "2ms"};
   const TrendReport trend =
       trend_of("home", slower_since_an_upgrade(), nights, {limit}, utc_of(36));
-  for (const std::string& text : {render_trend_html(trend, Language::marked),
-                                  render_trend_console(trend, Language::marked, false)}) {
+  for (const std::string& text : {render(trend, {Format::html, Language::marked}),
+                                  render(trend, {Format::console, Language::marked})}) {
     auto words = mocks::unmarked_words(text);
     std::erase_if(words, [](const std::string& word) { return word == "home"; });
     EXPECT_THAT(words, IsEmpty());
