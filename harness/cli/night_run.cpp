@@ -108,7 +108,8 @@ class NightInProgress {
       night_.told = before_->told;  // a night that is killed forgets nothing
     }
     fmt::print(stderr, "{}\n", folder_.string());
-    return write_report(folder_, "night", night_, language_);
+    ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
+    return {};
   }
 
   // What keeps every run from beginning.

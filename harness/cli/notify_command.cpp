@@ -24,7 +24,7 @@ Result<ExitCode> test_notifiers(const NotifyArguments& arguments) {
   notice.cluster = cluster.name;
   notice.night = "test";
   notice.hosts = hosts_of(cluster);
-  notice.title = say(arguments.language, {Msg::no_title, {cluster.name, inner(Msg::no_test_word)}});
+  notice.title = say(arguments.language, {Msg::labelled, {cluster.name, inner(Msg::no_test_word)}});
   notice.text = say(arguments.language, {Msg::no_test, {cluster.name}});
   const std::vector<std::string> names = notifier_names(cluster.notify);
   ExitCode code = ExitCode::pass;

@@ -2,58 +2,58 @@
 MESSAGE(lint_reachable, "a node does not answer", "ein Knoten antwortet nicht")
 MESSAGE(lint_reachable_why, "Nothing is known about it, and one more loss may be one too many.",
         "Über ihn ist nichts bekannt, und noch ein Ausfall kann einer zu viel sein.")
-MESSAGE(lint_ours, "a run of ours goes on, or has left something behind", "ein Testlauf ist im Gang oder hat etwas zurückgelassen")
-MESSAGE(lint_ours_why, "What it disturbs is disturbed on purpose, or was never undone: `ernstfall heal` finishes it.",
-        "Was er stört, ist mit Absicht gestört oder wurde nie zurückgenommen: `ernstfall heal` bringt es zu Ende.")
+MESSAGE(lint_ours, "an Ernstfall run is in progress or has left something behind", "ein Testlauf ist im Gang oder hat etwas zurückgelassen")
+MESSAGE(lint_ours_why, "Its fault is either intended or was never undone: `ernstfall heal` cleans up.",
+        "Seine Störung ist beabsichtigt oder wurde nie aufgehoben: `ernstfall heal` räumt auf.")
 MESSAGE(lint_space, "a file system is nearly full", "ein Dateisystem ist fast voll")
 MESSAGE(lint_space_why, "When it is full, the service stops taking writes; Kubernetes evicts pods before that.",
         "Ist es voll, nimmt der Dienst nichts mehr an; Kubernetes entfernt schon vorher Pods vom Knoten.")
 MESSAGE(lint_space_what, "{0}: {1} % used, {2} free", "{0}: {1} % belegt, {2} frei")
 MESSAGE(lint_inodes, "a file system has hardly any inodes left", "ein Dateisystem hat kaum noch freie Inodes")
-MESSAGE(lint_inodes_why, "Without one no file can be made, however much space is free.",
+MESSAGE(lint_inodes_why, "Without inodes no file can be created, however much space is free.",
         "Ohne Inode lässt sich keine Datei anlegen, so viel Platz auch frei ist.")
 MESSAGE(lint_inodes_what, "{0}: {1} % of the inodes used", "{0}: {1} % der Inodes belegt")
 MESSAGE(lint_ext4, "a file system has recorded errors since its last fsck", "ein Dateisystem hat seit dem letzten fsck Fehler vermerkt")
-MESSAGE(lint_ext4_why, "The next error may make it read-only, and what is damaged spreads until fsck has run.",
+MESSAGE(lint_ext4_why, "The next error may make it read-only, and the damage spreads until fsck has run.",
         "Der nächste Fehler kann es schreibgeschützt machen, und der Schaden wächst, bis fsck gelaufen ist.")
 MESSAGE(lint_failed_units, "a unit has failed", "eine Unit ist fehlgeschlagen")
-MESSAGE(lint_failed_units_why, "Something that should run does not, and after an upgrade nobody can tell which of the two it was.",
+MESSAGE(lint_failed_units_why, "Something that should be running is not, and later you could not tell whether an upgrade broke it.",
         "Etwas läuft nicht, das laufen soll, und nach einem Upgrade weiß niemand mehr, ob es daran lag.")
 MESSAGE(lint_raid, "a RAID has lost a disk", "einem RAID fehlt eine Platte")
-MESSAGE(lint_raid_why, "The next disk takes the node's copy of the data with it.", "Die nächste Platte nimmt die Kopie dieses Knotens mit.")
-MESSAGE(lint_dying, "a disk says that it is about to fail", "eine Platte meldet, dass sie bald ausfällt")
-MESSAGE(lint_dying_why, "Replace it while the other copy is still whole.", "Sie gehört ersetzt, solange die andere Kopie noch heil ist.")
-MESSAGE(lint_memory, "the memory had errors that could not be corrected", "der Arbeitsspeicher hatte Fehler, die sich nicht korrigieren ließen")
+MESSAGE(lint_raid_why, "One more failed disk destroys this node's copy of the data.", "Fällt noch eine Platte aus, ist die Kopie dieses Knotens verloren.")
+MESSAGE(lint_dying, "a disk reports that it is about to fail", "eine Platte meldet, dass sie bald ausfällt")
+MESSAGE(lint_dying_why, "Replace it while the other copy is still intact.", "Sie sollte ersetzt werden, solange die andere Kopie noch intakt ist.")
+MESSAGE(lint_memory, "the memory has had uncorrectable errors", "der Arbeitsspeicher hatte Fehler, die sich nicht korrigieren ließen")
 MESSAGE(lint_memory_why, "Data that passes through it changes silently, and DRBD replicates what it is given.",
         "Daten ändern sich darin unbemerkt, und DRBD repliziert, was es bekommt.")
 MESSAGE(lint_thin_pool, "a thin pool is nearly full", "ein Thin-Pool ist fast voll")
-MESSAGE(lint_thin_pool_why, "When it is full, writes fail although every volume in it says that it has room.",
+MESSAGE(lint_thin_pool_why, "When it is full, writes fail even though its volumes report free space.",
         "Ist er voll, schlagen Schreibvorgänge fehl, obwohl jedes Volume darin noch Platz meldet.")
 MESSAGE(lint_thin_pool_what, "{0}: {1} % used", "{0}: {1} % belegt")
-MESSAGE(lint_reboot, "an update waits for a restart of the node", "ein Update wartet auf einen Neustart des Knotens")
-MESSAGE(lint_reboot_why, "The next crash starts another kernel than the one that runs: better choose the moment.",
+MESSAGE(lint_reboot, "an update is waiting for a reboot", "ein Update wartet auf einen Neustart des Knotens")
+MESSAGE(lint_reboot_why, "The next crash will boot a different kernel: better to choose the moment yourself.",
         "Nach dem nächsten Absturz startet ein anderer Kernel als der laufende: besser selbst den Zeitpunkt wählen.")
 
-MESSAGE(lint_clock, "the nodes' clocks are apart", "die Uhren der Knoten gehen auseinander")
-MESSAGE(lint_clock_why, "Leases, certificates and whoever compares logs go by them.", "Nach ihnen richten sich Leases, Zertifikate und wer Protokolle vergleicht.")
+MESSAGE(lint_clock, "the nodes' clocks disagree", "die Uhren der Knoten gehen auseinander")
+MESSAGE(lint_clock_why, "Leases, certificates and log timestamps depend on them.", "Leases, Zertifikate und Zeitstempel in Protokollen hängen von ihnen ab.")
 MESSAGE(lint_clock_what, "at least {1} ahead of {0}", "geht mindestens {1} vor gegenüber {0}")
-MESSAGE(lint_time_sync, "nothing keeps the clock right", "nichts hält die Uhr richtig")
+MESSAGE(lint_time_sync, "the clock is not synchronized", "die Uhr wird nicht synchronisiert")
 MESSAGE(lint_time_sync_why, "It drifts by seconds a day, until certificates and leases are refused.",
         "Sie läuft um Sekunden am Tag davon, bis Zertifikate und Leases nicht mehr gelten.")
 MESSAGE(lint_panic, "after a kernel panic the node stays dead", "nach einer Kernel-Panic bleibt der Knoten stehen")
 MESSAGE(lint_panic_why, "It waits until somebody presses reset; with kernel.panic it restarts by itself.",
         "Er wartet, bis jemand den Reset-Knopf drückt; mit kernel.panic startet er von selbst neu.")
-MESSAGE(lint_watchdog, "there is a watchdog, and nobody uses it", "es gibt einen Watchdog, den niemand benutzt")
-MESSAGE(lint_watchdog_why, "A node that hangs stays so; with a watchdog it restarts after a minute.",
+MESSAGE(lint_watchdog, "the watchdog is not in use", "der Watchdog wird nicht benutzt")
+MESSAGE(lint_watchdog_why, "A hung node stays hung; a watchdog would restart it after a minute.",
         "Ein hängender Knoten bleibt hängen; mit Watchdog startet er nach einer Minute neu.")
 MESSAGE(lint_journal, "the journal is lost at each restart", "das Journal geht bei jedem Neustart verloren")
-MESSAGE(lint_journal_why, "What led to a crash is gone exactly when somebody wants to read it.",
+MESSAGE(lint_journal_why, "The logs leading up to a crash are gone just when you need them.",
         "Was zum Absturz führte, ist genau dann weg, wenn es jemand lesen will.")
 MESSAGE(lint_reboots, "several nodes restart at the same time to finish updates", "mehrere Knoten starten zur selben Zeit neu, um Updates abzuschließen")
-MESSAGE(lint_reboots_why, "Then both copies of the data are away at once.", "Dann sind beide Kopien der Daten gleichzeitig weg.")
-MESSAGE(lint_fstab, "the node waits for the replicated volume when it starts", "der Knoten wartet beim Start auf das replizierte Volume")
+MESSAGE(lint_reboots_why, "Both copies of the data are then offline at once.", "Dann sind beide Kopien der Daten gleichzeitig weg.")
+MESSAGE(lint_fstab, "the node waits for the replicated volume at boot", "der Knoten wartet beim Start auf das replizierte Volume")
 MESSAGE(lint_fstab_why, "On a Secondary it cannot be mounted, and the node ends up in the emergency shell: add noauto or nofail.",
         "Auf einem Secondary lässt es sich nicht einhängen, und der Knoten endet in der Notfall-Shell: noauto oder nofail ergänzen.")
 MESSAGE(lint_barriers, "a file system does not flush the disk's cache", "ein Dateisystem leert den Cache der Platte nicht")
-MESSAGE(lint_barriers_why, "A power cut takes acknowledged writes with it, and may take the file system.",
-        "Ein Stromausfall nimmt bestätigte Schreibvorgänge mit und womöglich das Dateisystem.")
+MESSAGE(lint_barriers_why, "A power cut loses acknowledged writes and may corrupt the file system.",
+        "Ein Stromausfall kostet bestätigte Schreibvorgänge und kann das Dateisystem beschädigen.")

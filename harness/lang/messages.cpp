@@ -48,16 +48,15 @@ std::string marked(std::string_view english) {
   return text;
 }
 
-std::string template_in(Language language, const MessageEntry& entry) {
-  switch (language) {
-    case Language::english:
-      return std::string(entry.english);
-    case Language::german:
-      return std::string(entry.german);
-    case Language::marked:
-      return marked(entry.english);
+// Replaces each {0|run|runs} by the form that fits its value.
+std::string with_plurals(std::string text, const std::vector<std::string>& values) {
+  for (std::size_t at = text.find('{'); at != std::string::npos; at = text.find('{', at + 1)) {
+    const std::size_t length = text.find('}', at) - at;
+    const std::vector<std::string> parts = split(text.substr(at + 1, length - 1), '|');
+    if (parts.size() == 3)
+      text.replace(at, length + 1, values.at(std::stoul(parts[0])) == "1" ? parts[1] : parts[2]);
   }
-  return {};
+  return text;
 }
 
 }  // namespace
@@ -73,9 +72,14 @@ const std::vector<MessageEntry>& all_messages() {
 
 std::string say(Language language, const Text& text) {
   if (text.empty()) return {};
-  fmt::dynamic_format_arg_store<fmt::format_context> values;
-  for (const TextValue& value : text.values) values.push_back(value_in(language, value));
-  return fmt::vformat(template_in(language, entry_of(text.id)), values);
+  std::vector<std::string> values;
+  fmt::dynamic_format_arg_store<fmt::format_context> arguments;
+  for (const TextValue& value : text.values)
+    arguments.push_back(values.emplace_back(value_in(language, value)));
+  const MessageEntry& entry = entry_of(text.id);
+  const std::string pattern = with_plurals(
+      std::string(language == Language::german ? entry.german : entry.english), values);
+  return fmt::vformat(language == Language::marked ? marked(pattern) : pattern, arguments);
 }
 
 }  // namespace ernstfall

@@ -1,5 +1,5 @@
 // page: what the scripts of the pages say; they find a sentence by its English words.
-MESSAGE(js_missed, "missed by us", "von uns versäumt")
+MESSAGE(js_missed, "missed by Ernstfall", "von Ernstfall versäumt")
 MESSAGE(js_degraded, "degraded", "eingeschränkt")
 MESSAGE(js_failed, "failed", "fehlgeschlagen")
 MESSAGE(js_timeout, "timeout", "Zeitüberschreitung")

@@ -108,8 +108,7 @@ Text window_in_words(const RpoMeasurement& rpo) {
   const TimeNs oldest = rpo.lost.front().acknowledged_at;
   const TimeNs youngest = rpo.lost.back().acknowledged_at;
   const auto acknowledged = [&rpo](Text when) -> Text {
-    if (rpo.lost.size() == 1) return {Msg::rpo_one, {inner(std::move(when))}};
-    return {Msg::rpo_all, {CountValue{rpo.lost.size()}, inner(std::move(when))}};
+    return {rpo.lost.size() == 1 ? Msg::rpo_one : Msg::rpo_all, {inner(std::move(when))}};
   };
   const DurationValue after = duration_value(Nanos(youngest - *effect));
   if (oldest > *effect) return acknowledged({Msg::rpo_after_cut, {after}});

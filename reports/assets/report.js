@@ -11,7 +11,7 @@
   const say = text => words[text] || text;
   const comma = document.documentElement.lang === 'de';
   const fixed = (value, digits) => comma ? value.toFixed(digits).replace('.', ',') : value.toFixed(digits);
-  const OUTCOMES = ['ok', 'degraded', 'failed', 'timeout', 'missed by us', 'indeterminate'].map(say);
+  const OUTCOMES = ['ok', 'degraded', 'failed', 'timeout', 'missed by Ernstfall', 'indeterminate'].map(say);
   const DASH = [[], [7, 4], [2, 3]];
   const full = [0, Math.max(data.duration, 1)];
   let range = full.slice();

@@ -15,7 +15,7 @@ namespace ernstfall {
 namespace {
 
 Text signed_amount(const Measure& measure, double value) {
-  if (std::isinf(value)) return value > 0 ? Msg::cmp_without_end : Msg::not_known;
+  if (std::isinf(value)) return value > 0 ? Msg::cmp_without_end : Msg::unknown;
   const std::string_view sign = value < 0 ? "-" : "+";
   const double size = std::abs(value);
   return FigureValue{measure.is_time() ? fmt::format("{}{}", sign, format_duration_ms(size))
@@ -25,15 +25,15 @@ Text signed_amount(const Measure& measure, double value) {
 // "ok", "better", "REGRESSION" ...
 Text measure_word(const Measure& measure) {
   if (measure.outcome == CompareOutcome::regression) return Msg::cmp_m_regression;
-  if (measure.outcome == CompareOutcome::unknown) return Msg::cmp_m_unknown;
-  return measure.better ? Msg::cmp_m_better : Msg::cmp_m_ok;
+  if (measure.outcome == CompareOutcome::unknown) return Msg::unknown;
+  return measure.better ? Msg::cmp_m_better : Msg::outcome_ok;
 }
 
 // "1 min 44.3 s", "not recovered", "3"; "-" when there is none.
 // With its bounds: "9.2 s ± 0.1 s", of writes "2 to 5".
 Text value_text(const Measure& measure, const std::optional<Bounds>& value) {
   if (!value) return "-";
-  if (std::isinf(value->upper)) return Msg::su_not_recovered;
+  if (std::isinf(value->upper)) return Msg::recovered_never;
   if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
   if (value->lower == value->upper)
     return measure.is_time() ? Text(DurationValue{value->upper}) : Text(short_number(value->upper));
@@ -112,7 +112,7 @@ Text threshold_shift_text(const ThresholdShift& shift) {
   if (shift.lower_percent && shift.upper_percent)
     return {Msg::th_between, {one(*shift.lower_percent), one(*shift.upper_percent)}};
   if (shift.lower_percent) return {Msg::th_at_least, {one(*shift.lower_percent)}};
-  if (shift.upper_percent) return {Msg::th_at_most, {one(*shift.upper_percent)}};
+  if (shift.upper_percent) return {Msg::ov_up_to, {one(*shift.upper_percent)}};
   return {};
 }
 
@@ -144,7 +144,7 @@ Table differences(const ScenarioComparison& comparison) {
 }
 
 Items left_out_runs(const ScenarioComparison& comparison) {
-  Items items{Msg::cmp_not_counted, {}};
+  Items items{Msg::ov_left_out, {}};
   const auto side = [&items](Msg name, const std::vector<LeftOutRun>& runs) {
     for (const LeftOutRun& run : runs)
       items.items.emplace_back(
@@ -200,7 +200,7 @@ Table numbers(const ScenarioComparison& comparison) {
 
 void add_threshold(const ScenarioComparison& comparison, std::vector<Part>& parts) {
   const ThresholdShift& shift = *comparison.threshold;
-  Table table{{Msg::th_vary, {shift.vary, inner(shift.fault)}},
+  Table table{{Msg::x_of_y, {shift.vary, inner(shift.fault)}},
               {{{}}, {Msg::th_col_levels}, {Msg::th_col_search}, {Msg::th_col_trials, true}, {{}}}};
   const auto side = [&table](Msg who, const ThresholdSide& one) {
     table.rows.push_back({who, threshold_side_text(one), search_end_text(one.ended),
@@ -219,7 +219,7 @@ Section scenario_section(const ScenarioComparison& comparison, const View& view)
   Section section;
   section.title = comparison.title.empty()
                       ? Text(comparison.scenario)
-                      : Text(Msg::cmp_scenario, {comparison.scenario, comparison.title});
+                      : Text(Msg::labelled, {comparison.scenario, comparison.title});
   section.finding = {
       tone_of(comparison.outcome),
       compare_outcome_text(comparison.outcome),

@@ -21,19 +21,19 @@ Finding gate_finding(const GateReport& gate) {
   const auto [tone, word] = gate.outcome == GateOutcome::open ? std::pair{Tone::good, Msg::ga_open}
                             : gate.outcome == GateOutcome::shut
                                 ? std::pair{Tone::bad, Msg::ga_shut}
-                                : std::pair{Tone::unclear, Msg::ga_unknown};
+                                : std::pair{Tone::unclear, Msg::cmp_unknown};
   return {tone, word, gate_meaning(gate)};
 }
 
 Table upgraded(const GatePlan& plan) {
-  Table table{{}, {{{}}, {Msg::ga_before}, {Msg::ga_now}}};
+  Table table{{}, {{{}}, {Msg::ga_before}, {Msg::tr_col_now_is}}};
   for (const SettingChange& change : plan.changes)
     table.rows.push_back({change.what, change.before, change.now});
   return table;
 }
 
 Table runs_to_compare(const GatePlan& plan) {
-  Table table{{}, {{Msg::ov_col_scenario}, {Msg::ga_before, true}, {Msg::ga_now, true}}};
+  Table table{{}, {{Msg::fact_scenario}, {Msg::ga_before, true}, {Msg::tr_col_now_is, true}}};
   for (const GateScenario& scenario : plan.scenarios)
     table.rows.push_back(
         {scenario.name, CountValue{scenario.before.size()}, CountValue{scenario.now.size()}});

@@ -98,7 +98,7 @@ Conclusions unknown_rules(const LintReport& report, const View& view) {
     if (rules.size() > 2 && view.brief() && !view.all)
       which = {Msg::lint_more_rules, {rules.front(), plain_number(rules.size() - 1)}};
     const Text node = where.first.empty() ? Text(Msg::lint_everywhere) : where.first;
-    all.conclusions.push_back({Tone::unclear, Msg::lint_unknown, node, where.second, {}, {which}});
+    all.conclusions.push_back({Tone::unclear, Msg::cmp_unknown, node, where.second, {}, {which}});
   }
   return all;
 }

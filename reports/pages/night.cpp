@@ -32,16 +32,16 @@ Section news_section(const NightReport& night) {
 
 Section ran_section(const NightReport& night) {
   Table table;
-  table.columns = {{Msg::ov_col_outcome, false, Column::verdict},
-                   {Msg::ov_col_scenario},
+  table.columns = {{Msg::col_outcome, false, Column::verdict},
+                   {Msg::fact_scenario},
                    {Msg::ni_col_since},
-                   {Msg::ov_col_outage},
+                   {Msg::rr_cut_off},
                    {Msg::ni_col_allowed},
                    {Msg::ni_col_before},
                    {Msg::rr_latency},
-                   {Msg::ov_col_lost},
-                   {Msg::ni_col_took},
-                   {Msg::ni_col_run, false, Column::page_only}};
+                   {Msg::rr_lost},
+                   {Msg::col_took},
+                   {Msg::fact_run, false, Column::page_only}};
   table.caption = Msg::ni_ran_caption;
   table.is_main = true;
   for (const NightRun& one : night.runs) {
@@ -62,7 +62,7 @@ Section ran_section(const NightReport& night) {
 }
 
 Section not_run_section(const NightReport& night) {
-  Table table{{}, {{Msg::ov_col_scenario}, {Msg::ni_col_why}}};
+  Table table{{}, {{Msg::fact_scenario}, {Msg::su_col_why}}};
   table.caption = Msg::ni_not_run_caption;
   for (const NightPassedOver& one : night.passed_over)
     table.rows.push_back(

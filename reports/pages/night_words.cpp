@@ -100,7 +100,7 @@ Text night_headline(const NightReport& night) {
       for (const NightRun& run : night.runs)
         if (run.run.verdict == RunVerdict::dirty) folders.emplace_back(run.run.folder);
       if (folders.empty()) break;
-      return {Msg::ni_dirty, {folders}};
+      return {Msg::ov_dirty_alarm, {folders}};
     }
     case NightOutcome::unwell:
       break;
@@ -172,7 +172,7 @@ Text no_answer_text(const RunSummary& run) {
 
 std::string night_title(const NightReport& night, Language language) {
   return say(language,
-             {Msg::no_title, {inner(night_name(night)), inner(night_outcome_text(night.outcome))}});
+             {Msg::labelled, {inner(night_name(night)), inner(night_outcome_text(night.outcome))}});
 }
 
 std::string night_text(const NightReport& night, Language language) {

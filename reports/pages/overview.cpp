@@ -27,7 +27,7 @@ class OverviewPage {
     page.sections.push_back(left_out());
     page.sections.push_back(clusters());
     page.sections.push_back(suites());
-    page.footer = sentences(Msg::ov_said, Msg::ov_loads_nothing);
+    page.footer = sentences(Msg::ov_said, Msg::page_footer_plain);
     page.wide = true;
     return page;
   }
@@ -46,10 +46,9 @@ class OverviewPage {
 
   Section matrix() const {
     Table table;
-    for (const Msg title :
-         {Msg::ov_col_scenario, Msg::ov_col_outcome, Msg::ov_col_fault, Msg::ov_col_runs,
-          Msg::ov_col_outage, Msg::rr_latency, Msg::ov_col_lost, Msg::ov_col_redundancy,
-          Msg::ov_col_largest, Msg::ov_col_class, Msg::ov_col_newest})
+    for (const Msg title : {Msg::fact_scenario, Msg::col_outcome, Msg::col_fault, Msg::ov_col_runs,
+                            Msg::rr_cut_off, Msg::rr_latency, Msg::rr_lost, Msg::rr_redundancy,
+                            Msg::ov_col_largest, Msg::ov_col_class, Msg::ov_col_newest})
       table.columns.push_back({title});
     table.columns[1].role = Column::verdict;
     table.caption = Msg::ov_matrix_caption;
@@ -67,7 +66,7 @@ class OverviewPage {
            // What governs it is in the chapter; here it would take five lines.
            largest_cell(row).text, class_cell(row), link_to(newest, started_text(newest))});
     }
-    return {Msg::ov_matrix, {std::move(table)}, "matrix"};
+    return {Msg::ov_matrix, {std::move(table)}, {}, "matrix"};
   }
 
   Section chapter(std::size_t i) const {
@@ -79,7 +78,7 @@ class OverviewPage {
     section.anchor = anchors_[i];
     section.parts = {Facts{{{Msg::ov_cause, row.cause},
                             {Msg::ov_effect, row.effect},
-                            {Msg::ov_col_fault, one_line(faults_cell(row))},
+                            {Msg::col_fault, one_line(faults_cell(row))},
                             {Msg::ov_col_largest, one_line(largest_cell(row))}}},
                      changes(row)};
     if (row.runs.size() > 1) section.parts.emplace_back(outage_chart(row.runs, view_.language));
@@ -88,7 +87,7 @@ class OverviewPage {
     section.parts.emplace_back(checks(row));
     const bool readable = row.counts.unreadable < row.runs.size();
     if (row.checks.empty())
-      section.parts.emplace_back(Paragraph{readable ? Msg::ov_checks_none : Msg::ov_checks_unread});
+      section.parts.emplace_back(Paragraph{readable ? Msg::ov_checks_none : Msg::ov_nothing_known});
     section.parts.emplace_back(settings(row.differences, Msg::ov_around));
     section.parts.emplace_back(more(row.differences_more));
     section.parts.emplace_back(Paragraph{{}, Weight::small, Link{"#matrix", Msg::ov_back}});
@@ -96,7 +95,7 @@ class OverviewPage {
   }
 
   static Table changes(const OverviewScenario& row) {
-    Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::ov_before}, {Msg::ov_now}}};
+    Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::col_before}, {Msg::ov_now}}};
     table.caption = Msg::ov_version_changes_caption;
     for (const EnvironmentDifference& difference : row.version_differences)
       table.rows.push_back(
@@ -106,9 +105,9 @@ class OverviewPage {
 
   Table runs(const OverviewScenario& row) const {
     Table table{Msg::ov_runs, {}};
-    for (const Msg title : {Msg::ov_col_run, Msg::ov_col_started, Msg::ov_col_outcome,
-                            Msg::ov_col_outage, Msg::rr_latency, Msg::ov_col_lost,
-                            Msg::ov_col_redundancy, Msg::ov_col_class, Msg::ov_col_why_not})
+    for (const Msg title :
+         {Msg::fact_run, Msg::ov_col_started, Msg::col_outcome, Msg::rr_cut_off, Msg::rr_latency,
+          Msg::rr_lost, Msg::rr_redundancy, Msg::ov_col_class, Msg::ov_col_why_not})
       table.columns.push_back({title});
     for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
       table.rows.push_back({link_to(*run, run->run_id), started_text(*run), verdict_cell(*run),
@@ -120,7 +119,7 @@ class OverviewPage {
   }
 
   static Table phases(const OverviewScenario& row) {
-    Table table{Msg::ov_phases,
+    Table table{Msg::h_time,
                 {{Msg::ov_col_phase},
                  {Msg::ov_col_n, true},
                  {Msg::ov_col_min, true},
@@ -182,7 +181,7 @@ class OverviewPage {
   }
 
   Section clusters() const {
-    Table table{{}, {{Msg::ov_cluster}, {Msg::ov_col_runs}, {Msg::ov_versions}}};
+    Table table{{}, {{Msg::fact_cluster}, {Msg::ov_col_runs}, {Msg::ov_versions}}};
     table.caption = Msg::ov_clusters_caption;
     std::vector<Part> mixed;
     for (const OverviewCluster& cluster : o_.clusters) {
@@ -190,7 +189,7 @@ class OverviewPage {
       const Text versions =
           cluster.versions.empty() ? Msg::unknown : Text(Msg::name_only, {version_texts(cluster)});
       table.rows.push_back(
-          {name, Text(Msg::ov_of, {CountValue{cluster.counted}, CountValue{cluster.runs}}),
+          {name, Text(Msg::x_of_y, {CountValue{cluster.counted}, CountValue{cluster.runs}}),
            versions});
       mixed.emplace_back(settings(cluster.differences, name));
       mixed.emplace_back(more(cluster.differences_more));

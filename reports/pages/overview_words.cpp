@@ -40,7 +40,7 @@ Text settings_text(const OverviewCluster& cluster) {
   const std::size_t count = std::min(cluster.differences.size(), kMaxMixedShown);
   for (std::size_t i = 0; i < count; ++i)
     shown = clauses(shown,
-                    {Msg::ov_difference,
+                    {Msg::labelled,
                      {cluster.differences[i].key, inner(recorded(cluster.differences[i].base))}});
   const std::size_t all = cluster.differences.size() + cluster.differences_more;
   return all > count ? clauses(shown, number_text(Msg::ov_and_more, all - count)) : shown;
@@ -63,7 +63,7 @@ Cell summary_cell(const SampleSummary& summary, std::optional<Msg> nothing = {})
 
 Text lost_of_text(std::uint64_t lost, std::uint64_t acknowledged) {
   if (acknowledged == 0) return Msg::unknown;
-  return of_text(Msg::ov_lost_of, lost, acknowledged);
+  return of_text(Msg::x_of_y, lost, acknowledged);
 }
 
 }  // namespace
@@ -72,7 +72,7 @@ Text span_text(const Overview& overview) {
   if (overview.from_utc.empty()) return {};
   const Text from(Msg::name_only, {UtcValue{overview.from_utc}});
   const Text to(Msg::name_only, {UtcValue{overview.to_utc}});
-  return from == to ? from : Text(Msg::ov_span, {inner(from), inner(to)});
+  return from == to ? from : Text(Msg::from_to, {inner(from), inner(to)});
 }
 
 Text headline_text(const Overview& overview) {
@@ -121,7 +121,7 @@ std::vector<Text> version_texts(const OverviewCluster& cluster) {
   std::vector<Text> lines;
   for (const OverviewVersion& version : cluster.versions)
     lines.push_back(version.nodes.empty()
-                        ? Text(Msg::ov_version, {version.program, version.value})
+                        ? Text(Msg::two_sentences, {version.program, version.value})
                         : Text(Msg::ov_version_on,
                                {version.program, version.value, join(version.nodes, ", ")}));
   return lines;
@@ -143,7 +143,7 @@ Text row_name(const Overview& overview, const OverviewScenario& row) {
 std::vector<Text> row_notes(const OverviewScenario& row) {
   std::vector<Text> notes;
   if (!row.title.empty() && row.title != row.scenario) notes.emplace_back(row.title);
-  if (row.attended) notes.emplace_back(Msg::ov_attended);
+  if (row.attended) notes.emplace_back(Msg::rr_attended);
   return notes;
 }
 
@@ -168,7 +168,7 @@ Cell outcome_cell(const OverviewScenario& row) {
 }
 
 Text counted_text(const OverviewScenario& row) {
-  return of_text(Msg::ov_of, row.counted, row.runs.size());
+  return of_text(Msg::x_of_y, row.counted, row.runs.size());
 }
 
 namespace {
@@ -192,8 +192,7 @@ Cell latency_cell(const OverviewScenario& row) {
 
 Cell lost_cell(const OverviewScenario& row) {
   Cell cell(lost_of_text(row.lost, row.acknowledged));
-  if (row.not_read_back > 0)
-    cell.notes.push_back(number_text(Msg::ov_not_read_back, row.not_read_back));
+  if (row.not_read_back > 0) cell.notes.push_back(number_text(Msg::card_unread, row.not_read_back));
   if (row.loss_known > 0 && row.loss_known < row.counted)
     cell.notes.push_back(of_text(Msg::ov_unknown_in, row.counted - row.loss_known, row.counted));
   return cell;
@@ -204,10 +203,10 @@ Cell redundancy_cell(const OverviewScenario& row) {
   if (row.redundancy.n == 0) {
     const bool whole = std::ranges::all_of(
         row.runs, [](const RunSummary& run) { return !run.counts || run.whole_at_end; });
-    return whole ? Msg::whole_at_end : Msg::ov_not_seen;
+    return whole ? Msg::whole_at_end : Msg::not_seen;
   }
   Cell cell = summary_cell(row.redundancy, Msg::never_lost);
-  if (row.redundancy.median->upper > 0) cell.text = {Msg::ov_after, {inner(cell.text)}};
+  if (row.redundancy.median->upper > 0) cell.text = {Msg::after_time, {inner(cell.text)}};
   if (row.redundancy.missing > 0)
     cell.notes.push_back(of_text(Msg::ov_not_seen_in, row.redundancy.missing, row.counted));
   return cell;
@@ -246,7 +245,7 @@ Text started_text(const RunSummary& run) {
 Text lost_text(const RunSummary& run) {
   Text lost = lost_of_text(run.lost, run.acknowledged);
   if (run.not_read_back == 0) return lost;
-  return with_note(lost, number_text(Msg::ov_not_read_back, run.not_read_back));
+  return with_note(lost, number_text(Msg::card_unread, run.not_read_back));
 }
 
 Text class_name_text(const RunSummary& run) {
@@ -256,7 +255,7 @@ Text class_name_text(const RunSummary& run) {
 
 Text bounds_text(const std::optional<Bounds>& bounds) {
   if (!bounds) return Msg::unknown;
-  if (std::isinf(bounds->lower)) return Msg::ov_not_seen;
+  if (std::isinf(bounds->lower)) return Msg::not_seen;
   if (std::isinf(bounds->upper)) return OutageValue{bounds->lower, std::nullopt, true};
   if (bounds->lower > 0 && bounds->lower == bounds->upper) return DurationValue{bounds->lower};
   if (bounds->upper <= 0) return OutageValue{0.0, 0.0, false};

@@ -291,7 +291,7 @@ Section class_section(const RunReport& report) {
   Table table{{}, {{Msg::col_rule}, {Msg::col_holds}, {Msg::col_evidence}}};
   table.is_main = true;
   for (const ClassReason& reason : report.class_reasons) {
-    const Cell holds = !reason.known  ? Cell(Msg::not_known, Tone::unclear)
+    const Cell holds = !reason.known  ? Cell(Msg::unknown, Tone::unclear)
                        : reason.holds ? Cell(Msg::yes, Tone::good)
                                       : Cell(Msg::no, Tone::bad);
     table.rows.push_back({reason.rule, holds, reason.evidence});

@@ -73,7 +73,7 @@ Text loss_text(const RpoResult& rpo) {
 
 Text loss_text(const BlockResult& blocks) {
   if (blocks.acknowledged == 0) return Msg::unknown;
-  Text text(Msg::blocks_of, {CountValue{blocks.lost}, CountValue{blocks.acknowledged}});
+  Text text(Msg::x_of_y, {CountValue{blocks.lost}, CountValue{blocks.acknowledged}});
   if (blocks.torn > 0) text = {Msg::blocks_torn, {inner(text), CountValue{blocks.torn}}};
   if (blocks.unaudited > 0) return {Msg::loss_unread, {inner(text), CountValue{blocks.unaudited}}};
   return {blocks.out_of_order > 0 ? Msg::blocks_order_broken : Msg::blocks_order_kept,

@@ -57,7 +57,7 @@ Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& val
     if (value->lower == value->upper) return short_number(value->lower);
     return {Msg::from_to, {short_number(value->lower), short_number(value->upper)}};
   }
-  if (std::isinf(value->upper)) return Msg::su_not_recovered;
+  if (std::isinf(value->upper)) return Msg::recovered_never;
   if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
   return FigureValue{fmt::format("{} ± {}", format_duration_ms(value->middle()),
                                  format_duration_ms((value->upper - value->lower) / 2))};
@@ -98,7 +98,7 @@ Cards::Card noted_card(Text label, Text value, Text note, Tone tone = Tone::none
 Cards::Card level_card(const ThresholdReport& threshold, std::optional<std::size_t> level,
                        bool held) {
   const Text label(held ? Msg::su_last_held : Msg::su_first_failed);
-  if (!level) return noted_card(label, Msg::not_known, Msg::su_no_level, Tone::unclear);
+  if (!level) return noted_card(label, Msg::unknown, Msg::su_no_level, Tone::unclear);
   const ThresholdLevel& found = threshold.levels[*level];
   const Text note(held ? Msg::su_card_held : Msg::su_card_broke,
                   {plain_number(held ? found.count.held : found.count.broke),
@@ -147,7 +147,7 @@ Section measures(const SuiteReport& report) {
                    {"n", true},
                    {Msg::su_col_without, true},
                    {Msg::su_col_min, true},
-                   {Msg::su_col_median, true},
+                   {Msg::ov_col_median, true},
                    {Msg::col_max, true}};
   for (const SuiteMeasure& measure : report.measures) {
     const SampleSummary& values = measure.values;
@@ -164,11 +164,11 @@ Section runs(const SuiteReport& report) {
   table.columns = {{{}, false, Column::verdict},
                    {report.threshold ? Text(report.threshold->vary) : Text("n"), true},
                    {Msg::rr_cut_off, true},
-                   {Msg::su_col_bad, true},
+                   {Msg::col_bad, true},
                    {"p99", true},
-                   {Msg::su_col_lost, true},
+                   {Msg::found_lost, true},
                    {Msg::su_col_why, false, Column::detail},
-                   {Msg::su_col_run, false, Column::page_only}};
+                   {Msg::fact_run, false, Column::page_only}};
   for (const SuiteRunResult* run : runs_by_level(report)) {
     const Tone tone = !run->counts()                       ? Tone::unclear
                       : run->outcome == TrialOutcome::held ? Tone::good
@@ -185,7 +185,7 @@ Section runs(const SuiteReport& report) {
                           run->why,
                           page});
   }
-  return {Msg::su_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
+  return {Msg::ov_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
 }
 
 // What threshold.js draws: levels as numbers, and per run what it came to.

@@ -70,9 +70,7 @@ Cell proof_cell(const TrendScenario& row) {
 Cell proof_age_cell(const TrendScenario& row) {
   if (!row.proof_age_days) return Text();
   const auto days = static_cast<std::uint64_t>(*row.proof_age_days);
-  Cell cell(days == 0   ? Text(Msg::tr_today)
-            : days == 1 ? Text(Msg::tr_one_day)
-                        : Text(Msg::tr_days, {CountValue{days}}));
+  Cell cell(days == 0 ? Text(Msg::tr_today) : Text(Msg::tr_days, {CountValue{days}}));
   const std::size_t shown = std::min(row.after_proof.size(), kMostChangesInCell);
   for (std::size_t i = 0; i < shown; ++i)
     cell.notes.push_back({Msg::tr_since_then, {inner(change_text(row.after_proof[i]))}});
@@ -118,12 +116,12 @@ constexpr std::size_t kMostShifts = 3;  // of a scenario
 Section standing(const TrendReport& trend) {
   Table table;
   table.columns = {{Msg::tr_col_now, false, Column::verdict},
-                   {Msg::ov_col_scenario},
+                   {Msg::fact_scenario},
                    {Msg::ni_col_since},
-                   {Msg::ov_col_outage},
+                   {Msg::rr_cut_off},
                    {Msg::ni_col_allowed},
                    {Msg::rr_latency},
-                   {Msg::ov_col_lost},
+                   {Msg::rr_lost},
                    {Msg::tr_col_trend},
                    {Msg::tr_col_age}};
   table.caption = Msg::tr_scenarios_caption;
@@ -136,7 +134,7 @@ Section standing(const TrendReport& trend) {
                           allowed_text(shown.outage_allowed_ms), latency_text(shown),
                           std::move(lost), trend_cell(row), proof_age_cell(row)});
   }
-  return {Msg::tr_scenarios, {std::move(table)}};
+  return {Msg::ov_matrix, {std::move(table)}};
 }
 
 Text or_not_set(const std::string& value) {
@@ -150,7 +148,7 @@ void add_shift(const std::string& scenario, const TrendShift& shift, std::vector
     return;
   }
   Table table{Msg::tr_beside,
-              {{Msg::tr_col_since}, {Msg::ov_setting}, {Msg::ov_before}, {Msg::tr_col_now_is}}};
+              {{Msg::ni_col_since}, {Msg::ov_setting}, {Msg::col_before}, {Msg::tr_col_now_is}}};
   for (const DatedChange& one : shift.changes)
     table.rows.push_back({UtcValue{one.started_utc}, one.change.what, or_not_set(one.change.before),
                           or_not_set(one.change.now)});
@@ -170,7 +168,7 @@ Section nights_that_fell_short(const TrendReport& trend) {
   Section section{Msg::tr_nights};
   std::size_t whole = 0;
   Table table;
-  table.columns = {{Msg::tr_col_night}, {Msg::ov_col_outcome}, {Msg::ni_col_why}};
+  table.columns = {{Msg::tr_col_night}, {Msg::col_outcome}, {Msg::su_col_why}};
   table.caption = Msg::tr_nights_caption;
   for (const NightReport& night : trend.nights) {
     if (!fell_short(night)) {
@@ -197,7 +195,7 @@ Section nights_that_fell_short(const TrendReport& trend) {
 
 Section limits(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::ov_col_scenario},
+  table.columns = {{Msg::fact_scenario},
                    {Msg::tr_col_varied},
                    {Msg::tr_col_held},
                    {Msg::tr_col_failed},
@@ -211,12 +209,12 @@ Section limits(const TrendReport& trend) {
 // The newest first.
 Table run_table(const TrendScenario& row) {
   Table table{Msg::ov_runs,
-              {{Msg::ov_col_run},
+              {{Msg::fact_run},
                {Msg::ov_col_started},
-               {Msg::ov_col_outcome},
-               {Msg::ov_col_outage},
+               {Msg::col_outcome},
+               {Msg::rr_cut_off},
                {Msg::rr_latency},
-               {Msg::ov_col_lost}}};
+               {Msg::rr_lost}}};
   table.folded = true;
   for (auto run = row.runs.rbegin(); run != row.runs.rend() && table.rows.size() < kMostBars; ++run)
     table.rows.push_back({run->folder.empty()
@@ -229,7 +227,7 @@ Table run_table(const TrendScenario& row) {
 
 // One below the other, so that days stand below days; the first one says how to read them.
 Section charts(const TrendReport& trend, Language language) {
-  Section section{Msg::tr_charts};
+  Section section{Msg::ov_chart};
   for (const TrendScenario& row : trend.scenarios) {
     const auto bars = std::span(row.runs).last(std::min(row.runs.size(), kMostBars));
     if (bars.size() < 2) continue;

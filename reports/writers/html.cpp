@@ -140,7 +140,7 @@ class DocumentHtml {
     std::string buttons;
     for (const auto& [range, label] : {std::pair{"all", Msg::page_whole_run},
                                        {"outage", Msg::page_outage},
-                                       {"fault", Msg::page_fault}})
+                                       {"fault", Msg::col_fault}})
       buttons +=
           fmt::format("<button type=\"button\" data-range=\"{}\">{}</button>", range, word(label));
     return fmt::format(

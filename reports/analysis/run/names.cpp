@@ -53,7 +53,7 @@ constexpr std::array<Named<Lane::Kind>, 5> kLanes{{
 }};
 constexpr std::array<Named<Verdict>, 3> kCheckVerdicts{{
     {Verdict::pass, "pass", Msg::check_pass},
-    {Verdict::fail, "fail", Msg::check_fail_loud},
+    {Verdict::fail, "fail", Msg::check_fail},
     {Verdict::unknown, "unknown", Msg::check_unknown},
 }};
 

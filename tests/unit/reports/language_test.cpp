@@ -20,10 +20,22 @@ namespace {
 std::multiset<std::string> places_of(std::string_view text) {
   static const std::regex kPlace(R"(\{[^}]*\})");
   std::multiset<std::string> places;
-  const std::string owned(text);
+  // A plural form is no place of its own, but must belong to one.
+  static const std::regex kPlural(R"(\{([0-9])\|[^|{}]+\|[^|{}]+\})");
+  const std::string whole(text);
+  for (std::sregex_iterator it(whole.begin(), whole.end(), kPlural), end; it != end; ++it)
+    EXPECT_THAT(whole, testing::HasSubstr("{" + it->str(1) + "}"));
+  const std::string owned = std::regex_replace(whole, kPlural, "");
   for (std::sregex_iterator it(owned.begin(), owned.end(), kPlace), end; it != end; ++it)
     places.insert(it->str());
   return places;
+}
+
+TEST(Messages, OneIsSingular) {
+  EXPECT_EQ(Text(Msg::ov_counted, {CountValue{1}, CountValue{1}}), "1 of 1 run counts.");
+  EXPECT_EQ(Text(Msg::ov_counted, {CountValue{0}, CountValue{11}}), "0 of 11 runs count.");
+  EXPECT_EQ(say(Language::german, {Msg::ov_counted, {CountValue{1}, CountValue{1000}}}),
+            "1 von 1.000 Läufen zählt.");
 }
 
 TEST(Messages, BothLanguagesHaveEverySentenceWithTheSamePlaces) {

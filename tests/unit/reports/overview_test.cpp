@@ -214,7 +214,7 @@ StoredRun measured_run(int number) {
 }
 
 Overview overview_of_runs(std::vector<StoredRun> runs) {
-  return overview_of({std::move(runs), {}, {}}, mocks::nights_catalogue());
+  return overview_of({std::move(runs), {}}, mocks::nights_catalogue());
 }
 
 TEST(Overview, WhatIsNotMeasuredIsUnknownAndNeverZero) {

@@ -93,7 +93,7 @@ TEST(Rates, EveryReportSaysHowOftenTheServiceWasAskedAndWhy) {
 TEST(Rates, WithoutARecordThereIsNone) {
   const RunReport report = assembled(mocks::kill_prod());
   EXPECT_TRUE(Json::parse(render_json(report))["rates"].is_null());
-  EXPECT_THAT(render(report, {Format::markdown}), Not(HasSubstr("the service was asked")));
+  EXPECT_THAT(render(report, {Format::markdown}), Not(HasSubstr("equest rates")));
 }
 
 TEST(ResultJson, HoldsEverythingThatTheSchemaPromises) {

@@ -354,7 +354,7 @@ TEST_F(SuiteFolders, ASearchIsComparedByItsLevelsNotByItsRuns) {
   begin(true);
   EXPECT_EQ(read_runs({root_.path()}, suite_catalogue()).error().code, Errc::usage);
   EXPECT_TRUE(folder_kind(folder_) == FolderKind::threshold);
-  EXPECT_FALSE(is_threshold_folder(root_.path()));
+  EXPECT_FALSE(folder_kind(root_.path()) == FolderKind::threshold);
   const auto up = [](double level) { return level < 40 ? 60 : 200; };
   go(up);
   const auto search = read_threshold(folder_, suite_catalogue());
