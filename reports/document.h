@@ -77,7 +77,7 @@ struct Table {
   std::vector<Column> columns;
   std::vector<std::vector<Cell>> rows = {};
   Text caption = {};
-  bool folded = false;   // few need it: there for who opens it
+  bool folded = false;   // rarely needed: collapsed until opened
   bool is_main = false;  // a row is a thing of its own: on a narrow page a card
   bool is_grid = false;  // narrow enough to keep its columns on the console
 };
@@ -114,7 +114,7 @@ struct Facts {
   std::vector<std::pair<Text, Text>> facts;
 };
 
-// What was judged one by one, each with its evidence; open where it did not turn out well.
+// One judgement with its evidence; expanded unless it is good.
 struct Conclusion {
   Tone tone = Tone::none;
   Text word;  // "FAIL"
@@ -135,7 +135,7 @@ struct Drawing {
   std::string json;
   Text caption = {};
 };
-// An <svg> element of ours, escaped where it was made. Only in HTML.
+// An <svg> element, already escaped. Only in HTML.
 struct Picture {
   Text title;
   std::string svg;

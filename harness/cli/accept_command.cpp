@@ -22,7 +22,7 @@ void widen(std::optional<T>& limit, const std::optional<T>& other) {
   if (other && (!limit || *limit < *other)) limit = other;
 }
 
-// Of several runs of a scenario the worst counts.
+// The worst run of a scenario sets its limits.
 void add_entry(std::vector<AcceptedOutcome>& entries, AcceptedOutcome entry) {
   const auto known = std::ranges::find_if(
       entries, [&entry](const AcceptedOutcome& one) { return one.scenario == entry.scenario; });
@@ -44,7 +44,7 @@ Status print_entries(const AcceptArguments& arguments) {
   }
   const auto accept = [&entries](yaml::Keys& keys) { accept_key(keys, entries); };
   const std::string text = yaml::write_keys(accept);
-  // What was typed has to be what a cluster file may say.
+  // Reading it back validates --reason and --until.
   std::vector<AcceptedOutcome> read;
   ERNSTFALL_CHECK(yaml::read_keys(text, "accept", "the entry",
                                   [&read](yaml::Keys& keys) { accept_key(keys, read); }));

@@ -30,7 +30,7 @@ Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Clus
   return std::move(known.runs);
 }
 
-// As the nodes say; a dry run asks nobody, and neither does one that reaches nobody.
+// Asks the nodes. A dry run, or a failure to reach them, falls back on the newest run.
 Versions versions_today(const AssessSuite& suite, const Cluster& cluster,
                         const std::vector<RunSummary>& past, const std::stop_token& stop) {
   if (suite.dry_run || past.empty()) return newest_versions(past);
@@ -42,7 +42,7 @@ Versions versions_today(const AssessSuite& suite, const Cluster& cluster,
   return newest_versions(past);
 }
 
-// Of the planned scenarios, the newest ones.
+// The newest runs of the planned scenarios outside the assessment's folder.
 std::vector<fs::path> runs_elsewhere(const AssessSuite& suite, const AssessPlan& plan,
                                      const Proofs& proofs) {
   std::error_code ec;

@@ -10,7 +10,7 @@
 
 namespace ernstfall::cli {
 
-// Of the newest runs elsewhere so many of each scenario speak for it.
+// How many runs per scenario are taken from other folders.
 inline constexpr std::size_t kMostRunsElsewhere = 20;
 
 // A scenario that already has a run that counts (proof.h), in `runs` or `folder`, is not run again.
@@ -24,7 +24,7 @@ struct SuiteRuns {
 };
 
 // Runs what is missing, one scenario after the other. Ends early when stopped, or when a run is
-// dirty (exit code 3 then); otherwise pass, whatever the runs came to. With dry_run: prints the
+// dirty (exit code 3 then); otherwise pass, whatever the verdicts. With dry_run: prints the
 // list and how long it takes at least, and changes nothing. Errc::usage: nothing fits the cluster.
 Result<SuiteRuns> run_assess_suite(const AssessSuite& suite);
 

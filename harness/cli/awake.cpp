@@ -1,4 +1,4 @@
-// awake: systemd's inhibitor, held by a child that ends with us.
+// awake: a systemd inhibitor lock, held by a child that exits with this process.
 #include "harness/cli/awake.h"
 
 #include <fmt/core.h>

@@ -8,7 +8,7 @@
 namespace ernstfall::cli {
 
 // Until it is destroyed, or this process is gone. nullptr: this machine does not run systemd, or
-// does not let us; the latter is said.
+// refuses the lock, which prints a warning.
 std::unique_ptr<LocalProcess> stay_awake();
 
 }  // namespace ernstfall::cli

@@ -47,7 +47,7 @@ ExitCode exit_code_of(const LintReport& report) {
   }
 }
 
-// What is waited for, in one line: "drbd.busy on mirror, k8s.node-ready on load".
+// The reasons for waiting, in one line: "drbd.busy on mirror, k8s.node-ready on load".
 std::string in_the_way(const LintReport& report) {
   std::string text;
   for (const LintOutcome& outcome : report.outcomes)

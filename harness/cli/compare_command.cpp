@@ -25,7 +25,7 @@ Status check_rule_out(const CompareSettings& settings) {
   return {};
 }
 
-// What was given of one side: searches for a threshold, and everything else.
+// Reads one side: threshold searches and ordinary runs.
 Result<ComparedSide> read_both_kinds(const std::vector<std::string>& names) {
   ComparedSide side;
   std::vector<std::filesystem::path> others;

@@ -61,7 +61,7 @@ class Gate {
     report_.repeats = arguments.repeats;
   }
 
-  // What there is to compare, by the versions that the nodes have now.
+  // Checks the cluster and picks the runs to compare, by the nodes' current versions.
   Status look(const std::stop_token& stop) {
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_));
     report_.check = check_cluster_now(

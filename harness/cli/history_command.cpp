@@ -22,7 +22,7 @@ struct HistoryOptions {
   std::string source;
 };
 
-// What becomes one line: an index into the vector that `kind` names.
+// One line of output: an index into the vector that `kind` names.
 struct Line {
   TimeNs at;
   enum class Kind { sample, event, ledger } kind;

@@ -83,7 +83,7 @@ Result<ExitCode> init(InitArguments arguments) {
   DraftChoice& choice = arguments.choice;
   choice.power = split(trim(arguments.power), ' ');
   std::erase(choice.power, "");
-  // The cluster file finds it beside itself, and it was typed as seen from here.
+  // The path was typed relative to the working folder, but is resolved relative to the file.
   if (!choice.power.empty() && choice.power.front().find('/') != std::string::npos &&
       fs::path(arguments.output).has_parent_path())
     choice.power.front() = fs::absolute(choice.power.front()).lexically_normal().string();
@@ -101,7 +101,7 @@ Result<ExitCode> init(InitArguments arguments) {
   ERNSTFALL_CHECK(check_power(draft.cluster));
   const std::string today = format_utc(std::chrono::system_clock::now()).substr(0, 10);
   const std::string text = as_usable_here(draft_text(draft, today));
-  // What we write must be what we read; else the fault is ours, and no file is left.
+  // A draft that does not parse is a bug in Ernstfall, and must not leave a file behind.
   ERNSTFALL_CHECK(parse_cluster(text, arguments.output));
   ERNSTFALL_CHECK(write_new_file(arguments.output, text));
   fmt::print("{}: written.", arguments.output);

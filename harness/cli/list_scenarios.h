@@ -1,4 +1,4 @@
-// list_scenarios: the scenarios that there are, and which of them a cluster can run at what cost.
+// list_scenarios: all scenarios, and which of them a cluster can run at what cost.
 #pragma once
 
 #include <filesystem>

@@ -9,7 +9,7 @@ namespace ernstfall::cli {
 
 // Errc::refused, with the option that names another one, when there is a file already.
 Error is_there(const std::string& path);
-// Made by us or not at all.
+// Fails if the file exists.
 Status write_new_file(const std::string& path, const std::string& text);
 
 }  // namespace ernstfall::cli

@@ -31,7 +31,7 @@ std::string now_utc() {
   return format_utc(std::chrono::system_clock::now());
 }
 
-// What it means for a night that a run could not begin. Preflight judges the cluster: what it
+// Why a run could not start, in a night's terms. Preflight judges the cluster: what it
 // cannot reach, or finds unfit, is not tested, and neither is anything after it.
 NotRun why_not_begun(const Error& error) {
   if (is_another_run(error)) return NotRun::busy;
@@ -112,7 +112,7 @@ class NightInProgress {
     return {};
   }
 
-  // What keeps every run from beginning.
+  // Ends the night at once if no run could start.
   Status look_before() {
     ERNSTFALL_TRY(const fs::path path, cluster_lock_path(cluster_));
     ERNSTFALL_TRY(const auto lock, FileLock::try_lock(path));
@@ -162,7 +162,7 @@ class NightInProgress {
     return {};
   }
 
-  // What looks slower is run again until that is certain, as far as the night allows.
+  // Repeats scenarios that look slower, as far as the budget allows.
   void settle_doubts(const std::vector<NightTurn>& turns, const std::vector<NightReport>& nights) {
     for (const NightTurn& turn : turns) {
       const std::string& name = turn.scenario->name;
@@ -222,7 +222,7 @@ class NightInProgress {
     return made;
   }
 
-  // When nobody answers it may be the network in between, which says nothing about the cluster.
+  // If no node answers, the network may be down, which says nothing about the cluster.
   bool reaches_nobody() const {
     const auto nodes = NodeSet::open(cluster_);
     if (!nodes) return false;

@@ -17,7 +17,7 @@ struct NightSettings : RunRequest {
 
 // Until the hours end in which the cluster allows runs; none: they never end.
 Result<std::optional<Nanos>> open_for(const Cluster& cluster);
-// What would run now, and what it costs. Only files are read.
+// Prints what would run now and what it would cost. Only reads files.
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings);
 

@@ -4,8 +4,8 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <thread>
 
+#include "harness/core/parallel.h"
 #include "harness/lang/messages.h"
 #include "harness/notify/notify.h"
 #include "reports/analysis/night/tell.h"
@@ -47,20 +47,15 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   return notice;
 }
 
-// Indices of those who did not hear. A stop ends the waiting, and not the first try.
+// Returns the recipients that were not reached. A stop cancels retries, but not the first try.
 std::vector<std::size_t> tell_all(const Cluster& cluster, const std::vector<std::size_t>& whom,
                                   const Notice& notice, bool only_once,
                                   const std::stop_token& stop) {
-  std::vector<Status> told(whom.size());
-  {
-    std::vector<std::jthread> threads;
-    for (std::size_t i = 0; i < whom.size(); ++i)
-      threads.emplace_back([&, i] {
-        const bool once = only_once || stop.stop_requested();
-        told[i] = tell(cluster.notify[whom[i]], notice, once ? NotifyPauses() : usual_pauses(),
-                       once ? std::stop_token() : stop);
-      });
-  }
+  const bool once = only_once || stop.stop_requested();
+  const std::vector<Status> told = in_parallel(whom, [&](std::size_t who) {
+    return tell(cluster.notify[who], notice, once ? NotifyPauses() : usual_pauses(),
+                once ? std::stop_token() : stop);
+  });
   const std::vector<std::string> names = notifier_names(cluster.notify);
   std::vector<std::size_t> missed;
   for (std::size_t i = 0; i < whom.size(); ++i) {

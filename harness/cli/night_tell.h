@@ -1,4 +1,4 @@
-// night_tell: whoever `notify` of the cluster file names hears how a night went.
+// night_tell: sends a night's notifications to the cluster file's `notify` entries.
 #pragma once
 
 #include <stop_token>
@@ -8,17 +8,17 @@
 
 namespace ernstfall::cli {
 
-// To those who want to hear that a night begins.
+// Announces the start of a night.
 void tell_begin(const Cluster& cluster, const NightReport& night, Language language,
                 const std::stop_token& stop);
-// To those who want to hear that a run begins, which is likely to take so long.
+// Announces a run, with its expected duration.
 void tell_run(const Cluster& cluster, const NightReport& night, const std::string& scenario,
               Nanos likely, Language language, const std::stop_token& stop);
-// Notes in `night` who knows what, and who could not be reached. `before`: the night before;
+// Records in `night` which recipients were reached. `before`: the previous night;
 // nullptr: there is none.
 void tell_end(const Cluster& cluster, NightReport& night, const NightReport* before,
               Language language, const std::stop_token& stop);
-// Those who could not be reached after an earlier night hear of it now; notes who did.
+// Retries the failed notifications of an earlier night, and records the result.
 void tell_again(const Cluster& cluster, NightReport& before, Language language,
                 const std::stop_token& stop);
 

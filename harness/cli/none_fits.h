@@ -1,4 +1,4 @@
-// none_fits: that there is nothing to run is an error, and says why.
+// none_fits: the error for "nothing to run", with the reason.
 #pragma once
 
 #include <string>

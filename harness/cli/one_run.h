@@ -37,7 +37,7 @@ Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
 struct MadeRun {
   std::filesystem::path folder;
   LoadedRun loaded;
-  // What `check` finds in a cluster that is not as it was: also check.html in the folder. None: it was not asked.
+  // The result of `check` if the run left the cluster worse off; also written to check.html.
   std::optional<LintReport> found = {};
 };
 Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,

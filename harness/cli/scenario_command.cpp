@@ -149,7 +149,7 @@ Status make(NewScenario wanted) {
   if (fs::exists(wanted.output, ec)) return tl::unexpected(is_there(wanted.output));
   ERNSTFALL_TRY(const nlohmann::ordered_json fault, fault_of(wanted.fault));
   const std::string text = scenario_text(wanted, fault, cluster);
-  // Whatever is wrong with an answer is said before there is a file.
+  // Validate the answers before creating the file.
   ERNSTFALL_TRY(const Scenario scenario, parse_scenario(text, wanted.output, catalogue()));
   ERNSTFALL_CHECK(scenario_for(scenario, cluster));
   ERNSTFALL_CHECK(write_new_file(wanted.output, text));

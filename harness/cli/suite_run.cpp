@@ -19,7 +19,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// That the machine of ours is broken, or the user said stop, ends a suite. Anything else means that
+// A local failure or a wrong configuration ends a suite. Any other error means that
 // this run could not begin: nothing was touched, and the cluster may be fit again for the next one.
 bool ends_suite(const Error& error) {
   switch (error.code) {

@@ -9,12 +9,12 @@
 
 namespace ernstfall::cli {
 
-// Where `assess` leaves its runs unless it is told otherwise, beside the folder `runs`.
+// The default folder of `assess`, next to `runs`.
 inline constexpr const char* kAssessmentFolder = "assessment";
 
-// What the memory of the folder has; trouble with its file is said on stderr.
+// Problems with the memory file are printed as warnings.
 Result<Memory> open_memory(const std::filesystem::path& runs);
-// With the runs of an assessment beside it.
+// Includes the runs of an assessment next to `runs`.
 Result<Remembered> recall(const std::filesystem::path& runs, const std::string& cluster);
 
 // RUNS/trend-CLUSTER.html, whole or not at all; returns its path.

@@ -114,7 +114,7 @@ void print_json(const std::vector<FileFinding>& findings) {
   fmt::print("{}\n", dump_json(document, 2));
 }
 
-// One line per node: who could cut its power is what an owner wants to see before a run.
+// One line per node: an owner wants to see before a run how its power would be cut.
 void print_power(const Cluster& cluster) {
   for (const Node& node : cluster.nodes) {
     const auto power = make_power(node);

@@ -13,7 +13,7 @@ namespace ernstfall {
 // `marked` is for tests: every letter of a sentence is replaced, so that what is not one stays
 // readable and can be found.
 enum class Language { english, german, marked };
-std::string_view language_code(Language language);       // "en", "de": also of <html lang>
+std::string_view language_code(Language language);       // "en", "de", as in <html lang>
 Result<Language> parse_language(std::string_view code);  // Errc::usage
 
 // "5 min 41.2 s"; German "5 min 41,2 s", with spaces that do not break

@@ -34,7 +34,7 @@ std::string value_in(Language language, const TextValue& value) {
   return join(items, commas ? "; " : ", ");
 }
 
-// Every letter of ours becomes one that no name and no node uses.
+// Replaces every letter by one that no name and no node uses.
 std::string marked(std::string_view english) {
   std::string text;
   bool place = false;

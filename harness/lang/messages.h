@@ -1,6 +1,6 @@
 // messages: every sentence of the reports that can be had in more than one language, by its id.
 //
-// The sentences stand in *.inc beside this file, one MESSAGE(id, English, German) each. Places for
+// The sentences are in the *.inc files here, one MESSAGE(id, English, German) each. Places for
 // values are {0}, {1} ...: an order that each language may change. A report holds a Text (id and
 // values), a renderer says it in a language. To add a sentence: one MESSAGE; a test compares the
 // places of both languages. {0|run|runs} picks the singular if value 0 is 1, and the plural otherwise.

@@ -48,7 +48,7 @@ MESSAGE(why_no_fault, "No fault was injected, so this run proves nothing.", "Es 
 MESSAGE(why_not_seen, "The fault was not seen to take effect, so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet; dieser Lauf beweist daher nichts.")
 MESSAGE(why_not_seen_because, "The fault was not seen to take effect ({0}), so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet ({0}); dieser Lauf beweist daher nichts.")
 MESSAGE(why_not_judged, "{0} could not be judged: {1}.", "{0} ließ sich nicht beurteilen: {1}.")
-MESSAGE(why_lost, "Writes were lost: {0}.", "Schreibvorgänge gingen verloren: {0}.")
+MESSAGE(why_lost, "{0}.", "{0}.")
 MESSAGE(why_blocks_end, "DRBD itself lost the last {0} of {1} acknowledged blocks, and the volume went on without them.", "DRBD selbst hat die letzten {0} von {1} bestätigten Blöcken verloren, und das Volume lief ohne sie weiter.")
 MESSAGE(why_blocks_order, "DRBD lost {0} acknowledged blocks and kept later ones: what is on the volume never was its state.", "DRBD hat {0} bestätigte Blöcke verloren und spätere behalten: was auf dem Volume steht, war nie sein Stand.")
 MESSAGE(why_blocks_lost, "DRBD itself lost {0} of {1} acknowledged blocks.", "DRBD selbst hat {0} von {1} bestätigten Blöcken verloren.")

@@ -1,7 +1,7 @@
-// text: a sentence by its id and its values, before it is said in a language. Checks and reports
-// keep these; only who prints says them.
+// text: a sentence as an id and values, not yet in any language. Checks and reports
+// keep these; they become words only when printed.
 //
-// The ids are those of messages.h, which only who makes a sentence includes: a new sentence does
+// The ids are in messages.h, which only code that makes sentences includes: a new sentence does
 // not build the whole program again.
 #pragma once
 
@@ -59,7 +59,7 @@ struct Text {
   Text() = default;
   Text(Msg message,
        std::vector<TextValue> with = {});  // NOLINT: a message without values is a Text
-  // What is the same in every language: a name, or what a node or an owner said.
+  // Verbatim in every language: a name, a node's output, or the owner's own words.
   Text(std::string verbatim);       // NOLINT
   Text(const char* verbatim);       // NOLINT
   Text(std::string_view verbatim);  // NOLINT

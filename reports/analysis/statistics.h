@@ -21,7 +21,7 @@
 
 namespace ernstfall {
 
-// Of up to this many values together the rank distribution is exact; above it is normal, with the
+// Up to this many values in total, the rank distribution is exact; above, it is normal, with the
 // correction for ties and continuity.
 constexpr std::size_t kMaxExactValues = 100;
 
@@ -43,7 +43,7 @@ double rank_test_greater(const std::vector<double>& base, const std::vector<doub
 // The same for the least favourable values within the bounds: it is never smaller than that of the
 // true values.
 double rank_test_greater(const std::vector<Bounds>& base, const std::vector<Bounds>& candidate);
-// The smallest chance that two samples of these sizes can come to.
+// The smallest p that two samples of these sizes can yield.
 double smallest_rank_p(std::size_t base, std::size_t candidate);
 
 // Candidate minus base. `lower` and `upper` hold with at least the confidence for any true values

@@ -1,5 +1,5 @@
 // threshold: draws the curve of threshold.html: what each run measured at its level, and whether it
-// held. Input is the JSON of suite_html.cpp. Text goes in by textContent only.
+// held. Input is curve_json() in pages/suite.cpp. Text goes in by textContent only.
 (function () {
   'use strict';
   const data = JSON.parse(document.getElementById('data').textContent);

@@ -19,7 +19,7 @@ std::string label_value(std::string_view text) {
   return out;
 }
 
-// What the owner accepted is allowed.
+// An accepted limit replaces the scenario's, if it is higher.
 std::optional<double> outage_allowed_ms(const RunSummary& run) {
   const bool more = is_accepted(run.accepted) && run.accepted->by.rto_max && run.outage_allowed_ms;
   return more ? std::max(*run.outage_allowed_ms, to_ms(run.accepted->by.rto_max->count()))

@@ -1,4 +1,4 @@
-// overview: overview.json, schema version 1; docs/reference/overview-json.md describes every
+// overview: overview.json, schema version 1; docs/reference/json.md describes every
 // field. Sentences are English, whatever language other reports have.
 #include "reports/analysis/overview/overview.h"
 

@@ -1,4 +1,4 @@
-// run: result.json, schema version 1; docs/reference/result-json.md describes every field.
+// run: result.json, schema version 1; docs/reference/json.md describes every field.
 
 #include "reports/analysis/recovery/steps.h"
 #include "reports/json/parts.h"

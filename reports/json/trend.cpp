@@ -1,4 +1,4 @@
-// trend: a trend for machines, see docs/reference/trend-json.md.
+// trend: a trend for machines, see docs/reference/json.md.
 #include "reports/analysis/trend/trend.h"
 
 #include "reports/json/parts.h"

@@ -42,7 +42,7 @@ Result<std::map<std::int64_t, SharedSettings>> settings_of(SqliteFile& file,
   return settings;
 }
 
-// Empty where it was deleted. What lies beside `runs` is found by where that really is: it may be a
+// Empty if it was deleted. A folder next to `runs` is found by the real path: `runs` may be a
 // link, or not be there.
 std::string folder_below(const fs::path& runs, const std::string& name) {
   std::error_code ec;

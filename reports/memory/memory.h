@@ -1,6 +1,6 @@
 // memory: every run, night and threshold of a folder of runs, in one SQLite file beside them. What
 // is there is read once, and what was deleted since is still known. The file can be deleted at any
-// time: it is made anew from the folders that are there.
+// time: it is rebuilt from the remaining folders.
 #pragma once
 
 #include <filesystem>
@@ -14,7 +14,7 @@ namespace ernstfall {
 
 inline constexpr const char* kMemoryFile = "memory.sqlite";
 
-// Of one cluster, the oldest first.
+// One cluster's results, oldest first.
 struct Remembered {
   std::vector<RunSummary> runs;  // without the trials of a search for a threshold
   std::vector<NightReport> nights;

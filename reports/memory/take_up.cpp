@@ -15,7 +15,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// What leads from each version of the file to the next. What was released is never changed: files of
+// The migrations from each version of the file to the next. Never change a released one: files of
 // every version are around.
 const std::vector<std::vector<std::string_view>> kVersions{
     {// Versions, options and files of runs as one JSON object: hundreds of runs have the same.
@@ -30,7 +30,7 @@ const std::vector<std::vector<std::string_view>> kVersions{
      " started TEXT, vary TEXT, ended TEXT, held TEXT, failed TEXT)"},
     {"ALTER TABLE runs ADD COLUMN latency_before_ms REAL",
      "ALTER TABLE runs ADD COLUMN latency_during_ms REAL",
-     // What the owner had accepted when a run was made.
+     // The acceptance that applied when a run was made.
      "CREATE TABLE accepted (name TEXT PRIMARY KEY, json TEXT NOT NULL)"}};
 
 struct Found;
@@ -138,7 +138,7 @@ Status make_tables(SqliteFile& file) {
     return fail(Errc::unsupported, "a later version of ernstfall has written it");
   if (version == newest) return {};
   return in_transaction(file, [&]() -> Status {
-    // Somebody else may have been faster.
+    // Another process may have migrated it meanwhile.
     ERNSTFALL_TRY(const std::int64_t now, tables_version(file));
     for (auto next = static_cast<std::size_t>(now); next < kVersions.size(); ++next)
       for (const std::string_view change : kVersions[next]) ERNSTFALL_CHECK(file.run(change));

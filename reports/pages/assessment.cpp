@@ -64,21 +64,21 @@ Text copies_text(const NeedResult& result) {
   return result.safe ? Msg::as_safe : Msg::as_broken;
 }
 
-// What no loss in so many runs excludes; empty where writes were lost, or no run knows.
+// The loss rate that this many clean runs rule out; empty if writes were lost or never read back.
 Text repeats_text(const Assessment& assessment) {
-  // Also where it was seen in a run that does not count, or is of another fault.
+  // Even a loss in a run that does not count, or under another fault.
   const bool lost = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
     return (result.rule == AssessRule::service_loss || result.rule == AssessRule::block_loss) &&
            result.state == RuleState::not_met;
   });
   if (assessment.loss_known == 0 || lost) return {};
-  // Of n runs without one, 95 %: 1 - 0.05^(1/n) (Clopper-Pearson).
+  // 95 % bound after n runs without a loss: 1 - 0.05^(1/n) (Clopper-Pearson).
   const double n = static_cast<double>(assessment.loss_known);
   return {Msg::as_repeats,
           {CountValue{assessment.loss_known}, NumberValue{100 * (1 - std::pow(0.05, 1 / n)), 0}}};
 }
 
-// Where none was seen; with how many faults nobody looked at.
+// "None was seen" means little without the number of untested faults.
 Text no_single_points(const Assessment& assessment) {
   const auto untested = static_cast<std::size_t>(
       std::ranges::count_if(assessment.needs, [](const NeedResult& result) {
@@ -116,7 +116,7 @@ Tone tone_of(ClusterClass value) {
   return Tone::unclear;
 }
 
-// Nobody asks a pair of faults whether users were served again.
+// Under a pair of faults only the data has to survive, not the service.
 Cell outcome_cell(const NeedResult& result) {
   Cell cell(need_outcome_text(result.outcome), Tone::unclear);
   if (result.outcome == NeedOutcome::served || result.outcome == NeedOutcome::by_itself)
@@ -127,7 +127,7 @@ Cell outcome_cell(const NeedResult& result) {
   return cell;
 }
 
-// What is missing for many faults in the same way is said once, for all of them.
+// Merges statements that report the same gap for several faults.
 std::vector<Statement> grouped(const std::vector<Statement>& statements) {
   std::vector<Statement> shown;
   for (const Statement& statement : statements) {

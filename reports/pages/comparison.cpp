@@ -116,7 +116,7 @@ Text threshold_shift_text(const ThresholdShift& shift) {
   return {};
 }
 
-// What a reader needs to judge the judgement, one sentence per entry.
+// The decision rules, one sentence each.
 std::vector<Text> rules_text(const ComparisonReport& report) {
   const CompareSettings& settings = report.settings;
   return {{Msg::cmp_rule_regression,
@@ -230,7 +230,7 @@ Section scenario_section(const ScenarioComparison& comparison, const View& view)
     parts.emplace_back(Paragraph{{Msg::cmp_would_be, {plain_number(*comparison.repeats)}}});
   else if (comparison.repeats_least)
     parts.emplace_back(Paragraph{{Msg::cmp_least, {plain_number(*comparison.repeats_least)}}});
-  // What else changed comes first: it may be the reason for everything below.
+  // Other changes come first: they may be the reason for everything below.
   parts.emplace_back(differences(comparison));
   if (comparison.environment.empty())
     parts.emplace_back(Paragraph{Msg::cmp_nothing, Weight::small});

@@ -18,7 +18,7 @@ std::vector<Text> scenarios_that(const NightReport& night, Has has) {
   return names;
 }
 
-// Scenarios of a night whose runs came to this, which nobody accepted.
+// The night's scenarios with this verdict, unless it was accepted.
 std::vector<Text> scenarios_with(const NightReport& night, RunVerdict verdict) {
   return scenarios_that(night, [verdict](const RunSummary& run) {
     return run.verdict == verdict && !is_accepted(run.accepted);

@@ -1,4 +1,4 @@
-// night_words: the sentences about a night that its page and who is told have in common.
+// night_words: the sentences that a night's page and its notifications share.
 #pragma once
 
 #include <vector>
@@ -15,7 +15,7 @@ Text night_headline(const NightReport& night);
 // Why it ended before its time, or never began; empty: it did neither.
 Text night_ended_text(const NightReport& night);
 Text change_text(const SettingChange& change);  // "drbd@prod: 9.2.10 became 9.2.11"
-// "kill-prod: accepted until ..."; empty: nobody accepted anything, or it is among the news.
+// "kill-prod: accepted until ..."; empty if nothing was accepted, or it is among the news.
 Text standing_acceptance(const NightRun& run);
 std::vector<Text> night_news_texts(const NightReport& night);
 // Why a run has no answer, or not the whole one; empty: it has.

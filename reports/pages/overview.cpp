@@ -63,8 +63,9 @@ class OverviewPage {
       table.rows.push_back(
           {std::move(name), outcome_cell(row), faults_cell(row), counted_text(row),
            outage_cell(row), latency_cell(row), lost_cell(row), redundancy_cell(row),
-           // What governs it is in the chapter; here it would take five lines.
-           largest_cell(row).text, class_cell(row), link_to(newest, started_text(newest))});
+           // The governing setting is in the chapter; here it would take five lines.
+           view_.brief() ? largest_cell(row) : largest_cell(row).text, class_cell(row),
+           link_to(newest, started_text(newest))});
     }
     return {Msg::ov_matrix, {std::move(table)}, {}, "matrix"};
   }

@@ -23,7 +23,7 @@ Text list_text(std::vector<Text> items) {
   return items.empty() ? Text() : Text(Msg::name_only, {std::move(items)});
 }
 
-// "violated: 2, passed: 5": those that there are, the worst first.
+// "violated: 2, passed: 5": worst first, without zeros.
 Text outcomes_text(const OutcomeCounts& counts) {
   std::vector<Text> parts;
   for (const auto& [id, n] : {std::pair{Msg::ov_rows_dirty, counts.dirty},
@@ -213,7 +213,7 @@ Cell redundancy_cell(const OverviewScenario& row) {
 }
 
 Cell largest_cell(const OverviewScenario& row) {
-  // Nobody was cut off, and nothing had to come back.
+  // Without an outage there are no phases.
   const auto& outage = row.outage;
   const bool nothing = outage.n == row.counted && outage.max && outage.max->upper <= 0;
   if (!row.largest) return nothing ? Text("–") : Text(Msg::unknown);

@@ -14,17 +14,17 @@ Text span_text(const Overview& overview);
 Text headline_text(const Overview& overview);
 // Where a node may still be broken; empty: nothing is dirty.
 Text dirty_alarm(const Overview& overview);
-// What makes rows hard to compare; nothing: all runs were made on the same.
+// Reasons why rows are hard to compare; empty if all runs had the same environment.
 std::vector<Text> mixed_runs(const Overview& overview);
 Text cluster_name_text(const std::string& name);
 // "drbd 9.2.10 (mirror, prod)", one of each
 std::vector<Text> version_texts(const OverviewCluster& cluster);
 
-// Of a row.
+// The parts of a row.
 Text version_text(const OverviewScenario& row);  // "version 1 of 2"; empty: there is one
 // With its version, and its cluster where there are several.
 Text row_name(const Overview& overview, const OverviewScenario& row);
-// Its title, and whether somebody acted.
+// Its title, and whether it was attended.
 std::vector<Text> row_notes(const OverviewScenario& row);
 Cell faults_cell(const OverviewScenario& row);
 Cell outcome_cell(const OverviewScenario& row);
@@ -37,13 +37,13 @@ Cell largest_cell(const OverviewScenario& row);
 Cell class_cell(const OverviewScenario& row);
 Text one_line(const Cell& cell);  // "A (B; C)"
 
-// Of a run.
+// The parts of a run.
 Text started_text(const RunSummary& run);
 Text lost_text(const RunSummary& run);
 Text class_name_text(const RunSummary& run);
 
-// A time that is known to lie between two. Of a phase that took no time nobody says that it was
-// "not at all": that is said of outages.
+// A time between two bounds. An outage of zero reads "not at all", while
+// a phase of zero reads "0.0 ms".
 Text bounds_text(const std::optional<Bounds>& bounds);
 Text phase_time_text(const std::optional<Bounds>& bounds);
 Text counts_text(const OverviewCheck& check);

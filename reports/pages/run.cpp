@@ -27,7 +27,7 @@ Tone within(const RtoResult& rto, const std::optional<double>& allowed_ms) {
   return rto.upper_ms && *rto.upper_ms <= *allowed_ms ? Tone::good : Tone::unclear;
 }
 
-// The worst of the checks that `wanted` means; none: nobody asked.
+// The worst of the checks that `wanted` selects; none if there are none.
 template <typename Wanted>
 Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
   std::optional<Verdict> verdict;
@@ -48,7 +48,7 @@ Cards::Card outage_card(const RunReport& report) {
   return card;
 }
 
-// What is typical: half of the answers came sooner.
+// Shows the median.
 Cards::Card latency_card(const RunReport& report, const ProbeLatency& latency) {
   LatencyWords words = latency_words(latency);
   Cards::Card card{Msg::rr_answers, std::move(words.value), std::move(words.figures)};
@@ -82,7 +82,7 @@ Cards::Card loss_card(const RunReport& report) {
   return card;
 }
 
-// Below the service: what DRBD lost, so that nobody accuses it of what the service never flushed.
+// Measured below the service, so that DRBD is not blamed for what the service never flushed.
 Cards::Card blocks_card(const RunReport& report) {
   const BlockResult& blocks = *report.blocks;
   Cards::Card card{Msg::rr_blocks, Msg::unknown};
@@ -262,7 +262,7 @@ Section happened(const RunReport& report, const View& view) {
   return {Msg::h_happened, std::move(parts)};
 }
 
-// Of a soak, which has many.
+// Only for a soak, which has many.
 Section faults(const RunReport& report) {
   Table table;
   table.columns = {

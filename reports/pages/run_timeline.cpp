@@ -212,7 +212,7 @@ std::string mark_in(Language language, const TimelineMark& mark) {
 
 namespace {
 
-// Of the timeline: cleaning up, in which nothing is seen, is no part of it.
+// The timeline leaves out the cleanup, during which nothing is observed.
 double end_ms(const RunReport& report) {
   double end = report.watched_s * 1000;
   for (const TimelineMark& mark : report.marks) end = std::max(end, to_ms(mark.at));

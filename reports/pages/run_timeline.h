@@ -11,7 +11,7 @@
 
 namespace ernstfall {
 
-// Of each probe: smallest and largest latency per bucket, and every change of outcome.
+// Per probe: smallest and largest latency per bucket, and every change of outcome.
 constexpr std::size_t kMaxBuckets = 4000;
 constexpr std::size_t kMaxSpansPerProbe = 4000;
 
@@ -19,10 +19,10 @@ constexpr std::size_t kMaxSpansPerProbe = 4000;
 std::string timeline_json(const RunReport& report, const History& history,
                           Language language = Language::english);
 
-// What the scripts of the pages say, by its English words; an English page needs none.
+// Translations for the pages' scripts, keyed by the English words.
 std::map<std::string, std::string> script_words(Language language);
 
-// Of a mark, short enough for a line.
+// A mark's text, shortened to one line.
 std::string mark_in(Language language, const TimelineMark& mark);
 
 }  // namespace ernstfall

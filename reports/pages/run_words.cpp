@@ -95,10 +95,10 @@ Text alarm_text(const AlarmResult& alarm) {
 
 namespace {
 
-// Up to this factor nobody notices, and chance alone may show it.
+// Users do not notice a smaller factor, and chance alone may produce it.
 constexpr double kAsLong = 1.25;
 
-// At least: without the time in which we were late ourselves.
+// A lower bound: it leaves out Ernstfall's own lag.
 double times_as_long(const ProbeLatency& latency) {
   const auto& before = latency.before.p50;
   const auto& during = latency.during.p50;
@@ -139,7 +139,7 @@ Text latency_text(const ProbeLatency& latency) {
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
   std::vector<const ProbeLatency*> named;
   if (report.faults.empty()) return named;
-  // Users who were cut off all the time waited for nothing: the outage says it.
+  // Without answers there is no latency to show, only the outage.
   const bool is_answered = std::ranges::any_of(
       report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
   if (!is_answered && !report.latency_allowed_ms) return named;
@@ -207,7 +207,7 @@ Text rates_text(const RunReport& report) {
 Text took_text(const PhaseSpan& phase) {
   const TimeNs took = phase.end - phase.begin;
   const std::string text = format_duration(Nanos(took));
-  // What the digits show already needs no bounds.
+  // A margin below the last digit is not shown.
   const TimeNs shown = took >= kNsPerSecond ? kNsPerSecond / 10 : kNsPerSecond / 100;
   if (phase.upper_ns - phase.lower_ns <= shown) return FigureValue{text};
   const TimeNs margin = std::max(phase.upper_ns - took, took - phase.lower_ns);

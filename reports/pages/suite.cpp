@@ -173,7 +173,7 @@ Section runs(const SuiteReport& report) {
     const Tone tone = !run->counts()                       ? Tone::unclear
                       : run->outcome == TrialOutcome::held ? Tone::good
                                                            : Tone::bad;
-    // The run's own report lies beside this page.
+    // The run's folder is next to this page.
     const Cell page =
         run->run_id.empty() ? Cell("-") : Cell(Link{run->run_id + "/report.html", run->run_id});
     table.rows.push_back({{trial_text(*run), tone},
@@ -188,7 +188,7 @@ Section runs(const SuiteReport& report) {
   return {Msg::ov_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
 }
 
-// What threshold.js draws: levels as numbers, and per run what it came to.
+// The input of threshold.js: levels as numbers, and each run's result.
 std::string curve_json(const SuiteReport& report, Language language) {
   using Curve = nlohmann::ordered_json;
   const ThresholdReport& threshold = *report.threshold;

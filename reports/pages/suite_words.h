@@ -10,7 +10,7 @@ namespace ernstfall {
 Text suite_word(const SuiteReport& report);  // "FOUND", "NOISY", "PASS", "MIXED" ...
 // "held at 120ms, failed at 132ms", "9 of 10 runs held"
 Text suite_headline(const SuiteReport& report);
-// What a reader needs to judge it, a sentence each: confirmed or not, noise, order, cost.
+// One sentence each on confirmation, noise, monotonicity and cost.
 std::vector<Text> suite_remarks(const SuiteReport& report);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// trend: what the page of a trend says: how it stands, what changed for good, which nights fell
+// trend: the page of a trend: the current state, lasting changes, which nights fell
 // short, and each scenario's outages over time.
 #include "reports/analysis/trend/trend.h"
 

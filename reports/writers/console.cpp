@@ -25,6 +25,18 @@ std::string indented(std::size_t indent, const std::string& text, std::size_t mo
   return text.empty() ? text : wrap(std::string(indent, ' ') + text, kPageColumns, indent + more);
 }
 
+// As many values per line as fit, so that a number stays with its title.
+std::string packed(std::size_t indent, const std::vector<std::string>& values) {
+  std::string text;
+  std::string line;
+  for (const std::string& value : values) {
+    if (indent + display_width(line + " · " + value) > kPageColumns)
+      text += indented(indent, std::exchange(line, {}));
+    line += (line.empty() ? "" : " · ") + value;
+  }
+  return text + indented(indent, line);
+}
+
 // `right` is right-aligned, or on the next line if both do not fit.
 std::string spread(const std::string& left, const std::string& right) {
   if (right.empty() || display_width(left + right) + 2 > kPageColumns)
@@ -77,7 +89,8 @@ class DocumentConsole {
     if (table.folded) return {};
     if (table.is_grid) return titled(table.title, grid(table));
     std::string text;
-    for (const std::vector<Cell>& cells : table.rows) text += row(table, cells);
+    for (const std::vector<Cell>& cells : table.rows)
+      text += (table.is_main && !text.empty() ? "\n" : "") + row(table, cells);
     return titled(table.title, text);
   }
 
@@ -244,8 +257,8 @@ class DocumentConsole {
                                                       cell(with_notes(cells[name], verdict->notes));
     std::string text = pad_right(head + " ", indent + kValueColumn) + join(values, " · ") + "\n";
     if (values.empty() || display_width(text) > kPageColumns + 1)
-      text = wrap(head, kPageColumns, indent) + indented(indent, join(values, " · "), 0);
-    text += indented(indent, join(details, " · "), 0) + lines;
+      text = wrap(head, kPageColumns, indent) + packed(indent, values);
+    text += packed(indent, details) + lines;
     return verdict == nullptr ? text : paint(text, verdict->text, verdict->tone);
   }
 

@@ -158,7 +158,7 @@ class DocumentHtml {
 
  private:
   std::string word(const Text& text) const { return escape_html(say(l_, text)); }
-  // What stands between ` is a name to be typed.
+  // Text between backticks is code.
   std::string sentence(const Text& text) const {
     const std::string html = word(text);
     std::string shown;

@@ -9,7 +9,7 @@
 
 namespace ernstfall {
 
-// What would be taken as markup, or would end a table cell, is escaped.
+// Escapes anything that would be markup or end a table cell.
 std::string escape_markdown(std::string_view text) {
   std::string out;
   for (const char c : text) {

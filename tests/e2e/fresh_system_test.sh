@@ -25,7 +25,7 @@ timed() { # TEXT COMMAND: as the user types it in the clone
   say "$2: $((SECONDS - began)) s on a fresh $release"
 }
 timed "./quickstart ends well" ./quickstart
-sed -n '/loses power/,/^why/p' "$work/said" >&3
+sed -n '/loses power/,/^Why/p' "$work/said" >&3
 check "there is a report" test -s "$root/home/you/ernstfall/runs/latest/report.html"
 check "and in it a node lost its power" grep -q 'node.power-off' "$root/home/you/ernstfall/runs/latest/result.json"
 timed "./quickstart --deb ends well" "./quickstart --deb"

@@ -129,6 +129,13 @@ inline std::string own_text(const std::string& report) {
   for (const std::string& quoted : quoted_in_runs())
     for (std::size_t at = 0; (at = text.find(quoted)) != std::string::npos;)
       text.replace(at, quoted.size(), "");
+  // The console shortens long lines, even in the middle of a quotation.
+  if (text.find("…") == std::string::npos) return text;
+  for (const std::string& quoted : quoted_in_runs())
+    for (std::size_t length = quoted.find(' '); length < quoted.size(); ++length)
+      for (std::size_t at = 0;
+           (at = text.find(quoted.substr(0, length) + "…")) != std::string::npos;)
+        text.erase(at, length);
   return text;
 }
 

@@ -43,13 +43,6 @@ void add_consent_options(CLI::App& command, Consent& consent) {
                      "name of the cluster: allow faults that may destroy its data");
 }
 
-void add_dead_man_option(CLI::App& command, std::string& text) {
-  command
-      .add_option("--dead-man", text,
-                  "time without a heartbeat after which the nodes undo what was made")
-      ->capture_default_str();
-}
-
 Result<Nanos> parse_dead_man(const std::string& text) {
   const auto value = parse_duration(text);
   if (!value) return fail(Errc::usage, "--dead-man {}: {}", text, value.error().what);

@@ -45,7 +45,6 @@ Status check_consent(const Cluster& cluster, const Consent& consent);
 Status confirm_destruction(Cluster& cluster, const Consent& consent);
 
 // --dead-man: how long without us until the nodes and the keeper undo what was made.
-void add_dead_man_option(CLI::App& command, std::string& text);
 Result<Nanos> parse_dead_man(const std::string& text);
 
 // A run that our keeper watches, and that SIGUSR1 asks to undo. Without a seed one is drawn.

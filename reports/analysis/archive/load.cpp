@@ -87,7 +87,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
     history.damage = say(Language::english, Msg::rec_harness_ended);
   }
   const auto seed = meta.find("seed");
-  // What the nodes were set to before the fault; without it the defaults count, and are named so.
+  // The nodes' settings before the fault; without them, predictions use defaults and say so.
   const auto environment = read_environment(run_folder);
   Siblings own;
   LoadedRun run{{}, std::move(history), std::move(scenario)};

@@ -1,4 +1,4 @@
-// load: reads a run folder back and computes its report anew.
+// load: reads a run folder and recomputes its report.
 #pragma once
 
 #include <filesystem>

@@ -25,7 +25,7 @@ std::optional<Bounds> outage_bounds(const RunReport& report) {
   const RtoResult& rto = report.rto;
   if (!rto.lower_ms) return std::nullopt;
   if (rto.upper_ms) return Bounds{*rto.lower_ms, *rto.upper_ms};
-  // Without an outage the missing upper bound says that nobody looked, not that it never ended.
+  // Without an outage, a missing upper bound means "not measured", not "never ended".
   if (!rto.outage_observed) return std::nullopt;
   return Bounds{*rto.lower_ms, std::numeric_limits<double>::infinity()};
 }

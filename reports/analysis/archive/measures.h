@@ -8,7 +8,7 @@
 
 namespace ernstfall {
 
-// What one side came to. Of times in ms; of writes and runs a number.
+// A sample in a few numbers: times in ms, otherwise counts.
 struct SampleSummary {
   std::size_t n = 0;
   std::size_t missing = 0;  // runs that count and have no such value
@@ -21,7 +21,7 @@ enum class MeasureKind { outage, redundancy, loss, invariant, latency, phase };
 
 std::string_view measure_kind_name(MeasureKind kind);  // "outage" ...
 
-// What is compared: a value that each run has, a check, or the time between two steps of a recovery.
+// A measure: a value that each run has, a check, or the time between two recovery steps.
 struct MeasureId {
   MeasureKind kind = MeasureKind::outage;
   std::string_view check = {};      // of an invariant
@@ -42,19 +42,19 @@ struct MeasureValues : MeasureId {
   std::size_t candidate_missing = 0;
 };
 
-// Of runs that count. Outage, redundancy restored and loss are always there, with no values where
+// Takes runs that count. Outage, redundancy and loss are always there, with no values where
 // nothing was measured; then latency, if some run of either side has good answers during its fault,
 // and each recovery phase that some run went through.
 //   outage      [lower, upper] of the run's rto; never recovered: no upper end
-//   redundancy  DRBD's last line that says otherwise, and our look; never lost: [0, 0]
+//   redundancy  between DRBD's last event to the contrary and the next poll; never lost: [0, 0]
 //   phase       "A -> B": between two milestones; either may be earlier by the period of the probe
 //               that proves it
-//   latency     half of the good answers during the fault; lower: without what we were late ourselves
+//   latency     median of good answers during the fault; lower: without Ernstfall's own lag
 //   loss        [lost, lost + stuck + not read back]
 std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base,
                                        const std::vector<const RunReport*>& candidate);
 
-// Of bounds; the true extremes lie between those of the bounds, which may be of different runs.
+// The true extremes lie between the extremes of the bounds, which may come from different runs.
 SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t missing);
 
 }  // namespace ernstfall

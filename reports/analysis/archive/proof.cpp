@@ -14,7 +14,7 @@ Versions versions_of_run(const RunSummary& run) {
   Versions versions;
   for (const auto& [key, value] : run.settings->values)
     if (key.starts_with(kVersion)) versions[key.substr(kVersion.size())] = value;
-  versions.erase("ernstfall");  // ours, and none of the cluster's
+  versions.erase("ernstfall");  // not part of the cluster
   return versions;
 }
 

@@ -14,12 +14,12 @@ namespace ernstfall {
 using Versions = std::map<std::string, std::string>;  // "drbd@prod": "8.4.11"
 
 Versions versions_of_run(const RunSummary& run);
-// What only one of them names says nothing: a node may have been away.
+// Ignores versions that only one side has: a node may have been down.
 std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now);
-// Of the newest run that knows them: what a cluster runs, as far as files tell.
+// From the newest run that recorded any.
 Versions newest_versions(const std::vector<RunSummary>& past);
 
-// Runs of one cluster, held against a scenario. Not counted: what came to no answer, or ended early;
+// Matches a cluster's runs to a scenario. Not counted: inconclusive or aborted runs;
 // other words or limits of the scenario; other versions on the nodes.
 class Proofs {
  public:

@@ -2,8 +2,8 @@
 #include "reports/analysis/archive/results.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "probes/checks/check.h"
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/run/stored.h"
@@ -12,11 +12,6 @@ namespace ernstfall {
 namespace {
 
 using Json = nlohmann::json;
-
-Json object_of(const Json& json, const char* key) {
-  const auto it = json.find(key);
-  return it != json.end() && it->is_object() ? *it : Json::object();
-}
 
 // meta.json and result.json share these fields.
 RunSummary identity_from(const Json& json, const std::filesystem::path& run_folder) {
@@ -43,6 +38,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   if (!verdict || run.scenario.empty())
     return fail_at(Errc::corrupt, (run_folder / "result.json").string(), "not the result of a run");
   run.verdict = *verdict;
+  if (const std::string id = text_of(json, "run_id"); !id.empty()) run.run_id = id;
   run.cluster_class = cluster_class_named(text_of(json, "class"));
   run.attended = flag_of(json, "attended");
   run.aborted = text_of(json, "aborted");
@@ -52,19 +48,19 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
       run.not_judged.push_back(text_of(check, "name"));
   run.counts = (run.verdict == RunVerdict::pass || run.verdict == RunVerdict::violated) &&
                run.aborted.empty() && !flag_of(json, "history_truncated");
-  const Json rto = object_of(json, "rto");
+  const Json& rto = json_at(json, {"rto"});
   run.outage = {number_of(rto, "lower_ms"), number_of(rto, "upper_ms"),
                 flag_of(rto, "outage_observed")};
   run.recovered_by = recovered_by_named(text_of(rto, "recovered_by"));
   run.outage_allowed_ms = number_of(rto, "allowed_ms");
-  const Json latency = object_of(json, "latency");
-  run.latency_before_ms = number_of(object_of(latency, "before"), "p50_ms");
-  run.latency_during_ms = number_of(object_of(latency, "during"), "p50_ms");
+  const Json& latency = json_at(json, {"latency"});
+  run.latency_before_ms = number_of(json_at(latency, {"before"}), "p50_ms");
+  run.latency_during_ms = number_of(json_at(latency, {"during"}), "p50_ms");
   run.lost = static_cast<std::uint64_t>(
-      std::max(0.0, number_of(object_of(json, "rpo"), "lost").value_or(0)));
-  run.accepted = acceptance_from(object_of(json, "accepted"), run.scenario);
+      std::max(0.0, number_of(json_at(json, {"rpo"}), "lost").value_or(0)));
+  run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
   std::map<std::string, std::string> versions;
-  const Json stored_versions = object_of(json, "versions");
+  const Json& stored_versions = json_at(json, {"versions"});
   for (const auto& [name, version] : stored_versions.items())
     if (version.is_string()) versions[name] = version.get<std::string>();
   run.settings = make_settings(read_settings(run_folder, versions));
@@ -73,7 +69,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
 
 Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_folder) {
   ERNSTFALL_TRY(const Json json, read_json(suite_folder / "threshold.json"));
-  const Json found = object_of(json, "threshold");
+  const Json& found = json_at(json, {"threshold"});
   PastThreshold past;
   past.suite_id = suite_folder.filename().string();
   past.folder = suite_folder.string();
@@ -82,8 +78,8 @@ Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_fol
   past.started_utc = text_of(json, "started");
   past.vary = text_of(found, "fault") + ": " + text_of(found, "vary");
   past.end = text_of(found, "end");
-  past.held = text_of(object_of(found, "last_held"), "level");
-  past.failed = text_of(object_of(found, "first_failed"), "level");
+  past.held = text_of(json_at(found, {"last_held"}), "level");
+  past.failed = text_of(json_at(found, {"first_failed"}), "level");
   if (past.scenario.empty() || past.end.empty())
     return fail_at(Errc::corrupt, (suite_folder / "threshold.json").string(),
                    "not the result of a search for a threshold");

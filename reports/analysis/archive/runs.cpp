@@ -112,7 +112,7 @@ std::optional<LeftOutRun> left_out(const StoredRun& run) {
   if (report.verdict == RunVerdict::dirty)
     return LeftOutRun{report.run_id, {Msg::lo_dirty, {inner(why_dirty(report))}}, true};
   const bool begun = fault_had_begun(report);
-  // What a person ended says nothing about the cluster.
+  // A run that the user stopped says nothing about the cluster.
   if (!report.aborted.empty())
     return LeftOutRun{report.run_id,
                       {Msg::lo_ended_early, {inner(recorded(report.aborted))}},

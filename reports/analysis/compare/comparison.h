@@ -65,7 +65,7 @@ struct Measure : MeasureId {
   bool decides = true;  // false: it may add a regression, but being unknown changes nothing
   bool better = false;  // beyond chance and beyond the tolerance
   // Per side, only when unknown: that would be enough, at the spread that was seen; or, where too
-  // few runs show one, with fewer than which nothing can be said.
+  // few runs show one, the minimum for any conclusion.
   std::optional<std::size_t> repeats = {};
   std::optional<std::size_t> repeats_least = {};
   Text note = {};

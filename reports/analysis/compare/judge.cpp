@@ -9,7 +9,7 @@
 namespace ernstfall {
 namespace {
 
-// Of the chance of a false alarm: outage, redundancy, loss and latency share nine tenths, the phases the
+// The false-alarm budget: outage, redundancy, loss and latency share nine tenths, the phases the
 // rest. Within each part by Holm.
 constexpr double kMainShare = 0.9;
 constexpr double kLimitP = (1 - kShiftConfidence) / 2;
@@ -38,7 +38,7 @@ Measure numbers_of(const MeasureValues& values, const CompareSettings& settings)
   measure.candidate = summary_of_values(values.candidate, values.candidate_missing);
   measure.shift = shift_between(values.base, values.candidate, kShiftConfidence);
   measure.delta = cliffs_delta(values.base, values.candidate);
-  // That nobody was answered during the fault says the outage.
+  // If there were no answers during the fault, the outage already shows it.
   measure.decides = values.kind != MeasureKind::phase && values.kind != MeasureKind::latency;
   const double typical = measure.base.median ? measure.base.median->middle() : 0;
   const double scale = std::isfinite(typical) ? typical : measure.base.median->lower;
@@ -103,7 +103,7 @@ void say_what_is_missing(Measure& measure, const MeasureValues& values) {
   measure.note = Text(Msg::cmp_enough, {plain_number(*measure.repeats)});
 }
 
-// What a shift of medians cannot see, and what forbids to call it no regression: more runs that
+// Cases that a shift of medians misses, yet which rule out "no regression": more runs that
 // never came back than the base had, and runs of which nothing is known.
 Text hidden_in(const MeasureValues& values) {
   const auto open = [](const std::vector<Bounds>& side) {
@@ -182,7 +182,7 @@ bool judge_loss_by_example(Measure& measure) {
     measure.note = Msg::cmp_not_enough;
   } else {
     measure.outcome = CompareOutcome::no_regression;
-    // Of n runs without one: 1 - 0.05^(1/n) is the greatest rate that would show none so often as
+    // After n runs without one, 1 - 0.05^(1/n) is the highest rate that would show none as often as
     // once in twenty.
     const double rate = 1 - std::pow(0.05, 1.0 / static_cast<double>(measure.candidate.n));
     measure.note =

@@ -12,7 +12,7 @@ namespace ernstfall {
 // `alpha`: the chance of any false alarm among them.
 std::vector<Measure> judge_measures(const std::vector<MeasureValues>& values,
                                     const CompareSettings& settings, double alpha);
-// Also of runs that do not count: a broken invariant is a finding all the same.
+// Includes runs that do not count: a broken invariant is a finding all the same.
 std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
                                    const std::vector<const StoredRun*>& candidate);
 

@@ -13,7 +13,7 @@ struct WriteRates {
   double most = 0;
 };
 
-// Of the runs that wrote; both 0: none did.
+// Over the runs that wrote; both 0: none did.
 WriteRates write_rates_of(const std::vector<const RunReport*>& runs) {
   WriteRates rates;
   for (const RunReport* run : runs) {

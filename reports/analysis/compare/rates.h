@@ -1,5 +1,5 @@
 // rates: what differs between runs only because they asked the service at other rates:
-// who asks seldom sees no short outage, and who writes often loses more writes in the same moment.
+// a slow probe misses short outages, and a fast writer loses more writes in the same moment.
 #pragma once
 
 #include <vector>

@@ -86,7 +86,7 @@ CompareOutcome judge(const Limits& base, const Limits& candidate, const CompareS
     shift.note = Msg::th_note_both;
     return CompareOutcome::unknown;
   }
-  // Where the base never broke nobody knows its limit; holding as far as it did is all there is.
+  // If the base never broke, its limit is unknown; the candidate only has to hold as far.
   if (std::isinf(base.failed) && candidate.held >= base.held) {
     shift.note = Msg::th_note_as_far;
     return CompareOutcome::no_regression;

@@ -48,7 +48,7 @@ struct GateReport {
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
   GateOutcome outcome = GateOutcome::unknown;
 };
-// Of a cluster that may be touched now: by the comparison, or by whether there is enough to compare
+// Judges a cluster that passed its check: by the comparison, or by having enough runs to compare
 // with later.
 void judge_gate(GateReport& gate);
 

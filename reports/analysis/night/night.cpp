@@ -1,4 +1,4 @@
-// night: a run beside the one before it, and all of them together.
+// night: compares each run with its predecessor, and judges the night as a whole.
 #include "reports/analysis/night/night.h"
 
 #include <algorithm>
@@ -28,7 +28,7 @@ bool came_out_alike(const RunSummary& one, const RunSummary& other) {
   return one.verdict == other.verdict && is_accepted(one.accepted) == is_accepted(other.accepted);
 }
 
-// What is accepted since then is no news, what is no longer accepted is.
+// A newly accepted outcome is not news; one that is no longer accepted is.
 NightNews news_of(const RunSummary& run, const RunSummary* before) {
   if (!run.counts) return NightNews::unclear;
   if (before == nullptr) return NightNews::first;

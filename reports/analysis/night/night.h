@@ -1,8 +1,8 @@
-// night: what a night came to: what ran, what is new since the night before, what did not run.
+// night: a night's result: what ran, what is new since the previous night, what did not run.
 //
-//   runs one after the other -> NightReport -> night.json, night.html, the console, who is told
+//   runs one after the other -> NightReport -> night.json, night.html, console, notifications
 //
-// A night has a folder of its own beside its runs, RUNS/TIME-night, from before its first run on: of
+// A night's folder, RUNS/TIME-night, is written before its first run, so that even for
 // a night that was killed it says how far it came.
 #pragma once
 
@@ -20,7 +20,7 @@
 
 namespace ernstfall {
 
-// Of all runs together; one that is no worse than the owner accepted is good. `slower`: as expected,
+// Covers all runs; one that is no worse than the owner accepted is good. `slower`: as expected,
 // but recoveries take longer than they used to. `unwell`: the cluster was not fit for a test, which is
 // no failure of one. `idle`: nothing ran, for a reason that says nothing about the cluster.
 // Ordered from best to worst.
@@ -36,7 +36,7 @@ inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
 }};
 std::string_view night_outcome_name(NightOutcome outcome);
 
-// What a run is beside the last one of its scenario that counts.
+// How a run compares with its scenario's last run that counts.
 enum class NightNews { first, same, broke, repaired, unclear };
 inline constexpr std::array<Named<NightNews>, 5> kNightNews{{
     {NightNews::first, "first"},
@@ -84,9 +84,9 @@ struct NightReport {
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none
   bool night_before_cut = false;       // it was killed, or the machine went down
-  // Whom this night told, or who knows since an earlier one -> the bad news.
+  // Recipient -> the bad news that it has received, in this night or an earlier one.
   std::map<std::string, std::vector<std::string>> told;
-  std::vector<std::string> not_told;  // who should have heard of it, and could not be reached
+  std::vector<std::string> not_told;  // recipients that could not be reached
 };
 
 inline constexpr const char* kNightFile = "night.json";

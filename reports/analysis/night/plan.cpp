@@ -13,7 +13,7 @@ namespace ernstfall {
 namespace {
 
 constexpr int kRunsToLearnFrom = 5;
-// Of a scenario that never ran: reading the nodes, settling and reading back come on top of what
+// For a scenario that never ran: reading the nodes, settling and reading back come on top of what
 // its file says, and a resync may take minutes.
 constexpr Nanos kAroundRun = std::chrono::minutes(3);
 
@@ -31,7 +31,7 @@ bool is_nightly(const Scenario& scenario) {
   return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
 }
 
-// A runbook holds commands for one cluster, and a soak takes hours: only who tags them means them.
+// A runbook fits only one cluster and a soak takes hours, so both need the tag.
 bool takes_turns(const Scenario& scenario) {
   return is_nightly(scenario) ||
          (!scenario.attended && !scenario.soak && scenario.touches_anything());
@@ -97,7 +97,7 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   for (const Scenario& scenario : scenarios)
     if (!scenario.threshold && (budget.is_set() ? takes_turns(scenario) : is_nightly(scenario)))
       turns.push_back(turn_of(scenario, past));
-  // What it costs is learned from all of its runs; proven it is as it is today.
+  // All runs inform the cost, but only those with today's scenario and versions are proof.
   for (NightTurn& turn : turns)
     if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
       turn.last_proof = proven.back()->started_utc;

@@ -19,7 +19,7 @@ namespace ernstfall {
 
 inline constexpr const char* kNightlyTag = "nightly";
 
-// What a night may cost, what it has cost so far, or what is left of it.
+// The limits of one night.
 struct NightBudget {
   std::optional<Nanos> time;
   std::optional<Nanos> outage;  // users cut off, all runs together
@@ -42,7 +42,7 @@ enum class NotRun {
   unreachable,   // no node could be reached: the network in between, or all of them
   left_dirty,    // a run before it left something on a node
   not_possible,  // not on this cluster
-  not_begun      // something of ours failed
+  not_begun      // Ernstfall itself failed
 };
 std::string_view not_run_name(NotRun reason);
 Text not_run_text(NotRun reason);
@@ -56,7 +56,7 @@ struct NightTurn {
 };
 
 // Pure. `past`: runs of this cluster, the oldest first.
-// What a scenario costs, without its last proof.
+// Estimates a scenario's cost; leaves `last_proof` empty.
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past);
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
                                    const std::vector<RunSummary>& past, const NightBudget& budget);

@@ -30,7 +30,7 @@ bool still_holds(const std::string& news, const NightReport& night) {
 }  // namespace
 
 std::optional<NightEvent> event_of(const NightReport& night) {
-  // Who stopped it knows.
+  // The user stopped it, and needs no notification.
   if (night.ended_by == NotRun::stopped && night.outcome == NightOutcome::inconclusive)
     return std::nullopt;
   switch (night.outcome) {

@@ -1,4 +1,4 @@
-// tell: who hears of a night. Bad news is told once: who knows since an earlier night that a
+// tell: who is notified of a night. Bad news is sent once: a recipient who already knows that a
 // scenario breaks an expectation is not told again until it is something else.
 #pragma once
 
@@ -11,9 +11,9 @@
 
 namespace ernstfall {
 
-// What the night is to people; none: nothing was tried, so there is nothing to tell.
+// None: nothing was tried, so there is nothing to report.
 std::optional<NotifyConfig::Event> event_of(const NightReport& night);
-// Whether `who` is told of it. `before`: the night before, which knows what was told until then;
+// Whether to notify `who`. `before`: the previous night, which records what was already sent;
 // nullptr: there is none.
 bool is_told(const NotifyConfig& who, const std::string& name, const NightReport& night,
              const NightReport* before);

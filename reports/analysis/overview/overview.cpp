@@ -114,7 +114,7 @@ void take_span(Overview& overview, const std::string& started_utc) {
   overview.to_utc = std::max(overview.to_utc, started_utc);
 }
 
-// Of the rows in their order; `unnamed`: runs that do not even say what they are runs of.
+// In the order of the rows; `unnamed`: runs whose scenario is unknown.
 void take_left_out(Overview& overview, const std::vector<const StoredRun*>& unnamed) {
   for (const OverviewScenario& row : overview.scenarios)
     for (const RunSummary& run : row.runs)
@@ -184,7 +184,7 @@ Overview overview_of(const OverviewInput& input, const Catalogue& catalogue) {
   for (const OverviewScenario& row : overview.scenarios) overview.counted += row.counted;
   take_left_out(overview, unnamed);
   if (!overview.scenarios.empty()) overview.outcome = overview.scenarios.front().outcome;
-  // What such a run has left on a node, nobody knows.
+  // Such a run may have left anything on a node.
   if (!unnamed.empty()) overview.outcome = std::max(overview.outcome, RunVerdict::inconclusive);
   return overview;
 }

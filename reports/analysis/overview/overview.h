@@ -1,4 +1,4 @@
-// overview: many runs on one page, for the morning after: scenario by scenario what they came to,
+// overview: many runs on one page, for the morning after: their results by scenario,
 // the worst first, and which of them do not count.
 //
 //   read_overview -> overview_of -> render() (reports/render.h)
@@ -20,7 +20,7 @@ namespace ernstfall {
 
 // --- what is read ---
 
-// A folder beside the runs that holds runs of its own.
+// A suite's folder among the runs.
 struct OverviewSuite {
   std::string folder;
   std::string page;  // its report; empty: there is none
@@ -36,7 +36,7 @@ constexpr std::size_t kMaxRunsOfOverview = 2000;
 Result<OverviewInput> read_overview(const std::vector<std::filesystem::path>& paths,
                                     const Catalogue& catalogue);
 
-// --- what it comes to ---
+// --- the result ---
 
 // One fault of the scenario, with every node that it was made on.
 struct OverviewFault {
@@ -49,7 +49,7 @@ struct OverviewMeasure {
   SampleSummary values;  // of the runs that count, ms
 };
 
-// What one run said about a check that did not pass.
+// One run's result for a check that did not pass.
 struct OverviewFinding {
   std::size_t run = 0;  // index in OverviewScenario::runs
   Verdict verdict = Verdict::unknown;
@@ -67,7 +67,7 @@ constexpr std::size_t kMaxFindings = 6;          // of one check
 constexpr std::size_t kMaxOverviewEvidence = 4;  // of one finding
 constexpr std::size_t kMaxOverviewDifferences = 20;
 
-// Runs by what they came to; together they are all runs.
+// Every run is counted exactly once.
 struct OutcomeCounts {
   std::size_t passed = 0;
   std::size_t violated = 0;
@@ -100,7 +100,7 @@ struct OverviewScenario {
   std::size_t counted = 0;
   std::vector<RunSummary> runs;  // the oldest first
 
-  // Of the runs that count. n 0: nothing was measured.
+  // Over the runs that count. n 0: nothing was measured.
   SampleSummary outage;
   SampleSummary latency;  // typical good answers during the fault
   SampleSummary redundancy;

@@ -20,7 +20,7 @@ ClusterClass worse_class(ClusterClass a, ClusterClass b) {
   return class_rank(a) <= class_rank(b) ? a : b;
 }
 
-// What a run says about its scenario's outcome; none: nothing (it ended before its fault began).
+// A run's share in its scenario's outcome; none if it ended before its fault began.
 std::optional<RunVerdict> outcome_by(const StoredRun& run) {
   if (!run.problem.empty()) return RunVerdict::inconclusive;
   const RunVerdict verdict = run.report.verdict;
@@ -172,7 +172,7 @@ OverviewScenario overview_row(const std::vector<const StoredRun*>& runs) {
     if (!run->problem.empty()) continue;
     take_words(row, run->report);
     take_faults_of(row, run->report);
-    // Copies that nobody can trust any more are seen in any run.
+    // Damaged copies matter even in a run that does not count.
     if (run->report.cluster_class == ClusterClass::unsafe) row.at_most = ClusterClass::unsafe;
     if (!row.runs.back().counts) continue;
     counting.push_back(run);

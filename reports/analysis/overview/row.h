@@ -1,4 +1,4 @@
-// row: what the runs of one scenario, and those of one cluster, come to.
+// row: sums up the runs of one scenario, or of one cluster.
 #pragma once
 
 #include "reports/analysis/overview/overview.h"

@@ -1,5 +1,5 @@
 // acceptance: a run held against what the owner accepted of its scenario (`accept` of the cluster
-// file). It says whether the run is news, and changes nothing of what the run came to.
+// file). It decides whether the run is news, and never changes its verdict.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -69,8 +69,8 @@ void take_rto(RunReport& report, const RtoMeasurement& rto, const RunFacts& fact
     result.down_at = rto.outage->first_bad_at;
     result.up_at = rto.outage->ended_by;
   }
-  // Whose outage it was, and who ended it, cannot be told when fault follows fault; and an outage
-  // that nobody made, of a cluster that was sick before, is no recovery time.
+  // In a soak, an outage cannot be attributed to one fault; and an outage without a fault,
+  // on a cluster that was already unhealthy, is not a recovery time.
   if (report.soak || !facts.effect_at()) {
     result.lower_ms.reset();
     result.upper_ms.reset();
@@ -142,7 +142,7 @@ void take_probes(RunReport& report, const History& history) {
       report.probes.push_back(summary_of(source, by_source[source.id]));
 }
 
-// As the steps of the recovery have it. What was lost after our look, the check knows.
+// From the recovery steps. The check `converged` covers a loss after the last poll.
 void take_redundancy(RunReport& report, const RunFacts& facts) {
   for (const Boundary& boundary : report.recovery.boundaries) {
     if (boundary.step != &step::kRedundant) continue;

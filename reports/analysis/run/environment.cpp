@@ -74,7 +74,7 @@ void add_drbd_options(const std::string& prefix, const std::string& text, Enviro
   if (!options) return;
   for (const DrbdOption& option : options->all) {
     const std::string value = option.printed.empty() ? "yes" : option.printed;
-    // Of several connections each may say something else.
+    // Each connection may have its own value.
     std::string& all = out[prefix + join(option.blocks, " ") + " " + option.key];
     if (all.empty())
       all = value;

@@ -23,7 +23,7 @@ using Environment = std::map<std::string, std::string>;
 Result<Environment> read_environment(const std::filesystem::path& run_folder);
 void add_versions(Environment& environment, const std::map<std::string, std::string>& versions);
 
-// What a run of the scenario would record of it, and that part of what a run recorded: equal where
+// The scenario's part of an environment, from a file and from a run. The two are equal if
 // every word and limit is the same.
 Environment scenario_environment(const Scenario& scenario);
 Environment scenario_part(const Environment& environment);
@@ -36,7 +36,7 @@ struct EnvironmentDifference {
   std::string key;
   std::string base;  // the values of all runs, joined by " | "; "not recorded" where there is none
   std::string candidate;
-  // Of the scenario, and not only words or limits: it is not the same test.
+  // The scenario differs in more than wording or limits.
   bool other_test = false;
 };
 
@@ -53,7 +53,7 @@ struct RunSettings {
 using SharedSettings = std::shared_ptr<const RunSettings>;
 SharedSettings make_settings(Environment values);
 
-// Of a run folder, with the versions of its result. What cannot be read is not known. What changes
+// Reads a run folder and adds `versions`. Unreadable files yield no values. Anything that changes
 // from run to run by itself is left out: mounts, and which units are up.
 Environment read_settings(const std::filesystem::path& run_folder,
                           const std::map<std::string, std::string>& versions);

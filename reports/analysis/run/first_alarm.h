@@ -1,4 +1,4 @@
-// first_alarm: how long it took until somebody was told of the fault.
+// first_alarm: how long monitoring took to report the fault.
 #pragma once
 
 #include <optional>

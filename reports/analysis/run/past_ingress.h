@@ -8,7 +8,7 @@
 
 namespace ernstfall {
 
-// Nothing, when that was less than half of the outage, or nobody asked past the ingress.
+// None if that was less than half of the outage, or no probe bypassed the ingress.
 std::optional<PastIngress> past_ingress(const History& history, const RtoResult& rto);
 
 }  // namespace ernstfall

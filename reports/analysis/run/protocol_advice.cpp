@@ -21,7 +21,7 @@ std::optional<EarlyProtocol> early_at(const std::string& key, const std::string&
   const std::string rest = key.substr(options + kOptions.size());
   std::string resource = rest.substr(0, rest.find(' '));
   std::erase(resource, '"');
-  // Of several connections the weakest counts.
+  // The weakest connection counts.
   for (const char* protocol : {"A", "B"})
     for (const std::string& one : split(value, ','))
       if (trim(one) == protocol)

@@ -18,12 +18,12 @@ struct EarlyProtocol {
   std::vector<std::string> nodes;
 };
 
-// Empty also where no settings were recorded.
+// Also empty if no settings were recorded.
 std::vector<EarlyProtocol> early_protocols(const Environment& settings);
 // The same once, with the nodes of both.
 void add_protocols(std::vector<EarlyProtocol>& to, const std::vector<EarlyProtocol>& more);
 
-// Of the service or below it.
+// Writes of the service, or blocks below it.
 bool lost_acknowledged_data(const RunReport& report);
 Text protocol_advice(const EarlyProtocol& early);
 

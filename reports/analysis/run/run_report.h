@@ -1,4 +1,4 @@
-// run_report: what a run came to, as plain structs. Assembled from a run folder by assemble(), written
+// run_report: a run's result, as plain structs. Assembled from a run folder by assemble(), written
 // as pages by reports/pages and for machines by reports/json, which compute nothing.
 #pragma once
 
@@ -37,7 +37,7 @@ std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "b
 ClusterClass cluster_class_named(std::string_view name);
 Text class_text(ClusterClass value);  // what it means, one sentence
 
-// Who ended the outage. `undo` means: nobody; service came back because the fault was taken away.
+// What ended the outage. `undo`: the service came back only because the fault was undone.
 enum class RecoveredBy { nobody, itself, operator_steps, undo };
 std::string_view recovered_by_name(RecoveredBy value);
 RecoveredBy recovered_by_named(std::string_view name);
@@ -64,7 +64,7 @@ struct RtoResult {
   OutageValue outage() const { return {lower_ms, upper_ms, outage_observed}; }
 };
 
-// While users were cut off, a node answered those who asked it past the ingress.
+// While users were cut off, a node still answered requests that bypassed the ingress.
 struct PastIngress {
   std::string node;
   double answered_ms = 0;
@@ -86,7 +86,7 @@ struct BlockResult {
   std::uint64_t acknowledged = 0;
   std::uint64_t lost = 0;  // acknowledged, and not there as written; torn ones are among them
   std::uint64_t torn = 0;  // only some of its sectors are there
-  std::uint64_t indeterminate = 0;  // there, but its acknowledgement never reached us
+  std::uint64_t indeterminate = 0;  // there, but its acknowledgement never arrived
   std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
   bool went_back = false;           // all of out_of_order: the later blocks are a later writer's
   std::uint64_t out_of_order = 0;   // lost, while a block issued after its acknowledgement is there
@@ -166,14 +166,14 @@ struct Boundary {
 
 struct RecoverySteps {
   std::vector<Boundary> boundaries;  // from "effect" to "redundancy restored"
-  // Of the outage, or without one of the time until redundancy; empty: there is none.
+  // Within the outage or, without one, the time until redundancy; null: there is none.
   const StepType* largest = nullptr;  // until when the largest phase went
   Text largest_governed_by;           // see PhaseSpan
   // Others that may be the largest, within the bounds.
   std::vector<const StepType*> or_largest;
 };
 
-// What follows from the cluster's own settings, beside what was measured. See predict.h.
+// A time predicted from the cluster's settings, and the measured one. See predict.h.
 struct Prediction {
   struct Input {
     Text name;   // "ping-int"
@@ -194,7 +194,7 @@ struct Prediction {
   Text why;      // there is no prediction, or no measurement
 };
 
-// What one probe asked and got, over the whole run.
+// One probe's requests and answers over the whole run.
 struct ProbeSummary {
   std::string name;
   std::string node;  // empty: the service as users reach it
@@ -259,10 +259,10 @@ struct RunSummary {
 // How a node's power can be switched: what a cluster manager could fence it with.
 struct NodePower {
   std::string node;
-  std::string kind;  // as in the cluster file; "none": nobody can
+  std::string kind;  // as in the cluster file; "none": it cannot
 };
 
-// What became of the data's volume: a node without quorum may not write, and a file system whose
+// Trouble with the data volume: a node without quorum may not write, and a file system whose
 // writes failed may not recover from it.
 struct StorageTrouble {
   struct Volume {
@@ -305,7 +305,7 @@ struct RunReport {
   Text why;                      // one or two plain sentences
   std::vector<Text> next_steps;  // what would close the gap
 
-  // None: nobody accepted an outcome of this scenario, or the run passed.
+  // None: the cluster file accepts nothing for this scenario, or the run passed.
   std::optional<Acceptance> accepted;
 
   std::vector<FaultResult> faults;
@@ -314,14 +314,14 @@ struct RunReport {
   RtoResult rto;
   std::optional<PastIngress> past_ingress;  // for most of the outage
   std::optional<double> rto_allowed_ms;
-  // Of every service probe. The first is the one that runs are compared by.
+  // One per service probe. Runs are compared by the first.
   std::vector<ProbeLatency> latencies;
   std::optional<double> latency_allowed_ms;  // of p99
   std::uint64_t lost_allowed = 0;
   std::optional<double> redundancy_allowed_ms;
   RpoResult rpo;
   std::optional<BlockResult> blocks;  // none: no block canary was running
-  std::optional<AlarmResult> alarm;   // none: nobody looked for alarms, or there was no fault
+  std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
   std::vector<CheckResult> checks;
   std::vector<PhaseSpan> phases;
   RecoverySteps recovery;

@@ -1,9 +1,8 @@
 // stored: reads fields that may be missing or of another type.
 #include "reports/analysis/run/stored.h"
 
-#include <nlohmann/json.hpp>
-
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -26,21 +25,16 @@ Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path&
 }
 
 std::string text_of(const nlohmann::json& json, const char* key) {
-  if (!json.is_object()) return "";
-  const auto it = json.find(key);
-  return it != json.end() && it->is_string() ? it->get<std::string>() : "";
+  return json_text_at(json, {key});
 }
 
 std::optional<double> number_of(const nlohmann::json& json, const char* key) {
-  if (!json.is_object()) return std::nullopt;
-  const auto it = json.find(key);
-  return it != json.end() && it->is_number() ? std::optional(it->get<double>()) : std::nullopt;
+  const nlohmann::json& value = json_at(json, {key});
+  return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
 }
 
 bool flag_of(const nlohmann::json& json, const char* key) {
-  if (!json.is_object()) return false;
-  const auto it = json.find(key);
-  return it != json.end() && it->is_boolean() && it->get<bool>();
+  return json_at(json, {key}) == true;
 }
 
 std::vector<nlohmann::json> objects_of(const nlohmann::json& json, const char* key) {

@@ -17,7 +17,7 @@ Result<nlohmann::json> read_json(const std::filesystem::path& path);
 // One object per line. Damaged lines are skipped, and a missing file has none.
 Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path);
 
-// Of an object: empty, nullopt or false for what is not there, or is no such thing.
+// A member that is missing, or has another type, reads as empty, nullopt or false.
 std::string text_of(const nlohmann::json& json, const char* key);
 std::optional<double> number_of(const nlohmann::json& json, const char* key);
 bool flag_of(const nlohmann::json& json, const char* key);

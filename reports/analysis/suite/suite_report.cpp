@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Of so many reports the measures are taken; more are no suite.
+// A log with more runs is taken to be damaged.
 constexpr std::size_t kMaxRunsInSuite = 2000;
 
 std::string param_kind_name(ParamValue::Kind kind) {
@@ -102,7 +102,7 @@ SuiteReport without_runs(const fs::path& folder, const SuiteState& state,
   return report;
 }
 
-// What the suite's log says of a run.
+// A run as the suite's log records it.
 SuiteRunResult as_logged(const SuiteRun& logged) {
   SuiteRunResult result;
   result.number = logged.number;
@@ -126,7 +126,7 @@ void take_run(SuiteRunResult& result, const LoadedRun& run, const Threshold* thr
   if (run.report.rpo.acknowledged > 0) result.lost = run.report.rpo.lost;
 }
 
-// What the run's folder adds. One that was interrupted is not judged, whatever it shows.
+// Adds the run's own result. An interrupted run is not judged, whatever it shows.
 void take_folder(SuiteRunResult& result, const SuiteRun& logged, const Result<LoadedRun>& run,
                  const Scenario& scenario) {
   if (run && is_run_of_suite(run->scenario, scenario, logged.level))

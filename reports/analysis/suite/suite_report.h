@@ -1,4 +1,4 @@
-// suite_report: what a suite came to: repeats of one scenario, or a threshold. Recomputed from the
+// suite_report: a suite's result: repeats of one scenario, or a threshold. Recomputed from the
 // raw history of each run and from suite.jsonl; a stored suite.json or threshold.json is not read.
 #pragma once
 

@@ -13,15 +13,15 @@ namespace ernstfall {
 
 // What users got while the fault was in effect: all samples of service probes that were scheduled
 // from when the first fault was seen to take effect until the undo of the last one began. Those that
-// we missed are not among them.
+// Ernstfall itself missed are left out.
 struct AnswersDuringFault {
   std::uint64_t good = 0;
   std::uint64_t bad = 0;
   bool answered = false;  // some good answer came; a slot that was held back has none of its own
-  // Of the service probe whose good answers were slowest (probes/checks/latency.h); none: too few.
+  // For the service probe with the slowest good answers (probes/checks/latency.h); none: too few.
   std::optional<double> p99_ms;
 
-  std::optional<double> error_rate_percent() const;  // none: nobody asked
+  std::optional<double> error_rate_percent() const;  // none: no requests
 };
 AnswersDuringFault answers_during_fault(const RunReport& report, const History& history);
 
@@ -33,9 +33,9 @@ struct Trial {
 
 //   unclear  dirty; ended by the user; no steady state before it; the fault not seen to take
 //            effect; a history that is cut; otherwise inconclusive
-//   broke    an expectation or a check violated (also when a stop condition ended the fault early);
+//   broke    an expectation or a check violated (even if a stop condition ended the fault early);
 //            of a threshold: more bad answers, or slower ones, than `broken_when` allows
-//   held     everything else, and of a threshold somebody asked while the fault was in effect
+//   held     everything else; a threshold also needs requests while the fault was in effect
 // `threshold` is nullptr for repeats.
 Trial judge_trial(const RunReport& report, const History& history, const Threshold* threshold);
 

@@ -1,4 +1,4 @@
-// chart: whether a series that grows by one value a night changed for good.
+// chart: finds lasting changes in a series that grows by one value a night.
 //
 // After each night every split of the series is asked how surely the later values are larger, or
 // smaller, by a standardised Mann-Whitney statistic; the surest one is held against a limit (Ross,
@@ -22,7 +22,7 @@ struct ChangePoint {
   std::size_t noticed_at = 0;   // index of the value that made it certain
   bool larger = false;          // the values after it are
 };
-// After each change the chart begins anew with what came after it. Infinity is the largest value.
+// The chart restarts after each change. Infinity is the largest value.
 std::vector<ChangePoint> change_points(std::span<const double> values);
 
 }  // namespace ernstfall

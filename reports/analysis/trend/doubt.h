@@ -12,11 +12,11 @@ namespace ernstfall {
 inline constexpr std::size_t kDoubtNights = 22;  // both slowest by chance: once in 231
 inline constexpr std::size_t kDoubtRuns = 5;     // that settle it
 
-// Of runs of one cluster, the oldest first: whether the last two nights of the scenario were the
+// Given one cluster's runs, oldest first: whether the last two nights of the scenario were the
 // slowest of kDoubtNights, and none of `nights` has looked into it since.
 bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& runs,
                  const std::vector<NightReport>& nights);
-// `more`: the runs that were made because of it, beside those before the two slow ones. As far as
+// Compares `more`, the extra runs, with those before the two slow ones. As far as
 // their folders are there. They share their night, and are a regression only where it would be the
 // third in a row that was slower than each one before.
 Result<CompareOutcome> settle_doubt(const std::string& scenario,

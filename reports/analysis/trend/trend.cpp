@@ -1,4 +1,4 @@
-// trend: runs by scenario, and what is between and beside them.
+// trend: groups runs by scenario, and finds shifts and missing nights.
 #include "reports/analysis/trend/trend.h"
 
 #include <algorithm>
@@ -54,7 +54,7 @@ void add_proof(TrendScenario& row, const RunSummary& newest_of_all, std::optiona
   row.after_proof = setting_changes(*proof->settings, *newest_of_all.settings);
 }
 
-// How urgently somebody should look: dirty, broken, slower, not known.
+// From most to least urgent: dirty, broken, slower, unknown.
 int urgency(const TrendScenario& row) {
   if (row.runs.back().verdict == RunVerdict::dirty) return 4;
   if (row.breaks_expectation()) return 3;
@@ -178,7 +178,7 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
     row.measured = measured_runs(row.runs).size();
     row.shifts = shifts_of(row.runs);
     row.latency_shifts = shifts_of(row.runs, TrendOf::latency);
-    // A few milliseconds are certain over many nights, and nobody notices them.
+    // Over many nights a few milliseconds are significant, but users do not notice them.
     std::erase_if(row.latency_shifts, [](const TrendShift& shift) {
       const double before = *shift.before.upper_ms;
       return std::abs(*shift.after.upper_ms - before) <= CompareSettings().tolerance.of(before);

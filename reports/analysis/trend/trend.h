@@ -1,8 +1,8 @@
 // trend: what a cluster's runs and nights say together: how each scenario stands and since when,
-// whether recoveries changed for good and what became another just then, and which nights did not
+// whether recovery times shifted and what else changed at that time, and which nights did not
 // run.
 //
-//   Memory::recall -> trend_of -> render() (docs/reference/trend-json.md)
+//   Memory::recall -> trend_of -> render() (docs/reference/json.md)
 #pragma once
 
 #include <optional>
@@ -19,11 +19,11 @@ struct DatedChange {
   SettingChange change;
 };
 
-// What is followed over the nights: how long users were cut off, and how long they typically waited
+// The values that are tracked: how long users were cut off, and how long they typically waited
 // for a good answer during the fault.
 enum class TrendOf { outage, latency };
 
-// It became longer, or shorter, for good.
+// A lasting change in either direction.
 struct TrendShift {
   TrendOf of = TrendOf::outage;
   bool longer = false;
@@ -37,7 +37,7 @@ inline constexpr std::size_t kChangesBeside = 2;
 
 struct TrendScenario {
   std::string scenario;
-  // Of the scenario as it was in its newest run, the oldest first. Never empty.
+  // Runs of the scenario's newest version, oldest first. Never empty.
   std::vector<RunSummary> runs;
   std::size_t other_versions = 0;   // runs that were another test
   std::optional<RunSummary> proof;  // the newest that counts
@@ -50,7 +50,7 @@ struct TrendScenario {
   // The night whose further runs said that it has become slower, until the chart sees that itself.
   std::string slower_since_utc;
 
-  // And nobody accepted that.
+  // Unless the owner accepted it.
   bool breaks_expectation() const {
     return proof && proof->verdict == RunVerdict::violated && !is_accepted(proof->accepted);
   }
@@ -85,7 +85,7 @@ std::optional<double> worst_outage(const RunSummary& run);
 // Those that have a value, the first of each day: ten runs on one evening share that evening.
 std::vector<const RunSummary*> measured_runs(const std::vector<RunSummary>& runs,
                                              TrendOf of = TrendOf::outage);
-// Of the scenario as it was in its newest run.
+// Only the runs of the scenario's newest version.
 std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
                                             const std::string& scenario);
 // The shifts of one scenario.

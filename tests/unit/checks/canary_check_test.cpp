@@ -214,7 +214,8 @@ TEST(CanaryCheck, TheLastAcknowledgementBeforeTheFaultIsTold) {
   run.fault();
   run.look(0, R"([["whole",0,49],["empty",50,99]])", 0, 100, "prod", "cached");
   const CheckResult loss = run.judge("block-loss");
-  EXPECT_EQ(loss.message, "0 of 50 acknowledged blocks are lost, read on prod (through its cache)");
+  EXPECT_EQ(loss.message,
+            "0 of 50 acknowledged blocks were lost, read on prod (through its cache)");
   ASSERT_EQ(loss.evidence.size(), 1U);
   EXPECT_THAT(loss.evidence.front().text, HasSubstr("1.0 s before the fault"));
   EXPECT_DOUBLE_EQ(run.measure().longest_write_ms, 2);

@@ -98,7 +98,7 @@ TEST(NoSplitBrain, WhereNobodySaysWhyItWasStandAloneNothingIsKnown) {
   EXPECT_EQ(result.verdict, Verdict::unknown);
   EXPECT_EQ(result.message,
             "mirror was StandAlone to prod for at least 5.0 s, and the kernel's reason was not "
-            "heard: it may have been a split brain");
+            "recorded: it may have been a split brain");
 }
 
 // As DRBD 8.4 says it, DRBD 9, and 8.4 in older kernels.
@@ -132,8 +132,8 @@ TEST(NoSplitBrain, SettingsThatDifferAreNone) {
     const CheckResult result = judge_drbd("no-split-brain", out.finish());
     EXPECT_EQ(result.verdict, Verdict::pass);
     EXPECT_EQ(result.message,
-              "DRBD found no split brain; mirror was StandAlone to prod for at least 20.0 s, and "
-              "DRBD says why: incompatible after-sb-0pri settings");
+              "DRBD found no split brain; mirror was StandAlone to prod for at least 20.0 s; "
+              "DRBD's reason: incompatible after-sb-0pri settings");
   }
 }
 
@@ -142,7 +142,8 @@ TEST(NoSplitBrain, WhoWasToldToDisconnectFoundNone) {
   out.journal("mirror", 29.8, "", "", "drbd r0: conn( Connected -> Disconnecting ) ", true);
   const CheckResult result = judge_drbd("no-split-brain", out.finish());
   EXPECT_EQ(result.verdict, Verdict::pass);
-  EXPECT_NE(result.message.english().find("it was told to disconnect"), std::string::npos);
+  EXPECT_NE(result.message.english().find("other than this run disconnected it"),
+            std::string::npos);
 }
 
 TEST(Converged, SaysWhyDrbdGaveAConnectionUp) {
@@ -154,7 +155,7 @@ TEST(Converged, SaysWhyDrbdGaveAConnectionUp) {
   const CheckResult result = judge_drbd("converged", out.finish());
   EXPECT_EQ(result.verdict, Verdict::fail);
   EXPECT_EQ(result.message,
-            "mirror is StandAlone to prod, and DRBD says why: incompatible protocol settings");
+            "mirror is StandAlone to prod; DRBD's reason: incompatible protocol settings");
 }
 
 // mirror leaves prod at 30 s and comes back at `back_s`, as drbd.quorum-loss on `node` has it.

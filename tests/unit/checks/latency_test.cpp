@@ -94,7 +94,7 @@ TEST(Latency, IsThatOfEachPartOfTheRun) {
 TEST(Latency, AServiceThatGetsSlowWithoutFailingIsFound) {
   const CheckResult slow = check_latency({.during_ms = 150});
   EXPECT_EQ(slow.verdict, Verdict::fail);
-  EXPECT_EQ(slow.message, "webdav.write p99 150 ms (allowed 100 ms)");
+  EXPECT_EQ(slow.message, "webdav.write p99 150 ms (limit 100 ms)");
   ASSERT_THAT(slow.evidence, SizeIs(1));
   EXPECT_EQ(check_latency({.after_ms = 150}).verdict, Verdict::fail) << "it did not recover";
 }
@@ -107,7 +107,7 @@ TEST(Latency, AServiceThatStaysFastPasses) {
 TEST(Latency, WhatThisMachineWasLateWithIsNotTheServices) {
   const CheckResult late = check_latency({.late_ms = 150});
   EXPECT_EQ(late.verdict, Verdict::unknown);
-  EXPECT_THAT(late.message.english(), HasSubstr("only 20 ms without the time"));
+  EXPECT_THAT(late.message.english(), HasSubstr("only 20 ms without Ernstfall's own lag"));
   EXPECT_EQ(check_latency({.during_ms = 150, .late_ms = 20}).verdict, Verdict::fail);
 }
 

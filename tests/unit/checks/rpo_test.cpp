@@ -45,7 +45,7 @@ TEST(Rpo, NothingLostPasses) {
   add_fault(out, 6);
   const CheckResult result = judge_rpo(out.finish());
   EXPECT_EQ(result.verdict, Verdict::pass);
-  EXPECT_EQ(result.message, "0 of 50 acknowledged writes are lost");
+  EXPECT_EQ(result.message, "0 of 50 acknowledged writes were lost");
 }
 
 class Accused : public testing::TestWithParam<LedgerStep> {};
@@ -60,7 +60,8 @@ TEST_P(Accused, OneBadWriteAmongFiftyFails) {
   EXPECT_EQ(result.verdict, Verdict::fail);
   ASSERT_EQ(result.evidence.size(), 1U);
   EXPECT_NE(result.evidence[0].text.english().find("write 31"), std::string::npos);
-  EXPECT_NE(result.message.english().find("in the last 2.9 s before the cut"), std::string::npos)
+  EXPECT_NE(result.message.english().find("from the last 2.9 s before the fault"),
+            std::string::npos)
       << result.message;
   EXPECT_NEAR(*measure_rpo(history, read_facts(history)).seconds, 2.89, 0.001);
 }
@@ -133,11 +134,11 @@ TEST(Rpo, WhatIsStuckIsNamedBesideTheLossesWithItsAge) {
   const CheckResult result = judge_rpo(out.finish());
   EXPECT_EQ(result.verdict, Verdict::fail);
   EXPECT_EQ(result.message,
-            "3 of 50 acknowledged writes are lost: all 3 lost writes were acknowledged in the last "
-            "2.0 s before the cut; 1 more stuck in processing (425)");
+            "3 of 50 acknowledged writes were lost, all from the last "
+            "2.0 s before the fault; 1 more stuck in processing (425)");
   ASSERT_EQ(result.evidence.size(), 4U);
   EXPECT_EQ(result.evidence.back().text.english(),
-            "write 43 was acknowledged, 1.7 s before the cut, and is stuck in processing (425) at "
+            "write 43 was acknowledged 1.7 s before the fault, and is stuck in processing (425) at "
             "the end");
 }
 

@@ -158,7 +158,7 @@ TEST(Acceptance, ANightIsRedOnlyForWhatIsWorse) {
                     HasSubstr("VIOLATED kill-prod"), HasSubstr("no fencing yet")));
   EXPECT_THAT(night_text(nights[2], Language::english),
               AllOf(HasSubstr("worse than you accepted"), HasSubstr("accepted 2 min"),
-                    Not(HasSubstr("came out as expected"))));
+                    Not(HasSubstr("used to pass")), Not(HasSubstr("scenario passed"))));
   NotifyConfig phone;
   phone.on = {NotifyConfig::Event::bad};
   std::vector<bool> heard;
@@ -199,7 +199,7 @@ TEST(Acceptance, TheTrendShowsItAndIsNotAlarmed) {
   EXPECT_THAT(trend(accepted),
               AllOf(HasSubstr("GOOD"), HasSubstr("VIOLATED"), HasSubstr("no worse than you")));
   EXPECT_THAT(trend(past(assembled(mocks::kill_prod()), 1)),
-              AllOf(HasSubstr("break an expectation"), Not(HasSubstr("GOOD"))));
+              AllOf(HasSubstr("violates an expectation"), Not(HasSubstr("GOOD"))));
 }
 
 }  // namespace

@@ -203,7 +203,7 @@ TEST(Assemble, LostWritesAreBackupLikeWhoeverRecovered) {
   EXPECT_EQ(report.verdict, RunVerdict::violated);
   EXPECT_EQ(report.cluster_class, ClusterClass::backup_like);
   EXPECT_EQ(report.rpo.lost, 3U);
-  EXPECT_THAT(report.why, HasSubstr("all 3 lost writes were acknowledged"));
+  EXPECT_THAT(report.why, HasSubstr("3 of 565 acknowledged writes were lost, all from"));
 }
 
 TEST(Assemble, SplitBrainIsUnsafeWhateverElseHolds) {

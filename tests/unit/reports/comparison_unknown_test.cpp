@@ -55,7 +55,8 @@ TEST(Compare, OneRunOnEachSideGivesNoNumberThatWouldBeEnough) {
       const bool wide = recovery.probe_period_ms > 15'000;
       const Text& note = measure_of(scenario, "users cut off").note;
       EXPECT_THAT(note, HasSubstr("at least 4 repeats on each side"));
-      EXPECT_THAT(note, wide ? HasSubstr("a higher `rate`") : HasSubstr("seen in their spread"));
+      EXPECT_THAT(note,
+                  wide ? HasSubstr("a higher probe `rate`") : HasSubstr("their spread will show"));
       for (const std::string& text : {render(report), render(report, {Format::markdown}),
                                       render(report, {Format::html}), render_json(report)})
         EXPECT_THAT(text,
@@ -64,8 +65,7 @@ TEST(Compare, OneRunOnEachSideGivesNoNumberThatWouldBeEnough) {
                                       render(report, {Format::markdown, Language::marked}),
                                       render(report, {Format::html, Language::marked})})
         EXPECT_THAT(mocks::unmarked_words(text), testing::IsEmpty());
-      EXPECT_THAT(render(report),
-                  HasSubstr("To say anything, at least 4 repeats on each side are needed."));
+      EXPECT_THAT(render(report), HasSubstr("At least 4 repeats on each side are needed."));
     }
 }
 
@@ -157,7 +157,7 @@ TEST(Compare, OneRunThatNeverComesBackIsNoPass) {
   const ComparisonReport report = compare(sides);
   EXPECT_EQ(report.outcome, CompareOutcome::unknown);
   EXPECT_THAT(report.scenarios[0].reasons,
-              Contains(HasSubstr("without end in 1 of 14 runs, in the base in 0 of 14")));
+              Contains(HasSubstr("not recovered in 1 of 14 runs (base: 0 of 14)")));
   // As often as before is no worse.
   never_back(sides.base[7]);
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);

@@ -76,7 +76,7 @@ TEST_F(MeasuredCosts, AreSaidOfEachKindWithTheRunThatShowedThem) {
   add_run("hang", {{"rto", kOutage}, {"faults", {{{"fault", "node.freeze"}}}}});
   add_run("disk", {{"rto", kOutage}, {"faults", {{{"fault", "disk.error"}}}}});
   add_run("move", {{"rto", kOutage}, {"phases", {{{"until", "evicted"}, {"lower_ms", 290'000}}}}});
-  EXPECT_EQ(measured("drbd.unfenced"), "both copies were written apart");
+  EXPECT_EQ(measured("drbd.unfenced"), "the two copies diverged");
   EXPECT_EQ(measured("drbd.protocol"), "3 of 496 acknowledged blocks were lost");
   for (const char* rule : {"host.panic", "host.watchdog", "drbd.io-error"})
     EXPECT_THAT(measured(rule), HasSubstr("users were cut off for 5 min 12")) << rule;

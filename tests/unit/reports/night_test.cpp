@@ -144,7 +144,7 @@ TEST(Night, SaysWhatIsNewAndSinceWhen) {
   EXPECT_EQ(report.outcome, NightOutcome::violated);
   EXPECT_EQ(exit_code_for(report), ExitCode::violated);
   const std::string text = night_text(report, Language::english);
-  EXPECT_THAT(text, HasSubstr("b broke an expectation; until now it came out as expected."));
+  EXPECT_THAT(text, HasSubstr("b violated an expectation; it used to pass."));
   EXPECT_THAT(text, HasSubstr("drbd@prod: 8.4.11 became 8.4.12"));
 }
 
@@ -204,8 +204,8 @@ TEST(Night, SlowerIsBadNewsAndNoViolation) {
   EXPECT_EQ(event_of(report), NotifyConfig::Event::bad);
   EXPECT_THAT(bad_news(report), ElementsAre("a slower"));
   EXPECT_THAT(night_text(report, Language::english),
-              testing::AllOf(HasSubstr("5 more runs say that it has become slower"),
-                             HasSubstr("5 more runs say that it is as fast as before")));
+              testing::AllOf(HasSubstr("5 more runs confirm that it has become slower"),
+                             HasSubstr("5 more runs were as fast as before")));
 }
 
 TEST(Night, IsReadBackAsItWas) {

@@ -138,7 +138,7 @@ TEST_F(Nights, TwoVersionsAndTwoClustersAreNeverCountedTogether) {
   std::string mixed;
   for (const Text& line : mixed_runs(overview)) mixed += line.english() + "\n";
   EXPECT_THAT(mixed, AllOf(HasSubstr("2 clusters: homelab, spare"), HasSubstr("8.4.11 | 8.4.12"),
-                           HasSubstr("kill-prod: the runs are of 2")));
+                           HasSubstr("kill-prod: the runs used 2")));
   EXPECT_THAT(mixed_runs(read({root() / "delay-0", root() / "kill-prod-0"})), testing::IsEmpty());
 }
 
@@ -260,7 +260,7 @@ TEST(Overview, RedundancyThatWasNeverLostIsSaidToBe) {
     run.report.checks.push_back({"converged", Verdict::pass, "", {}});
   }
   overview = overview_of_runs(runs);
-  EXPECT_EQ(redundancy_cell(overview.scenarios.front()).text, "whole at the end");
+  EXPECT_EQ(redundancy_cell(overview.scenarios.front()).text, "complete at the end");
   runs[2].report.checks.back().verdict = Verdict::unknown;
   overview = overview_of_runs(runs);
   EXPECT_EQ(redundancy_cell(overview.scenarios.front()).text, "not seen");

@@ -242,10 +242,10 @@ TEST(Recovery, AnotherRateOfAClockIsToldOnce) {
       ASSERT_EQ(clock.rates.size(), 1U);
       EXPECT_LE(clock.rates[0].lower_ppm, 1'900'000);
       EXPECT_GE(clock.rates[0].upper_ppm, 1'900'000);
-      EXPECT_THAT(
-          clock_text(clock).english(),
-          testing::ContainsRegex("; ran 2.[89][0-9]* ± 0.[0-9]+ times as fast as ours from [0-9.]+ "
-                                 "s to [0-9.]+ s$"));
+      EXPECT_THAT(clock_text(clock).english(),
+                  testing::ContainsRegex(
+                      "; ran 2.[89][0-9]* ± 0.[0-9]+ times as fast as the local clock from [0-9.]+ "
+                      "s to [0-9.]+ s$"));
       told = true;
     }
   EXPECT_TRUE(told);

@@ -84,7 +84,7 @@ TEST(Rates, EveryReportSaysHowOftenTheServiceWasAskedAndWhy) {
        {render(report, {Format::markdown}),
         render(report, {.format = Format::html, .history = &run.history})})
     EXPECT_THAT(text, HasSubstr("webdav.write 1.2 Hz instead of 5 Hz, http.get 2 Hz (fixed by the "
-                                "scenario); the service carries no more: http.get took 2.0 s"));
+                                "scenario); the service cannot handle more: http.get took 2.0 s"));
   EXPECT_THAT(render(report), HasSubstr("1.2 Hz instead of 5 Hz"));
   EXPECT_THAT(render(report, {Format::markdown, Language::german}), HasSubstr("1,2 Hz statt 5 Hz"));
 }

@@ -189,7 +189,7 @@ TEST_F(SuiteFolders, AServiceThatNeverOrAlwaysBreaksIsSaidAndIsNotZero) {
   parsed = nlohmann::json::parse(render_json(report));
   EXPECT_TRUE(parsed["threshold"]["last_held"].is_null());
   EXPECT_EQ(exit_code_for(report), ExitCode::violated);
-  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("broke already at 0%"));
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("broke even at 0%"));
 }
 
 TEST_F(SuiteFolders, AFlappingServiceIsNoisy) {
@@ -212,7 +212,7 @@ TEST_F(SuiteFolders, BrokenIsAlsoWhatGoesBeyondTheLimitsOfTheThreshold) {
   limits.error_rate_percent = 5;
   const Trial rate = judge_trial(run->report, run->history, &limits);
   EXPECT_EQ(rate.outcome, TrialOutcome::broke);
-  EXPECT_THAT(rate.why, HasSubstr("answers were bad; more than 5 % is broken"));
+  EXPECT_THAT(rate.why, HasSubstr("answers were bad; limit 5 %"));
   limits.error_rate_percent.reset();
   limits.latency = std::chrono::milliseconds(1);
   EXPECT_THAT(judge_trial(run->report, run->history, &limits).why, HasSubstr("p99"));
@@ -267,7 +267,7 @@ TEST_F(SuiteFolders, ASearchWhoseScenarioWasChangedIsNoSearch) {
   const SuiteReport other = load();
   EXPECT_EQ(other.threshold->result.end, SearchEnd::open);
   EXPECT_FALSE(other.threshold->result.held);
-  EXPECT_THAT(other.runs[0].why, HasSubstr("another scenario"));
+  EXPECT_THAT(other.runs[0].why, HasSubstr("its scenario differs"));
   // Other levels: what broke between them would be gone.
   changed = scenario_;
   changed.threshold->resolution = "3%";
@@ -294,7 +294,7 @@ TEST_F(SuiteFolders, ATrialOfAnotherLevelIsNoTrialOfThisOne) {
   const SuiteReport report = load();
   for (const std::size_t i : {1U, 2U}) {
     EXPECT_EQ(report.runs[i].outcome, TrialOutcome::unclear);
-    EXPECT_THAT(report.runs[i].why, HasSubstr("another scenario"));
+    EXPECT_THAT(report.runs[i].why, HasSubstr("its scenario differs"));
   }
   EXPECT_EQ(report.runs[0].outcome, TrialOutcome::held);
 }

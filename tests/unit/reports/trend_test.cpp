@@ -146,7 +146,7 @@ TEST(Trend, SlowerAnswersAreFollowedLikeOutages) {
   EXPECT_EQ(row.latency_shifts[0].since_utc, utc_of(25));
   EXPECT_TRUE(row.is_slower());
   EXPECT_THAT(render(slower, {Format::markdown}),
-              testing::AllOf(HasSubstr("users wait longer for an answer during the fault since"),
+              testing::AllOf(HasSubstr("answers during the fault have been slower since"),
                              HasSubstr("(before: 20 ms)")));
   EXPECT_FALSE(trend_with(80).scenarios.at(0).is_slower()) << "nobody notices 20 ms";
 }
