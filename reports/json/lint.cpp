@@ -1,4 +1,4 @@
-// lint: the findings of `check` as JSON; docs/reference/check.md says what stands where.
+// lint: the findings of `check` as JSON; docs/reference/json.md says what stands where.
 
 #include "harness/lint/lint.h"
 

@@ -18,14 +18,14 @@ constexpr ParamSpec kCount{"count",
                            "how many of them, the first by name; 0: all",
                            between("0", "1000")};
 constexpr ParamSpec kAnywhere{"anywhere", Kind::boolean, "false", false,
-                              "also pods that run on other nodes than the one aimed at"};
+                              "include pods on other nodes"};
 
 constexpr std::array kPodsParams{kNamespace, kSelector, kCount, kAnywhere, kControl};
 
 // What FaultType says of each of them.
 constexpr std::string_view kPodsNeed =
-    "kubectl (or K3s) with root's key on a control node; as many Ready pods, each with a "
-    "controller that makes a new one";
+    "kubectl (or K3s) with root's kubeconfig on a control node; enough Ready pods, each with a "
+    "controller that replaces it";
 constexpr std::string_view kPodsConfirmedBy =
     "their UIDs are gone from the API, and the kubelets of their nodes do not run them any more";
 constexpr std::string_view kPodsUndoneBy =
@@ -113,10 +113,9 @@ std::vector<FaultType> pod_faults() {
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 
       {.name = "k8s.pod-pause",
-       .summary = "freeze pods of a node: they keep their connections and do not answer",
+       .summary = "freeze a node's pods: they keep their connections and do not answer",
        .params = {kNamespace, kSelector},
-       .precondition =
-           "control groups version 2, kubectl (or K3s) and the kubelet's key on the node",
+       .precondition = "cgroup v2, kubectl (or K3s) and the kubelet's key on the node",
        .confirmed_by = "the kernel says frozen, and the containers use no CPU for a second",
        .undone_by = "the containers that still exist are thawed; proven by the kernel's state",
        .plan = plan_pod_pause,

@@ -166,7 +166,7 @@ std::vector<FaultType> node_faults() {
                    "reboots at once, nothing is written to the disks)",
                    one_of("panic reset")}},
        .precondition = "root on the node; a power control for mode: panic",
-       .confirmed_by = "the node stopped answering or has another boot id",
+       .confirmed_by = "the node stopped answering or has a new boot id",
        .undone_by =
            "power-cycled when it does not come back by itself; proven by SSH with a new boot id",
        .plan = plan_crash,
@@ -188,10 +188,10 @@ std::vector<FaultType> node_faults() {
        .traits = {FaultTrait::node_hangs}},
 
       {.name = "node.power-cycle",
-       .summary = "cut a node's power and give it back after a moment",
+       .summary = "cut a node's power and restore it after a moment",
        .params = {{"off_for", Kind::duration, "2s", false, "how long the node is without power"}},
        .precondition = "the node has a power control",
-       .confirmed_by = "the node stopped answering or has another boot id",
+       .confirmed_by = "the node stopped answering or has a new boot id",
        .undone_by =
            "power on if it is off; proven by SSH with a new boot id and a finished start-up",
        .plan = plan_power_cycle,
@@ -217,8 +217,8 @@ std::vector<FaultType> node_faults() {
        .summary = "reboot a node from inside",
        .params = {{"force", Kind::boolean, "false", false,
                    "at once: nothing is stopped, files are flushed"}},
-       .precondition = "root on the node; it starts again without anybody's help",
-       .confirmed_by = "the node stopped answering or has another boot id",
+       .precondition = "root on the node; it must boot unattended",
+       .confirmed_by = "the node stopped answering or has a new boot id",
        .undone_by =
            "it returns by itself; power-cycled when it does not; proven by SSH with a new boot id",
        .plan = plan_reboot,

@@ -48,8 +48,9 @@ Text check_text(Verdict verdict);  // "pass", "fail", "unknown"
 
 struct RtoResult {
   // Outage of the deciding probe, from the fault's effect until lastingly good.
-  std::string probe;               // source name that decided
-  std::optional<double> lower_ms;  // last bad sample's start .. bounds, see docs/explanation/rto.md
+  std::string probe;  // source name that decided
+  std::optional<double>
+      lower_ms;  // last bad sample's start .. bounds, see docs/explanation/measurement.md
   std::optional<double> upper_ms;
   double probe_period_ms = 0;
   // From the fault's effect; upper 0: it was never lost.
