@@ -5,8 +5,8 @@
 #include <mutex>
 #include <thread>
 
+#include "harness/core/parallel.h"
 #include "harness/process/process.h"
-#include "lab/at_once.h"
 
 namespace ernstfall {
 

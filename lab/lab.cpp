@@ -7,8 +7,8 @@
 #include <algorithm>
 #include <thread>
 
+#include "harness/core/parallel.h"
 #include "harness/process/process.h"
-#include "lab/at_once.h"
 #include "lab/bmc.h"
 #include "lab/drbd_modules.h"
 #include "lab/guest.h"

@@ -51,15 +51,15 @@ void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
     };
     faults.push_back({{"fault", fault.fault},
                       {"node", fault.node},
-                      {"intended", fault.intended},
+                      {"intended", fault.intended.english()},
                       {"applied", fault.applied_at.has_value()},
                       {"confirmed", fault.held()},
-                      {"confirmed_by", fault.confirmed_by},
+                      {"confirmed_by", fault.confirmed_by.english()},
                       {"undone", fault.undone_at.has_value()},
-                      {"undone_by", fault.undone_by},
+                      {"undone_by", fault.undone_by.english()},
                       {"applied_after_ms", ms(fault.applied_at)},
                       {"confirmed_after_ms", ms(fault.confirmed_at)},
-                      {"problem", fault.problem}});
+                      {"problem", fault.problem.english()}});
   }
   Json skews = Json::array();
   for (const StartSkew& skew : start_skews(outcome.facts))
@@ -70,7 +70,7 @@ void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
                      {"by_nodes_clocks", skew.by_nodes}});
   const Json all{{"schema_version", 1},
                  {"run", folder.string()},
-                 {"aborted", outcome.facts.aborted.value_or("")},
+                 {"aborted", outcome.facts.aborted.value_or("").english()},
                  {"faults", faults},
                  {"start_skew", skews},
                  {"residue", outcome.residue}};
@@ -81,8 +81,10 @@ void print_lines(const Outcome& outcome) {
   for (const FaultFacts& fault : outcome.facts.faults) {
     fmt::print("{} on {}\n", fault.fault, fault.node);
     fmt::print("  applied    {}\n", fault.applied_at ? "yes" : "no");
-    fmt::print("  confirmed  {}\n", fault.held() ? fault.confirmed_by : "no: " + fault.problem);
-    fmt::print("  undone     {}\n", fault.undone_at ? fault.undone_by : "no: " + fault.problem);
+    fmt::print("  confirmed  {}\n",
+               fault.held() ? fault.confirmed_by.english() : "no: " + fault.problem.english());
+    fmt::print("  undone     {}\n",
+               fault.undone_at ? fault.undone_by.english() : "no: " + fault.problem.english());
   }
   for (const StartSkew& skew : start_skews(outcome.facts))
     fmt::print("  start      {:.1f} ms ± {:.1f} ms apart\n", to_ms(skew.skew_ns),

@@ -34,8 +34,9 @@ std::string now_utc() {
 // Why a run could not start, in a night's terms. Preflight judges the cluster: what it
 // cannot reach, or finds unfit, is not tested, and neither is anything after it.
 NotRun why_not_begun(const Error& error) {
-  if (is_another_run(error)) return NotRun::busy;
   switch (error.code) {
+    case Errc::busy:
+      return NotRun::busy;
     case Errc::cancelled:
       return NotRun::stopped;
     case Errc::unreachable:
@@ -56,8 +57,7 @@ NotRun why_not_begun(const Error& error) {
   return NotRun::not_begun;
 }
 
-bool found_nothing_steady(const std::string& aborted) {
-  const Msg why = recorded(aborted).id;
+bool found_nothing_steady(Msg why) {
   return why == Msg::rec_not_steady || why == Msg::rec_nothing_touched;
 }
 
@@ -207,7 +207,7 @@ class NightInProgress {
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
       end(NotRun::left_dirty, {});
-    else if (found_nothing_steady(run->aborted)) {
+    else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
       // The service was not well: that is no result of the scenario.
       end(NotRun::unwell, run->aborted);
       not_run_ = {scenario.name, NotRun::unwell, {}};

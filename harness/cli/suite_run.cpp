@@ -32,6 +32,7 @@ bool ends_suite(const Error& error) {
     case Errc::internal:
       return true;
     case Errc::unreachable:
+    case Errc::busy:
     case Errc::timeout:
     case Errc::cancelled:
     case Errc::protocol:

@@ -9,6 +9,7 @@ ExitCode exit_code_for(const Error& error) {
     case Errc::refused:
       return ExitCode::usage;
     case Errc::unreachable:
+    case Errc::busy:
     case Errc::timeout:
     case Errc::auth:
     case Errc::host_key:

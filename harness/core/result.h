@@ -23,6 +23,7 @@ enum class Errc {
   corrupt,      // stored data failed its checks
   protocol,     // the other side spoke something we do not understand
   refused,      // a guard or precondition says no
+  busy,         // another run is in progress on the cluster
   unsupported,  // this node, version or backend cannot do it
   internal,     // a bug of ours, or a third-party exception
 };

@@ -39,14 +39,13 @@ std::string say(Language language, Msg id, Names&&... names) {
 // "5 min 41.2 s ± 0.1 s", "at least 2 min 10.0 s, not recovered", "not at all", "unknown"
 std::string outage_in(Language language, const OutageValue& outage);
 
-// A sentence as a run writes it into its history: in English, for whoever reads the files. All of
-// them stand in recorded.inc.
+// A sentence of recorded.inc in English, for a suite's log.
 template <typename... Names>
 std::string written(Msg id, Names&&... names) {
   return say(Language::english, id, std::forward<Names>(names)...);
 }
-// The sentence that the run wrote, which can be said in every language; what is none of ours is
-// quoted as it is.
+// The message that a stored English sentence stands for; anything else is quoted as it is. Only for old
+// runs, and to translate what is merely shown.
 Text recorded(const std::string& english);
 
 }  // namespace ernstfall

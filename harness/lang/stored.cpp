@@ -79,7 +79,8 @@ Text message_of(const Error& error) {
 
 Text diagnostic(const std::string& english) {
   const Text known = recorded(english);
-  return known.id == Msg::rec_no_answer_in ? known : Text(english);
+  const bool timeout = known.id == Msg::rec_no_answer_in || known.id == Msg::rec_no_node_in_time;
+  return timeout ? known : Text(english);
 }
 
 }  // namespace ernstfall

@@ -1,5 +1,5 @@
 // stored: how a run records a sentence: as an id and values, next to the English for people who read
-// the file. The ids are those of recorded.inc.
+// the file. The ids are those of recorded.inc, name_only and two_clauses.
 //
 //   "why": "reset prod from inside", "why_message": {"id": "rec_reset", "values": ["prod"]}
 #pragma once

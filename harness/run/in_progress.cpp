@@ -37,11 +37,10 @@ Status check_nobody_runs(const Cluster& cluster) {
   if (lock) return {};
   const std::vector<std::string> note = split(read_file(path, kMaxNoteBytes).value_or(""), '\n');
   // One that has just begun has not said yet which it is.
-  if (note.size() < 2)
-    return fail(Errc::unreachable, "{} on cluster {}", kAnotherRun, cluster.name);
+  if (note.size() < 2) return fail(Errc::busy, "{} on cluster {}", kAnotherRun, cluster.name);
   const std::filesystem::path folder = note[1];
   const std::string run = folder.filename().string();
-  return fail(Errc::unreachable,
+  return fail(Errc::busy,
               "{} on cluster {}: {}{}; watch it: tail -f {}; end it, and have its fault undone: "
               "kill -INT {}",
               kAnotherRun, cluster.name, run, since(run),
@@ -49,17 +48,12 @@ Status check_nobody_runs(const Cluster& cluster) {
 }
 
 Error run_from_elsewhere(const std::string& cluster, const std::string& owner) {
-  return Error{Errc::unreachable,
+  return Error{Errc::busy,
                fmt::format("{} on cluster {}: {}{}; Ctrl-C there ends it, and undoes its fault. If "
                            "it was killed, the nodes forget it within two minutes; then: ernstfall "
                            "heal",
                            kAnotherRun, cluster, owner, since(owner)),
                {}};
-}
-
-bool is_another_run(const Error& error) {
-  return error.what.starts_with(kAnotherRun) ||
-         (error.code == Errc::refused && error.what.starts_with("lock of the cluster"));
 }
 
 }  // namespace ernstfall

@@ -9,12 +9,11 @@
 
 namespace ernstfall {
 
-// What its errors begin with; is_another_run() knows them by it.
 inline constexpr std::string_view kAnotherRun = "another run is in progress";
 
 // In the lock that keeps this machine's harnesses apart: which run has it.
 Status note_run(const FileLock& cluster_lock, const std::filesystem::path& run_folder);
-// Errc::unreachable: another harness of this machine and user is at work on the cluster. Says which
+// Errc::busy: another harness of this machine and user is at work on the cluster. Says which
 // run, since when, and how it is watched and ended.
 Status check_nobody_runs(const Cluster& cluster);
 // The same of a run from elsewhere, which the nodes know: `owner` as lock_owner() made it.

@@ -43,10 +43,8 @@ struct RunOutcome {
   bool interrupted = false;      // by the user; everything is undone
 };
 
-// Whether a run could not begin because another one is in progress, from here or another machine.
-bool is_another_run(const Error& error);
-
 // An Error means that nothing was touched (preflight refused, no run folder ...).
+// Errc::busy: another run is in progress, from this machine or another.
 Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario,
                                 const RunOptions& options, Progress& progress,
                                 const std::stop_token& stop);

@@ -20,8 +20,9 @@ Status lock_nodes(RunContext& run, bool restarts) {
   const std::string owner = lock_owner(run.id());
   ERNSTFALL_CHECK(run.journal->record("lock-planned", {{"owner", owner}, {"reboots", restarts}}));
   run.nodes_lock.emplace(run.nodes, owner);
-  ERNSTFALL_CHECK(run.nodes_lock->acquire(run.stop));
-  if (!restarts) return {};
+  Status locked = run.nodes_lock->acquire(run.stop);
+  if (!locked && locked.error().code == Errc::refused) locked.error().code = Errc::busy;
+  if (!locked || !restarts) return locked;
   run.reboot_lock.emplace(run.nodes, owner);
   const Status held = run.reboot_lock->acquire(run.stop);
   if (held) return {};
@@ -76,7 +77,7 @@ Status open_run(RunContext& run) {
   ERNSTFALL_TRY(run.cluster_lock, FileLock::try_lock(lock_path));
   if (!run.cluster_lock) {
     ERNSTFALL_CHECK(check_nobody_runs(run.cluster));
-    return fail(Errc::unreachable, "{} on cluster {}", kAnotherRun, run.cluster.name);
+    return fail(Errc::busy, "{} on cluster {}", kAnotherRun, run.cluster.name);
   }
   ERNSTFALL_TRY(run.folder, create_run_folder(run.options.runs_root, run.cluster, run.scenario,
                                               run.options.seed, run.clock));

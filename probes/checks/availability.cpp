@@ -140,8 +140,7 @@ CheckResult judge(const CheckContext& context) {
     result.message = Msg::av_no_probe;
   } else if (facts.baseline_ok && !*facts.baseline_ok) {
     result.verdict = merge(result.verdict, Verdict::unknown);
-    result.message = {Msg::av_no_baseline,
-                      {inner(recorded(facts.baseline_why)), inner(result.message)}};
+    result.message = {Msg::av_no_baseline, {inner(facts.baseline_why), inner(result.message)}};
   }
   return result;
 }

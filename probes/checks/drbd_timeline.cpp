@@ -164,7 +164,7 @@ std::vector<RoleSegment> off_segments(const DrbdNodeTimeline& node, const RunFac
                           until,
                           Knowledge::off,
                           "",
-                          {Msg::sp_confirmed, {fault.fault, inner(recorded(fault.confirmed_by))}}});
+                          {Msg::sp_confirmed, {fault.fault, inner(fault.confirmed_by)}}});
   }
   return segments;
 }

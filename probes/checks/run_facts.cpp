@@ -6,6 +6,7 @@
 #include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
 #include "probes/checks/node_time.h"
 
 namespace ernstfall {
@@ -50,7 +51,7 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
   FaultFacts& fault = fault_of(facts, json);
   if (event.kind == kinds::kFaultIntended) {
     fault.intended_at = event.at;
-    fault.intended = json_text_at(json, {"intended"});
+    fault.intended = message_at(json, "intended");
   } else if (event.kind == kinds::kFaultApplied) {
     fault.applied_at = event.at;
     fault.begun_from = json_integer_at(json, {"begun_from_ns"});
@@ -59,23 +60,23 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
     fault.begun_node_ns = json_integer_at(json, {"begun_node_ns"});
   } else if (event.kind == kinds::kFaultSkipped) {
     fault.skipped = true;
-    fault.problem = json_text_at(json, {"why"});
+    fault.problem = message_at(json, "why");
   } else if (event.kind == kinds::kFaultConfirmed) {
     fault.confirmed_at = event.at;
     fault.effect_from = json_integer_at(json, {"effect_from_ns"}).value_or(event.at);
-    fault.confirmed_by = json_text_at(json, {"by"});
+    fault.confirmed_by = message_at(json, "by");
   } else if (event.kind == kinds::kFaultNotConfirmed) {
     fault.not_confirmed = true;
-    fault.problem = json_text_at(json, {"why"});
+    fault.problem = message_at(json, "why");
   } else if (event.kind == kinds::kFaultUndoBegin) {
     if (!fault.undo_begin_at) fault.undo_begin_at = event.at;
   } else if (event.kind == kinds::kFaultUndone) {
     fault.undone_at = event.at;
-    fault.undone_by = json_text_at(json, {"by"});
+    fault.undone_by = message_at(json, "by");
     fault.dirty = false;  // a later proof beats an earlier doubt
   } else if (event.kind == kinds::kFaultDirty) {
     fault.dirty = true;
-    fault.problem = json_text_at(json, {"why"});
+    fault.problem = message_at(json, "why");
   }
   return true;
 }
@@ -140,7 +141,7 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     facts.phases.push_back({json_text_at(json, {"phase"}), event.at});
   } else if (event.kind == kinds::kBaseline) {
     facts.baseline_ok = json_at(json, {"ok"}) == true;
-    facts.baseline_why = json_text_at(json, {"why"});
+    facts.baseline_why = message_at(json, "why");
     facts.baseline_since = json_integer_at(json, {"since_ns"});
     facts.baseline_until = event.at;
   } else if (event.kind == kinds::kRates) {
@@ -151,7 +152,7 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     if (json_text_at(json, {"section"}) == kinds::kRefusedWrites)
       facts.refusing_volumes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"is"})});
   } else if (event.kind == kinds::kAborted) {
-    facts.aborted = json_text_at(json, {"why"});
+    facts.aborted = message_at(json, "why");
   } else if (event.kind == kinds::kWatchEnded) {
     facts.watched_until = event.at;
   } else if (event.kind == kinds::kPowerSeen) {

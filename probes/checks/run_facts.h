@@ -10,6 +10,7 @@
 #include "harness/history/fault_traits.h"
 #include "harness/history/history.h"
 #include "harness/history/node_fate.h"
+#include "harness/lang/text.h"
 
 namespace ernstfall {
 
@@ -31,13 +32,13 @@ struct FaultFacts {
   std::optional<TimeNs> begun_until;
   bool begun_by_node = false;  // by the node's clock; else between our command and its return
   std::optional<std::int64_t> begun_node_ns;  // what its clock said then, since 1970
-  std::string intended;                       // in words
-  std::string confirmed_by;
-  std::string undone_by;
+  Text intended;
+  Text confirmed_by;
+  Text undone_by;
   bool not_confirmed = false;
   bool skipped = false;  // never made; `problem` says why
   bool dirty = false;
-  std::string problem;
+  Text problem;
 
   // Seen to take effect, and not found ended before its time.
   bool held() const { return confirmed_at.has_value() && !not_confirmed; }
@@ -130,9 +131,9 @@ struct RunFacts {
   std::optional<bool> baseline_ok;
   std::optional<TimeNs> baseline_since;  // of the last one; not known of older runs
   std::optional<TimeNs> baseline_until;
-  std::string baseline_why;
+  Text baseline_why;
   std::optional<TimeNs> redundancy_at;
-  std::optional<std::string> aborted;
+  std::optional<Text> aborted;
   std::vector<AlarmFact> alarms;  // the last one says until when they were watched
   // The stop condition "metric" had no value: so often, and why the last time.
   int metric_unknown = 0;

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "probes/checks/check.h"
 #include "probes/checks/drbd_timeline.h"
 #include "probes/checks/split_brain.h"
@@ -150,7 +151,7 @@ void judge_blind(const CheckContext& context, const RunFacts& facts, const DrbdT
       Text why(Msg::sp_nothing_known);
       for (const auto& [since, text] : node.stalls)
         if (since <= segment.end && since >= segment.begin - kNsPerSecond)
-          why = {Msg::sp_deaf, {inner(recorded(text))}};
+          why = {Msg::sp_deaf, {inner(diagnostic(text))}};
       result.evidence.push_back({segment.begin, node.source, why});
     }
 }

@@ -13,15 +13,15 @@ ReportJson at_ms(const std::optional<TimeNs>& at) {
 ReportJson fault_json(const FaultResult& fault) {
   return {{"fault", fault.fault},
           {"node", fault.node},
-          {"intended", fault.intended},
+          {"intended", fault.intended.english()},
           {"applied_at", at_ms(fault.applied_at)},
           {"confirmed_at", at_ms(fault.confirmed_at)},
           {"effect_at", at_ms(fault.effect_at)},
           {"undone_at", at_ms(fault.undone_at)},
-          {"confirmed_by", fault.confirmed_by},
+          {"confirmed_by", fault.confirmed_by.english()},
           {"outcome", fault_outcome_name(fault.outcome)},
           {"dirty", fault.dirty},
-          {"problem", fault.problem}};
+          {"problem", fault.problem.english()}};
 }
 
 ReportJson past_ingress_json(const std::optional<PastIngress>& answers) {
@@ -310,7 +310,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   root["sibling"] = report.sibling ? sibling_json(*report.sibling) : ReportJson();
   root["not_measured"] = report.not_measured;
   root["history_truncated"] = report.history_truncated;
-  root["aborted"] = report.aborted;
+  root["aborted"] = report.aborted.english();
   if (report.accepted) root["accepted"] = acceptance_json(report.accepted);
   if (report.twin)
     root["twin"] = {{"of", report.twin->name},

@@ -172,7 +172,7 @@ Section explanation(const RunReport& report, const View& view) {
         Weight::alarm});
   if (!report.aborted.empty())
     section.parts.emplace_back(
-        Paragraph{{Msg::alarm_early, {inner(recorded(report.aborted))}}, Weight::alarm});
+        Paragraph{{Msg::alarm_early, {inner(report.aborted)}}, Weight::alarm});
   if (report.rates && (report.rates->lowered() || !report.rates->known))
     section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
   section.parts.emplace_back(
@@ -271,7 +271,7 @@ Section faults(const RunReport& report) {
     for (const FaultResult& fault : report.faults)
       table.rows.push_back({fault.effect_at ? seconds_text(*fault.effect_at) : Text(), fault.fault,
                             fault.node, held_text(fault.outcome),
-                            recorded(fault.problem.empty() ? fault.confirmed_by : fault.problem)});
+                            fault.problem.empty() ? fault.confirmed_by : fault.problem});
   return {Msg::h_faults, {std::move(table)}};
 }
 
@@ -349,12 +349,12 @@ Section about(const RunReport& report) {
     for (const FaultResult& fault : report.faults) {
       facts.facts.emplace_back(
           Msg::col_fault, fault.intended.empty() ? Text(Msg::proof_fault, {fault.fault, fault.node})
-                                                 : recorded(fault.intended));
-      const Text problem = recorded(fault.problem);
+                                                 : fault.intended);
+      const Text problem = fault.problem;
       facts.facts.emplace_back(Msg::fact_effect, fault.outcome == FaultOutcome::skipped
                                                      ? Text(Msg::fact_skipped, {inner(problem)})
                                                  : fault.confirmed_at
-                                                     ? recorded(fault.confirmed_by)
+                                                     ? fault.confirmed_by
                                                      : Text(Msg::fact_no, {inner(problem)}));
     }
   for (const StartSkew& skew : report.start_skews)

@@ -12,6 +12,7 @@
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
 
 namespace ernstfall {
@@ -89,7 +90,7 @@ Text skew_text(const StartSkew& skew) {
 Text alarm_text(const AlarmResult& alarm) {
   if (alarm.after_ms)
     return {Msg::after_time, {OutageValue{alarm.after_ms->lower, alarm.after_ms->upper, true}}};
-  if (!alarm.problem.empty()) return {Msg::alarm_unknown, {inner(recorded(alarm.problem))}};
+  if (!alarm.problem.empty()) return {Msg::alarm_unknown, {inner(diagnostic(alarm.problem))}};
   return {Msg::alarm_none, {DurationValue{alarm.watched_ms}}};
 }
 
@@ -198,7 +199,7 @@ Text rates_text(const RunReport& report) {
   const auto& limit = report.rates->limit;
   if (!limit || !report.rates->lowered()) return all;
   if (!limit->late)
-    return {Msg::rates_failing, {inner(all), limit->source, inner(recorded(limit->said))}};
+    return {Msg::rates_failing, {inner(all), limit->source, inner(diagnostic(limit->said))}};
   return {Msg::rates_late,
           {inner(all), limit->source, duration_value(Nanos(limit->took_ns)),
            duration_value(Nanos(limit->alone_ns))}};

@@ -41,7 +41,7 @@ Text why_inconclusive(const RunReport& report) {
       Text what(Msg::lo_fault, {fault.fault, fault.node, inner(held_text(fault.outcome))});
       if (!fault.problem.empty()) {
         what.id = Msg::lo_fault_because;
-        what.values.push_back(inner(recorded(fault.problem)));
+        what.values.push_back(inner(fault.problem));
       }
       return what;
     }
@@ -53,8 +53,7 @@ Text why_inconclusive(const RunReport& report) {
 Text why_dirty(const RunReport& report) {
   if (!report.journal_problem.empty()) return report.journal_problem;
   for (const FaultResult& fault : report.faults)
-    if (fault.dirty)
-      return {Msg::proof_fault_by, {fault.fault, fault.node, inner(recorded(fault.problem))}};
+    if (fault.dirty) return {Msg::proof_fault_by, {fault.fault, fault.node, inner(fault.problem)}};
   return {};
 }
 
@@ -115,8 +114,8 @@ std::optional<LeftOutRun> left_out(const StoredRun& run) {
   // A run that the user stopped says nothing about the cluster.
   if (!report.aborted.empty())
     return LeftOutRun{report.run_id,
-                      {Msg::lo_ended_early, {inner(recorded(report.aborted))}},
-                      begun && recorded(report.aborted).id != Msg::rec_stopped_by_user};
+                      {Msg::lo_ended_early, {inner(report.aborted)}},
+                      begun && report.aborted.id != Msg::rec_stopped_by_user};
   if (report.history_truncated) return LeftOutRun{report.run_id, Msg::lo_cut, begun};
   if (report.verdict == RunVerdict::inconclusive)
     return LeftOutRun{

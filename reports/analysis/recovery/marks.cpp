@@ -4,6 +4,7 @@
 
 #include "harness/cluster/node_names.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
 #include "reports/analysis/recovery/timeline.h"
@@ -50,13 +51,13 @@ void add_faults(const RunFacts& facts, Lanes& lanes) {
     else if (fault.applied_at)
       lanes.add(*fault.applied_at, kFaultLane, {Msg::mark_applied, where}, Severity::bad);
     if (fault.confirmed_at)
-      lanes.add(*fault.confirmed_at, kFaultLane,
-                {Msg::mark_confirmed, {inner(recorded(fault.confirmed_by))}}, Severity::info);
+      lanes.add(*fault.confirmed_at, kFaultLane, {Msg::mark_confirmed, {inner(fault.confirmed_by)}},
+                Severity::info);
     if (fault.undo_begin_at)
       lanes.add(*fault.undo_begin_at, kFaultLane, Msg::mark_undo_begins, Severity::info);
     if (fault.undone_at)
-      lanes.add(*fault.undone_at, kFaultLane,
-                {Msg::mark_undone, {inner(recorded(fault.undone_by))}}, Severity::good);
+      lanes.add(*fault.undone_at, kFaultLane, {Msg::mark_undone, {inner(fault.undone_by)}},
+                Severity::good);
   }
   for (const OperatorFacts& step : facts.operator_steps) {
     const Text name(Msg::proof_fault, {step.step, step.node});
@@ -64,7 +65,7 @@ void add_faults(const RunFacts& facts, Lanes& lanes) {
               step.restore ? Text(Msg::mark_restore, {inner(name)}) : name, Severity::info);
     if (step.end && step.failed)
       lanes.add(*step.end, kOperatorLane,
-                {Msg::mark_failed, {inner(name), inner(recorded(step.detail))}}, Severity::bad);
+                {Msg::mark_failed, {inner(name), inner(diagnostic(step.detail))}}, Severity::bad);
   }
   if (facts.redundancy_at)
     lanes.add(*facts.redundancy_at, kRunLane, Msg::mark_redundant, Severity::good);
@@ -124,7 +125,7 @@ void add_drbd(const DrbdNodeTimeline& node, const std::vector<std::string>& memb
     before = state;
   }
   for (const auto& [since, why] : node.stalls)
-    lanes.add(since, lane, {Msg::mark_deaf, {inner(recorded(why))}}, Severity::warn);
+    lanes.add(since, lane, {Msg::mark_deaf, {inner(diagnostic(why))}}, Severity::warn);
 }
 
 // In order of asking: a question that ran into its timeout ends after later ones were answered.

@@ -72,8 +72,7 @@ std::optional<Milestone> effect_of(const RunFacts& facts) {
     if (from != at) continue;
     milestone.proof = {Msg::proof_fault, {fault.fault, fault.node}};
     if (!fault.confirmed_by.empty())
-      milestone.proof = {Msg::proof_fault_by,
-                         {fault.fault, fault.node, inner(recorded(fault.confirmed_by))}};
+      milestone.proof = {Msg::proof_fault_by, {fault.fault, fault.node, inner(fault.confirmed_by)}};
     // Without a word of the node it began before our command came back.
     if (const auto until = fault.begun_until ? fault.begun_until : fault.applied_at)
       milestone.upper = std::max(*at, *until);

@@ -3,6 +3,7 @@
 
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/analysis/recovery/timeline.h"
 #include "reports/analysis/run/classify.h"
@@ -223,13 +224,13 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
       return {check.name == kSinglePod.name ? Msg::why_two_pods : Msg::why_apart,
               {inner(check.message)}};
   if (facts.baseline_ok && !*facts.baseline_ok)
-    return {Msg::why_not_well, {inner(recorded(facts.baseline_why))}};
+    return {Msg::why_not_well, {inner(facts.baseline_why)}};
   if (facts.faults.empty()) return Msg::why_no_fault;
   if (report.soak) return sentences(soak_story(report), open_questions(report));
   if (!facts.all_confirmed())
     return report.faults.front().problem.empty()
                ? Text(Msg::why_not_seen)
-               : Text(Msg::why_not_seen_because, {inner(recorded(report.faults.front().problem))});
+               : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
   Text text = recovery_story(report, facts, cluster);
   if (report.rpo.lost > 0)
     for (const CheckResult& check : report.checks)
@@ -393,10 +394,10 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
     list.push_back(Msg::limit_changed);
   if (facts.metric_unknown > 0)
     list.push_back(facts.metric_unknown == 1
-                       ? Text(Msg::limit_metric_once, {inner(recorded(facts.metric_unknown_why))})
+                       ? Text(Msg::limit_metric_once, {inner(diagnostic(facts.metric_unknown_why))})
                        : Text(Msg::limit_metric,
                               {plain_number(static_cast<std::uint64_t>(facts.metric_unknown)),
-                               inner(recorded(facts.metric_unknown_why))}));
+                               inner(diagnostic(facts.metric_unknown_why))}));
   if (scenario.soak) list.push_back(Msg::limit_soak);
 }
 

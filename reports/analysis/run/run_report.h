@@ -111,16 +111,16 @@ struct FaultResult {
   std::string node;
   NodeFate node_fate = NodeFate::stays;
   FaultTraits traits;
-  std::string intended;  // in words
+  Text intended;
   std::optional<TimeNs> applied_at;
   std::optional<TimeNs> confirmed_at;
   std::optional<TimeNs> effect_at;  // earliest moment of effect: RTO counts from here
   std::optional<TimeNs> undo_begin_at;
   std::optional<TimeNs> undone_at;
-  std::string confirmed_by;
+  Text confirmed_by;
   FaultOutcome outcome = FaultOutcome::not_seen;
   bool dirty = false;
-  std::string problem;
+  Text problem;
 };
 
 // A line of the timeline.
@@ -336,7 +336,7 @@ struct RunReport {
   bool history_truncated = false;
   StorageTrouble storage;
   Text journal_problem;  // what is still owed to a node; empty when nothing is
-  std::string aborted;   // why the run ended early; empty when it did not
+  Text aborted;          // why the run ended early; empty when it did not
 };
 
 struct AssembleInput {

@@ -92,7 +92,7 @@ AnswersDuringFault answers_during_fault(const RunReport& report, const History& 
 Trial judge_trial(const RunReport& report, const History& history, const Threshold* threshold) {
   Trial trial;
   trial.answers = answers_during_fault(report, history);
-  const bool by_user = recorded(report.aborted).id == Msg::rec_stopped_by_user;
+  const bool by_user = report.aborted.id == Msg::rec_stopped_by_user;
   if (report.verdict == RunVerdict::violated && !by_user && !report.history_truncated) {
     trial.outcome = TrialOutcome::broke;
     trial.why = why_violated(report);

@@ -30,7 +30,7 @@ TEST(Compare, IsTheGoldenPage) {
   Sides sides = ten_each({}, slow, 7);
   for (StoredRun& run : sides.candidate) run.environment["version: drbd@prod"] = "9.2.12";
   for (StoredRun& run : sides.base) run.environment["version: drbd@prod"] = "9.2.10";
-  sides.candidate[3].report.aborted = "stopped by the user";
+  sides.candidate[3].report.aborted = Msg::rec_stopped_by_user;
   ComparisonReport report = compare(sides);
   report.base = "runs/before";
   report.candidate = "runs/after";
@@ -83,7 +83,7 @@ TEST(CompareLanguage, EveryReportOfAComparisonCanBeSaidInGerman) {
   std::mt19937_64 random(3);
   std::vector<StoredRun> base = mocks::recovery_runs({}, random, 6);
   std::vector<StoredRun> candidate = mocks::recovery_runs(mocks::slower({}, 2), random, 6);
-  candidate[0].report.aborted = "stopped by the user";
+  candidate[0].report.aborted = Msg::rec_stopped_by_user;
   candidate[1].report.history_truncated = true;
   candidate[2].environment["scenario: faults.0.hold"] = "90s";
   candidate[3].report.rpo.lost = 2;

@@ -81,11 +81,12 @@ TEST(Compare, ProbesThatAskTooSeldomAreNotMendedByRepeats) {
 
 TEST(Compare, RunsThatDoNotCountAreNamedWithTheirReason) {
   Sides sides = ten_each({}, {}, 1, 14);
-  sides.base[0].report.aborted = "there is no steady state to disturb, so nothing was touched";
+  sides.base[0].report.aborted =
+      recorded("there is no steady state to disturb, so nothing was touched");
   sides.base[0].report.faults.clear();
   sides.base[1].report.verdict = RunVerdict::inconclusive;
   sides.base[1].report.faults[0].outcome = FaultOutcome::not_seen;
-  sides.candidate[2].report.aborted = "stopped by the user";
+  sides.candidate[2].report.aborted = Msg::rec_stopped_by_user;
   const ComparisonReport report = compare(sides);
   const ScenarioComparison& comparison = report.scenarios[0];
   EXPECT_EQ(comparison.base_runs, 12U);

@@ -37,7 +37,7 @@ TEST(RunReportPages, AreTheGoldenOnes) {
 
 TEST(RunReportPages, SayWhyTheRunEndedEarlyInTheReadersLanguage) {
   RunReport report = assembled(mocks::kill_prod());
-  report.aborted = "the fault was not seen to take effect: no answer in 5.0 s";
+  report.aborted = recorded("the fault was not seen to take effect: no answer in 5.0 s");
   EXPECT_THAT(render(report, {Format::markdown, Language::german}),
               HasSubstr("die Wirkung der Störung wurde nicht beobachtet: keine Antwort in"));
 }

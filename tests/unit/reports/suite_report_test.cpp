@@ -235,7 +235,7 @@ TEST_F(SuiteFolders, WhatProvesNothingDoesNotCount) {
             TrialOutcome::unclear);
   EXPECT_EQ(judged([](RunReport& r) { r.history_truncated = true; }), TrialOutcome::unclear);
   EXPECT_EQ(judged([](RunReport& r) {
-              r.aborted = "stopped by the user";
+              r.aborted = Msg::rec_stopped_by_user;
               r.verdict = RunVerdict::violated;
             }),
             TrialOutcome::unclear);

@@ -7,7 +7,7 @@
 
 #include <cstdlib>
 
-#include "harness/run/runner.h"
+#include "harness/core/exit_code.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -32,12 +32,12 @@ TEST(InProgress, IsSaidWithItsRunAndHowToEndIt) {
     ASSERT_TRUE(lock && *lock);
     const Status begun = check_nobody_runs(home);
     ASSERT_FALSE(begun);
-    EXPECT_TRUE(is_another_run(begun.error()));
+    EXPECT_EQ(begun.error().code, Errc::busy);
     ASSERT_TRUE(note_run(**lock, "/r/a run/20261224T172003Z-kill-prod"));
     const Status going_on = check_nobody_runs(home);
     ASSERT_FALSE(going_on);
-    EXPECT_TRUE(is_another_run(going_on.error()));
-    EXPECT_EQ(going_on.error().code, Errc::unreachable);
+    EXPECT_EQ(going_on.error().code, Errc::busy);
+    EXPECT_EQ(exit_code_for(going_on.error()), ExitCode::unreachable);
     EXPECT_THAT(going_on.error().what,
                 AllOf(HasSubstr("20261224T172003Z-kill-prod, since 17:20:03 UTC"),
                       HasSubstr("tail -f '/r/a run/20261224T172003Z-kill-prod/journal.jsonl'"),
@@ -53,7 +53,7 @@ TEST(InProgress, IsSaidWithItsRunAndHowToEndIt) {
 
 TEST(InProgress, OfAnotherMachineIsNoLeftover) {
   const Error error = run_from_elsewhere("home", "20261224T172003Z-kill on laptop (pid 7)");
-  EXPECT_TRUE(is_another_run(error));
+  EXPECT_EQ(error.code, Errc::busy);
   EXPECT_THAT(error.what, HasSubstr("kill on laptop (pid 7), since 17:20:03 UTC"));
 }
 

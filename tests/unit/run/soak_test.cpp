@@ -184,7 +184,7 @@ TEST_F(SoakRun, WhatAGuardRefusesIsSkippedWithItsReason) {
   const RunFacts facts = read_facts(injection.history());
   int refused = 0;
   for (const FaultFacts& fault : facts.faults)
-    if (fault.skipped && fault.problem.find("max-nodes") != std::string::npos) ++refused;
+    if (fault.skipped && fault.problem.english().find("max-nodes") != std::string::npos) ++refused;
   EXPECT_GE(refused, 1);
   EXPECT_TRUE(facts.all_confirmed()) << "what was skipped does not count against the rest";
   EXPECT_TRUE(facts.undone_at());
