@@ -93,12 +93,18 @@ Status check_last_copy(const PlannedStep& step, const ClusterState& state, const
   Held held;
   add(step, cluster, held);
   if (held.copies.empty()) return {};
+  // "The Primary dies while its replica is behind" is a test that a class rests on. DRBD 8.4 calls
+  // such a replica UpToDate, DRBD 9 with a third member Outdated; only a lab may go on then.
+  const FaultType* type = find_fault(step.step.fault);
+  const bool may_be_behind =
+      cluster.disposable && step.step.at && type->traits.has(FaultTrait::power_cut);
+  const auto is_good = [may_be_behind](const auto& volume) {
+    return volume.second.disk == "UpToDate" || (may_be_behind && volume.second.disk == "Outdated");
+  };
   for (const auto& [name, node] : state.nodes) {
     if (held.copies.count(name) > 0 || !node.drbd || node.drbd->volumes.empty()) continue;
     const auto& volumes = node.drbd->volumes;
-    if (std::all_of(volumes.begin(), volumes.end(),
-                    [](const auto& volume) { return volume.second.disk == "UpToDate"; }))
-      return {};
+    if (std::all_of(volumes.begin(), volumes.end(), is_good)) return {};
   }
   return fail(Errc::refused,
               "last-good-copy: {} on {}, and no other node's copy of resource {} is UpToDate now",

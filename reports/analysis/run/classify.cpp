@@ -48,10 +48,17 @@ Verdict holds_if(bool condition) {
   return condition ? Verdict::pass : Verdict::fail;
 }
 
+// A later fault of the scenario was refused: what the earlier ones showed is not the whole answer.
+bool lacks_a_fault(const RunReport& report, const RunFacts& facts) {
+  return !report.soak && facts.all_confirmed() && facts.aborted &&
+         recorded(*facts.aborted).id == Msg::rec_not_applied;
+}
+
 Rules judge(const RunReport& report, const RunFacts& facts) {
   Rules rules;
   const bool baseline_ok = facts.baseline_ok.value_or(true);
-  if (facts.all_confirmed() && baseline_ok) rules.fault_proven = Verdict::pass;
+  if (facts.all_confirmed() && baseline_ok && !lacks_a_fault(report, facts))
+    rules.fault_proven = Verdict::pass;
   rules.invariants = verdict_of(worst_check(report, Invariant::one_writer));
   rules.canary = std::any_of(
       report.checks.begin(), report.checks.end(),
@@ -118,6 +125,7 @@ void classify(RunReport& report, const RunFacts& facts) {
   add(Msg::reason_effect, rules.fault_proven,
       fault == nullptr                                  ? Text(Msg::reason_no_fault)
       : !fault->problem.empty() && !fault->confirmed_at ? recorded(fault->problem)
+      : lacks_a_fault(report, facts)                    ? recorded(*facts.aborted)
       : !facts.baseline_ok.value_or(true)
           ? Text(Msg::reason_no_baseline, {inner(recorded(facts.baseline_why))})
           : recorded(fault->confirmed_by));

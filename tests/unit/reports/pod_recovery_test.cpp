@@ -58,5 +58,15 @@ TEST_F(PodRecovery, ThePromotionThatEndedTheOutageCounts) {
   EXPECT_NEAR(to_ms(phase_until(step::kPromoted).end), 45'000, 500);
 }
 
+TEST(Class, IsUnknownWhenASecondFaultWasRefused) {
+  mocks::SyntheticRun run = mocks::kill_prod();
+  mocks::HistoryBuilder out;
+  out.history = std::move(run.history);
+  out.run_event(40, kinds::kAborted, R"({"why":"net.isolate was not applied: last-good-copy"})");
+  const History history = out.finish();
+  EXPECT_EQ(assemble({history, run.cluster, run.scenario, 71, false, "", {}}).cluster_class,
+            ClusterClass::unknown);
+}
+
 }  // namespace
 }  // namespace ernstfall

@@ -76,6 +76,20 @@ TEST(Guards, NeverTheLastQuorum) {
               HasSubstr("last-quorum"));
 }
 
+TEST(Guards, OnlyALabMayCutThePowerBesideAnOutdatedCopy) {
+  ClusterState state;
+  std::string& disk = state.nodes["mirror"].drbd.emplace().volumes[0].disk;
+  disk = "Outdated";
+  const PlannedStep timed = step("node.power-off", {"prod"}, std::chrono::seconds(20));
+  const Cluster lab = pair_and_load(true);
+  EXPECT_TRUE(check_last_copy(timed, state, lab));
+  EXPECT_FALSE(check_last_copy(timed, state, pair_and_load(false)));
+  EXPECT_FALSE(check_last_copy(step("node.power-off", {"prod"}), state, lab));
+  EXPECT_FALSE(check_last_copy(step("drbd.detach", {"prod"}, timed.step.at), state, lab));
+  disk = "Inconsistent";
+  EXPECT_FALSE(check_last_copy(timed, state, lab));
+}
+
 TEST(Guards, NeverTheLastGoodCopy) {
   const Cluster cluster = pair_and_load(true);
   ClusterState state;
