@@ -43,6 +43,8 @@ target_compile_definitions(tests_of_cli PRIVATE ERNSTFALL_PROGRAM="$<TARGET_FILE
 add_dependencies(test_cli ernstfall)
 add_test(NAME style COMMAND ${CMAKE_SOURCE_DIR}/.ci/style)
 set_tests_properties(style PROPERTIES LABELS fast TIMEOUT 300)
+add_test(NAME docs COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/docs_test.sh $<TARGET_FILE:ernstfall>)
+set_tests_properties(docs PROPERTIES LABELS fast TIMEOUT 300)
 add_test(NAME lab_kernel COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/lab_kernel_test.sh)
 set_tests_properties(lab_kernel PROPERTIES LABELS fast TIMEOUT 600)
 # Ordinary clusters of other people. Their nodes are SSH servers on loopback.
