@@ -60,8 +60,9 @@ std::string topology_text(const Topology& lab) {
                       lab.ingress);
   for (const LabNode& node : lab.nodes) text += node_text(node);
   if (!lab.twin) return text;
-  text += fmt::format("twin:\n  of: {}\n  lacks: [{}]\n  versions:\n", lab.twin->name,
-                      join(lab.twin->lacks, ", "));
+  text +=
+      fmt::format("twin:\n  of: {}\n  lacks: [{}]\n", lab.twin->name, join(lab.twin->lacks, ", "));
+  if (!lab.twin->versions.empty()) text += "  versions:\n";
   for (const auto& [what, version] : lab.twin->versions)
     text += fmt::format("    {}: \"{}\"\n", what, version);
   return text;

@@ -7,11 +7,13 @@ namespace ernstfall {
 namespace {
 
 Msg lack_word(const std::string& lack) {
-  return lack == "kubernetes" ? Msg::tw_kubernetes
-         : lack == "service"  ? Msg::tw_service
-         : lack == "members"  ? Msg::tw_members
-         : lack == "quorum"   ? Msg::tw_quorum
-                              : Msg::tw_fencing;
+  return lack == "kubernetes"      ? Msg::tw_kubernetes
+         : lack == "service"       ? Msg::tw_service
+         : lack == "manifests"     ? Msg::tw_manifests
+         : lack == "control-plane" ? Msg::tw_control_plane
+         : lack == "members"       ? Msg::tw_members
+         : lack == "quorum"        ? Msg::tw_quorum
+                                   : Msg::tw_fencing;
 }
 
 }  // namespace

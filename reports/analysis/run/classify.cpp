@@ -51,7 +51,7 @@ Verdict holds_if(bool condition) {
 // A later fault of the scenario was refused: what the earlier ones showed is not the whole answer.
 bool lacks_a_fault(const RunReport& report, const RunFacts& facts) {
   return !report.soak && facts.all_confirmed() && facts.aborted &&
-         recorded(*facts.aborted).id == Msg::rec_not_applied;
+         facts.aborted->id == Msg::rec_not_applied;
 }
 
 Rules judge(const RunReport& report, const RunFacts& facts) {
@@ -124,11 +124,11 @@ void classify(RunReport& report, const RunFacts& facts) {
   const FaultResult* fault = report.faults.empty() ? nullptr : &report.faults.front();
   add(Msg::reason_effect, rules.fault_proven,
       fault == nullptr                                  ? Text(Msg::reason_no_fault)
-      : !fault->problem.empty() && !fault->confirmed_at ? recorded(fault->problem)
-      : lacks_a_fault(report, facts)                    ? recorded(*facts.aborted)
+      : !fault->problem.empty() && !fault->confirmed_at ? fault->problem
+      : lacks_a_fault(report, facts)                    ? *facts.aborted
       : !facts.baseline_ok.value_or(true)
-          ? Text(Msg::reason_no_baseline, {inner(recorded(facts.baseline_why))})
-          : recorded(fault->confirmed_by));
+          ? Text(Msg::reason_no_baseline, {inner(facts.baseline_why)})
+          : fault->confirmed_by);
   add(Msg::reason_invariants, rules.invariants,
       message_of(worst_check(report, Invariant::one_writer)));
   if (rules.canary)

@@ -18,10 +18,4 @@ void classify(RunReport& report, const RunFacts& facts);
 void explain(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Scenario& scenario, const Environment& settings);
 
-// A fact that is a Text is decoded already.
-template <std::same_as<Text> Decoded>
-Text recorded(const Decoded& text) {
-  return text;
-}
-
 }  // namespace ernstfall

@@ -67,9 +67,17 @@ bool a_node_starts(const RunReport& report) {
                      [](const FaultResult& fault) { return loses_memory(fault.node_fate); });
 }
 
-Text waiting_for(const StepType& step, const Text& victim) {
-  if (step.waited_for) return {*step.waited_for, {inner(victim)}};
-  return {Msg::wait_until, {inner(step.words)}};
+Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
+  const StepType* const until = phase.until;
+  // The proof names the node, which need not be the one that the fault was made on.
+  if (until == &step::kRedundant) return {Msg::wait_ready, phase.proof.values};
+  if (until == &step::kNodeReachable && !a_node_starts(report)) return Msg::wait_fault;
+  const auto hangs = [](const FaultResult& fault) {
+    return fault.traits.has(FaultTrait::process_hangs);
+  };
+  if (until == &step::kStarted && std::ranges::any_of(report.faults, hangs)) return Msg::wait_hang;
+  if (until->waited_for) return {*until->waited_for, {inner(victim_text(report))}};
+  return {Msg::wait_until, {inner(until->words)}};
 }
 
 // Whether anything had to be done before the phase could end: else the service was there all the
@@ -108,10 +116,7 @@ Text breakdown(const RunReport& report) {
     if (ns <= 0) continue;
     told = end;
     repaired = repaired || is_repair(phase);
-    const bool only_cut_off = phase.until == &step::kNodeReachable && !a_node_starts(report);
-    const Text name = pod_waits      ? Text(Msg::wait_ready, {inner(victim_text(report))})
-                      : only_cut_off ? Text(Msg::wait_fault)
-                                     : waiting_for(*phase.until, victim_text(report));
+    const Text name = waiting_for(phase, report);
     const auto same = std::find_if(parts.begin(), parts.end(),
                                    [&](const Part& part) { return part.name == name; });
     if (same != parts.end())
@@ -173,7 +178,11 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
     story = sentences(
         story, {Msg::why_past_ingress,
                 {DurationValue{report.past_ingress->answered_ms}, report.past_ingress->node}});
-  return sentences(story, breakdown(report));
+  story = sentences(story, breakdown(report));
+  // A runbook's way back is always a second outage.
+  if (rto.outages > 1 && !facts.first_restore_at())
+    story = sentences(story, {Msg::why_several_outages, {plain_number(rto.outages)}});
+  return story;
 }
 
 Text soak_story(const RunReport& report) {

@@ -90,6 +90,14 @@ TEST(Assess, RemovingRunsNeverMakesTheClassBetter) {
     for (std::size_t left = 0; left < all.size(); ++left) {
       std::vector<AssessedRun> runs = all;
       runs.erase(runs.begin() + static_cast<std::ptrdiff_t>(left));
+      // The one fault that two runs test: an isolated Primary has lost both other members, too.
+      if (all[left].run.report.scenario == "quorum-pair-mirror-load") {
+        EXPECT_EQ(assess(runs).cluster_class, whole.cluster_class);
+        std::erase_if(runs, [](const AssessedRun& run) {
+          return run.run.report.scenario == "data-isolated-prod";
+        });
+        EXPECT_EQ(assess(runs).needs.back().outcome, NeedOutcome::untested);
+      }
       const Assessment a = assess(runs);
       EXPECT_EQ(a.cluster_class, ClusterClass::unknown) << all[left].run.report.scenario;
       EXPECT_EQ(state_of(a, AssessRule::one_primary), RuleState::untested);
