@@ -39,11 +39,6 @@ bool meets(const Assessment& assessment, AssessRule rule, std::size_t need) {
   return true;
 }
 
-double held_for_ms(const AssessedRun& run) {
-  const FaultResult& fault = run.run.report.faults.front();
-  return fault.effect_at && fault.undone_at ? to_ms(*fault.undone_at - *fault.effect_at) : 0;
-}
-
 // A part is named once for each kind of it: a node, its disk, the service on it.
 std::string key_of(const Cluster& cluster, const FaultNeed& need) {
   return component_of(need) + "/" +
@@ -151,7 +146,8 @@ void find_single_points(Assessment& assessment, const Cluster& cluster,
     const bool operator_helps = meets(assessment, AssessRule::served_again, i);
     std::vector<TextValue> values{component_of(result.need), roles_of(cluster, result.need),
                                   worst->run.report.rto.outage()};
-    if (!operator_helps) values.emplace_back(DurationValue{held_for_ms(*worst)});
+    if (!operator_helps)
+      values.emplace_back(DurationValue{held_ms(worst->run.report, worst->scenario)});
     assessment.single_points.push_back(
         {i,
          component_of(result.need),

@@ -60,14 +60,6 @@ Statement judge_service_loss(const AssessedRun& run, const Text& title) {
                    run);
 }
 
-// How long the first fault was there until we took it away.
-double held_ms(const RunReport& report, const Scenario& scenario) {
-  if (!scenario.faults.empty() && scenario.faults.front().hold.count() > 0)
-    return static_cast<double>(scenario.faults.front().hold.count()) / 1e6;
-  const FaultResult& fault = report.faults.front();
-  return fault.effect_at && fault.undone_at ? to_ms(*fault.undone_at - *fault.effect_at) : 0;
-}
-
 // `by_operator`: whether being served again by the operator is enough.
 Statement judge_served(const AssessedRun& run, const Text& title, bool by_operator) {
   const RunReport& report = run.run.report;
@@ -156,6 +148,13 @@ const std::vector<RuleEntry>& assessment_rules() {
 
 const RuleEntry& rule_entry(AssessRule rule) {
   return assessment_rules()[static_cast<std::size_t>(rule)];
+}
+
+double held_ms(const RunReport& report, const Scenario& scenario) {
+  if (!scenario.faults.empty() && scenario.faults.front().hold.count() > 0)
+    return static_cast<double>(scenario.faults.front().hold.count()) / 1e6;
+  const FaultResult& fault = report.faults.front();
+  return fault.effect_at && fault.undone_at ? to_ms(*fault.undone_at - *fault.effect_at) : 0;
 }
 
 RuleState merge(RuleState a, RuleState b) {

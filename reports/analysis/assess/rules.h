@@ -30,4 +30,7 @@ RuleResult judge_fencing(const std::vector<const AssessedRun*>& counted,
 // Worst first: not met, untested, met.
 RuleState merge(RuleState a, RuleState b);
 
+// How long the first fault lasted, without the time that its undo took.
+double held_ms(const RunReport& report, const Scenario& scenario);
+
 }  // namespace ernstfall

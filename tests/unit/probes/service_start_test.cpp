@@ -60,16 +60,16 @@ TEST_F(ServiceStart, CredentialsThatAreRefusedAllTheTimeAreCountedAndTheirSource
 
 // It knows its users only after a while, longer than anything else of a start may take.
 TEST_F(ServiceStart, GoodCredentialsMayBeRefusedForAMinuteAfterAStart) {
-  cluster_.time_scale = 0.02;  // 15 s become 0.3 s, and 75 s become 1.5 s
+  cluster_.time_scale = 0.1;  // 15 s become 1.5 s, and 75 s become 7.5 s
   const auto begin = std::chrono::steady_clock::now();
   std::atomic<int> refused = 0;
   const HttpServer server([&](const HttpServer::Received&) {
-    if (std::chrono::steady_clock::now() - begin > Millis(600)) return HttpServer::Answer{201};
+    if (std::chrono::steady_clock::now() - begin > seconds(3)) return HttpServer::Answer{201};
     ++refused;
     return HttpServer::Answer{401};
   });
   cluster_.service->url = server.url();
-  const auto runner = start({spec("webdav.write", 20, Millis(200))});
+  const auto runner = start({spec("webdav.write", 20, seconds(1))});
   EXPECT_TRUE(runner) << to_string(runner.error());
   EXPECT_GE(refused, 2);
 }
