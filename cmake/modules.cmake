@@ -10,7 +10,7 @@ set(ernstfall_rows
   "lint init twin notify analysis"
   "cli_base inject run"
   "probes load checks"
-  "cluster scenario suite faults lab"
+  "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")
 if(CMAKE_UNITY_BUILD)
   set(above "")

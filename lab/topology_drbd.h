@@ -1,7 +1,7 @@
 // topology_drbd: the keys of a topology's `drbd` that only DRBD 9 has.
 #pragma once
 
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -5,7 +5,7 @@
 #include <cstdio>
 
 #include "harness/cli/options.h"
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 #include "harness/core/files.h"
 #include "harness/core/json.h"
 #include "harness/history/history.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "harness/cli/base/scenario_check.h"
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 #include "lab/store.h"
 #include "reports/analysis/night/plan.h"
 

@@ -8,7 +8,7 @@
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/none_fits.h"
 #include "harness/cli/options.h"
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 #include "harness/core/json.h"
 #include "harness/inject/power.h"
 #include "harness/lint/lint.h"

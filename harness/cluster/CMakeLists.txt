@@ -1,1 +1,1 @@
-ernstfall_module(cluster ernstfall_core ernstfall_process ernstfall_remote yaml-cpp nlohmann_json::nlohmann_json)
+ernstfall_module(cluster ernstfall_core ernstfall_process ernstfall_remote ernstfall_config)

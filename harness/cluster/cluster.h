@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/cluster/file_format.h"
 #include "harness/cluster/runbook.h"
+#include "harness/config/file_format.h"
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
 #include "harness/core/text.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "harness/cluster/json_value.h"
 #include "harness/cluster/window.h"
+#include "harness/config/json_value.h"
 
 namespace ernstfall {
 namespace {

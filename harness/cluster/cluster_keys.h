@@ -3,7 +3,7 @@
 #pragma once
 
 #include "harness/cluster/cluster.h"
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 
 namespace ernstfall {
 

@@ -1,2 +1,2 @@
-ernstfall_module(init ernstfall_cluster ernstfall_drbd ernstfall_remote ernstfall_lint)
+ernstfall_module(init ernstfall_cluster ernstfall_drbd ernstfall_remote ernstfall_lint ernstfall_kubernetes)
 ernstfall_embed(init survey.sh)

@@ -5,8 +5,8 @@
 #include <future>
 
 #include "embedded/init.h"
-#include "harness/cluster/kubernetes_object.h"
 #include "harness/drbd/events2.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/lint/mount_facts.h"
 #include "harness/remote/ssh_settings.h"
 

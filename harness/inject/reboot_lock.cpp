@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "embedded/inject.h"
-#include "harness/cluster/kubernetes_object.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {

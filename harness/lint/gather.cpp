@@ -5,8 +5,8 @@
 #include <thread>
 
 #include "embedded/lint.h"
-#include "harness/cluster/kubernetes_object.h"
 #include "harness/core/parallel.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {

@@ -2,7 +2,7 @@
 # host: what `check` wants to know of any node.
 . ./sections.sh
 . ./devices.sh
-. ../cluster/kubernetes.sh
+. ../kubernetes/kubernetes.sh
 
 ext4_errors() {
   for errors in /sys/fs/ext4/*/errors_count; do

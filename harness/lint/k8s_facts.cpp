@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <array>
 
-#include "harness/cluster/kubernetes_object.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/lint/facts.h"
 
 namespace ernstfall {

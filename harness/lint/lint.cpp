@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <functional>
 
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 
 namespace ernstfall {
 namespace {

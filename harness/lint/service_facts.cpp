@@ -3,7 +3,7 @@
 
 #include <future>
 
-#include "harness/cluster/kubernetes_object.h"
+#include "harness/kubernetes/objects.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {

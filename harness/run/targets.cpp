@@ -6,9 +6,9 @@
 #include <random>
 
 #include "embedded/run.h"
-#include "harness/cluster/kubernetes_object.h"
 #include "harness/core/hash.h"
 #include "harness/core/parallel.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/run/cluster_state.h"
 
 namespace ernstfall {

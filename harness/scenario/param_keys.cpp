@@ -1,5 +1,5 @@
 // param_keys: names of a catalogue in a scenario file, and the parameters that follow from them.
-#include "harness/cluster/json_value.h"
+#include "harness/config/json_value.h"
 #include "harness/scenario/scenario_keys.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // scenario_keys: the parts of a scenario file that its other parts need.
 #pragma once
 
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {

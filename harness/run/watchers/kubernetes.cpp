@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "embedded/run.h"
-#include "harness/cluster/kubernetes_object.h"
 #include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/history/kinds.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/run/watchers/follow.h"
 
 namespace ernstfall {

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-#include "harness/cluster/kubernetes_object.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {

@@ -10,7 +10,7 @@
 #include <regex>
 #include <set>
 
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 #include "harness/core/files.h"
 #include "harness/process/process.h"
 #include "harness/scenario/scenario.h"

@@ -1,5 +1,5 @@
 // yaml_decoder: problems in the order of the file, and single values.
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 
 #include <algorithm>
 #include <utility>

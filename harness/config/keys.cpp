@@ -1,5 +1,5 @@
 // keys: what each kind of value is in a file, in the JSON Schema and on the reference page.
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 
 #include <regex.h>
 

@@ -5,7 +5,7 @@
 #include <optional>
 #include <string>
 
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/yaml_decoder.h"
 
 namespace ernstfall {
 

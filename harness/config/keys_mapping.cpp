@@ -4,7 +4,7 @@
 #include <cctype>
 #include <utility>
 
-#include "harness/cluster/keys.h"
+#include "harness/config/keys.h"
 #include "harness/core/files.h"
 
 namespace ernstfall::yaml {

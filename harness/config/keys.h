@@ -17,8 +17,8 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
-#include "harness/cluster/file_format.h"
-#include "harness/cluster/yaml_decoder.h"
+#include "harness/config/file_format.h"
+#include "harness/config/yaml_decoder.h"
 
 namespace ernstfall::yaml {
 

@@ -1,5 +1,5 @@
 // json_value: YAML's mappings, lists and values as JSON's.
-#include "harness/cluster/json_value.h"
+#include "harness/config/json_value.h"
 
 #include "harness/core/json.h"
 

@@ -1,5 +1,5 @@
-// kubernetes_object: whatever is missing or of another type reads as nothing.
-#include "harness/cluster/kubernetes_object.h"
+// objects: a member that is missing or has another type reads as empty.
+#include "harness/kubernetes/objects.h"
 
 #include <algorithm>
 

@@ -1,0 +1,1 @@
+ernstfall_module(config ernstfall_core yaml-cpp)

@@ -1,0 +1,1 @@
+ernstfall_module(kubernetes ernstfall_cluster)
