@@ -81,10 +81,18 @@ inline constexpr std::string_view kDrbdStreamClosed = "drbd.stream-closed";  // 
 inline constexpr std::string_view kDrbdStreamStalled =
     "drbd.stream-stalled";  // {"since_ns":..,"why":..}
 
+// Kind of the source of an overwritten file. Its ledger records have the version as `seq`; `found`
+// is a read that returned that version, and that began after the source's previous record.
+inline constexpr std::string_view kVersionsSource = "ledger.versions";
+
 // Kind of the source of a block canary; its acknowledgements are ledger records: `code` is how long
 // the write took in us (by the node's monotonic clock), `detail` when it was issued (us since 1970,
 // its wall clock).
 inline constexpr std::string_view kCanarySource = "canary.block";
+// Whether the ledger records of such a source count as users' acknowledged and lost writes.
+constexpr bool counts_as_writes(std::string_view source_kind) {
+  return source_kind != kCanarySource && source_kind != kVersionsSource;
+}
 // A writer is at work: {"node","device","stretch","first","blocks"}: blocks `first` to
 // `first`+`blocks`-1 go into the stretch's file, one after the other
 inline constexpr std::string_view kCanaryBegin = "canary.begin";

@@ -152,6 +152,13 @@ MESSAGE(bl_lost_torn, "{0}; {1} of them {1|is|are} torn", "{0}; {1} davon {1|ist
 MESSAGE(bl_none_lost, "0 of {0} acknowledged blocks were lost, read on {1}", "0 von {0} bestätigten Blöcken gingen verloren, gelesen auf {1}")
 MESSAGE(bl_cached, "{0} (through its cache)", "{0} (durch seinen Cache)")
 MESSAGE(bl_last_before, "the last acknowledgement arrived {0} before the fault", "die letzte Bestätigung kam {0} vor der Störung an")
+MESSAGE(stale_no_reads, "no read of an overwritten file returned an acknowledged version", "kein Lesezugriff auf eine überschriebene Datei lieferte eine bestätigte Version")
+MESSAGE(stale_count, "{0} of {1} {1|read|reads} of an overwritten file returned an outdated version", "{0} von {1} {1|Lesezugriff|Lesezugriffen} auf eine überschriebene Datei {0|lieferte|lieferten} eine veraltete Version")
+MESSAGE(stale_after_fault, "{0} after the fault began", "{0}, nachdem die Störung begonnen hatte")
+MESSAGE(stale_left_to_rpo, "{0} after the fault began; the rpo check judges this loss", "{0}, nachdem die Störung begonnen hatte; diesen Verlust beurteilt die Prüfung rpo")
+MESSAGE(stale_write, "version {0} was acknowledged", "Version {0} wurde bestätigt")
+MESSAGE(stale_read, "a read that began later returned version {0}", "ein später begonnener Lesezugriff lieferte Version {0}")
+
 MESSAGE(wo_broken, "block {0} was acknowledged and is lost, block {1} was issued after that and is there; {2} blocks are lost like this", "Block {0} wurde bestätigt und ist verloren, Block {1} wurde danach begonnen und ist da; {2} Blöcke sind so verloren")
 MESSAGE(wo_broken_later, "block {0} was acknowledged and is lost, block {1} was issued after that and is there (by a later writer: the volume went back in time and went on); {2} blocks are lost like this", "Block {0} wurde bestätigt und ist verloren, Block {1} wurde danach begonnen und ist da (von einem späteren Schreiber: das Volume fiel auf einen früheren Stand zurück und lief weiter); {2} Blöcke sind so verloren")
 MESSAGE(wo_block, "block {0} is {1} on {2}, block {3} is there", "Block {0} ist auf {2} {1}, Block {3} ist da")

@@ -37,6 +37,10 @@ Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, con
     ERNSTFALL_TRY(auto ledger, Ledger::start(board_, *http_, nodes_.cluster(), run_id_,
                                              writer_name(spec, i), spec, stop));
     ledgers_.push_back(std::move(ledger));
+    ERNSTFALL_TRY(auto file, VersionedFile::start(board_, *http_, *nodes_.cluster().service,
+                                                  run_id_, writer_name(spec, i) + ".versions", spec,
+                                                  VersionedFile::pause_for(spec)));
+    versioned_files_.push_back(std::move(file));
   }
   return {};
 }
@@ -53,6 +57,7 @@ Status Traffic::begin_canary(const LoadSpec& spec, std::size_t index, const std:
 }
 
 void Traffic::stop_load() {
+  for (const auto& file : versioned_files_) file->stop();
   for (const auto& ledger : ledgers_) ledger->stop();
   for (const auto& canary : canaries_) canary->stop();
 }
@@ -75,6 +80,8 @@ Status Traffic::audit(Deadline deadline, const std::stop_token& stop, const Say&
   auto canaries = std::async(std::launch::async, [&] { return audit_canary(deadline, stop); });
   ERNSTFALL_CHECK(
       at_once(ledgers_, [&](const auto& ledger) { return ledger->audit(deadline, stop, say); }));
+  // The ledgers have waited for the service to answer.
+  for (const auto& file : versioned_files_) file->audit(deadline, stop);
   return canaries.get();
 }
 

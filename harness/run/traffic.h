@@ -11,6 +11,7 @@
 #include "harness/inject/executor.h"
 #include "harness/load/canary.h"
 #include "harness/load/ledger.h"
+#include "harness/load/versioned_file.h"
 #include "harness/run/live_board.h"
 #include "harness/scenario/scenario.h"
 #include "probes/reach_engine.h"
@@ -62,6 +63,7 @@ class Traffic {
   std::unique_ptr<ReachEngine> reach_;
   std::unique_ptr<ProbeRunner> probes_;
   std::vector<std::unique_ptr<Ledger>> ledgers_;
+  std::vector<std::unique_ptr<VersionedFile>> versioned_files_;
   std::vector<std::unique_ptr<BlockCanary>> canaries_;
 };
 

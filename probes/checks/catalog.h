@@ -11,6 +11,7 @@ extern const CheckType kAvailability;
 extern const CheckType kRto;
 extern const CheckType kLatency;
 extern const CheckType kRpo;
+extern const CheckType kStaleReads;
 extern const CheckType kBlockLoss;
 extern const CheckType kWriteOrder;
 extern const CheckType kSinglePrimary;
@@ -18,8 +19,8 @@ extern const CheckType kSinglePod;
 extern const CheckType kNoSplitBrain;
 extern const CheckType kConverged;
 
-inline constexpr std::array kAllChecks{&kAvailability, &kRto,        &kLatency,       &kRpo,
-                                       &kBlockLoss,    &kWriteOrder, &kSinglePrimary, &kSinglePod,
-                                       &kNoSplitBrain, &kConverged};
+inline constexpr std::array kAllChecks{
+    &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
+    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged};
 
 }  // namespace ernstfall

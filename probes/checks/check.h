@@ -61,6 +61,8 @@ struct CheckType {
   bool (*applies)(const Cluster&, const Scenario&);
   CheckResult (*judge)(const CheckContext&);
   Invariant invariant = Invariant::none;
+  // If set and false, the check is left out instead of unknown, unless the scenario names it.
+  bool (*has_data)(const History&) = nullptr;
 };
 
 std::span<const CheckType* const> all_checks();

@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
-#include "probes/checks/canary.h"
 #include "probes/checks/check.h"
 #include "probes/checks/samples.h"
 
@@ -59,7 +59,8 @@ std::optional<TimeNs> cut_of(const RunFacts& facts, const std::vector<LostWrite>
 RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
   std::map<std::pair<SourceId, std::uint64_t>, Entry> entries;
   for (const LedgerRecord& record : history.ledger)
-    if (!is_canary(history, record.source)) take(entries[{record.source, record.seq}], record);
+    if (kinds::counts_as_writes(history.sources.at(record.source).kind))
+      take(entries[{record.source, record.seq}], record);
   RpoMeasurement result;
   std::set<SourceId> writers;
   for (const auto& [key, entry] : entries) writers.insert(key.first);

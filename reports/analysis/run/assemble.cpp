@@ -106,6 +106,7 @@ void run_checks(RunReport& report, const AssembleInput& input) {
   for (const CheckType* check : all_checks()) {
     const bool named = std::find(wanted.begin(), wanted.end(), check->name) != wanted.end();
     if ((!wanted.empty() && !named) || !check->applies(input.cluster, input.scenario)) continue;
+    if (!named && check->has_data != nullptr && !check->has_data(input.history)) continue;
     report.checks.push_back(run_check(*check, {input.history, input.cluster, input.scenario}));
   }
 }

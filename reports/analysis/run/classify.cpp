@@ -32,6 +32,12 @@ Text message_of(const CheckResult* check) {
   return check == nullptr ? Text(Msg::reason_not_checked) : check->message;
 }
 
+// A stale read is a loss even if the ledger's own files all survived. nullptr: there is no such case.
+const CheckResult* loss_by_stale_read(const RunReport& report) {
+  const CheckResult* check = check_of(report, kStaleReads.name);
+  return report.rpo.lost == 0 && check != nullptr && !check->evidence.empty() ? check : nullptr;
+}
+
 struct Rules {
   Verdict fault_proven = Verdict::unknown;
   Verdict invariants = Verdict::unknown;
@@ -64,7 +70,7 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
       report.checks.begin(), report.checks.end(),
       [](const CheckResult& check) { return invariant_of(check.name) == Invariant::data; });
   rules.blocks = verdict_of(worst_check(report, Invariant::data));
-  if (report.rpo.lost > 0)
+  if (report.rpo.lost > 0 || loss_by_stale_read(report) != nullptr)
     rules.nothing_lost = Verdict::fail;
   else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass)
     rules.nothing_lost = Verdict::pass;
@@ -133,7 +139,9 @@ void classify(RunReport& report, const RunFacts& facts) {
       message_of(worst_check(report, Invariant::one_writer)));
   if (rules.canary)
     add(Msg::reason_blocks, rules.blocks, message_of(worst_check(report, Invariant::data)));
-  add(Msg::reason_nothing_lost, rules.nothing_lost, message_of(check_of(report, kRpo.name)));
+  const CheckResult* stale = loss_by_stale_read(report);
+  add(Msg::reason_nothing_lost, rules.nothing_lost,
+      message_of(stale != nullptr ? stale : check_of(report, kRpo.name)));
   const Text recovered = how_recovered(report.rto.recovered_by);
   add(Msg::reason_served, rules.recovered_in_fault,
       report.rto.problem.empty()

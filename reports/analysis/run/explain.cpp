@@ -241,9 +241,10 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
                ? Text(Msg::why_not_seen)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
   Text text = recovery_story(report, facts, cluster);
-  if (report.rpo.lost > 0)
-    for (const CheckResult& check : report.checks)
-      if (check.name == kRpo.name) text = sentences(text, {Msg::why_lost, {inner(check.message)}});
+  for (const CheckResult& check : report.checks)
+    if (report.rpo.lost > 0 ? check.name == kRpo.name
+                            : check.name == kStaleReads.name && !check.evidence.empty())
+      text = sentences(text, {Msg::why_lost, {inner(check.message)}});
   return sentences(sentences(text, blocks_story(report)), open_questions(report));
 }
 

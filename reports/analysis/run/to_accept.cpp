@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/lang/messages.h"
 #include "probes/checks/check.h"
 
 namespace ernstfall {
@@ -40,6 +41,8 @@ bool take_limit(const CheckResult& check, const RunReport& report, AcceptedOutco
   } else if (check.name == kRpo.name && check.verdict == Verdict::fail) {
     entry.lost_max = static_cast<std::uint64_t>(
         std::ceil(static_cast<double>(std::max(report.rpo.lost, report.lost_allowed)) * kRoom));
+  } else if (check.message.id == Msg::stale_after_fault) {
+    entry.lost_max = 1;
   } else if (check.name == kConverged.name && report.redundancy_allowed_ms &&
              report.rto.redundancy_ms) {
     entry.redundancy_max =
