@@ -27,6 +27,8 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
     ernstfall_library(${module} library)
     add_dependencies(${library} embed_${module})
     target_sources(${library} PRIVATE ${output}.cpp)
+    # An edited script then costs a second, not its whole row.
+    set_source_files_properties(${output}.cpp TARGET_DIRECTORY ${library} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
   endfunction()
   return()
 endif()

@@ -127,4 +127,14 @@ void add_run(CLI::App& app, Context& context) {
   add_json_option(*command, options->output.json);
 }
 
+void add_rehearse(CLI::App& app, Context& context) {
+  const auto [command, options] =
+      add_command<RunArguments>(app, context, "rehearse", run_all,
+                                "prove that the standby could take over, without an outage");
+  options->files = {"rehearsal"};
+  add_run_options(*command, *options, "read the nodes and print the plan, but change nothing");
+  add_language_option(*command, options->output.language);
+  add_json_option(*command, options->output.json);
+}
+
 }  // namespace ernstfall::cli

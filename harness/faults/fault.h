@@ -61,7 +61,7 @@ struct FaultType {
   // Refused in a container: its clock, memory, processors and disks are those of the machine below.
   bool needs_own_kernel = false;
   Takes takes = Takes::nothing;
-  bool needs_a_param = false;  // one of several, whichever: no pattern of a soak means it
+  bool only_by_name = false;  // no pattern of a soak means it
   bool destructive = false;  // may destroy data: disposable clusters only, or by typed confirmation
   NodeFate node_fate = NodeFate::stays;
   FaultTraits traits = {};

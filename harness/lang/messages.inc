@@ -22,4 +22,5 @@
 #include "harness/lang/gate.inc"
 #include "harness/lang/trend.inc"
 #include "harness/lang/twin.inc"
+#include "harness/lang/rehearsal.inc"
 #include "harness/lang/recorded.inc"

@@ -4,6 +4,7 @@
 #include "harness/lang/stored.h"
 #include "harness/run/guards.h"
 #include "harness/run/phases.h"
+#include "harness/run/rehearsal/rehearsal.h"
 
 namespace ernstfall {
 namespace {
@@ -116,7 +117,8 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
 }
 
 // False when a guard ended it.
-bool hold(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop) {
+bool hold(RunContext& run, const PlannedStep& planned, int lane,
+          std::optional<Rehearsal>& rehearsal, const std::stop_token& stop) {
   std::stop_source end;
   const std::stop_callback forward(stop, [&end] { end.request_stop(); });
   bool ended = false;
@@ -130,7 +132,10 @@ bool hold(RunContext& run, const PlannedStep& planned, int lane, const std::stop
       return;
     }
   });
-  hold_fault(run, planned, lane, end.get_token());
+  if (rehearsal)
+    rehearsal->examine_copy(end.get_token());
+  else
+    hold_fault(run, planned, lane, end.get_token());
   guard.request_stop();
   guard.join();
   return !ended;
@@ -182,6 +187,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     targets.push_back({run.next_fault_id++, plan, {}, {}, {}});
     intended += (intended.empty() ? "" : "; ") + plan.intended.english();
   }
+  std::optional<Rehearsal> rehearsal;
+  if (planned.step.fault == kRehearsalFault) rehearsal.emplace(run, planned, stop);
   run.phase("inject", intended);
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;
@@ -189,6 +196,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     not_applied(run, planned.step.fault, ready.error(), stop);
     end = ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
   } else {
+    if (rehearsal) rehearsal->flush_primary();
     apply_together(run, targets, step, stop);
     for (const Target& target : targets) {
       if (target.outcome.confirmed) continue;
@@ -202,7 +210,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   }
   if (end == StepEnd::held) {
     run.progress.note("in effect, and seen to be");
-    if (!hold(run, planned, lane, stop)) end = StepEnd::stopped;
+    if (!hold(run, planned, lane, rehearsal, stop)) end = StepEnd::stopped;
     for (const Target& target : targets)
       if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
         not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));

@@ -79,6 +79,18 @@ Status check_health(const ClusterState& state, const Cluster& cluster) {
   return fail(Errc::unreachable, "the cluster is not fit for a test now:{}", trouble);
 }
 
+// A rehearsal that cannot begin for lack of a replica has its answer already.
+std::string unfit_standbys(const NodeSet& nodes, const Scenario& scenario,
+                           const std::stop_token& stop) {
+  std::string lines;
+  for (const FaultStep& step : scenario.faults)
+    if (step.fault == kRehearsalFault)
+      if (const auto planned = plan_step(nodes, step, 0, stop); !planned)
+        lines += fmt::format("\n  {} may not be able to take over now: {}", step.on,
+                             planned.error().what);
+  return lines;
+}
+
 // What aims at "the Primary" must not hit the node that was the Primary when the cluster file was written.
 Status check_primary(const ClusterState& state, const Scenario& scenario, const Cluster& cluster) {
   if (scenario.primary.empty()) return {};
@@ -201,7 +213,12 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
                 shell_quote_word(run));
   result.state = observe_cluster(nodes, StateDepth::fingerprint,
                                  Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
-  ERNSTFALL_CHECK(check_health(result.state, cluster));
+  if (Status healthy = check_health(result.state, cluster); !healthy) {
+    if (healthy.error().code == Errc::unreachable &&
+        !redundancy_trouble(result.state, cluster).empty())
+      healthy.error().what += unfit_standbys(nodes, scenario, stop);
+    return tl::unexpected(healthy.error());
+  }
   ERNSTFALL_CHECK(check_primary(result.state, scenario, cluster));
   result.versions = versions_of(result.state);
   for (const LoadSpec& load : scenario.loads) {

@@ -48,7 +48,7 @@ Result<std::vector<Candidate>> candidates_of(const Soak& soak, const Cluster& cl
     for (const FaultType* type : all_faults()) {
       // Destructive: named, and on a cluster that may be destroyed for good.
       const bool fits = pick.is_pattern() ? pattern_fits(pick.fault, type->name, type->params,
-                                                         type->destructive || type->needs_a_param)
+                                                         type->destructive || type->only_by_name)
                                           : type->name == pick.fault;
       if (fits && (!type->destructive || cluster.disposable))
         all.push_back({type, &pick, selector});

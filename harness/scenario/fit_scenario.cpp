@@ -57,6 +57,8 @@ constexpr std::string_view kNoDrbd = "`drbd`";
 constexpr std::array kWords{
     Word{"primary", "the DRBD Primary", "node with the role `drbd-primary`", primary, true},
     Word{"standby", "the standby", "node with the role `drbd-secondary`", standby, true},
+    Word{"each-standby", "each standby in turn", "node with the role `drbd-secondary`", standby,
+         true},
     Word{"service-node", "the service's node", "node with the role `service`", service_node, true},
     Word{"ingress", "the ingress", "node with the role `ingress`",
          [](const Cluster& cluster) { return node_for(cluster, "ingress", "load"); }},
@@ -161,6 +163,20 @@ class Fitting {
   bool means_primary_ = false;
 };
 
+// The first standby keeps the word, which is then fitted like any other.
+std::vector<FaultStep> for_each_standby(const std::vector<FaultStep>& steps,
+                                        const Cluster& cluster) {
+  std::vector<FaultStep> all;
+  for (const FaultStep& step : steps) {
+    all.push_back(step);
+    if (step.on != "{each-standby}") continue;
+    for (const Node& node : cluster.nodes)
+      if (node.has_role("drbd-secondary") && node.name != standby(cluster))
+        all.emplace_back(step).on = node.name;
+  }
+  return all;
+}
+
 Runbook runbook_without_one(const Cluster& cluster) {
   const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
   return only_pods ? pods_runbook(*cluster.service->pods) : usual_runbook();
@@ -181,6 +197,7 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   }
   for (std::string* text : {&scenario.title, &scenario.cause, &scenario.effect})
     fitting.text(*text, {});
+  scenario.faults = for_each_standby(scenario.faults, cluster);
   for (FaultStep& step : scenario.faults) {
     fitting.text(step.on, step.on_place);
     fitting.params(step.params, step.place);

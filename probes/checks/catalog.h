@@ -18,9 +18,10 @@ extern const CheckType kSinglePrimary;
 extern const CheckType kSinglePod;
 extern const CheckType kNoSplitBrain;
 extern const CheckType kConverged;
+extern const CheckType kRehearsal;
 
 inline constexpr std::array kAllChecks{
     &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
-    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged};
+    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged, &kRehearsal};
 
 }  // namespace ernstfall

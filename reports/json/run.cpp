@@ -276,6 +276,22 @@ ReportJson lists_json(const RunReport& report) {
           {"rates", rates_json_of(report)}};
 }
 
+ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
+  ReportJson steps;
+  for (const RehearsalResult::Step& step : rehearsal.steps)
+    steps[std::string(step.name)] = {{"verdict", verdict_name(step.verdict)}, {"what", step.what}};
+  return {{"node", rehearsal.node},
+          {"verdict", verdict_name(rehearsal.verdict)},
+          {"summary", rehearsal.summary},
+          {"evidence_level", rehearsal.evidence_level},
+          {"mounted_ms", or_null(rehearsal.mounted_ms)},
+          {"service_up_ms", or_null(rehearsal.service_up_ms)},
+          {"pause_ms", or_null(rehearsal.pause_ms)},
+          {"resync_bytes", or_null(rehearsal.resync_bytes)},
+          {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
+          {"steps", std::move(steps)}};
+}
+
 }  // namespace
 
 std::string render_json(const RunReport& report, const View& /*view*/) {
@@ -311,6 +327,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   root["not_measured"] = report.not_measured;
   root["history_truncated"] = report.history_truncated;
   root["aborted"] = report.aborted.english();
+  if (!report.rehearsals.empty()) root["rehearsals"] = json_list(report.rehearsals, rehearsal_json);
   if (report.accepted) root["accepted"] = acceptance_json(report.accepted);
   if (report.twin)
     root["twin"] = {{"of", report.twin->name},

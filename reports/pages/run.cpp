@@ -4,6 +4,7 @@
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/document.h"
+#include "reports/pages/rehearsal.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/twin.h"
@@ -163,7 +164,8 @@ Section side_by_side(const RunReport& report, const View& view) {
 }
 
 Section explanation(const RunReport& report, const View& view) {
-  Section section{Msg::h_why, {Paragraph{report.why, Weight::lead}}};
+  Section section;
+  if (!report.is_rehearsal()) section = {Msg::h_why, {Paragraph{report.why, Weight::lead}}};
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
   if (!report.journal_problem.empty())
@@ -288,6 +290,7 @@ Section checks(const RunReport& report) {
 }
 
 Section class_section(const RunReport& report) {
+  if (report.is_rehearsal()) return {};
   Table table{{}, {{Msg::col_rule}, {Msg::col_holds}, {Msg::col_evidence}}};
   table.is_main = true;
   for (const ClassReason& reason : report.class_reasons) {
@@ -379,8 +382,17 @@ Document page_of(const RunReport& report, const View& view) {
                   {Msg::rr_class, {class_word(report.cluster_class)}}};
   page.sections = {numbers(report), side_by_side(report, view), explanation(report, view),
                    happened(report, view), checks(report)};
+  if (report.is_rehearsal()) {
+    const int level =
+        std::ranges::min(report.rehearsals, {}, &RehearsalResult::evidence_level).evidence_level;
+    page.finding.meaning = report.why;
+    page.finding.also = {Msg::reh_level, {std::to_string(level)}};
+  }
+  std::ranges::transform(report.rehearsals, std::inserter(page.sections, page.sections.begin()),
+                         rehearsal_section);
   if (view.brief()) {
-    page.sections.push_back({{}, {Paragraph{Msg::class_caveat}}});
+    page.sections.push_back(
+        {{}, {Paragraph{report.is_rehearsal() ? Msg::reh_limits : Msg::class_caveat}}});
     return page;
   }
   for (const auto section : {faults, class_section, probes, limits, about})

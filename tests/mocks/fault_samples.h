@@ -32,7 +32,7 @@ inline Params required_params(const FaultType& type) {
   for (const ParamSpec& spec : type.params) {
     // That of the cluster's service otherwise, and not every cluster of a test has one.
     const bool of_service = spec.name == "unit" && type.name.starts_with("unit.");
-    const bool one_of_several = type.needs_a_param && spec.name == "delay";
+    const bool one_of_several = type.only_by_name && spec.name == "delay";
     if (!spec.required && !of_service && !one_of_several) continue;
     const auto sample = kSamples.find(spec.name);
     EXPECT_NE(sample, kSamples.end()) << "give kSamples a value for " << spec.name;

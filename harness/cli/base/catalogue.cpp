@@ -17,7 +17,7 @@ Catalogue gather() {
   Catalogue catalogue;
   for (const FaultType* fault : all_faults())
     catalogue.faults.push_back({fault->name, fault->summary, copy(fault->params), true,
-                                fault->destructive || fault->needs_a_param});
+                                fault->destructive || fault->only_by_name});
   for (const ProbeType* probe : all_probes())
     catalogue.probes.push_back(
         {probe->name, probe->summary, copy(probe->params), probe->needs_node, false, false,

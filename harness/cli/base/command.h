@@ -44,6 +44,7 @@ void add_init(CLI::App& app, Context& context);             // init_command.cpp
 void add_validate(CLI::App& app, Context& context);  // validate_command.cpp: validate, schema
 void add_list(CLI::App& app, Context& context);      // list_command.cpp
 void add_scenario(CLI::App& app, Context& context);  // scenario_command.cpp
+void add_rehearse(CLI::App& app, Context& context);  // run_command.cpp
 void add_run(CLI::App& app, Context& context);       // run_command.cpp
 void add_heal(CLI::App& app, Context& context);      // heal_command.cpp
 void add_inject(CLI::App& app, Context& context);    // inject_command.cpp

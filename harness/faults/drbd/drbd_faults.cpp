@@ -134,6 +134,35 @@ Result<FaultPlan> plan_quorum_loss(const FaultRequest& fault) {
       res + " has no quorum on " + fault.node.name);
 }
 
+// drbd.rehearse: a standby gets a copy of its data, on which harness/run/rehearsal tries a takeover.
+Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
+  const std::string& node = fault.node.name;
+  if (fault.cluster == nullptr || !fault.cluster->runs_drbd(node))
+    return fail(Errc::usage, "{}: {} is not among the cluster file's `drbd.nodes`", fault.type.name,
+                node);
+  if (fault.step.on != node)
+    return fail(Errc::usage, "{}: `on` is \"{}\"; expected one node's name, or {{each-standby}}",
+                fault.type.name, fault.step.on);
+  const DrbdConfig& drbd = *fault.cluster->drbd;
+  // An LVM snapshot survives a reboot.
+  const NodeProgram program{embedded::drbd_rehearse_sh, true};
+  const ParamValue& pause = fault.param("pause_max");
+  FaultPlan plan = plan_scripts(
+      fault, program,
+      {drbd.resource, drbd.disk, fmt::format("{:.0f}", fault.param("room").number),
+       std::to_string(pause.duration() / std::chrono::seconds(1))},
+      fmt::format(
+          "copy {} on {}, mount and check the copy, and start the service on it in a private "
+          "network; without an LVM snapshot, replication pauses for up to {}",
+          drbd.resource, node, pause.text),
+      "a copy of " + drbd.resource + " is there");
+  for (const std::string& peer : drbd.nodes)
+    if (peer != node)
+      plan.preconditions.emplace_back(ScriptSees{
+          "no upgrade is running", peer, fault.token, node_script(program, "no_upgrade"), {}});
+  return plan;
+}
+
 // drbd.split-brain: two Primaries that cannot see each other, each with writes of its own.
 Result<FaultPlan> plan_split_brain(const FaultRequest& fault) {
   return plan_second_primary(fault, false);
@@ -238,6 +267,30 @@ std::vector<FaultType> drbd_faults() {
        .plan = plan_quorum_loss,
        .takes = Takes::copy,
        .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},
+
+      {.name = kRehearsalFault,
+       .summary = "try a takeover on a copy of a standby's data, without an outage",
+       .params = {{"pause_max", Kind::duration, "90s", false,
+                   "longest pause of replication, where LVM cannot snapshot", between("1s", "1h")},
+                  {"room", Kind::bytes, "256MiB", false,
+                   "for changes to the copy, in memory, and for an LVM snapshot",
+                   between("4KiB", "64GiB")},
+                  {"compare", Kind::bytes, "1GiB", false,
+                   "how much of both disks is hashed; 0B: nothing", between("0B", "16GiB")},
+                  {"key_file", Kind::text, "", false,
+                   "LUKS key on the standby; defaults to the one in /etc/crypttab"},
+                  {"service", Kind::boolean, "true", false, "start the service on the copy"},
+                  {"start_max", Kind::duration, "60s", false, "how long that may take",
+                   between("1s", "1h")},
+                  {"port", Kind::integer, "0", false, "where it answers users; 0: find out",
+                   between("0", "65535")}},
+       .precondition = "the node is Secondary, every replica is UpToDate, and no node is upgrading",
+       .confirmed_by = "device-mapper has a valid snapshot",
+       .undone_by = "service, mounts and snapshot are removed, and DRBD is reconnected",
+       .plan = plan_rehearse,
+       .takes = Takes::copy,
+       .only_by_name = true,
+       .traits = {FaultTrait::stands_alone}},
 
       {.name = "drbd.split-brain",
        .summary = "cut a Secondary off and make it a second Primary",

@@ -204,7 +204,7 @@ std::vector<FaultType> shape_faults() {
                        "the delay, the queue has counted lost packets, a burst was held back",
        .undone_by = kShapeUndoneBy,
        .plan = plan_link,
-       .needs_a_param = true},
+       .only_by_name = true},
 
       {.name = "net.loss",
        .summary = "lose some of the packets between a node and others",

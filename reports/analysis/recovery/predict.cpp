@@ -96,7 +96,7 @@ class Predictor {
     const SettingValue timeout = drbd("ping-timeout");
     if (any_fault(FaultTrait::peer_silent)) {
       prediction.lower_ms = timeout.value;
-      prediction.upper_ms = kLateTimer * (2 * interval.value + timeout.value);
+      prediction.upper_ms = silent_peer_noticed_ms(settings_, input_.cluster);
       prediction.formula = "[ping-timeout, 9/8 (2 ping-int + ping-timeout)]";
       prediction.inputs = {interval.input, timeout.input};
       // A write that is on its way is asked after at once.
@@ -286,6 +286,11 @@ class Predictor {
 };
 
 }  // namespace
+
+double silent_peer_noticed_ms(const Settings& settings, const Cluster& cluster) {
+  return kLateTimer * (2 * drbd_setting(settings, cluster, "ping-int").value +
+                       drbd_setting(settings, cluster, "ping-timeout").value);
+}
 
 std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps& recovery) {
   return Predictor(input, recovery).all();

@@ -50,5 +50,8 @@ namespace ernstfall {
 
 // `recovery`: the steps that were seen, which the predictions are held against.
 std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps& recovery);
+// The longest that DRBD takes to notice a silent peer.
+double silent_peer_noticed_ms(const std::map<std::string, std::string>& settings,
+                              const Cluster& cluster);
 
 }  // namespace ernstfall

@@ -219,6 +219,30 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
   report.checks = own;
 }
 
+// Nothing failed in a rehearsal, so it has no recovery and shows no class.
+void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
+  report.rehearsals = judge_rehearsals(input.history, facts);
+  if (!report.is_rehearsal()) return;
+  if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
+  report.phases.clear();
+  report.predictions.clear();
+  report.next_steps.clear();
+  report.not_measured = {Msg::reh_limits};
+  report.why = {};
+  for (RehearsalResult& one : report.rehearsals) {
+    report.why = clauses(report.why, one.summary);
+    if (one.verdict == Verdict::pass && one.mounted_ms && one.service_up_ms)
+      one.predicted_outage_ms = silent_peer_noticed_ms(input.settings, input.cluster) +
+                                *one.mounted_ms + *one.service_up_ms;
+    for (const RehearsalResult::Step& step : one.steps)
+      if (!step.advice.empty() && std::ranges::count(report.next_steps, step.advice) == 0)
+        report.next_steps.push_back(step.advice);
+  }
+  for (const CheckResult& check : report.checks)
+    if (check.verdict == Verdict::fail && check.name != kRehearsal.name)
+      report.why = clauses(report.why, check.message);
+}
+
 void take_identity(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
   report.run_id = input.history.header.run_id;
   report.cluster = input.cluster.name;
@@ -282,6 +306,7 @@ RunReport assemble(const AssembleInput& input) {
   take_accepted(report, input, facts);
   classify(report, facts);
   explain(report, facts, input.cluster, input.scenario, input.settings);
+  take_rehearsals(report, input, facts);
   if (report.history_truncated)
     report.not_measured.insert(
         report.not_measured.begin(),

@@ -17,6 +17,7 @@
 #include "probes/checks/check.h"
 #include "probes/checks/latency.h"
 #include "probes/checks/node_time.h"
+#include "probes/checks/rehearsal.h"
 #include "probes/checks/run_facts.h"
 #include "reports/analysis/run/acceptance.h"
 #include "reports/analysis/run/environment.h"
@@ -323,6 +324,7 @@ struct RunReport {
   RpoResult rpo;
   std::optional<BlockResult> blocks;  // none: no block canary was running
   std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
+  std::vector<RehearsalResult> rehearsals;
   std::vector<CheckResult> checks;
   std::vector<PhaseSpan> phases;
   RecoverySteps recovery;
@@ -337,6 +339,8 @@ struct RunReport {
   StorageTrouble storage;
   Text journal_problem;  // what is still owed to a node; empty when nothing is
   Text aborted;          // why the run ended early; empty when it did not
+
+  bool is_rehearsal() const { return !faults.empty() && rehearsals.size() == faults.size(); }
 };
 
 struct AssembleInput {

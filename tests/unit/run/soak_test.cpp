@@ -103,7 +103,7 @@ TEST(SoakSchedule, DrawsEveryFaultOfAPatternAndNoOther) {
       drawn.insert(entry.step.fault);
   std::set<std::string> expected;
   for (const FaultType* type : all_faults())
-    if (pattern_fits("net.*", type->name, type->params, type->needs_a_param))
+    if (pattern_fits("net.*", type->name, type->params, type->only_by_name))
       expected.insert(std::string(type->name));
   EXPECT_EQ(drawn, expected);
   EXPECT_EQ(drawn.count("net.port-block"), 0U) << "needs a parameter";

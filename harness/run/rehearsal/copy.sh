@@ -1,0 +1,100 @@
+#!/bin/sh
+# copy: the steps of a rehearsal that read the copy. A step ends with 0 when all is well, with 3 (`defect`) when a real
+# takeover would fail too, and with anything else (`no`) when that is not known.
+. ../../faults/drbd/rehearse.sh
+
+defect() { printf '%s\n' "$*" >&2; exit 3; }
+one_line() { grep . | head -n "$1" | tr -s '\n\t ' ' ' | cut -c 1-400; }
+
+# Whatever a step saw counts only if the copy was sound until its end.
+still_valid() {
+  [ ! -e "$keep/over" ] || no "$(cat "$keep/over")"
+  [ -d "$room" ] || no "the copy is gone"
+  if dmsetup status | grep -F "$token" | grep -qE 'Invalid|Overflow' || [ "$(stat -f -c %a "$room")" = 0 ]; then
+    no "the copy-on-write file is full, so the copy is invalid: give it more room"
+  fi
+  [ ! -e "$keep/paused" ] || ! values connection connection | grep -qvx StandAlone || no "somebody reconnected $res, so the copy is invalid"
+}
+# Either the undo finds this process and kills it, or this process finds the undo and does not begin.
+step() { # FUNCTION ARGUMENT...
+  [ -d "$keep" ] && echo $$ >"$keep/step" || no "the rehearsal was ended"
+  [ ! -e "$keep/over" ] || no "$(cat "$keep/over")"
+  ("$@")
+  result=$?
+  still_valid
+  exit $result
+}
+
+method() {
+  if [ -e "$keep/paused" ]; then say paused; else say lvm; fi
+  [ ! -e "$keep/stale-pages" ] || say stale-pages
+}
+
+find_file_system() { # sets $volume and $type
+  volume=$copy
+  [ ! -e "$copy-open" ] || volume=$copy-open
+  need blkid util-linux
+  [ -b "$volume" ] || no "$volume is gone"
+  type=$(blkid -p -s TYPE -o value "$volume")
+}
+crypttab_key() {
+  local name source key uuid
+  uuid=$(cryptsetup luksUUID "$copy")
+  sed 's/#.*//' /etc/crypttab | while read -r name source key _; do
+    case $source in *"$uuid"*) ;; *) drbdadm sh-dev "$res" | grep -qxF "$(readlink -f "$source")" || continue ;; esac
+    case $key in /*) say "$key" ;; *) ls "/etc/cryptsetup-keys.d/$name.key" ;; esac
+  done | head -n 1
+} 2>/dev/null
+unlock() { # KEY-FILE
+  need cryptsetup cryptsetup-bin
+  key=${1:-$(crypttab_key)}
+  [ -n "$key" ] || no "the volume is encrypted, and neither /etc/crypttab nor key_file names its key"
+  [ -r "$key" ] || defect "the key file $key is missing"
+  said=$(without_udev cryptsetup open --key-file "$key" "$copy" "$mark-open" 2>&1) || defect "$key does not unlock it: $(say "$said" | one_line 2)"
+}
+mount_copy() { # SUBVOLUME KEY-FILE
+  find_file_system
+  if [ "$type" = crypto_LUKS ]; then unlock "$2"; find_file_system; fi
+  case $type in
+    ext[234]) options=errors=remount-ro ;; # the superblock may ask for a panic
+    xfs) options=nouuid ;;
+    btrfs) options=subvol=$1 ;;
+    '') defect "no file system was found on it" ;;
+    *) no "it holds $type; a rehearsal knows ext4, XFS and btrfs" ;;
+  esac
+  mkdir "$room/copy"
+  said=$(mount -t "$type" -o "noatime,nodev,$options" "$volume" "$room/copy" 2>&1) || defect "$(say "${said#*/copy: }" | one_line 1)"
+  say "$type"
+}
+
+# Of recent files of that size: in the run's folder, or without one anywhere, which is slow on a large volume.
+hash_files() { # BYTES [FOLDER]
+  where=$room/copy
+  if [ -n "$2" ]; then
+    for depth in 3 5 7; do
+      where=$(find "$room/copy" -maxdepth $depth -type d -name "$2" -print -quit)
+      [ -z "$where" ] || break
+    done
+  fi
+  [ -z "$where" ] || find "$where" -type f -size "$1c" -mtime -2 -exec sha256sum {} + | tr -d '\134' | cut -c 1-64
+}
+
+check_file_system() {
+  end_service
+  find_file_system
+  findmnt -rn -o TARGET --source "$volume" | tac | while read -r target; do umount "$(env printf %b "$target")"; done
+  ! findmnt --source "$volume" >/dev/null || no "the copy is still mounted"
+  case $type in
+    ext*) need e2fsck e2fsprogs; set -- e2fsck -fn ;;
+    xfs) need xfs_repair xfsprogs; set -- xfs_repair -n ;;
+    *) need btrfs btrfs-progs; set -- btrfs check --readonly ;;
+  esac
+  said=$(echo 1000 >/proc/self/oom_score_adj; nice "$@" "$volume" 2>&1)
+  status=$?
+  said=$(say "$said" | grep -vE '^(e2fsck [0-9]|Pass |Phase | +- |\[[0-9]/|Opening|Checking|UUID)' | one_line 2)
+  case $1:$status in
+    *:0) say "$*" ;;
+    e2fsck:4 | e2fsck:12 | xfs_repair:1 | btrfs:1) defect "$*: $said" ;;
+    *) no "$* ended with $status: $said" ;;
+  esac
+}

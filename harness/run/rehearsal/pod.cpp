@@ -1,0 +1,92 @@
+// pod: builds the configuration anew from the parts that are known to stay inside a container.
+#include "harness/run/rehearsal/pod.h"
+
+#include "embedded/run.h"
+#include "harness/core/json.h"
+#include "harness/lang/stored.h"
+
+namespace ernstfall {
+namespace {
+
+using nlohmann::json;
+
+json only_members(const json& object, std::initializer_list<const char*> names) {
+  json kept = json::object();
+  for (const char* name : names)
+    if (object.contains(name)) kept[name] = object[name];
+  return kept;
+}
+
+bool is_privileged(const json& config) {
+  const json& granted = json_at(config, {"process", "capabilities", "bounding"});
+  return !json_at(config, {"linux", "devices"}).empty() ||
+         std::any_of(granted.begin(), granted.end(), [](const json& name) {
+           return name == "CAP_SYS_ADMIN" || name == "CAP_NET_ADMIN" || name == "CAP_SYS_MODULE" ||
+                  name == "CAP_SYS_RAWIO";
+         });
+}
+
+Argv secret_values(const json& environment) {
+  Argv values;
+  for (const json& entry : environment) {
+    const std::string variable = json_text_at(entry, {});
+    const std::string name = lower_case(variable.substr(0, variable.find('=')));
+    for (const char* pattern : {"*pass*", "*secret*", "*token*", "*key*"})
+      if (matches_glob(pattern, name)) values.push_back(variable.substr(variable.find('=') + 1));
+  }
+  return values;
+}
+
+}  // namespace
+
+Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
+                                            std::size_t number) {
+  const json real = json::parse(config, nullptr, false);
+  ConfinedContainer container;
+  container.image = json_text_at(real, {"annotations", "io.kubernetes.cri.image-name"});
+  if (container.image.empty()) return fail(Errc::protocol, "containerd names no image");
+  if (is_privileged(real)) return fail_with(Errc::unsupported, Msg::reh_privileged);
+  container.secrets = secret_values(json_at(real, {"process", "env"}));
+
+  json own = only_members(real, {"ociVersion"});
+  own["root"] = only_members(json_at(real, {"root"}), {"readonly"});
+  own["root"]["path"] = "rootfs";
+  own["process"] =
+      only_members(json_at(real, {"process"}),
+                   {"user", "args", "env", "cwd", "rlimits", "capabilities", "noNewPrivileges"});
+  json& kernel = own["linux"];
+  kernel = only_members(json_at(real, {"linux"}), {"maskedPaths", "readonlyPaths", "seccomp"});
+  kernel["cgroupsPath"] = fmt::format("/{}-{}", mark, number);
+  kernel["namespaces"].push_back({{"type", "network"}, {"path", "/run/" + mark + "/net"}});
+  for (const char* type : {"pid", "ipc", "uts", "mount"})
+    kernel["namespaces"].push_back({{"type", type}});
+  for (json mount : json_at(real, {"mounts"})) {
+    if (json_text_at(mount, {"destination"}).ends_with("kubernetes.io/serviceaccount")) continue;
+    if (const std::string source = json_text_at(mount, {"source"}); source.starts_with('/')) {
+      mount["source"] = fmt::format("mounts/{}", container.sources.size());
+      container.sources.push_back(source);
+    }
+    own["mounts"].push_back(std::move(mount));
+  }
+  container.config = dump_json(own);
+  return container;
+}
+
+Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
+                                                const Cluster& cluster, const std::string& mark) {
+  const PodSelection& pods = *cluster.service->pods;
+  ERNSTFALL_TRY(const Argv configs,
+                primary(embedded::rehearsal_pod_sh,
+                        {"container_configs", node, pods.name_space, pods.selector}));
+  std::vector<ConfinedContainer> containers;
+  for (const std::string& config : configs) {
+    ERNSTFALL_TRY(ConfinedContainer container, confine_container(config, mark, containers.size()));
+    Argv call{"describe_sources", cluster.drbd->mount};
+    call.insert(call.end(), container.sources.begin(), container.sources.end());
+    ERNSTFALL_TRY(container.sources, primary(embedded::rehearsal_pod_sh, call));
+    containers.push_back(std::move(container));
+  }
+  return containers;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,24 @@
+// pod: the service's containers as they run on the Primary, confined for a start on the standby.
+#pragma once
+
+#include "harness/cluster/cluster.h"
+#include "harness/run/rehearsal/node_call.h"
+
+namespace ernstfall {
+
+// Holds the pod's secrets, so it is never recorded.
+struct ConfinedContainer {
+  std::string image;
+  std::string config;  // config.json of the OCI runtime specification
+  Argv sources;        // of its bind mounts, in order
+  Argv secrets;        // values that must not be quoted from its log
+};
+
+// Pure. `mark` is the fault's. Errc::unsupported for a container that could reach DRBD.
+Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
+                                            std::size_t number);
+// With `sources` as prepare_container() in pod.sh takes them.
+Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
+                                                const Cluster& cluster, const std::string& mark);
+
+}  // namespace ernstfall

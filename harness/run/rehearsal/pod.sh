@@ -1,0 +1,69 @@
+#!/bin/sh
+# pod: reads the service's containers where they run, and sets them up again on the standby. Kubernetes never hears of them,
+# so it sends no user there, and the dead-man needs no API to remove them.
+. ./service.sh
+. ../../faults/k8s/containers.sh
+
+# What the runtime was given for each container, one JSON object a line. It holds the pod's secrets.
+container_configs() { # NODE NAMESPACE SELECTOR
+  for id in $(containers_here "$@"); do
+    cat /run/containerd/*.task/k8s.io/"$id"/config.json /run/*/containerd/*.task/k8s.io/"$id"/config.json 2>/dev/null | tr -d '\n'
+    echo
+  done | grep . || no "containerd runs no container of a pod $3 here"
+}
+
+# For each source of a mount: "path PATH" on any node, or "files TAR" for what the kubelet made for this pod.
+describe_sources() { # MOUNT SOURCE...
+  mount=$(readlink -f "$1")
+  shift
+  for source; do
+    source=$(readlink -f "$source")
+    if [ "$(stat -c %d "$source")" = "$(stat -c %d "$mount")" ]; then
+      within=$(findmnt -nf -o FSROOT -T "$source")/${source#"$(findmnt -nf -o TARGET -T "$source")"}
+      say "path $mount/${within#"$(findmnt -nf -o FSROOT -T "$mount")"}"
+      continue
+    fi
+    case $source in
+      */pods/*/volumes/*~csi/* | */pods/*/volumes/*~nfs/* | */pods/*/volumes/*~local-volume/*) no "the pod has a volume outside $mount" ;;
+      */pods/*-*-*/* | */sandboxes/*)
+        [ "$(du -sk --exclude='*.log' "$source" | cut -f 1)" -le 8192 ] || no "the pod's volume ${source##*/} holds more than 8 MiB"
+        say "files $(tar -C "${source%/*}" --numeric-owner --exclude='*.pid' --exclude='*.log' -c "./${source##*/}" 2>/dev/null | base64 -w 0)" ;;
+      *) say "path $source" ;;
+    esac
+  done
+}
+
+# Kept for the undo.
+find_runtime() {
+  PATH=$kubernetes_data/data/current/bin:$kubernetes_data/bin:$PATH
+  need runc runc
+  need ctr containerd
+  ln -sf "$(command -v runc)" "$keep/runc"
+  for socket in /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock /run/containerd/containerd.sock; do [ ! -S $socket ] || break; done
+  say "exec timeout 20 '$(command -v ctr)' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
+}
+prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects source N at mounts/N of its bundle
+  if [ ! -e "$root" ]; then find_runtime; make_sandbox "$1"; fi
+  bundle=$room/bundle-$2 name=$mark-service-$2
+  images=$(sh "$keep/ctr" images list --quiet) || no "containerd does not answer"
+  say "$images" | grep -qxF "$3" || no "the image $3 is not here, so a takeover would have to pull it first"
+  mkdir -p "$bundle/image" "$bundle/mounts"
+  say "$bundle/image" >>"$keep/images" && sync "$keep/images" "$keep/ctr" || no "$keep takes no writes"
+  sh "$keep/ctr" images mount "$3" "$bundle/image" >/dev/null && overlay "$bundle/image" "$bundle/rootfs" || no "the image $3 cannot be mounted"
+  say "$4" >"$bundle/config.json"
+  shift 4
+  number=0
+  for source; do
+    case $source in
+      files*)
+        mkdir "$bundle/files-$number"
+        say "${source#* }" | base64 -d | tar -C "$bundle/files-$number" --numeric-owner -xm || no "the pod's files cannot be unpacked"
+        source=$(find "$bundle/files-$number" -mindepth 1 -maxdepth 1) ;;
+      # Resolved inside the overlay: an absolute link would lead out of it.
+      *) source=$root$(chroot "$root" readlink -e "${source#* }" || defect "the pod mounts ${source#* }, which is missing here") || exit ;;
+    esac
+    ln -s "$source" "$bundle/mounts/$number"
+    number=$((number + 1))
+  done
+  say "ExecStart=$keep/runc --root $room/containers run --bundle $bundle $name" | write_unit "$name.service" ''
+}

@@ -1,0 +1,249 @@
+// rehearsal: the steps in order. The file system check comes last, because it is the one that may not
+// fit into the pause.
+#include "harness/run/rehearsal/rehearsal.h"
+
+#include "embedded/run.h"
+#include "harness/faults/node_script.h"
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+#include "harness/run/rehearsal/replicas.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr int kDefectExitCode = 3;  // copy.sh
+constexpr std::size_t kMaxAnswerBytes = 32U << 20U;
+constexpr Nanos kAskPrimaryMax = std::chrono::seconds(5);  // scaled
+constexpr Nanos kAskPrimaryPeriod = std::chrono::seconds(1);
+
+// How service.sh asks for a file of this run.
+struct ServedFiles {
+  std::string host;
+  std::string login;
+  std::string folder;
+};
+
+Result<ServedFiles> served_files(const RunContext& run) {
+  ERNSTFALL_TRY(const HttpRequest request,
+                webdav_request(*run.cluster.service, "GET", run_folder(run.id())));
+  const std::size_t host = request.url.find("//") + 2;
+  const std::size_t path = request.url.find('/', host);
+  // curl's configuration escapes a string as JSON does.
+  return ServedFiles{request.url.substr(host, path - host),
+                     "user = " + dump_json(nlohmann::json(request.user + ":" + request.password)),
+                     request.url.substr(path) + "/"};
+}
+
+}  // namespace
+
+Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_token stop)
+    : run_(run),
+      step_(planned.step),
+      standby_(planned.plans.front().node),
+      token_(planned.plans.front().dead_man->token),
+      stop_(std::move(stop)),
+      deadline_(Deadline::after(step_.hold)) {
+  for (const auto& [name, node] : run.plan.state.nodes)
+    if (node.drbd && node.drbd->role == "Primary") primary_ = name;
+  run.phase("compare", fmt::format("the replicas on {} and {}", primary_, standby_));
+  if (run.cluster.service)
+    secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
+  if (run.cluster.serves_from_pods() && param("service").number != 0)
+    containers_ = read_pod(on(primary_), primary_, run.cluster, "ernstfall-" + token_);
+  if (containers_)
+    for (const ConfinedContainer& container : *containers_)
+      secrets_.insert(secrets_.end(), container.secrets.begin(), container.secrets.end());
+  const Replicas replicas{on(primary_), on(standby_), *run.cluster.drbd};
+  record("generation", compare_generations(replicas));
+  record("verify", find_online_verify(replicas));
+  record("blocks", compare_blocks(replicas, static_cast<std::uint64_t>(param("compare").number)));
+}
+
+// The call is part of the script and travels on stdin, so no process list shows it.
+NodeCall Rehearsal::on(const std::string& node) const {
+  return [this, node](std::string_view script, const Argv& call) -> Result<Argv> {
+    Remote* remote = run_.nodes.remote(node);
+    if (remote == nullptr) return fail(Errc::refused, "no node is Primary");
+    const RemoteCommand command{{"sh", "-s", "--", token_, run_.cluster.drbd->resource},
+                                node_script({script, true}, shell_quote(call)),
+                                kMaxAnswerBytes};
+    ERNSTFALL_TRY(ExecResult result, remote->exec(command, deadline_, stop_));
+    if (result.truncated) return fail_at(Errc::protocol, node, "its answer is too long");
+    if (result.ok()) return trim(result.out).empty() ? Argv() : split(trim(result.out), '\n');
+    for (const std::string& secret : secrets_) result.err = mask_secret(result.err, secret);
+    const bool killed = !result.signal.empty() || result.exit_code > kDefectExitCode;
+    if (killed || trim(result.err).empty()) return fail(Errc::io, "{}", result.summary());
+    return fail(result.exit_code == kDefectExitCode ? Errc::corrupt : Errc::refused, "{}",
+                split(trim(result.err), '\n').back());
+  };
+}
+
+Result<Argv> Rehearsal::on_copy(std::string_view script, Argv call, const Argv& more) const {
+  call.insert(call.begin(), "step");
+  call.insert(call.end(), more.begin(), more.end());
+  auto said = on(standby_)(script, call);
+  // The node kills a step when it ends the rehearsal by itself, and knows why.
+  if (!said && said.error().code == Errc::io)
+    ERNSTFALL_CHECK(on(standby_)(script, {"still_valid"}));
+  return said;
+}
+
+ParamValue Rehearsal::param(std::string_view name) const {
+  return param_of(*find_fault(step_.fault), step_, name).value_or(ParamValue());
+}
+
+void Rehearsal::record(std::string_view step, const Result<Text>& result, nlohmann::json numbers) {
+  if (!result && result.error().code == Errc::cancelled) return;
+  const Text text = result ? *result : message_of(result.error());
+  numbers["node"] = standby_;
+  numbers["step"] = step;
+  numbers["verdict"] = result ? "pass" : result.error().code == Errc::corrupt ? "fail" : "unknown";
+  run_.event(kinds::kRehearsalStep, put_message("what", text, std::move(numbers)));
+  run_.progress.note(fmt::format("{}: {}", step, text.english()));
+}
+
+void Rehearsal::flush_primary() {
+  deadline_ = Deadline::after(step_.hold);
+  flushed_at_ = run_.clock.now();
+  flushed_ = on(primary_)(embedded::rehearsal_replicas_sh, {"flush", run_.cluster.drbd->mount});
+}
+
+// An error unless the Primary answers, and is in order.
+Result<std::int64_t> Rehearsal::unreplicated_bytes(const std::stop_token& stop) const {
+  const std::string& resource = run_.cluster.drbd->resource;
+  ERNSTFALL_TRY(const std::string dump,
+                exec_ok(*run_.nodes.remote(primary_),
+                        {"drbdsetup", "events2", "--now", "--statistics", resource},
+                        run_.within(kAskPrimaryMax), stop));
+  ERNSTFALL_TRY(const DrbdNodeState state, parse_events2_dump(dump, resource));
+  const auto is_good = [](const auto& volume) {
+    return volume.second.disk == "UpToDate" && volume.second.quorum.value_or(true);
+  };
+  if (state.role != "Primary" || state.suspended != "no" ||
+      !std::ranges::all_of(state.volumes, is_good))
+    return fail_at(Errc::refused, primary_, "{}", state.summary());
+  std::int64_t kib = 0;
+  for (const auto& [name, connection] : state.connections)
+    for (const auto& [number, volume] : connection.volumes)
+      if (!volume.peer_client.value_or(false)) kib += volume.out_of_sync_kib.value_or(0);
+  return kib * 1024;
+}
+
+void Rehearsal::examine_copy(const std::stop_token& stop) {
+  run_.phase("hold", "examining the copy on " + standby_);
+  if (!flushed_) return record("copy", tl::unexpected(flushed_.error()));
+  std::stop_source end;
+  const std::stop_callback forward(stop, [&end] { end.request_stop(); });
+  stop_ = end.get_token();
+  const std::jthread watch([&](const std::stop_token& done) {
+    while (sleep_until(Deadline::after(kAskPrimaryPeriod), done)) {
+      const auto seen = unreplicated_bytes(done);
+      if (seen || done.stop_requested()) continue;
+      run_.abort({Msg::reh_primary_trouble, {inner(message_of(seen.error()))}});
+      end.request_stop();
+      return;
+    }
+  });
+  take_steps();
+  if (const auto bytes = unreplicated_bytes(stop_))
+    run_.event(kinds::kRehearsalCost, {{"node", standby_}, {"resync_bytes", *bytes}});
+}
+
+void Rehearsal::take_steps() {
+  const TimeNs copied_at = run_.clock.now();
+  const auto how = on_copy(embedded::rehearsal_copy_sh, {"method"});
+  if (!how) return record("copy", tl::unexpected(how.error()));
+  const bool paused = std::ranges::count(*how, "paused") > 0;
+  record("copy",
+         clauses(paused ? Msg::reh_copy_paused : Msg::reh_copy_lvm,
+                 std::ranges::count(*how, "stale-pages") > 0 ? Msg::reh_stale_pages : Text()),
+         {{"paused", paused}});
+
+  const TimeNs began = run_.clock.now();
+  const std::string subvolume = flushed_->empty() ? "/" : flushed_->back();
+  const auto type =
+      on_copy(embedded::rehearsal_copy_sh, {"mount_copy", subvolume, param("key_file").text});
+  if (!type) return record("mount", tl::unexpected(type.error()));
+  const TimeNs took = run_.clock.now() - began;
+  record("mount", Text(Msg::reh_mounted, {join(*type, " "), DurationValue{to_ms(took)}}),
+         {{"took_ns", took}});
+
+  const auto history = read_history(run_.folder / "history");
+  if (!history) return record("files", fail(Errc::io, "{}", to_string(history.error())));
+  OwedFiles files(*history, run_.scenario, flushed_at_);
+  Status searched = search_storage(files);
+  if (start_service(files) && searched) searched = ask_service(files);
+  record("files", searched.and_then([&] { return files.judge(copied_at); }));
+  record("fsck",
+         on_copy(embedded::rehearsal_copy_sh, {"check_file_system"}).map([](const Argv& by) {
+           return Text(Msg::reh_clean, {join(by, " ")});
+         }));
+}
+
+Status Rehearsal::search_storage(OwedFiles& files) const {
+  for (const std::string& folder : {run_folder(run_.id()), std::string()})
+    for (const std::uint64_t bytes : files.sizes_bytes()) {
+      if (files.missing().empty()) return {};
+      ERNSTFALL_TRY(const Argv hashes, on_copy(embedded::rehearsal_copy_sh,
+                                               {"hash_files", std::to_string(bytes), folder}));
+      files.found(hashes);
+    }
+  return {};
+}
+
+Status Rehearsal::prepare_service() const {
+  const std::string& mount = run_.cluster.drbd->mount;
+  ERNSTFALL_CHECK(containers_);
+  if (containers_->empty())
+    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh, {"prepare_units", mount},
+                            run_.cluster.service->units));
+  int number = 0;
+  for (const auto& [image, config, sources, secrets] : *containers_)
+    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_pod_sh,
+                            {"prepare_container", mount, std::to_string(number++), image, config},
+                            sources));
+  return {};
+}
+
+// It is up when the user has logged in and read the run's oldest file.
+bool Rehearsal::start_service(const OwedFiles& files) {
+  const auto& service = run_.cluster.service;
+  const bool known = service && (service->pods || !service->units.empty());
+  if (!known || param("service").number == 0) {
+    record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
+           {{"wanted", false}});
+    return false;
+  }
+  nlohmann::json numbers;
+  const auto up = [&]() -> Result<Text> {
+    if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
+    ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+    ERNSTFALL_CHECK(prepare_service());
+    const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
+    const OwedFiles::File& file = files.all().front();
+    const TimeNs began = run_.clock.now();
+    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
+                            {"start_service", std::to_string(limit), param("port").text,
+                             served.host, served.login, served.folder + file.name, file.sha256}));
+    const TimeNs took = run_.clock.now() - began;
+    numbers["took_ns"] = took;
+    return Text(Msg::reh_service_up, {DurationValue{to_ms(took)}});
+  }();
+  record("service", up, numbers);
+  return up.has_value();
+}
+
+// A service that encrypts or packs its files is the only one who can find them.
+Status Rehearsal::ask_service(OwedFiles& files) const {
+  ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+  Argv paths;
+  for (const OwedFiles::File& file : files.missing()) paths.push_back(served.folder + file.name);
+  if (paths.empty()) return {};
+  ERNSTFALL_TRY(const Argv hashes, on_copy(embedded::rehearsal_service_sh,
+                                           {"hash_served", served.host, served.login}, paths));
+  files.found(hashes);
+  return {};
+}
+
+}  // namespace ernstfall

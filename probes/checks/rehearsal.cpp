@@ -1,0 +1,150 @@
+// rehearsal: any step that found a defect fails it; it passes only if every required step did.
+#include "probes/checks/rehearsal.h"
+
+#include "harness/core/json.h"
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+
+namespace ernstfall {
+namespace rehearsal_check {
+namespace {
+
+using nlohmann::json;
+
+struct StepKind {
+  const char* name;
+  Msg title;
+  int level;  // of evidence; 0: none
+  bool required;
+  Msg defect = {};
+  Msg advice = {};
+};
+constexpr std::array<StepKind, 8> kSteps{{
+    {"generation", Msg::reh_step_generation, 1, false, Msg::reh_bad_generation,
+     Msg::reh_fix_replica},
+    {"verify", Msg::reh_step_verify, 2, false},
+    {"blocks", Msg::reh_step_blocks, 3, false, Msg::reh_bad_blocks, Msg::reh_fix_replica},
+    {"copy", Msg::reh_step_copy, 0, true},
+    {"mount", Msg::reh_step_mount, 4, true, Msg::reh_bad_mount, Msg::reh_fix_mount},
+    {"files", Msg::reh_step_files, 4, true, Msg::reh_bad_files, Msg::reh_fix_replica},
+    {"service", Msg::reh_step_service, 0, true, Msg::reh_bad_service, Msg::reh_fix_service},
+    {"fsck", Msg::reh_step_fsck, 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
+}};
+
+// By step; what the pause cost is under "". A rehearsal begins with its first step, before its fault.
+json recorded_steps(const History& history, const FaultFacts& fault) {
+  json steps = json::object();
+  for (const Event& event : history.events) {
+    if (event.kind != kinds::kRehearsalStep && event.kind != kinds::kRehearsalCost) continue;
+    json fields = json::parse(event.text, nullptr, false);
+    if (json_text_at(fields, {"node"}) != fault.node) continue;
+    if (fault.undone_at && event.at > *fault.undone_at) break;
+    const std::string name = json_text_at(fields, {"step"});
+    if (name == kSteps.front().name) steps.clear();
+    fields["at_ns"] = event.at;
+    steps[name] = std::move(fields);
+  }
+  return steps;
+}
+
+RehearsalResult::Step step_of(const StepKind& kind, const json& fields) {
+  RehearsalResult::Step step{kind.name, kind.title, Verdict::unknown, Msg::reh_not_reached};
+  if (fields.is_null()) return step;
+  for (const Verdict verdict : {Verdict::pass, Verdict::fail})
+    if (json_text_at(fields, {"verdict"}) == verdict_name(verdict)) step.verdict = verdict;
+  step.what = message_at(fields, "what");
+  if (step.verdict == Verdict::fail) step.advice = kind.advice;
+  step.at = json_integer_at(fields, {"at_ns"}).value_or(0);
+  return step;
+}
+
+int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
+  int reached = 0;
+  for (int level = 1; level <= kSteps.back().level; ++level) {
+    Verdict verdict = Verdict::pass;
+    for (std::size_t i = 0; i < kSteps.size(); ++i)
+      if (kSteps[i].level == level) verdict = merge(verdict, steps[i].verdict);
+    if (verdict == Verdict::fail) break;
+    if (verdict == Verdict::pass) reached = level;
+  }
+  return reached;
+}
+
+void take_numbers(RehearsalResult& result, const json& steps, const FaultFacts& fault) {
+  if (const auto ns = json_integer_at(steps, {"mount", "took_ns"})) result.mounted_ms = to_ms(*ns);
+  if (const auto ns = json_integer_at(steps, {"service", "took_ns"}))
+    result.service_up_ms = to_ms(*ns);
+  result.resync_bytes = json_integer_at(steps, {"", "resync_bytes"});
+  if (json_at(steps, {"copy", "paused"}) == false)
+    result.pause_ms = 0;
+  else if (fault.effect_from && fault.undone_at)
+    result.pause_ms = to_ms(*fault.undone_at - *fault.effect_from);
+}
+
+RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
+  const json steps = recorded_steps(history, fault);
+  RehearsalResult result;
+  result.node = fault.node;
+  take_numbers(result, steps, fault);
+  std::vector<Text> defects;
+  Text open;
+  for (const StepKind& kind : kSteps) {
+    const json& fields = json_at(steps, {kind.name});
+    const auto& step = result.steps.emplace_back(step_of(kind, fields));
+    const bool required = kind.required && json_at(fields, {"wanted"}) != false;
+    if (step.verdict == Verdict::fail) defects.push_back(with_note(kind.defect, step.what));
+    if (step.verdict == Verdict::unknown && required && open.empty())
+      open = fields.is_null() && facts.aborted ? *facts.aborted : labelled(kind.title, step.what);
+  }
+  result.evidence_level = evidence_level(result.steps);
+  const UtcValue when{format_utc(std::chrono::system_clock::time_point(
+      Nanos(history.header.wall_base_unix_ns + fault.intended_at.value_or(0))))};
+  if (!defects.empty()) {
+    result.verdict = Verdict::fail;
+    result.summary = {Msg::reh_could_not, {fault.node, when, defects}};
+  } else if (!open.empty()) {
+    result.summary = {Msg::reh_open, {fault.node, when, inner(open)}};
+  } else {
+    std::vector<Text> proven;
+    for (const char* name : {"mount", "service", "files"})
+      if (json_at(steps, {name, "verdict"}) == "pass")
+        proven.push_back(message_at(steps[name], "what"));
+    result.verdict = Verdict::pass;
+    result.summary = {result.service_up_ms ? Msg::reh_could : Msg::reh_data_only,
+                      {fault.node, when, proven}};
+  }
+  return result;
+}
+
+CheckResult judge(const CheckContext& context) {
+  const auto all = judge_rehearsals(context.history, read_facts(context.history));
+  if (all.empty()) return {{}, Verdict::unknown, Msg::reh_none, {}};
+  CheckResult result{{}, Verdict::pass, {}, {}};
+  for (const RehearsalResult& one : all) {
+    result.verdict = merge(result.verdict, one.verdict);
+    result.message = clauses(result.message, one.summary);
+    for (const RehearsalResult::Step& step : one.steps)
+      if (step.verdict == Verdict::fail) result.evidence.push_back({step.at, one.node, step.what});
+  }
+  return result;
+}
+
+}  // namespace
+}  // namespace rehearsal_check
+
+std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts) {
+  std::vector<RehearsalResult> all;
+  for (const FaultFacts& fault : facts.faults)
+    if (fault.fault == kRehearsalFault && !fault.skipped)
+      all.push_back(rehearsal_check::judge_one(history, facts, fault));
+  return all;
+}
+
+const CheckType kRehearsal{
+    .name = "rehearsal",
+    .summary = "a copy of the standby's data mounts, is clean and current, and runs the service",
+    .applies = [](const Cluster&, const Scenario& scenario) { return scenario.rehearses(); },
+    .judge = rehearsal_check::judge,
+};
+
+}  // namespace ernstfall

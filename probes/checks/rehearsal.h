@@ -1,0 +1,32 @@
+// rehearsal: whether a standby could have taken over, from the steps that the run recorded. Pure.
+#pragma once
+
+#include "probes/checks/check.h"
+#include "probes/checks/run_facts.h"
+
+namespace ernstfall {
+
+struct RehearsalResult {
+  struct Step {
+    std::string_view name;
+    Text title;
+    Verdict verdict = Verdict::unknown;
+    Text what;         // was proven or found, or why neither
+    Text advice = {};  // if it failed
+    TimeNs at = 0;
+  };
+  std::string node;
+  Verdict verdict = Verdict::unknown;
+  Text summary;
+  std::vector<Step> steps;  // all of them, reached or not
+  int evidence_level = 0;   // the highest of E1 to E4 that passed, below any that failed
+  std::optional<double> mounted_ms;
+  std::optional<double> service_up_ms;
+  std::optional<double> pause_ms;  // at most
+  std::optional<std::int64_t> resync_bytes;
+  std::optional<double> predicted_outage_ms;  // set by the report, which knows DRBD's settings
+};
+
+std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts);
+
+}  // namespace ernstfall

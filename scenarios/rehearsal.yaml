@@ -1,0 +1,31 @@
+# Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
+title: a takeover is rehearsed without an outage
+cause: >-
+  each standby mounts a copy of its data and starts the service on it, in a private network
+effect: >-
+  the copy is clean and holds every acknowledged file, the service works on it, and users notice nothing
+tags: [drbd, rehearsal]
+
+baseline: 10s
+stable: 5s
+settle_max: 10min
+
+# It ends as soon as it is done. `ernstfall list faults` shows the limits that `with` can change.
+faults:
+  - {fault: drbd.rehearse, on: "{each-standby}", hold: 15min}
+
+# What asks the service has no rate here: it is asked as often as it can carry.
+probes:
+  - {probe: webdav.write, timeout: 8s}
+  - {probe: http.get, timeout: 8s, with: {path: "{health}"}}
+  - {probe: drbd.state, on: "*"}
+
+load:
+  - {load: ledger.webdav, size: 4KiB}
+
+stop_when:
+  service_down_for: 1s
+
+expect:
+  rto_max: 0s
+  lost_max: 0
