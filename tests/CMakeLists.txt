@@ -78,6 +78,7 @@ lab_test(lab 190 lost_data lab test_dead_volume test_lost_files)
 lab_test(part 220 check check host.failed-units drbd.connection upgrade init)
 set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
+lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration "killed_at mount: 0" same_data altered_block)
 lab_test(lab 260 night night)
 lab_test(lab 120 own_cluster own_cluster)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
@@ -92,6 +93,14 @@ foreach(search space delay bandwidth flapping stop_and_resume)
   lab_test(long 400 threshold_${search} threshold test_${search})
   set_tests_properties(e2e.threshold_${search} PROPERTIES PROCESSORS 1)  # two machines, which wait most of their time
 endforeach()
+lab_test(long 400 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
+         dropped_writes reset pause_limit disconnected reset upgrade)
+lab_test(long 900 rehearsal_interrupted rehearsal ${two_machines} "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
+         "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
+         prod_dies prod_dies_with_the_harness same_data)
+lab_test(long 700 rehearsal_under_load rehearsal ${two_machines} "under_load 20" same_data)
+lab_test(long 400 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs" reset
+         "file_system btrfs" reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
 lab_test(long 900 libvirt libvirt)
 lab_test(long 900 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
 lab_test(long 900 quorum quorum)  # skipped without ERNSTFALL_DRBD9

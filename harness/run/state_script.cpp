@@ -21,8 +21,8 @@ bool is_own_table(const std::vector<std::string>& words) {
 
 // Units of sessions and devices come and go by themselves.
 bool is_lasting(const std::string& unit) {
-  return !starts_with_any(
-      unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@", "dev-", "sys-"});
+  return !starts_with_any(unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@",
+                                 "dev-", "sys-", "dm-event."});
 }
 
 void add_unit(Sections& sections, const std::vector<std::string>& words) {

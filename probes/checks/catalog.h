@@ -22,6 +22,6 @@ extern const CheckType kRehearsal;
 
 inline constexpr std::array kAllChecks{
     &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
-    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged, &kRehearsal};
+    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged,  &kRehearsal};
 
 }  // namespace ernstfall

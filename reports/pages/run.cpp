@@ -133,7 +133,7 @@ Cards::Card alarm_card(const AlarmResult& alarm) {
 Section numbers(const RunReport& report) {
   Cards cards{{outage_card(report)}};
   for (const ProbeLatency* latency : latencies_to_name(report))
-    cards.cards.push_back(latency_card(report, *latency));
+    if (!report.is_rehearsal()) cards.cards.push_back(latency_card(report, *latency));
   cards.cards.push_back(loss_card(report));
   if (report.blocks) cards.cards.push_back(blocks_card(report));
   cards.cards.push_back(redundancy_card(report));
@@ -253,7 +253,7 @@ Section happened(const RunReport& report, const View& view) {
   parts.emplace_back(phase_table(report));
   if (std::ranges::any_of(report.phases, &PhaseSpan::unordered))
     parts.emplace_back(Paragraph{sentences("~", Msg::rr_swapped), Weight::small});
-  parts.emplace_back(Paragraph{largest_text(report), Weight::small});
+  if (!report.is_rehearsal()) parts.emplace_back(Paragraph{largest_text(report), Weight::small});
   if (!report.phases.empty() && !view.brief())
     parts.emplace_back(Paragraph{not_observed(report), Weight::small});
   parts.emplace_back(prediction_table(report, view));
@@ -391,6 +391,8 @@ Document page_of(const RunReport& report, const View& view) {
   std::ranges::transform(report.rehearsals, std::inserter(page.sections, page.sections.begin()),
                          rehearsal_section);
   if (view.brief()) {
+    if (report.is_rehearsal())
+      page.sections.insert(page.sections.begin(), {{}, {Paragraph{report.why}}});
     page.sections.push_back(
         {{}, {Paragraph{report.is_rehearsal() ? Msg::reh_limits : Msg::class_caveat}}});
     return page;

@@ -3,6 +3,7 @@
 # usage: owner_takeover_test PROGRAM [--lab NAME]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/rehearsal_functions.sh"
 [ -d "${ERNSTFALL_DRBD9:-}" ] || { say "skipped: ERNSTFALL_DRBD9 names no folder with DRBD 9's modules"; exit 77; }
 need_kubernetes
 first_on_the_processors
@@ -15,6 +16,7 @@ run_shows() { # SCENARIO EXPRESSION
   "$program" run "$top/lab/topologies/owner/takeover-scenarios/$1.yaml" --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>&1
   json_has "$work/runs/latest/result.json" ".verdict != \"dirty\" and $2" '[.verdict, .class, .why]'
 }
+could_take_over
 check "mirror takes over from a prod that is cut off" run_shows isolate-prod '.class == "ha" and .rto.recovered_by == "itself"'
 check "prod gave the volume up" on_node prod 'journalctl -u promoter | grep -q "giving up the volume: no quorum"'
 check "planted: no promoter on mirror" on_node mirror 'systemctl stop promoter'

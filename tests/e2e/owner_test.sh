@@ -4,6 +4,7 @@
 # usage: owner_test PROGRAM [--lab NAME]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$(dirname "${BASH_SOURCE[0]}")/rehearsal_functions.sh"
 need_kubernetes
 first_on_the_processors
 topology=owner
@@ -13,6 +14,8 @@ bring_lab_up
 pod_is_on() { on_node load "kubectl get pods -l app=cloud --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | grep -qx $1"; }
 check "all of Kubernetes is well when the lab is up" on_node load '/usr/local/sbin/k3s-health 3'
 check "the pod is where the volume is" pod_is_on prod
+
+could_take_over
 
 "$program" run kill-prod-attended --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>"$work/run.log"
 result=$work/runs/latest/result.json

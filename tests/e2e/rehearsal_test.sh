@@ -51,7 +51,7 @@ disconnected() {
   plant mirror 'drbdadm disconnect r0'
   "$program" rehearse --lab "$lab" --runs "$runs" >"$work/log" 2>&1
   check "it does not begin" test $? = 69
-  check "and says since when" grep 'mirror may not be able to take over now.*r0 is not replicating since 2.*StandAlone' "$work/log"
+  check "and says since when" grep 'mirror may not be able to take over now.*r0 is not in sync.*StandAlone (last connected 2' "$work/log"
   check "and leaves it so" on_node mirror 'drbdadm cstate r0 | grep StandAlone'
 }
 

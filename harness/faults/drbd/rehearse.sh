@@ -43,7 +43,7 @@ is_replicating() {
   [ -n "$why" ] || return 0
   values connection connection | grep -qvx Connected &&
     since=$(journalctl -kq --utc -o short-iso | grep "drbd ${res}[ :].*conn( Connected -> " | tail -n 1 | cut -c 1-16 | tr T ' ')
-  no "$res is not replicating${since:+ since $since UTC}: $why"
+  no "$res is not in sync: $why${since:+ (last connected $since UTC)}"
 }
 # DRBD writes below the page cache of its disk, so whoever read the disk before has left old pages there.
 has_stale_pages() {
@@ -84,7 +84,8 @@ apply() {
     say "${snapshot%%/*}/$mark" >"$keep/snapshot" && sync "$keep/snapshot" "$keep" || no "$keep takes no writes"
     # As a unit, which nobody kills: LVM suspends the real volume for a moment, and has to resume it.
     # shellcheck disable=SC2086 # a name and options
-    systemd-run --quiet --collect --wait --unit="$mark-lvm" lvm lvcreate --autobackup n --snapshot --name "$mark" $snapshot ||
+    systemd-run --quiet --collect --wait --unit="$mark-lvm" --property=KillMode=process \
+      lvm lvcreate --ignoremonitoring --autobackup n --snapshot --name "$mark" $snapshot ||
       no "LVM made no snapshot of $disk: journalctl -u $mark-lvm"
     disk=/dev/${snapshot%%/*}/$mark
   else

@@ -91,7 +91,7 @@ check_file_system() {
   esac
   said=$(echo 1000 >/proc/self/oom_score_adj; nice "$@" "$volume" 2>&1)
   status=$?
-  said=$(say "$said" | grep -vE '^(e2fsck [0-9]|Pass |Phase | +- |\[[0-9]/|Opening|Checking|UUID)' | one_line 2)
+  said=$(say "$said" | grep -vE '^(e2fsck [0-9]|Pass |Phase | +- |\[[0-9]/|Opening|Checking|UUID|/dev/)' | one_line 2)
   case $1:$status in
     *:0) say "$*" ;;
     e2fsck:4 | e2fsck:12 | xfs_repair:1 | btrfs:1) defect "$*: $said" ;;

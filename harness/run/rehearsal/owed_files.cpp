@@ -2,6 +2,7 @@
 #include "harness/run/rehearsal/owed_files.h"
 
 #include "harness/core/hash.h"
+#include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/traffic.h"
 
@@ -23,7 +24,7 @@ OwedFiles::OwedFiles(const History& history, const Scenario& scenario, TimeNs un
   for (const LedgerRecord& record : history.ledger) {
     const Source& source = history.sources.at(record.source);
     const bool owed = record.step == LedgerStep::acknowledged && record.at <= until;
-    const bool versioned = source.kind == "ledger.versions";
+    const bool versioned = source.kind == kinds::kVersionsSource;
     if (!versioned && !(owed && source.kind == kLedgerWebdav.name)) continue;
     const std::string body = ledger_body(history.header.run_id, source.name, record.seq,
                                          file_bytes_of(source, scenario));

@@ -1,0 +1,146 @@
+// rehearsal_steps_test: the comparison of two disks, the files that a copy owes, and confined pods.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/core/hash.h"
+#include "harness/core/json.h"
+#include "harness/load/ledger.h"
+#include "harness/run/rehearsal/owed_files.h"
+#include "harness/run/rehearsal/pod.h"
+#include "harness/run/rehearsal/replicas.h"
+
+namespace ernstfall::rehearsal_steps_test {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::Not;
+using ::testing::StartsWith;
+
+std::string outcome(const Result<Text>& result) {
+  if (result) return "pass: " + result->english();
+  return (result.error().code == Errc::corrupt ? "fail: " : "unknown: ") + result.error().what;
+}
+
+class TwoDisks : public ::testing::Test {
+ protected:
+  NodeCall node(const std::string& disk) {
+    return [&](std::string_view, const Argv& call) -> Result<Argv> {
+      if (call[0] == "used_ranges") return used_;
+      if (call[0] == "generation") return Argv{disk.substr(0, 1)};
+      if (call[0] == "flush") between_rounds_();
+      Argv hashes;
+      for (std::size_t i = 2; i < call.size(); ++i) {
+        const Argv range = split(call[i], ':');
+        hashes.push_back(sha256_hex(disk.substr(std::stoul(range[0]), std::stoul(range[1]))));
+      }
+      return hashes;
+    };
+  }
+  std::string compare() { return outcome(compare_blocks(replicas_, 1U << 20U)); }
+
+  std::string primary_ = std::string(65536, 'a');
+  std::string standby_ = primary_;
+  Argv used_{"0:32768", "32768:32768", "all"};
+  std::function<void()> between_rounds_ = [] {};
+  Replicas replicas_{node(primary_), node(standby_), {}};
+};
+
+TEST_F(TwoDisks, OneAlteredByteIsFound) {
+  EXPECT_THAT(compare(), StartsWith("pass: all 64.0 KiB"));
+  standby_[40000] = 'b';
+  EXPECT_THAT(compare(), StartsWith("fail: the 32.0 KiB at byte 32768"));
+}
+
+TEST_F(TwoDisks, ABusyBlockIsNoDefectAndHidesNone) {
+  between_rounds_ = [this] { standby_[0] = primary_[0]++; };
+  EXPECT_THAT(compare(), StartsWith("unknown: 4.0 KiB of 64.0 KiB kept changing"));
+  standby_[9000] = 'b';
+  EXPECT_THAT(compare(), StartsWith("fail: the 4.0 KiB at byte 8192"));
+}
+
+TEST_F(TwoDisks, ASampleOrSilenceIsNoProof) {
+  used_ = {"0:32768", "part"};
+  EXPECT_THAT(compare(), StartsWith("unknown: a random sample"));
+  used_.back() = "all";
+  replicas_.standby = [](std::string_view, const Argv&) { return Argv(); };
+  EXPECT_THAT(compare(), StartsWith("unknown"));
+  EXPECT_THAT(outcome(compare_generations(replicas_)), StartsWith("unknown"));
+}
+
+TEST_F(TwoDisks, GenerationsMustAgree) {
+  EXPECT_THAT(outcome(compare_generations(replicas_)), StartsWith("pass"));
+  standby_[0] = 'b';
+  EXPECT_EQ(outcome(compare_generations(replicas_)), "fail: b on the standby, a on the Primary");
+}
+
+// File and version N were acknowledged at N ns, and the Primary was flushed at 2 ns.
+std::string copy_with(std::initializer_list<unsigned> files, unsigned version) {
+  History history;
+  history.sources = {{0, "ledger.webdav", "ledger.webdav", "", 0, 0},
+                     {1, "ledger.webdav.versions", "ledger.versions", "", 0, 0}};
+  for (unsigned seq = 1; seq <= 3; ++seq)
+    for (const Source& source : history.sources)
+      history.ledger.push_back({source.id, seq, LedgerStep::acknowledged, seq, 201, ""});
+  history.ledger.push_back({0, 4, LedgerStep::indeterminate, 1, 0, ""});
+  Scenario scenario;
+  scenario.loads.emplace_back().size_bytes = 512;
+  OwedFiles owed(history, scenario, 2);
+  for (const unsigned seq : files)
+    owed.found({sha256_hex(ledger_body("", "ledger.webdav", seq, 512))});
+  owed.found({sha256_hex(ledger_body("", "ledger.webdav.versions", version, 512))});
+  return outcome(owed.judge(3));
+}
+
+TEST(CopyOfLedger, OwesWhatWasAcknowledgedBeforeTheFlush) {
+  EXPECT_THAT(copy_with({1, 2}, 2), StartsWith("pass: all 2 test files"));
+  EXPECT_THAT(copy_with({1, 2, 3}, 3), StartsWith("pass: all 2 test files"));
+  EXPECT_THAT(copy_with({1, 3}, 2), StartsWith("fail: 1 of 2 acknowledged files is missing"));
+  EXPECT_THAT(copy_with({1, 2}, 1), StartsWith("fail: the overwritten file is at version 1"));
+  EXPECT_THAT(outcome(OwedFiles({}, {}, 0).judge(0)), StartsWith("unknown"));
+}
+
+nlohmann::json running_container() {
+  return nlohmann::json::parse(R"({
+    "annotations": {"io.kubernetes.cri.image-name": "cloud:1"},
+    "process": {"user": {"uid": 1000}, "env": ["HOME=/", "ADMIN_PASSWORD=a=b"]},
+    "hooks": {"prestart": [{"path": "/real/hook"}]},
+    "linux": {"cgroupsPath": "/real/pod", "namespaces": [{"type": "ipc", "path": "/real/ipc"}]},
+    "mounts": [{"destination": "/proc", "source": "proc"},
+               {"destination": "/var/run/secrets/kubernetes.io/serviceaccount", "source": "/real/key"},
+               {"destination": "/data", "source": "/real/volume"}]})");
+}
+
+TEST(ConfinedPod, KeepsItsUserAndNothingOfTheRealNode) {
+  const auto container = confine_container(running_container().dump(), "mark", 0);
+  ASSERT_TRUE(container);
+  EXPECT_THAT(container->config, Not(HasSubstr("/real")));
+  EXPECT_THAT(container->config, HasSubstr(R"({"path":"/run/mark/net","type":"network"})"));
+  EXPECT_THAT(container->config, HasSubstr(R"("uid":1000)"));
+  EXPECT_THAT(container->sources, ElementsAre("/real/volume"));
+  EXPECT_THAT(container->secrets, ElementsAre("a=b"));
+}
+
+TEST(ConfinedPod, IsRefusedIfItCouldReachDrbd) {
+  for (const char* patch : {R"({"process": {"capabilities": {"bounding": ["CAP_NET_ADMIN"]}}})",
+                            R"({"linux": {"devices": [{"path": "/dev/drbd0"}]}})"}) {
+    nlohmann::json config = running_container();
+    config.merge_patch(nlohmann::json::parse(patch));
+    EXPECT_FALSE(confine_container(config.dump(), "mark", 0)) << patch;
+  }
+  EXPECT_FALSE(confine_container("not json", "mark", 0));
+}
+
+TEST(EachStandby, GetsAStepOfItsOwn) {
+  Cluster cluster = usual_cluster();
+  cluster.nodes[1].roles = cluster.nodes[3].roles = {"drbd-secondary"};
+  Scenario scenario;
+  scenario.faults.emplace_back().on = "{each-standby}";
+  const auto fitted = fit_scenario(scenario, cluster);
+  ASSERT_TRUE(fitted);
+  EXPECT_THAT(fitted->faults, ElementsAre(::testing::Field(&FaultStep::on, "mirror"),
+                                          ::testing::Field(&FaultStep::on, "dash")));
+}
+
+}  // namespace
+}  // namespace ernstfall::rehearsal_steps_test
