@@ -1,4 +1,4 @@
-// bmc: ipmi_sim's configuration, its life, and what its power switch does.
+// bmc: configures and starts ipmi_sim, and handles its power commands.
 #include "lab/bmc.h"
 
 #include "harness/core/files.h"
@@ -53,7 +53,7 @@ Status start(const LabStore& store, const LabNode& node, const std::string& pass
   return store.remember_process(process_name(node), pid);
 }
 
-// It answers once it is there; that it knows the power shows that its helper works.
+// Asks for the power state, which proves that both the controller and its helper work.
 Status wait_for_answer(const LabStore& store, const LabNode& node, const std::string& password,
                        const std::stop_token& stop) {
   ProcessSpec ask;
@@ -81,7 +81,7 @@ Status wait_for_answer(const LabStore& store, const LabNode& node, const std::st
 
 std::string bmc_configuration(const LabNode& node, const std::string& helper,
                               const std::string& password) {
-  // Without a GUID it speaks no IPMI 2.0. Nobody is let in without the password.
+  // IPMI 2.0 needs a GUID. Every login needs the password.
   return fmt::format(
       "name \"{}\"\n"
       "set_working_mc 0x20\n"

@@ -1,5 +1,5 @@
-// bmc: a management controller per node that has one: IPMI in the lab's network, played by ipmi_sim, whose power switch
-// is the lab's own.
+// bmc: simulated management controllers. ipmi_sim serves IPMI on the lab's network and switches the
+// lab's machines.
 #pragma once
 
 #include <array>
@@ -16,12 +16,12 @@ namespace ernstfall {
 inline constexpr std::array<Tool, 2> kBmcTools{
     {{"ipmi_sim", "openipmi"}, {"ipmitool", "ipmitool"}}};
 inline constexpr const char* kBmcUser = "fence";
-// ipmi_sim does not answer who asks for its suites.
+// ipmi_sim ignores requests for its cipher suites.
 inline constexpr int kBmcCipherSuite = 3;
 inline constexpr const char* kBmcPasswordFile = "bmc-password";  // in the lab's folder, 0600
 
-// Gives this end of the lab's network the controllers' addresses, starts those that do not run, and
-// waits until each says whether its node has power. The calling process is in the lab's network.
+// Assigns the controllers' addresses, starts any that are not running, and waits until each reports
+// its node's power state. The calling process must be in the lab's network.
 Status ensure_bmcs(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 
 // What ipmi_sim asks its helper: "get power", "set power 0", "check power 1". Returns what the

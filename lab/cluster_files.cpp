@@ -1,4 +1,4 @@
-// cluster_files: describes a lab as the owner of a cluster describes his.
+// cluster_files: writes the cluster files that describe a lab.
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/files.h"
 #include "harness/process/process.h"
@@ -53,7 +53,7 @@ ServiceConfig service_of(const LabStore& store, const Topology& topology) {
   return service;
 }
 
-// As the owner of a cluster without a lab would write it.
+// The power control as it would be written for a real cluster.
 PowerConfig plain_power(const LabStore& store, const Topology& topology, const std::string& node) {
   PowerConfig power;
   if (topology.libvirt) {

@@ -34,7 +34,7 @@ void CpioWriter::folders_of(const std::string& path) {
     const std::string folder = path.substr(0, slash);
     if (added_folders_.find("\n" + folder + "\n") != std::string::npos) continue;
     added_folders_ += folder + "\n";
-    // What only root may enter on a real system stays so.
+    // Folders that are private to root on a real system stay private.
     const bool is_private = folder == "seed/root" || folder == "seed/root/.ssh";
     entry(folder, {}, kFolder | (is_private ? 0700U : 0755U));
   }

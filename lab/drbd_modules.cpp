@@ -1,4 +1,4 @@
-// drbd_modules: found, checked against the machines' kernel, and put beside its own modules.
+// drbd_modules: finds the modules, checks them against the kernel, and adds them to it.
 #include "lab/drbd_modules.h"
 
 #include <cstdlib>

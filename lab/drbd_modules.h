@@ -1,5 +1,4 @@
-// drbd_modules: the kernel modules of DRBD 9. Debian's kernels have none, so the user of a lab
-// provides them.
+// drbd_modules: the DRBD 9 kernel modules. Debian's kernels lack them, so the user supplies them.
 #pragma once
 
 #include <stop_token>
@@ -11,16 +10,16 @@
 
 namespace ernstfall {
 
-// Where the modules are that `topology` wants: its own key, else $ERNSTFALL_DRBD9. Errc::usage says
-// what is missing and where it is had. An image that brings a kernel brings its modules, too.
+// Looks in the topology's `modules` folder, else in $ERNSTFALL_DRBD9. Errc::usage says what is
+// missing and where to get it. An image with its own kernel includes its modules.
 Status find_drbd_modules(Topology& topology);
 
-// The folder of a kernel like `kernel` with the topology's modules in it. Errc::unsupported for
-// modules that do not fit, with what is there and what is wanted.
+// Returns a folder with `kernel` plus the topology's modules. Errc::unsupported if they were built
+// for another kernel.
 Result<std::string> kernel_with_drbd(const std::string& kernel, const Topology& topology,
                                      const Say& say, const std::stop_token& stop);
 
-// For people: on what the machines of such a lab run here, and what a module must say to fit.
+// Describes the kernels that this lab would use here, and what a module needs to match them.
 Result<std::string> describe_kernels(const Topology& topology, const Say& say,
                                      const std::stop_token& stop);
 

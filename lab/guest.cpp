@@ -18,8 +18,8 @@ namespace {
 constexpr Nanos kHealthCheckMax = seconds(30);
 constexpr int kLostConnectionsMax = 3;
 
-// What `systemctl enable` does for a unit of ours or Debian's. That one also looks after scripts of
-// System V, and has systemd read every unit again for each.
+// A faster `systemctl enable`: the real one also handles System V scripts and reloads every unit on
+// each call.
 constexpr const char* kEnable =
     "enable() {\n"
     "  mkdir -p /etc/systemd/system/multi-user.target.wants\n"
@@ -72,7 +72,7 @@ Status Guests::wait_for_ssh(Deadline deadline, const std::stop_token& stop) {
               exec_ok(*remotes_.at(name), {"true"}, deadline.at_most(seconds(15)), stop);
           if (answer) return;
           Error error = answer.error();
-          // `lab down` by someone else, or an emulator that crashed: nobody will ever answer.
+          // After a concurrent `lab down` or an emulator crash, no answer will ever come.
           const bool gone = !machine(name)->is_on(stop).value_or(true);
           if (gone) error.what = "the machine has ended while it was starting";
           const bool final = gone || error.code == Errc::host_key || error.code == Errc::auth ||
@@ -97,8 +97,8 @@ Status Guests::script(const std::string& node, const std::string& step, const st
   command.argv = {"sh", "-s"};
   command.stdin_text = "set -e\nexport LC_ALL=C\n" + std::string(kEnable) + text;
   auto result = remotes_.at(node)->exec(command, deadline, stop);
-  // An emulated machine on a busy host can be silent for longer than a connection lives. Every step
-  // is written so that it may be done again.
+  // An emulated machine on a busy host can stall until its connection drops. Every step is safe to
+  // repeat.
   for (int again = 0; again < kLostConnectionsMax && !deadline.expired() && !result &&
                       result.error().code == Errc::unreachable;
        ++again)
@@ -112,7 +112,7 @@ Status Guests::script(const std::string& node, const std::string& step, const st
 
 Status Guests::scripts(const std::vector<Script>& all, Deadline deadline,
                        const std::stop_token& stop) {
-  // Nobody waits for the others when one has failed: they may wait for it.
+  // One failure stops the others, which may be waiting for that node.
   std::stop_source failed;
   const std::stop_callback stopped(stop, [&failed] { failed.request_stop(); });
   std::mutex mutex;
@@ -167,7 +167,7 @@ Status Guests::set_clock(const std::string& node, Deadline deadline, const std::
     const auto set =
         exec_ok(*remotes_.at(node), {"date", "-s", fmt::format("@{:.3f}", now)}, deadline, stop);
     if (set) return {};
-    // The step of its clock may cost the machine the connection; the next attempt is right again.
+    // Stepping the clock may drop the connection, so retry.
     if (deadline.expired() || !sleep_until(deadline.at_most(milliseconds(300)), stop))
       return tl::unexpected(set.error());
   }
@@ -176,7 +176,7 @@ Status Guests::set_clock(const std::string& node, Deadline deadline, const std::
 Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
   if (topology_.drbd_resource.empty()) return {};
   const std::string r = topology_.drbd_resource;
-  // The kernel's own module would take the place of one that was not found.
+  // If the supplied module were missing, the kernel's own would be loaded instead.
   const std::string load = fmt::format(
       "modprobe drbd\n"
       "read -r _ version _ </proc/drbd\n"
@@ -185,7 +185,7 @@ Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
       "  *) echo \"DRBD $version runs here, and the topology wants {}\" >&2; exit 1 ;;\n"
       "esac\n",
       topology_.drbd_nine ? "9" : "8", topology_.drbd_nine ? "9" : "8.4");
-  // From the beginning each time: an interrupted first start may have left anything.
+  // Always start over: an interrupted first start may have left any state behind.
   const std::string create = fmt::format(
       "! mountpoint -q /srv/cloud || umount /srv/cloud\n"
       "{1}"
@@ -201,8 +201,8 @@ Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
   for (const std::string& diskless : topology_.drbd_diskless)
     all.push_back({diskless, "drbd", load + start});
   ERNSTFALL_CHECK(scripts(all, deadline, stop));
-  // A peer that does not know yet that it is connected does not hear that there is nothing to copy:
-  // then everything is copied.
+  // A peer that has not yet noticed the connection misses the order to skip the first sync, and
+  // copies everything.
   ERNSTFALL_CHECK(script(primary, "drbd",
                          fmt::format("timeout 60 drbdadm wait-connect {0}\n"
                                      "drbdadm new-current-uuid --clear-bitmap {0}/0\n"
@@ -276,8 +276,8 @@ Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
   return scripts(all, deadline, stop);
 }
 
-// Which node serves is from now on the manager's affair, DRBD included: nothing is left running for
-// it to find. The node whose data it is comes last, and finds the other one there.
+// From here on the manager controls the service and DRBD, so nothing is left running. The node with
+// the data starts last, when its peer is already up.
 Status Guests::hand_to_manager(Deadline deadline, const std::stop_token& stop) {
   const std::string units = "srv-cloud.mount cloud-primary.service drbd-r0.service";
   for (const std::string& node : {topology_.drbd_primary, topology_.drbd_secondary})
@@ -332,7 +332,7 @@ Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
                "-",
                topology_.service_url(topology_.service_name) + "remote.php/dav/files/" +
                    topology_.service_user + "/"};
-  // Not the status page: that answers while nobody can log in yet.
+  // The status page is not enough: it answers before logins work.
   ERNSTFALL_TRY(const std::string password, read_file(store_.file("password")));
   spec.stdin_text =
       "user = \"" + topology_.service_user + ":" + std::string(trim(password)) + "\"\n";
@@ -346,10 +346,10 @@ Status Guests::wait_until_healthy(Deadline deadline, const std::stop_token& stop
   while (true) {
     Status now = check_health(deadline.at_most(kHealthCheckMax), stop);
     if (now) return now;
-    // A check that the end of our patience cut short tells nothing: the one before it does.
+    // If the deadline cut this check short, the previous error is more useful.
     if (last || !deadline.expired()) last = std::move(now);
     if (deadline.expired()) return last;
-    // Each look takes the processor from a control plane that is starting.
+    // Each check takes processor time from the starting control plane.
     if (!sleep_until(deadline.at_most(milliseconds(topology_.k3s ? 2000 : 500)), stop))
       return fail(Errc::cancelled, "stopped");
   }

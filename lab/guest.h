@@ -14,7 +14,7 @@
 
 namespace ernstfall {
 
-// What the lab's service says at /status.php: the members, spaces and line breaks of OpenCloud's.
+// The lab service's /status.php, with the same fields and whitespace as OpenCloud's.
 std::string lab_status_page();
 
 // One connection per machine. The calling process must be in the lab's network.
@@ -22,17 +22,17 @@ class Guests {
  public:
   static Result<Guests> open(const LabStore& store, const Topology& topology);
 
-  // All of them, at once; the first that does not answer is named, with its last console lines.
+  // Waits for all nodes in parallel. An error names the first silent node and quotes its console.
   Status wait_for_ssh(Deadline deadline, const std::stop_token& stop);
   // Runs a shell script on a node; its text travels on stdin.
   Status script(const std::string& node, const std::string& step, const std::string& text,
                 Deadline deadline, const std::stop_token& stop);
-  // Those of different nodes at the same time, those of one in their order.
+  // Scripts run in parallel across nodes, and in order on each node.
   struct Script {
     std::string node, step, text;
   };
   Status scripts(const std::vector<Script>& all, Deadline deadline, const std::stop_token& stop);
-  // Of a service behind an ingress, whose volume is then on both disks as after a good shutdown.
+  // For a service behind an ingress. Leaves both disks as after a clean shutdown.
   Status stop_service(Deadline deadline, const std::stop_token& stop);
   Status start_service(Deadline deadline, const std::stop_token& stop);
   Status flush_disks(Deadline deadline, const std::stop_token& stop);

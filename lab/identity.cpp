@@ -1,4 +1,4 @@
-// identity: makes keys, certificates and passwords by ssh-keygen and openssl.
+// identity: creates keys, certificates and passwords with ssh-keygen and openssl.
 #include "lab/identity.h"
 
 #include <random>
@@ -30,7 +30,7 @@ bool file_exists(const fs::path& path) {
   return fs::exists(path, ec);
 }
 
-// Written under another name first, so that an interrupted program leaves no half key behind.
+// Uses a temporary name so that an interruption leaves no partial key.
 Status ssh_key(const LabStore& store, const std::string& name, const std::stop_token& stop) {
   if (file_exists(store.file(name))) return {};
   const std::string temporary = name + ".new";

@@ -1,5 +1,4 @@
-// identity: what makes each machine of a lab itself: keys, certificates, addresses, DRBD's
-// configuration.
+// identity: each lab machine's keys, certificates, addresses and DRBD configuration.
 #pragma once
 
 #include <stop_token>
@@ -16,12 +15,12 @@ inline constexpr const char* kK3sTokenFile = "k3s-token";
 // password (file `password`, 0600). Existing files are kept.
 Status make_secrets(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 
-// The archive that the initial RAM disk lays over the node's root at each boot.
+// The archive that the initial RAM disk unpacks over the node's root at each boot.
 Result<std::string> node_seed(const LabStore& store, const Topology& topology, const LabNode& node);
 
 std::string drbd_configuration(const Topology& topology);
 
-// cluster.yaml, and cluster-plain.yaml, which knows nothing of the lab but a power command.
+// Writes cluster.yaml, and cluster-plain.yaml, whose only link to the lab is a power command.
 Status write_cluster_files(const LabStore& store, const Topology& topology, double time_scale);
 
 }  // namespace ernstfall

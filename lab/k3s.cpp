@@ -1,5 +1,5 @@
-// k3s: the first start of Kubernetes on a lab's nodes, and whether all of it is well. What runs there is in the folder of
-// the topology `k3s`.
+// k3s: starts Kubernetes on a lab's nodes and checks its health. The nodes' files are in
+// lab/topologies/k3s.
 #include "lab/guest.h"
 
 namespace ernstfall {
@@ -26,9 +26,9 @@ Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
   return scripts(all, deadline, stop);
 }
 
-// Every node is Ready and nothing is missing of any Deployment. A kubelet that died a moment ago
-// counts as Ready for a while: its lease has to be a new one. And no unit is starting any more: what it would change yet,
-// a run would take for its own fault's.
+// Healthy means that every node is Ready and every Deployment is complete. Leases must be fresh,
+// because a dead kubelet stays Ready for a while. No unit may still be starting, or a run would
+// blame its changes on the fault.
 Status Guests::check_k3s(Deadline deadline, const std::stop_token& stop) {
   std::vector<Script> all;
   for (const LabNode& node : topology_.nodes)

@@ -1,11 +1,11 @@
-// lab: machines with kernels of their own that run real DRBD, on this machine, in a network
-// namespace of their own; or virtual machines of somebody's libvirt (lab/machines/libvirt.h).
+// lab: local machines that run real DRBD on their own kernels, in a private network namespace; or
+// virtual machines on a libvirt host (lab/machines/libvirt.h).
 //
 //   CACHE/images/HASH/   root.img: shared by all labs with the same content
 //   CACHE/kernels/HASH/  what the machines run on
 //   CACHE/labs/NAME/     everything of one lab: state, disks, keys, consoles, cluster files
 //
-// CACHE is ${XDG_CACHE_HOME:-~/.cache}/ernstfall. Nothing else of the host is changed.
+// CACHE is ${XDG_CACHE_HOME:-~/.cache}/ernstfall. Nothing else on the host is changed.
 #pragma once
 
 #include <filesystem>
@@ -33,32 +33,32 @@ struct LabNodeStatus {
   std::string address;
   std::string machine;  // "kvm", "uml", "tcg" or "libvirt"
   bool powered = false;
-  bool ended_by_itself = false;  // its kernel crashed, or it was shut down inside
-  int pid = 0;                   // 0: none of this machine's
+  bool ended_by_itself = false;  // its kernel crashed, or the guest shut down
+  int pid = 0;                   // 0: not a local process
 };
 struct LabStatus {
   std::string name;
   bool exists = false;
-  bool up = false;          // the namespace is there and every step of `up` was done
-  std::string machines;     // what they run on, and why; a phrase for people
+  bool up = false;          // the namespace exists and `up` has completed
+  std::string machines;     // what they run on and why, for display
   double boot_seconds = 0;  // of the last boot from disk
   bool has_snapshot = false;
   std::filesystem::path folder;
   std::vector<LabNodeStatus> nodes;
 };
 
-// Idempotent; resumes where an earlier `up` was ended. From the snapshot where there is one.
+// Idempotent; resumes an interrupted `up`. Starts from the snapshot if there is one.
 Status lab_up(const LabUpOptions& options, const std::stop_token& stop);
-// Ends every process of the lab, also after SIGKILL of `up`. Keeps disks and snapshot; purge:
-// nothing.
+// Kills all of the lab's processes, even after `up` was killed. Keeps the disks and the snapshot
+// unless `purge` is set.
 Status lab_down(const std::string& lab, bool purge);
-// What a topology's machines run on here, and which modules fit; for people. Empty: homelab.
+// Describes the kernels that a topology (default: homelab) uses here, and which modules fit.
 Result<std::string> lab_kernel(const std::filesystem::path& topology, const Say& say,
                                const std::stop_token& stop);
 Result<LabStatus> lab_status(const std::string& lab);
 std::vector<std::string> list_labs();
 
-// Snapshot of all machines together, and back to it: disks, memory, everything; clocks are stepped.
+// Saves or restores the disks and memory of all machines together. Restoring steps their clocks.
 Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say);
 Status lab_reset(const std::string& lab, const std::stop_token& stop, const Say& say);
 

@@ -7,11 +7,17 @@
 namespace ernstfall {
 namespace {
 
+Result<const LabNode*> node_of_lab(const Topology& topology, const std::string& lab,
+                                   const std::string& node) {
+  const LabNode* found = topology.find(node);
+  if (found == nullptr) return fail(Errc::usage, "lab {} has no node \"{}\"", lab, node);
+  return found;
+}
+
 Result<std::unique_ptr<Machine>> machine_of(const std::string& lab, const std::string& node) {
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
-  const LabNode* found = topology.find(node);
-  if (found == nullptr) return fail(Errc::usage, "lab {} has no node \"{}\"", lab, node);
+  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
   ERNSTFALL_TRY(const LabState state, store.state());
   return make_machine(store, topology, *found, state);
 }
@@ -21,8 +27,7 @@ Result<std::unique_ptr<Machine>> machine_of(const std::string& lab, const std::s
 Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std::string& node) {
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
-  const LabNode* found = topology.find(node);
-  if (found == nullptr) return fail(Errc::usage, "lab {} has no node \"{}\"", lab, node);
+  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
   return Argv{"ssh",
               "-i",
               store.file("id").string(),
@@ -41,9 +46,8 @@ Status lab_power(const std::string& lab, const std::string& node, LabPower what,
                  const std::stop_token& stop) {
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
-  const LabNode* found = topology.find(node);
-  if (found == nullptr) return fail(Errc::usage, "lab {} has no node \"{}\"", lab, node);
-  // One switch, one hand.
+  ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
+  // One power command per node at a time.
   ERNSTFALL_TRY(const Fd lock, lock_lab(lab, "power-" + node));
   if (stop.stop_requested())
     return fail_at(Errc::cancelled, node, "stopped before the power was switched");

@@ -1,5 +1,5 @@
-// network: the namespace is held by a sleeping process; root makes it as root, an ordinary user
-// inside a user namespace of its own, in which it is root.
+// network: a sleeping process holds the namespace. An ordinary user creates it as root of a new
+// user namespace.
 #include "lab/network.h"
 
 #include <fcntl.h>
@@ -48,7 +48,7 @@ tl::unexpected<Error> no_namespace(std::string_view why) {
                                                  : "kernel.unprivileged_userns_clone=1");
 }
 
-// The usual reason, for an ordinary user: udev gives the device mode 0666, a container does not.
+// A common problem for ordinary users: udev gives the device mode 0666, but containers do not.
 Status check_taps() {
   if (::access("/dev/net/tun", R_OK | W_OK) == 0) return {};
   return fail(Errc::unsupported,
@@ -66,7 +66,7 @@ Status start_holder(const LabStore& store, const std::stop_token& stop) {
   ERNSTFALL_TRY(const int pid, spawn_detached(spec, store.file("namespace.log").string()));
   const Deadline deadline = Deadline::after(std::chrono::seconds(10));
   ERNSTFALL_TRY(const std::uint64_t ticks, process_start_ticks(pid));
-  // The namespace is there once it is another than ours, and the program is no longer unshare.
+  // The namespace is ready once it differs from this process's and unshare has exec'd.
   while (true) {
     const auto name = read_file(fmt::format("/proc/{}/comm", pid), 64);
     if (!process_alive(pid, ticks)) {
@@ -134,7 +134,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   const Deadline deadline = Deadline::after(std::chrono::seconds(20));
   ProcessSpec look;
   look.argv = prefix;
-  // The last thing that is made: when it is there, everything is.
+  // This is created last, so if it exists, everything does.
   look.argv.insert(look.argv.end(),
                    {"ip", "link", "show", tap_name(topology, topology.nodes.back().name), "up"});
   ERNSTFALL_TRY(const ProcessResult seen, run_process(look, deadline, stop));
@@ -158,8 +158,7 @@ Status enter_lab_namespace(const std::string& lab) {
   ERNSTFALL_TRY(const ProcessId process, holder(store));
   const std::string net = namespace_file(process.pid, "net");
   if (same_namespace(net, "/proc/self/ns/net")) return {};
-  // A thread that stayed outside would start programs there: what is meant for the lab's addresses
-  // would go to this machine's own network.
+  // A thread left outside would start programs there, sending lab traffic to the host's network.
   ERNSTFALL_CHECK(return_to_one_thread());
   const auto enter = [](const std::string& path, int kind) -> Status {
     const Fd fd(::open(path.c_str(), O_RDONLY | O_CLOEXEC));

@@ -1,5 +1,5 @@
-// network: one network namespace per lab: a bridge, a tap per machine, and nothing that leads out.
-// Labs of libvirt's are in this machine's own network, as libvirt's networks and bridges are.
+// network: one isolated network namespace per lab, with a bridge and a tap per machine. libvirt
+// labs use the host's namespace, like libvirt's own networks and bridges.
 #pragma once
 
 #include "harness/core/result.h"
@@ -8,14 +8,12 @@
 
 namespace ernstfall {
 
-// Whether this user can make a lab's network here; an error says what to do for it. Makes nothing.
+// Checks that this user can create a lab network, without creating one. An error gives the fix.
 Status check_network(const Topology& topology, const std::stop_token& stop);
-// Starts the process that holds the namespace, and lays bridge and taps in it, where they are
-// missing.
+// Starts the process that holds the namespace, and creates the bridge and any missing taps.
 Status ensure_network(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 std::string tap_name(const Topology& topology, std::string_view node);
-// What to put before a command so that it runs in the lab's network; empty when we are there
-// already.
+// The prefix that runs a command in the lab's network; empty if this process is already in it.
 Result<Argv> enter_prefix(const LabStore& store);
 
 }  // namespace ernstfall

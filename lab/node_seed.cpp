@@ -12,11 +12,11 @@ namespace fs = std::filesystem;
 
 namespace {
 
-// What DRBD 9 has besides: numbered members, connections between each two, quorum.
+// What DRBD 9 adds: node ids, a full connection mesh, and quorum.
 std::string drbd_nine_members(const Topology& topology) {
   std::string text;
   if (topology.drbd_quorum != "off")
-    // Without data in reach it does the same as without quorum, as DRBD's documentation wants it.
+    // DRBD's documentation recommends the same policy for lost data access as for lost quorum.
     text += fmt::format(
         "  options {{\n    quorum {0};\n    on-no-quorum {1};\n    on-no-data-accessible {1};\n  "
         "}}\n",
@@ -40,13 +40,13 @@ std::string drbd_configuration(const Topology& topology) {
     return text + "  }\n";
   };
   std::string text =
-      // On device mapper, as an owner's volumes of LVM are: disk.slow and the like change its table.
+      // On device mapper, like LVM volumes, so that faults such as disk.slow can change its table.
       fmt::format(
           "resource {} {{\n"
           "  device /dev/drbd0;\n  disk /dev/mapper/data;\n  meta-disk internal;\n",
           topology.drbd_resource) +
-      // Busy machines answer late. Without a time of its own, DRBD would look at each new connection
-      // for as long as it waits for an answer.
+      // Busy machines answer late. Without a separate timeout, DRBD would spend the whole ping
+      // timeout checking each new connection.
       block("net",
             {{"protocol", topology.drbd_protocol},
              {"ping-int", "3"},
@@ -62,7 +62,7 @@ std::string drbd_configuration(const Topology& topology) {
              {"c-min-rate", "20M"},
              {"c-max-rate", "100M"}},
             topology.drbd_disk) +
-      // A node that was alone or outdated before asks longer than it would take its peer to boot.
+      // A previously degraded or outdated node waits long enough for its peer to boot.
       "  startup {\n    wfc-timeout 180;\n    degr-wfc-timeout 120;\n    outdated-wfc-timeout "
       "120;\n  }\n";
   if (topology.drbd_nine) return text + drbd_nine_members(topology) + "}\n";
@@ -83,7 +83,7 @@ std::string hosts_file(const Topology& topology) {
   return hosts;
 }
 
-// The files that one node gets at its start: lab/kernels/lay-seed lays them over its root.
+// The files that a node gets at boot; lab/kernels/lay-seed copies them over its root.
 class NodeSeed {
  public:
   NodeSeed(const LabStore& store, const Topology& topology, const LabNode& node)
@@ -112,7 +112,7 @@ class NodeSeed {
     if (node_.name == topology_.ingress) ERNSTFALL_CHECK(add_ingress());
     return {};
   }
-  // Laid when it is another one than at the last start: a change on the node stays.
+  // Copied only if it changed since the last boot, so edits on the node survive.
   void add(const std::string& path, const std::string& content, unsigned mode = 0644) {
     cpio_.file("seed/" + path, content, mode);
     list_ += sha256_hex(fmt::format("{:o} {}", mode, content)).substr(0, 16) + " " + path + "\n";
@@ -122,7 +122,7 @@ class NodeSeed {
     add(path, content, mode);
     return {};
   }
-  // Laid at each start: without it the lab would not find its node.
+  // Copied at every boot: the lab needs it to reach the node.
   void add_identity(const std::string& path, const std::string& content, unsigned mode = 0644) {
     cpio_.file("identity/" + path, content, mode);
   }
@@ -146,7 +146,7 @@ class NodeSeed {
     const auto own = [&](const char* file) { return store_.node_file(node_.name, file); };
     ERNSTFALL_CHECK(copy_identity("etc/ssh/ssh_host_ed25519_key", own("hostkey"), 0600));
     ERNSTFALL_CHECK(copy_identity("etc/ssh/ssh_host_ed25519_key.pub", own("hostkey.pub"), 0644));
-    // One for the image's own sshd_config, one for its owner to add to.
+    // One file for the image's sshd_config, and one that the user can add keys to.
     ERNSTFALL_CHECK(copy_identity("etc/ssh/lab_keys", store_.file("id.pub"), 0600));
     ERNSTFALL_CHECK(copy("root/.ssh/authorized_keys", store_.file("id.pub"), 0600));
     // Each node of the pair may fence the other.
@@ -194,7 +194,7 @@ class NodeSeed {
   const Topology& topology_;
   const LabNode& node_;
   CpioWriter cpio_;
-  std::string list_;  // "HASH FILE" of each that is not identity
+  std::string list_;  // "HASH FILE" for each file from add()
 };
 
 }  // namespace

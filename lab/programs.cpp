@@ -1,4 +1,4 @@
-// programs: what is wanted, in one table; copies go under another name first, so that an interrupted one is no program.
+// programs: the table of required tools, and atomic copies of supplied programs.
 #include "lab/programs.h"
 
 #include <algorithm>
@@ -33,7 +33,7 @@ std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
       {"curl", "curl"},
   };
   if (!as_root) tools.push_back({"newuidmap", "uidmap"});
-  // KVM is better, and not asked for: where there is none, its program would be 200 MB for nothing.
+  // KVM is faster but optional: on a host without it, qemu would waste 200 MB.
   if (has({MachineKind::automatic, MachineKind::uml})) tools.push_back({"patchelf", "patchelf"});
   if (has({MachineKind::kvm, MachineKind::tcg}))
     tools.push_back({"qemu-system-x86_64", "qemu-system-x86"});

@@ -21,36 +21,36 @@ namespace ernstfall {
 
 Result<std::filesystem::path> cache_folder();  // .../ernstfall
 
-// "ernstfall lab up --lab failover", for a message; the usual lab needs no name.
+// "ernstfall lab up --lab failover", for a message; the default lab needs no name.
 std::string lab_command(std::string_view words, const std::string& lab);
 
-// Runs a script of lab/, whose stdout is one answer and whose stderr is told to the user.
+// Runs a script in lab/. Returns its stdout and shows its stderr to the user.
 Result<std::string> run_lab_script(const Argv& argv, const Say& say, const std::stop_token& stop);
 
-// A process that may since have been replaced by another with the same number.
+// Identifies a process even if its pid is reused.
 struct ProcessId {
   int pid = 0;
   std::uint64_t start_ticks = 0;
   bool alive() const;
 };
 
-// What a machine was found to run on, and the folder of its kernel.
+// The kind chosen for a machine, and the folder of its kernel.
 struct MachineChoice {
   MachineKind kind = MachineKind::automatic;
   std::string kernel;
-  bool emulated = false;  // of libvirt's: without KVM
+  bool emulated = false;  // libvirt without KVM
 };
 
 struct LabState {
   std::map<std::string, MachineChoice> machines;  // by node
-  std::string why;                                // this kind and no better one; may be empty
+  std::string why;                                // why not a faster kind; may be empty
   std::string image;                              // folder of the image
   double boot_seconds = 0;                        // last boot of all nodes from disk
   bool has_snapshot = false;
   std::set<std::string> done;  // steps of `up`: "disks", "drbd", "service"
 };
 
-// Under which name LabStore remembers the program that a node's machine is.
+// The name under which LabStore records a machine's process.
 inline std::string machine_process(const std::string& node) {
   return node + ".machine";
 }
@@ -78,7 +78,7 @@ class LabStore {
   // Process of a machine ("NODE.machine"), of its controller ("NODE.bmc") or of the namespace
   // ("namespace"); nullopt when it is gone.
   std::optional<ProcessId> process(const std::string& what) const;
-  // It is gone, and nobody of the lab's ended it.
+  // The process is gone, although no lab command stopped it.
   bool ended_by_itself(const std::string& what) const;
   Status remember_process(const std::string& what, int pid) const;
   void forget_process(const std::string& what) const;
@@ -90,12 +90,11 @@ class LabStore {
   std::filesystem::path folder_;
 };
 
-// One command that changes WHAT of a lab ("up", "snapshot", "power-NODE") at a time. Released when
-// the process ends.
+// Allows one command at a time per operation ("up", "snapshot", "power-NODE"). Released when the
+// process ends.
 Result<Fd> lock_lab(const std::string& lab, const std::string& what);
 
-// Every process that carries the lab's mark in its environment: also those that a killed `up` had
-// no time to write down.
+// Finds processes by a mark in their environment, including any that a killed `up` did not record.
 inline constexpr const char* kLabMark = "ERNSTFALL_LAB_FOLDER";
 std::vector<ProcessId> marked_processes(const std::filesystem::path& lab_folder);
 // SIGKILL, and wait until it is gone.

@@ -10,9 +10,9 @@
 #include <set>
 
 #include "harness/cluster/cluster_keys.h"
-#include "harness/core/installed.h"
 #include "harness/core/text.h"
 #include "lab/topology_drbd.h"
+#include "lab/topology_shipped.h"
 
 namespace ernstfall {
 namespace {
@@ -21,17 +21,11 @@ using yaml::About;
 using yaml::Keys;
 using yaml::required;
 
-// Less does not boot, or is no DRBD device; more is a typo.
+// Anything smaller does not boot or is too small for DRBD; anything larger is a typo.
 constexpr std::uint64_t kMinMemory = 128U << 20U;
 constexpr std::uint64_t kMaxMemory = 64ULL << 30U;
 constexpr std::uint64_t kMinDisk = 16U << 20U;
 constexpr std::uint64_t kMaxDisk = 1ULL << 40U;
-constexpr std::uint64_t kOpenCloudMemory = 2ULL << 30U;
-constexpr std::uint64_t kOpenCloudDisk = 768U << 20U;
-
-std::filesystem::path shipped_topologies() {
-  return data_folder() / "lab/topologies";
-}
 
 bool is_lab_name(const std::string& name) {
   return !name.empty() && name.size() <= 32 &&
@@ -53,7 +47,7 @@ bool is_service_unit(const std::string& name) {
              "@:_.-") == std::string::npos;
 }
 
-// As Debian's policy has it. Each becomes a word of mmdebstrap's list, whose separator is a comma.
+// Follows Debian policy, which also keeps commas out of mmdebstrap's package list.
 bool is_package_name(const std::string& name) {
   return name.size() > 1 && name.size() <= 64 &&
          name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789+.-") == std::string::npos &&
@@ -74,7 +68,7 @@ struct Network {
   }
 };
 
-// The host takes the first address, whose name is made from the last number: it must be .0.
+// Must end in .0, because the host's address is formed by replacing the last number with 1.
 std::optional<Network> parse_network(const std::string& text) {
   const std::size_t slash = text.find('/');
   if (slash == std::string::npos) return std::nullopt;
@@ -89,7 +83,7 @@ std::optional<Network> parse_network(const std::string& text) {
   return Network{*base, hosts};
 }
 
-// For editors; what they mean is checked here.
+// A rough pattern for editors; check_address() does the real check.
 constexpr const char* kAddresses = "^[0-9]+([.][0-9]+){3}$";
 
 // In the order of the enum.
@@ -106,8 +100,8 @@ class TopologyKeys {
     if (!is_lab_name(lab.name))
       keys.refuse("lab", "lab: expected a name of a-z, 0-9 and -, at most 32 long");
     keys.text("network", lab.network, {yaml::text_like("^[0-9.]+[.]0/[0-9]+$")},
-              "IPv4, /8 to /29, ending in `.0`; its first address is this machine's. Seen only in "
-              "the lab's own network namespace");
+              "IPv4, /8 to /29, ending in `.0`; the host takes the first address. Visible only in "
+              "the lab's network namespace");
     network_ = parse_network(lab.network);
     if (!network_)
       keys.refuse(
@@ -130,44 +124,38 @@ class TopologyKeys {
     keys.named("nodes", lab.nodes, "node", one,
                required("name (as for `lab`; the host name) -> node, at least one"), host_name);
     keys.refuse_empty("nodes", "the lab has no nodes");
-    keys.enter("drbd", "a pair", [&](Keys& inner) { drbd(inner, lab); });
+    keys.enter("drbd", "a replicated pair", [&](Keys& inner) { drbd(inner, lab); });
     k3s(keys, lab);
     keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
                [&](Keys& inner) { service(inner, lab); });
     keys.words("packages", lab.packages, {yaml::text_like("^[a-z0-9][a-z0-9+.-]+$")},
-               "of Debian, that the image has besides the lab's own");
+               "extra Debian packages for the image; `k3s` adds those it needs");
     for (const std::string& package : lab.packages)
       if (!is_package_name(package))
         keys.refuse("packages", fmt::format("packages: \"{}\" is not the name of a Debian package",
                                             elide(package, 80)));
     overlays(keys, lab);
-    if (runs_ == Runs::automatic && lab.runs_opencloud) make_room_for_opencloud(lab);
+    if (lab.k3s) add_kubernetes_packages(lab);
+    if (lab.runs_opencloud && with_overlays_) add_opencloud_overlays(lab);
+    // With `auto`, the sizes in the file are meant for Apache.
+    if (lab.runs_opencloud)
+      make_room_for_opencloud(lab, runs_ == Runs::automatic ? FixedSizes() : fixed_);
     twin_key(keys, lab.twin);
   }
 
  private:
   enum class Runs { apache, opencloud, automatic };
 
-  void make_room_for_opencloud(Topology& lab) const {
-    lab.service_user = "admin";
-    lab.drbd_bytes = std::max(lab.drbd_bytes, kOpenCloudDisk);
-    for (LabNode& node : lab.nodes)
-      if (lab.serves(node.name)) node.memory_bytes = std::max(node.memory_bytes, kOpenCloudMemory);
-    if (!with_overlays_) return;
-    lab.overlays.insert(lab.overlays.begin(), shipped_topologies() / "opencloud/root");
-    if (lab.k3s) lab.overlays.push_back(shipped_topologies() / "k3s-opencloud/root");
-  }
-
   void node(Keys& keys, LabNode& node, const Topology& lab) {
     node.machine = machines_;
     keys.choice("machine", node.machine, kMachineKinds,
-                {"this node runs on something else", "that of `machines`"});
+                {"overrides `machines` for this node", "that of `machines`"});
     if ((node.machine == MachineKind::libvirt) != lab.libvirt.has_value())
       keys.refuse(
           "machine",
           "machine: either all nodes of a lab are libvirt's (\"machines: libvirt\"), or none");
     keys.text("address", node.address, {yaml::text_like(kAddresses)},
-              required("IPv4 address in `network`, each its own"));
+              required("unique IPv4 address in `network`"));
     check_address(keys, "address", node.address, lab);
     keys.text("bmc", node.bmc, {yaml::text_like(kAddresses)},
               "IPv4 address in `network` of a management controller that switches this node's "
@@ -177,6 +165,7 @@ class TopologyKeys {
       keys.refuse("bmc",
                   "bmc: libvirt switches the power of its machines; they have no controllers");
     keys.bytes("memory", node.memory_bytes, kMinMemory, kMaxMemory, "");
+    if (keys.given("memory")) fixed_.memory_by_address.insert(node.address);
     keys.words("roles", node.roles, yaml::free_text(), "as in cluster files");
     keys.texts("labels", node.labels, yaml::free_text(), yaml::free_text(), "name -> text");
   }
@@ -188,22 +177,20 @@ class TopologyKeys {
     const auto visit = [](Keys& inner, LibvirtHost& value) {
       inner.text("uri", value.uri, libvirt_uri_format(),
                  "the connection, as `virsh --connect` takes it (package `libvirt-clients`)");
-      inner.text(
-          "bridge", value.bridge,
-          "of that host, from which this machine reaches the lab's `network`. Without it the lab "
-          "gets an isolated network of its own, which only `qemu:///system` can make");
+      inner.text("bridge", value.bridge,
+                 "bridge on that host through which this machine reaches `network`. Without it the "
+                 "lab creates an isolated network, which needs `qemu:///system`");
       if (!is_device_name(value.bridge))
         inner.refuse("bridge",
                      fmt::format("bridge: \"{}\" is no name of a device", elide(value.bridge, 80)));
-      inner.text("folder", value.folder,
-                 "of that host: in it the lab's storage pool has a folder of its own");
+      inner.text("folder", value.folder, "parent folder of the lab's storage pool on that host");
       if (!value.folder.starts_with('/'))
         inner.refuse("folder", "folder: expected an absolute path on libvirt's host");
     };
     keys.mapping("libvirt", host, visit,
-                 {"whose libvirt; only with `machines: libvirt`", "see below"});
-    // A network that is made there can be entered from that host alone, and an ordinary user's
-    // libvirt can make none.
+                 {"the libvirt host; only with `machines: libvirt`", "see below"});
+    // A libvirt network is reachable only from its host, and an unprivileged libvirt cannot create
+    // one.
     if (!host.bridge.empty() || host.uri == "qemu:///system") return;
     const std::string message =
         "libvirt: only qemu:///system can make a network for the lab; name a \"bridge\" of its "
@@ -252,9 +239,9 @@ class TopologyKeys {
       inner.distinct_words("agents", value.agents, agent,
                            {"the other nodes that run it", "every other node"});
       std::string program = value.program.string();
-      inner.path("program", program,
-                 {"the program `k3s`, or a folder with Kubernetes' own programs",
-                  "as `ERNSTFALL_K3S` says, see below"});
+      inner.path(
+          "program", program,
+          {"the `k3s` binary, or a folder of Kubernetes programs", "`ERNSTFALL_K3S`, see below"});
       value.program = program;
       inner.duration("node_grace", value.node_grace, std::chrono::seconds(1),
                      "a silent node is NotReady after this time (`node-monitor-grace-period`)");
@@ -294,11 +281,12 @@ class TopologyKeys {
     keys.choice("protocol", protocol, kProtocols, "`A`, `B` or `C`");
     lab.drbd_protocol = kProtocols.at(protocol);
     keys.bytes("size", lab.drbd_bytes, kMinDisk, kMaxDisk, "");
+    fixed_.disk = keys.given("size");
     const yaml::Format name = yaml::like("^[a-z][a-z0-9-]*$", "; expected an option, as ping-int");
     const yaml::Format value = yaml::like("^[A-Za-z0-9-]+$", "; expected its value, as 10 or 20M");
     keys.texts("net", lab.drbd_net, name, value,
-               "options of DRBD's block `net`, in place of the lab's own: `{ping-int: 10}`");
-    keys.texts("disk", lab.drbd_disk, name, value, "the same of its block `disk`");
+               "overrides for DRBD's `net` section: `{ping-int: 10}`");
+    keys.texts("disk", lab.drbd_disk, name, value, "overrides for its `disk` section");
     drbd_nine_keys(keys, lab, with_overlays_);
   }
 
@@ -307,13 +295,13 @@ class TopologyKeys {
       keys.refuse(
           "service: it runs on the DRBD pair or in a pod, and there is neither \"drbd\" nor "
           "\"k3s\"");
-    keys.text("name", lab.service_name, required("host name that users call"));
-    keys.text("user", lab.service_user, required("the one that the lab makes"));
+    keys.text("name", lab.service_name, required("the service's host name"));
+    keys.text("user", lab.service_user, required("the account that the lab creates"));
     static const std::vector<std::string> kPrograms{"apache", "opencloud", "auto"};
     keys.choice("runs", runs_, kPrograms,
-                "`apache`, Debian's WebDAV server; `opencloud`, the program that "
-                "`ERNSTFALL_OPENCLOUD` names; or `auto`: OpenCloud if that variable is set, with "
-                "the user `admin` and enough memory and disk");
+                "`apache`; `opencloud`, the program in `ERNSTFALL_OPENCLOUD`, which adds its "
+                "overlays and defaults to 2GiB of memory and 768MiB of disk; or `auto`: OpenCloud "
+                "if that variable is set, with the user `admin` and at least those sizes");
     lab.runs_opencloud = runs_ == Runs::automatic ? lab.given.opencloud : runs_ == Runs::opencloud;
     if (runs_ == Runs::opencloud && lab.service_user != "admin")
       keys.refuse("user", "user: the first user of OpenCloud is \"admin\"");
@@ -326,11 +314,11 @@ class TopologyKeys {
     ingress.is_required = keys.reading();
     if (!floating) node_name(keys, "ingress", lab.ingress, lab, ingress);
     About address{
-        "instead: IPv4 address in `network` that whoever serves holds. Without TLS, at port 9200: "
-        "one emulated processor that serves has no time for it"};
+        "instead of `ingress`: a floating IPv4 address in `network`. Plain HTTP on port 9200, "
+        "because TLS would overload an emulated processor"};
     About manager{
-        "a service of systemd that the overlay brings, as `cluster.service`: it gives the address "
-        "to the node that serves. With `k3s` it runs on every DRBD member and moves the volume",
+        "a systemd service from the overlay, such as `cluster.service`, that moves the address. "
+        "With `k3s` it runs on every DRBD member and moves the volume",
         "needed with `address`"};
     address.is_required = manager.is_required = floating && keys.reading();
     keys.text("address", lab.service_address, {yaml::text_like(kAddresses)}, address);
@@ -345,8 +333,8 @@ class TopologyKeys {
   void overlays(Keys& keys, Topology& lab) {
     std::vector<std::string> names;
     keys.words("overlay", names, yaml::any_text(),
-               "folders beside this file, or shipped ones such as `k3s/root`, copied over the root "
-               "of the image");
+               "folders next to this file, or shipped ones such as `k3s/root`, copied over the "
+               "image's root");
     if (!with_overlays_) names.clear();
     for (const std::string& name : names) {
       lab.overlays.push_back((folder_ / name).lexically_normal());
@@ -360,19 +348,12 @@ class TopologyKeys {
 
   std::filesystem::path folder_;
   bool with_overlays_;
+  FixedSizes fixed_;
   Runs runs_ = Runs::apache;
   MachineKind machines_ = MachineKind::automatic;
   std::optional<Network> network_;
   std::set<std::string> addresses_;
 };
-
-}  // namespace
-
-std::string_view machine_kind_name(MachineKind kind) {
-  return kMachineKinds.at(static_cast<std::size_t>(kind));
-}
-
-namespace {
 
 Result<Topology> load(const std::filesystem::path& path, bool with_overlays, GivenPrograms given) {
   ERNSTFALL_TRY(const std::string text, yaml::read_config(path));
@@ -386,6 +367,10 @@ Result<Topology> load(const std::filesystem::path& path, bool with_overlays, Giv
 
 }  // namespace
 
+std::string_view machine_kind_name(MachineKind kind) {
+  return kMachineKinds.at(static_cast<std::size_t>(kind));
+}
+
 FileFormat topology_format() {
   return yaml::describe_file("topology file", "What machines a lab has.", [](Keys& keys) {
     Topology lab;
@@ -395,23 +380,6 @@ FileFormat topology_format() {
 
 Result<Topology> load_topology(const std::filesystem::path& path, GivenPrograms given) {
   return load(path, true, given);
-}
-
-Result<std::filesystem::path> named_topology(const std::filesystem::path& named) {
-  std::error_code ec;
-  if (named.has_parent_path() || named.has_extension() ||
-      std::filesystem::is_regular_file(named, ec))
-    return named;
-  std::vector<std::string> names;
-  const std::filesystem::path shipped = shipped_topologies();
-  for (const auto& entry : std::filesystem::directory_iterator(shipped, ec))
-    if (entry.path().extension() == ".yaml") names.push_back(entry.path().stem().string());
-  if (std::find(names.begin(), names.end(), named) != names.end())
-    return shipped / (named.string() + ".yaml");
-  std::sort(names.begin(), names.end());
-  return fail(Errc::usage, "there is no topology \"{}\"{}; expected a file, or one of {}",
-              elide(named.string(), 80), yaml::suggestion(named.string(), names),
-              join(names, ", "));
 }
 
 Result<Topology> load_kept_topology(const std::filesystem::path& path, GivenPrograms given) {

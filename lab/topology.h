@@ -12,26 +12,26 @@
 
 namespace ernstfall {
 
-// What a lab's machine runs on: KVM, a user-mode kernel, or emulation; `automatic`: the first of
-// these that works here. Or it is a virtual machine of libvirt's, or a container.
+// What a lab machine runs on. `automatic` picks the first of KVM, a user-mode kernel and emulation
+// that works here.
 enum class MachineKind { automatic, kvm, uml, tcg, libvirt, container };
 // As in topology files: "auto", "kvm" ...
 std::string_view machine_kind_name(MachineKind kind);
 
-// Whose libvirt runs the machines, all of a lab or none.
+// The libvirt host. It runs either all of a lab's machines or none.
 struct LibvirtHost {
   std::string uri = "qemu:///system";
-  std::string bridge;  // of that host; empty: a network of the lab's own
-  // Of that host: the lab's disks are in a folder of their own in it.
+  std::string bridge;  // on that host; empty: the lab creates a network
+  // On that host; each lab keeps its disks in a subfolder.
   std::string folder = "/var/lib/libvirt/images";
   bool is_local() const { return uri.find(":///") != std::string::npos; }
 };
 
-// Kubernetes, and the service a pod on a node that has its volume.
+// Kubernetes. The service runs as a pod on a node that has its volume.
 struct LabK3s {
   std::string server;
   std::vector<std::string> agents;  // none: every other node
-  // K3s, or a folder with Kubernetes' own programs; empty: as $ERNSTFALL_K3S says at `lab up`
+  // The K3s binary or a folder of Kubernetes programs; empty: $ERNSTFALL_K3S at `lab up`.
   std::filesystem::path program;
   // Kubernetes' defaults, 40 s and 5 min, would make every test slow.
   Nanos node_grace = std::chrono::seconds(16);
@@ -63,17 +63,17 @@ struct Topology {
   std::optional<LabK3s> k3s;
   // DRBD pair; empty resource: none.
   std::string drbd_resource;
-  bool drbd_nine = false;                  // else 8.4, which Debian's kernels bring
-  std::string drbd_modules;                // folder with those of DRBD 9; empty: $ERNSTFALL_DRBD9
+  bool drbd_nine = false;                  // else 8.4, included in Debian's kernels
+  std::string drbd_modules;                // folder of DRBD 9 modules; empty: $ERNSTFALL_DRBD9
   std::vector<std::string> drbd_diskless;  // further members
-  // As DRBD's options of these names, with its defaults.
+  // The DRBD options of the same names, with DRBD's defaults.
   std::string drbd_quorum = "off";
   std::string drbd_on_no_quorum = "suspend-io";
   std::string drbd_primary;
   std::string drbd_secondary;
   std::string drbd_protocol = "C";
   std::uint64_t drbd_bytes = 256U << 20U;
-  // Options of these blocks, in place of the lab's own: "ping-int": "10".
+  // Options that override the lab's defaults in these sections: "ping-int": "10".
   std::map<std::string, std::string> drbd_net;
   std::map<std::string, std::string> drbd_disk;
   // The service, on the pair or in a pod. Users reach it through a node (`ingress`), or at an address that
@@ -81,12 +81,12 @@ struct Topology {
   // Kubernetes the manager moves only the volume.
   std::string service_name;
   std::string service_user;
-  bool runs_opencloud = false;  // else a web server of Debian's
+  bool runs_opencloud = false;  // else Apache
   std::string ingress;
   std::string service_address;
   std::string service_manager;
   std::vector<std::filesystem::path> overlays;
-  std::vector<std::string> packages;  // of Debian, besides the lab's own
+  std::vector<std::string> packages;  // Debian packages added to the image
   std::optional<TwinOf> twin;
   GivenPrograms given;
 
@@ -102,11 +102,11 @@ struct Topology {
   bool runs_drbd(std::string_view node) const;
   // Where users reach the service; empty: there is none.
   std::string users_reach() const;
-  // An ingress ends TLS. Without one the node that serves would spend most of an emulated
-  // processor on it.
+  // The ingress terminates TLS. Without one there is no TLS, which would take most of the serving
+  // node's emulated processor.
   bool has_tls() const { return service_address.empty(); }
   std::string service_url(const std::string& host) const;
-  // Of the node itself, past the ingress.
+  // The node's own URL, bypassing the ingress.
   std::string direct_url(const LabNode& node) const;
   std::string service_unit() const {
     return runs_opencloud ? "opencloud.service" : "apache2.service";
@@ -116,13 +116,12 @@ struct Topology {
   std::string prefix_length() const;  // "24"
 };
 
-// Errors as those of cluster files. Overlays are folders beside the file or shipped ones, and an
-// error when missing.
+// Reports errors as for cluster files. Each overlay must exist next to the file or be a shipped
+// one.
 Result<Topology> load_topology(const std::filesystem::path& path, GivenPrograms given = {});
-// A file, or one that ships by its name: "owner".
+// Resolves a path, or the name of a shipped topology such as "owner".
 Result<std::filesystem::path> named_topology(const std::filesystem::path& named);
-// The copy that a lab keeps of the file it was made from: beside it are no overlays, and the image
-// holds them by now; none are given.
+// Loads a lab's own copy of its topology file. Overlays are skipped: they are already in the image.
 Result<Topology> load_kept_topology(const std::filesystem::path& path, GivenPrograms given = {});
 FileFormat topology_format();
 

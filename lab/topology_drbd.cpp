@@ -1,4 +1,4 @@
-// topology_drbd: who runs DRBD, and the keys of a resource that has more than two members.
+// topology_drbd: the DRBD members, and the keys that need DRBD 9.
 #include "lab/topology_drbd.h"
 
 #include <algorithm>
@@ -24,14 +24,12 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
     if (automatic || lab.drbd_nine || text == "8.4") return {};
     return fail(Errc::usage, "\"{}\"; expected 8.4, 9 or auto", elide(text, 80));
   };
-  // Numbers for YAML, unless they are quoted.
+  // YAML reads these as numbers unless they are quoted.
   keys.value("version", lab.drbd_nine ? "9" : "8.4", {{"enum", {8.4, 9, "8.4", "9", "auto"}}},
              version,
-             "`8.4`, which Debian's kernels bring; `9`, whose modules you supply; or `auto`: 9 if "
+             "`8.4`, included in Debian's kernels; `9`, whose modules you supply; or `auto`: 9 if "
              "modules are given, else 8.4 without `diskless` and `quorum`");
-  keys.path(
-      "modules", lab.drbd_modules,
-      {"folder with the modules of DRBD 9", "that of the environment variable `ERNSTFALL_DRBD9`"});
+  keys.path("modules", lab.drbd_modules, {"folder of DRBD 9 modules", "`ERNSTFALL_DRBD9`"});
   if (with_files && !std::filesystem::is_directory(lab.drbd_modules))
     keys.refuse("modules", "modules: there is no such folder; it is relative to that of this file");
   const yaml::Format member{
@@ -43,13 +41,12 @@ void drbd_nine_keys(yaml::Keys& keys, Topology& lab, bool with_files) {
                    : fmt::format("{}: there is no node \"{}\"", key, elide(name, 80));
       }};
   keys.distinct_words("diskless", lab.drbd_diskless, member,
-                      "further nodes that run it, without a disk: their votes break a tie. Needs "
-                      "`version: 9`");
+                      "tiebreaker nodes without a disk. Needs `version: 9`");
   choice("quorum", lab.drbd_quorum, kQuorums,
          "`off`, `majority` or `all`: how many members a node must see to write. Needs "
          "`version: 9`");
   choice("on_no_quorum", lab.drbd_on_no_quorum, kPolicies,
-         "`io-error` or `suspend-io`: what then becomes of writes");
+         "`io-error` or `suspend-io`: what happens to writes without quorum");
   if (!lab.drbd_nine && !automatic)
     for (const std::string_view key : {"modules", "diskless", "quorum", "on_no_quorum"})
       keys.refuse(key,

@@ -1,4 +1,4 @@
-// topology_text: a topology as YAML in the form that ours have, to be read and changed by its owner.
+// topology_text: writes a topology in the style of the shipped files, for the user to edit.
 #include "harness/core/units.h"
 #include "harness/twin/twin.h"
 
@@ -29,16 +29,15 @@ std::string drbd_text(const Topology& lab) {
 std::string kubernetes_text(const LabK3s& k3s) {
   return fmt::format(
       "k3s: {{server: {}, agents: [{}], node_grace: {}, pod_toleration: {}}}\n"
-      "overlay: [k3s/root, owner/root]\n"
-      "packages: [containerd, runc, containernetworking-plugins, iptables, conntrack, "
-      "busybox-static, openssl, psmisc]\n",
+      "overlay: [k3s/root, owner/root]\n",
       k3s.server, join(k3s.agents, ", "), duration_literal(k3s.node_grace),
       duration_literal(k3s.pod_toleration));
 }
 
-std::string node_text(const LabNode& node) {
+std::string node_text(const Topology& lab, const LabNode& node) {
   std::string text = fmt::format("  {}: {{address: {}", node.name, node.address);
-  if (node.memory_bytes != LabNode().memory_bytes)
+  const bool sized_for_opencloud = lab.runs_opencloud && lab.serves(node.name);
+  if (!sized_for_opencloud && node.memory_bytes != LabNode().memory_bytes)
     text += fmt::format(", memory: {}MiB", node.memory_bytes >> 20U);
   if (!node.roles.empty()) text += fmt::format(", roles: [{}]", join(node.roles, ", "));
   if (!node.labels.empty()) text += ", labels: " + joined(node.labels);
@@ -56,9 +55,9 @@ std::string topology_text(const Topology& lab) {
   text += drbd_text(lab);
   if (lab.k3s) text += kubernetes_text(*lab.k3s);
   text += fmt::format("service: {{name: {}, user: {}, runs: {}, ingress: {}}}\nnodes:\n",
-                      lab.service_name, lab.service_user, lab.runs_opencloud ? "auto" : "apache",
-                      lab.ingress);
-  for (const LabNode& node : lab.nodes) text += node_text(node);
+                      lab.service_name, lab.service_user,
+                      lab.runs_opencloud ? "opencloud" : "apache", lab.ingress);
+  for (const LabNode& node : lab.nodes) text += node_text(lab, node);
   if (!lab.twin) return text;
   text +=
       fmt::format("twin:\n  of: {}\n  lacks: [{}]\n", lab.twin->name, join(lab.twin->lacks, ", "));

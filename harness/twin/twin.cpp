@@ -1,4 +1,4 @@
-// twin: who is who in the copy, and which of DRBD's settings it takes along.
+// twin: maps a cluster's nodes and DRBD settings to a lab.
 #include "harness/twin/twin.h"
 
 #include <algorithm>
@@ -10,8 +10,8 @@
 namespace ernstfall {
 namespace {
 
-// Those by which a recovery takes as long as it takes. DRBD 8.4 and 9 both know them. Not ping-timeout: the machines of a
-// laboratory answer later than real ones.
+// The options that determine recovery time and exist in both DRBD 8.4 and 9. ping-timeout is left
+// out because lab machines answer more slowly than real ones.
 constexpr std::array kNetOptions{"timeout",       "connect-int",   "ping-int",      "ko-count",
                                  "after-sb-0pri", "after-sb-1pri", "after-sb-2pri", "rr-conflict",
                                  "on-congestion", "max-buffers"};
@@ -56,7 +56,7 @@ bool has_no_copy(const DrbdFacts& node) {
   return false;
 }
 
-// A member without a disk has no data; the first two that have some are the pair.
+// The first two members with a disk form the pair.
 void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                const GivenPrograms& programs, Topology& lab) {
   std::vector<std::string> with_disk;
@@ -88,13 +88,13 @@ void copy_drbd(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
     if (!without.empty()) lab.twin->lacks.emplace_back("members");
     if (has_quorum) lab.twin->lacks.emplace_back("quorum");
   }
-  // Its handlers are the owner's scripts, and whoever fences without one waits for ever.
+  // Fencing needs the owner's handler scripts; without them DRBD would wait forever.
   if (const std::string fencing = setting(drbd, "fencing");
       !fencing.empty() && fencing != "dont-care")
     lab.twin->lacks.emplace_back("fencing");
 }
 
-// Who passes users on: an ingress, else a node without the data, else the one that serves.
+// Prefers an ingress, then a control node, then a node without data, then the Primary.
 std::string ingress_of(const Cluster& cluster, const Topology& lab) {
   for (const char* role : {"ingress", "control"})
     for (const Node& node : cluster.nodes)
@@ -138,7 +138,7 @@ void copy_service(const Cluster& cluster, const GivenPrograms& programs, Topolog
   if (!programs.opencloud) lab.twin->lacks.emplace_back("service");
 }
 
-// A machine of a laboratory has one label in small letters: "Cloud.berlin" is cloud-berlin there.
+// Lab host names are a single lowercase label: "Cloud.berlin" becomes cloud-berlin.
 std::string name_in_lab(std::string_view name, std::size_t at_most = 32) {
   std::string label(name.substr(0, at_most));
   for (char& c : label) {
@@ -171,7 +171,7 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
   if (!cluster.drbd)
     return fail(
         Errc::unsupported,
-        "cluster {} has no \"drbd\", and a laboratory copies clusters with a pair of replicas",
+        "cluster {} has no \"drbd\", and a lab can only copy clusters with a pair of replicas",
         cluster.name);
   Topology lab;
   lab.name = twin_name(cluster);

@@ -1,5 +1,5 @@
-// twin: a laboratory like a cluster that there is: its nodes, their roles, DRBD's settings. What a laboratory cannot copy is
-// named, and reports say it first.
+// twin: a lab that copies a real cluster's nodes, roles and DRBD settings. Anything it cannot copy
+// is recorded and shown at the top of reports.
 //
 //   cluster file + what its nodes say -> topology file -> `ernstfall lab up`
 #pragma once
@@ -12,15 +12,15 @@
 
 namespace ernstfall {
 
-std::string twin_name(const Cluster& cluster);  // of the laboratory: "home-twin"
+std::string twin_name(const Cluster& cluster);  // the lab's name: "home-twin"
 
-// Pure. Errc::unsupported: there is no pair of replicas, and nothing to copy. `versions`: as reports
-// name them, "drbd@prod". `kubernetes`: its timeouts; none: the lab cannot run it.
+// Pure. Errc::unsupported if the cluster has no DRBD pair. `versions` is keyed as in reports:
+// "drbd@prod". `kubernetes` holds the cluster's timeouts, or nothing if the lab cannot run it.
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                          const std::map<std::string, std::string>& versions,
                          const GivenPrograms& programs,
                          const std::optional<LabK3s>& kubernetes = {});
-// As a person would write it; load_topology() reads it.
+// Readable YAML for load_topology().
 std::string topology_text(const Topology& topology);
 
 }  // namespace ernstfall

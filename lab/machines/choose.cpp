@@ -1,4 +1,4 @@
-// choose: asks this machine what it can run.
+// choose: detects which machine kinds work on this host.
 #include "lab/machines/choose.h"
 
 #include <sys/statvfs.h>
@@ -14,7 +14,7 @@
 namespace ernstfall {
 namespace {
 
-// A kind of machine, asked once whether it works here.
+// Tests each machine kind at most once.
 class Candidates {
  public:
   Candidates(const Topology& topology, const Say& say, const std::stop_token& stop)
@@ -54,7 +54,7 @@ class Candidates {
     return kernel_for_virtual_machines();
   }
 
-  // Empty: the image brings it.
+  // Empty if the image includes the kernel.
   Result<std::string> kernel_for_virtual_machines() {
     if (brings_kernel(topology_)) return std::string();
     return run_lab_script({"kernels/ensure-kernel", "vm"}, say_, stop_);
@@ -120,7 +120,7 @@ Result<MachineChoices> choose_libvirt(const Topology& topology, const Say& say,
                                       const std::stop_token& stop) {
   MachineChoices choices;
   ERNSTFALL_TRY(choices.why, libvirt_lacks_kvm(*topology.libvirt, stop));
-  // What libvirt says of KVM is that it is there, not that it works.
+  // libvirt reports that KVM is present, not that it works.
   if (choices.why.empty() && topology.libvirt->is_local()) {
     ERNSTFALL_TRY(const std::string answer, run_lab_script({"kernels/kvm-works"}, say, stop));
     if (answer != "yes") choices.why = answer;
@@ -144,7 +144,7 @@ Result<MachineChoices> choose_machines(const Topology& topology, const Say& say,
     std::vector<std::string> reasons;
     for (const MachineKind kind :
          {MachineKind::kvm, MachineKind::uml, MachineKind::tcg, MachineKind::container}) {
-      // A container has no kernel of its own: only for those who ask for one.
+      // Containers share the host's kernel, so they are used only on request.
       if (any ? kind == MachineKind::container : kind != node.machine) continue;
       const Result<std::string>& kernel = candidates.kernel_for(kind);
       if (kernel) {

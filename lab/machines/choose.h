@@ -12,21 +12,21 @@
 
 namespace ernstfall {
 
-// A topology whose packages hold a kernel: its machines boot that one, for modules of one's own, as
-// DRBD 9.
+// Whether the topology's packages include a kernel. Its machines then boot that one, which allows
+// custom modules such as DRBD 9.
 bool brings_kernel(const Topology& topology);
 
 struct MachineChoices {
   std::map<std::string, MachineChoice> machines;  // by node
-  std::string why;  // why no better kind; empty: it is the best, or the topology names it
+  std::string why;  // why not a faster kind; empty if it is the fastest or was requested
 };
 
-// For `auto`: KVM that boots a kernel, else a user-mode kernel, else emulation. Fetches the kernels
-// that are needed. An error where a kind that the topology names does not work here.
+// `auto` tries KVM, then a user-mode kernel, then emulation. Fetches the required kernels. Fails if
+// a requested kind does not work here.
 Result<MachineChoices> choose_machines(const Topology& topology, const Say& say,
                                        const std::stop_token& stop);
 
-// What a lab's machines run on, and why: for people.
+// What a lab's machines run on and why, for display.
 std::string describe_machines(const LabState& state);
 
 }  // namespace ernstfall

@@ -1,6 +1,6 @@
-// container: the lab's image as a container of systemd's (systemd-nspawn), with systemd, SSH and an
-// address of its own, at this machine's own speed. It has no kernel of its own: no DRBD, and no
-// fault that would hit this machine.
+// container: runs the lab's image under systemd-nspawn at native speed, with its own systemd, SSH
+// and address. It shares the host's kernel, so it supports neither DRBD nor faults that would hit
+// the host.
 #include "lab/machines/container.h"
 
 #include <csignal>
@@ -23,7 +23,7 @@ std::string lab_groups(const std::string& lab) {
   return kGroupPrefix + lab + ".";
 }
 
-// In every hierarchy of version 1, or in the only one of version 2.
+// One per hierarchy with cgroup v1; just one with v2.
 std::vector<fs::path> folders_of_groups(const std::string& begins_with) {
   std::vector<fs::path> found;
   std::error_code ec;
@@ -38,7 +38,7 @@ std::vector<fs::path> folders_of_groups(const std::string& begins_with) {
   return found;
 }
 
-// Those below come first. A group with a process in it stays.
+// Removes subgroups first. A group that still has a process stays.
 void remove_group(const fs::path& folder) {
   std::error_code ec;
   for (const auto& entry : fs::directory_iterator(folder, ec))
@@ -89,9 +89,9 @@ class ContainerMachine final : public Machine {
          node_.name, image_ + "/root.img", folder().string(),
          store_.node_file(node_.name, "initrd").string(),
          topology_.serves(node_.name) ? volume() : "", "--network-bridge=lab0",
-         // The first process of the container outlives systemd-nspawn's SIGKILL: found by this.
+         // The container's init survives a SIGKILL of systemd-nspawn; this mark finds it.
          "--setenv=" + mark});
-    // One from before the image had it.
+    // For labs created before the program was part of the image.
     if (topology_.k3s && fs::is_regular_file(store_.file("k3s")))
       spec.argv.push_back("--bind-ro=" + store_.file("k3s").string() + ":/usr/local/bin/k3s");
     spec.extra_env = {{kLabMark, store_.folder().string()}};
@@ -101,7 +101,7 @@ class ContainerMachine final : public Machine {
     return store_.remember_process(machine_process(node_.name), pid);
   }
 
-  // The page cache is this machine's: what was written and not flushed is there afterwards.
+  // The page cache belongs to the host, so unflushed writes survive.
   Status cut_power(Deadline deadline) override {
     (void)set_frozen(false);  // a frozen process does not die
     while (is_running()) {
@@ -123,7 +123,7 @@ class ContainerMachine final : public Machine {
   }
 
   Status freeze(Deadline, const std::stop_token&) override { return set_frozen(true); }
-  // One that was started a moment ago may have no group yet, and is not frozen.
+  // A container that has just started may have no group yet, and is not frozen.
   Status go_on(Deadline, const std::stop_token&) override {
     const Status thawed = set_frozen(false);
     return thawed || !is_running() ? thawed : Status();
@@ -140,11 +140,11 @@ class ContainerMachine final : public Machine {
 
  private:
   static constexpr const char* kSaved = ".saved";
-  static constexpr const char* kVolumeSize = "2G";  // it takes what is written
+  static constexpr const char* kVolumeSize = "2G";  // sparse
 
   fs::path file(const std::string& what) const { return store_.node_file(node_.name, what); }
   fs::path folder() const { return file("disk"); }
-  // A file system of its own, so that it can be full or hang without this machine's.
+  // A separate file system, so that it can fill up or hang without affecting the host.
   std::string volume() const { return store_.file("volume.img").string(); }
   // The volume that all of them share is made and saved once.
   bool keeps_volume() const { return topology_.nodes.front().name == node_.name; }
@@ -186,7 +186,7 @@ class ContainerMachine final : public Machine {
     for (const std::string& one : folders) {
       ERNSTFALL_CHECK(run({"rm", "-rf", "--", one + to}, stop));
       ProcessSpec spec;
-      // Whiteouts of an overlay are devices, and its marks extended attributes: both are kept.
+      // Preserves overlayfs whiteouts (devices) and markers (extended attributes).
       spec.argv = {"cp", "-a", "--reflink=auto", "--", one + from, one + to};
       ERNSTFALL_CHECK(run_process_ok(spec, deadline, stop));
     }

@@ -1,4 +1,4 @@
-// container: what a lab asks of containers beside what machine.h says.
+// container: container operations beyond those in machine.h.
 #pragma once
 
 #include <stop_token>
@@ -8,9 +8,9 @@
 
 namespace ernstfall {
 
-// Else why not, with the command that helps.
+// An error gives the reason and the command that fixes it.
 Status containers_work(const std::stop_token& stop);
-// Control groups that ended machines left. Those of running ones stay.
+// Removes the control groups of stopped machines.
 void remove_container_groups(const std::string& lab);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// libvirt: defines, starts and removes a lab's domains, volumes and network by virsh.
+// libvirt: defines, starts and removes a lab's domains, volumes and network with virsh.
 #include "lab/machines/libvirt.h"
 
 #include <algorithm>
@@ -18,11 +18,11 @@ using std::chrono::minutes;
 namespace {
 
 constexpr const char* kSnapshotName = "base";
-// Long enough for a libvirt whose host is busy; only one that hangs takes longer.
+// Long enough for a busy libvirt host; only a hung one takes longer.
 constexpr Nanos kAnswerMax = minutes(2);
-constexpr Nanos kCopyMax = minutes(10);  // a memory, or an image over somebody's uplink
+constexpr Nanos kCopyMax = minutes(10);  // saving memory, or uploading an image
 
-// What a lab has at its libvirt, and how it is asked.
+// A lab's objects on its libvirt host.
 class LibvirtLab {
  public:
   LibvirtLab(const LabStore& store, const Topology& topology)
@@ -32,7 +32,7 @@ class LibvirtLab {
   std::string name() const { return "ernstfall-" + store_.name(); }
   std::string folder() const { return host_.folder + "/" + name(); }
 
-  // The lab's key is its own, and made before anything else. Empty: there is nothing there yet.
+  // Derived from the lab's key, which is unique and created first. Empty: nothing exists yet.
   std::string uuid(const std::string& what) const {
     const auto key = read_file(store_.file("id.pub"), 4096);
     if (!key) return {};
@@ -48,7 +48,7 @@ class LibvirtLab {
                           Nanos at_most = kAnswerMax) const {
     return virsh_.run(command, Deadline::after(at_most), stop);
   }
-  // Whether a command that lists one thing a line names it.
+  // Whether the item appears in a command's output, which has one per line.
   Result<bool> lists(const Argv& command, const std::string& what,
                      const std::stop_token& stop) const {
     if (what.empty()) return false;
@@ -57,7 +57,7 @@ class LibvirtLab {
       if (split(trim(line), ' ').front() == what) return true;
     return false;
   }
-  // A definition, from a file of the lab's: virsh takes none on stdin.
+  // Goes through a file in the lab's folder, because virsh reads no definition from stdin.
   Status define(const char* command, const std::string& file, const std::string& xml,
                 const std::stop_token& stop) const {
     ERNSTFALL_CHECK(write_file_atomic(store_.file(file), xml, 0600));
@@ -97,7 +97,7 @@ class LibvirtLab {
     return {};
   }
 
-  // With what libvirt knows of its snapshots, which are in its disks.
+  // Also removes libvirt's snapshot metadata; the snapshots themselves are in the disks.
   Status undefine(const std::string& node, const std::stop_token& stop) const {
     ERNSTFALL_TRY(const bool defined, lists({"list", "--all", "--uuid"}, domain(node), stop));
     if (defined)
@@ -133,7 +133,7 @@ class LibvirtLab {
     ERNSTFALL_TRY(const bool there, lists({"pool-list", "--all", "--uuid"}, pool(), stop));
     if (!there) return {};
     ERNSTFALL_CHECK(ensure_pool(stop));
-    // The machines' consoles were written beside its back.
+    // The console files were written without the pool's knowledge.
     ERNSTFALL_CHECK(run({"pool-refresh", "--pool", pool()}, stop));
     ERNSTFALL_TRY(const std::string files, run({"vol-list", "--pool", pool()}, stop));
     for (const std::string& line : split(files, '\n'))

@@ -1,6 +1,6 @@
-// libvirt: machines that somebody's libvirt runs, here or on another host, and what they need
-// there: a storage pool, and a network unless the topology names a bridge. All of it has UUIDs that
-// no other lab has, and is addressed by them alone: nobody else's machines are ever touched.
+// libvirt: machines on a local or remote libvirt host, with their storage pool and, unless the
+// topology names a bridge, their network. Everything is addressed by UUIDs unique to the lab, so
+// other machines are never touched.
 #pragma once
 
 #include <stop_token>
@@ -11,19 +11,19 @@
 
 namespace ernstfall {
 
-// The address that this machine has there is the topology's gateway.
+// This machine joins it at the topology's gateway address.
 Status ensure_libvirt_network(const LabStore& store, const Topology& topology,
                               const std::stop_token& stop);
-// The storage pool; with `all_new` also what all machines share in it: the image and the kernel.
+// Creates the storage pool; with `all_new`, also uploads the shared image and kernel.
 Status ensure_libvirt_files(const LabStore& store, const Topology& topology, const LabState& state,
                             bool all_new, const std::stop_token& stop);
-// The machines' power is cut, and the network ends. With `purge` nothing is left there.
+// Powers off the machines and stops the network. `purge` also deletes everything.
 Status end_libvirt_lab(const LabStore& store, const Topology& topology, bool purge);
 
-// Whether that host's machines can use KVM; else why not.
+// Why that host cannot use KVM; empty if it can.
 Result<std::string> libvirt_lacks_kvm(const LibvirtHost& host, const std::stop_token& stop);
 
-// For people who look for them there.
+// The name shown by libvirt's tools.
 std::string libvirt_domain_name(const std::string& lab, const std::string& node);
 
 }  // namespace ernstfall

@@ -92,7 +92,7 @@ std::string pool_xml(const std::string& name, const std::string& uuid, const std
   return as_text(document);
 }
 
-// Isolated: nothing leads out, and the lab's addresses are fixed.
+// An isolated network with static addresses.
 std::string network_xml(const std::string& name, const std::string& uuid,
                         const Topology& topology) {
   pugi::xml_document document;

@@ -1,4 +1,4 @@
-// libvirt_xml: what a lab defines at its libvirt, as libvirt takes it.
+// libvirt_xml: a lab's libvirt definitions.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// machine: which class plays which kind.
+// machine: creates the Machine for each kind.
 #include "lab/machines/machine.h"
 
 namespace ernstfall {

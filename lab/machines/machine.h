@@ -1,5 +1,5 @@
-// machine: what a lab asks of a machine, whatever it runs on. A kind of machine is one file here
-// that implements Machine, and a line in make_machine() and choose_machines().
+// machine: the interface to a lab machine. Each kind implements Machine in one file here, and has a
+// line in make_machine() and choose_machines().
 #pragma once
 
 #include <memory>
@@ -16,26 +16,26 @@ class Machine {
  public:
   virtual ~Machine() = default;
 
-  // Makes its disks where they are missing, or all of them anew.
+  // Creates missing disks, or recreates all of them.
   virtual Status make_disks(bool all_new, const std::stop_token& stop) = 0;
   // Power on: it boots from its disks. Does nothing when it is on.
   virtual Status start(const std::stop_token& stop) = 0;
-  // What had reached its disks is there afterwards, and nothing else.
+  // Only data that has reached the disks survives.
   virtual Status cut_power(Deadline deadline) = 0;
   virtual Result<bool> is_on(const std::stop_token& stop) const = 0;
 
   // What its serial console printed since it was started.
   virtual Result<std::string> console(const std::stop_token& stop) const = 0;
 
-  // It stands still with all that it was doing, and goes on from there.
+  // Pauses and resumes the machine.
   virtual Status freeze(Deadline deadline, const std::stop_token& stop) = 0;
   virtual Status go_on(Deadline deadline, const std::stop_token& stop) = 0;
 
-  // Keeps the state of a frozen machine: its disks, and its memory where its kind can.
+  // save() stores a frozen machine's disks, and its memory if this kind supports that.
   virtual bool saves_memory() const = 0;
   virtual Status save(Deadline deadline, const std::stop_token& stop) = 0;
-  // Starts from what was saved, without waiting. A machine whose memory was saved is frozen until
-  // it is told to go on; any other boots.
+  // Starts from the saved state without waiting. A machine with saved memory stays frozen until
+  // go_on(); any other boots.
   virtual Status start_saved(const std::stop_token& stop) = 0;
 };
 
@@ -53,7 +53,7 @@ std::unique_ptr<Machine> make_libvirt_machine(const LabStore& store, const Topol
 std::unique_ptr<Machine> make_container_machine(const LabStore& store, const Topology& topology,
                                                 const LabNode& node, const LabState& state);
 
-// An address of its own for each node's network card.
+// A unique address for each node's network card.
 std::string mac_address(const Topology& topology, const LabNode& node);
 
 }  // namespace ernstfall

@@ -70,7 +70,7 @@ class QemuMachine final : public Machine {
   Status start(const std::stop_token& stop) override {
     if (process()) return {};
     ERNSTFALL_CHECK(spawn(false));
-    // Up means: its monitor answers. The socket alone is there before the disks are opened.
+    // Wait for the monitor to answer: its socket appears before the disks are opened.
     ERNSTFALL_CHECK(monitor(Deadline::after(std::chrono::seconds(30)), stop));
     return {};
   }
@@ -100,7 +100,7 @@ class QemuMachine final : public Machine {
     return qmp.human(fmt::format("savevm {}", kSnapshotTag), deadline, stop);
   }
 
-  // All machines load their memory at once; who lets them go on waits for their monitors.
+  // Does not wait, so that all machines load their memory in parallel; go_on() waits.
   Status start_saved(const std::stop_token&) override { return process() ? Status() : spawn(true); }
 
  private:
@@ -131,7 +131,7 @@ class QemuMachine final : public Machine {
     return store_.remember_process(process_name(), pid);
   }
 
-  // Once it answers. When qemu ended: what it said.
+  // Waits for the monitor. If qemu has exited, the error quotes its output.
   Result<Qmp> monitor(Deadline deadline, const std::stop_token& stop) const {
     auto qmp = Qmp::connect(
         file("qmp"), [&] { return process().has_value(); }, deadline, stop);
@@ -143,7 +143,7 @@ class QemuMachine final : public Machine {
 
   Argv arguments(bool from_saved) const {
     const std::string name = node_.name;
-    // A kernel that the image brings has its modules there.
+    // A kernel from the image has its modules in the image.
     const fs::path modules = fs::path(kernel_) / "modules.img";
     std::error_code ec;
     const bool has_modules = fs::exists(modules, ec);
@@ -155,8 +155,8 @@ class QemuMachine final : public Machine {
               file("initrd").string(), "-append", kernel_command_line({!kvm_, has_modules, true}),
               "-serial", "file:" + file("console.log").string(), "-qmp",
               "unix:" + file("qmp").string() + ",server=on,wait=off", "-drive",
-              // What all machines share is never written, and user-mode kernels hold locks on it
-              // that qemu takes for a writer's.
+              // The shared image is never written, but qemu mistakes user-mode kernels' locks for a
+              // writer's.
               fmt::format("file={},if=virtio,format=qcow2,cache=writeback,backing.driver=raw,"
                           "backing.file.driver=file,backing.file.filename={}/root.img,"
                           "backing.file.locking=off",

@@ -1,4 +1,4 @@
-// qmp: asks a running virtual machine's monitor to do something.
+// qmp: sends commands to a running virtual machine's monitor.
 #pragma once
 
 #include <filesystem>
@@ -15,16 +15,14 @@ namespace ernstfall {
 
 class Qmp {
  public:
-  // Connects and negotiates; waits until the socket is there, as long as `alive` says that there is
-  // somebody to wait for.
+  // Connects and negotiates. Waits for the socket as long as `alive` returns true.
   static Result<Qmp> connect(const std::filesystem::path& socket,
                              const std::function<bool()>& alive, Deadline deadline,
                              const std::stop_token& stop);
   // Returns the answer's "return" as JSON text; an answer with "error" is an Error.
   Result<std::string> execute(const std::string& command, const nlohmann::json& arguments,
                               Deadline deadline, const std::stop_token& stop);
-  // A command of the human monitor. Its text is its only result: text that is not empty is an
-  // Error.
+  // Runs a human monitor command. These have no status, so any output is an Error.
   Status human(const std::string& line, Deadline deadline, const std::stop_token& stop);
 
  private:

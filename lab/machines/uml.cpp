@@ -49,7 +49,7 @@ class UserModeMachine final : public Machine {
       return fail_at(Errc::cancelled, node_.name, "stopped before it was started");
     ProcessSpec spec;
     ERNSTFALL_TRY(spec.argv, enter_prefix(store_));
-    // When the kernel panics the program aborts: no image of a whole machine's memory for that.
+    // A kernel panic aborts the program; avoid a core dump of the machine's whole memory.
     spec.argv.insert(spec.argv.end(), {"prlimit", "--core=0", "--"});
     if (const std::string own = processor(); !own.empty())
       spec.argv.insert(spec.argv.end(), {"taskset", "--cpu-list", own});
@@ -117,9 +117,9 @@ class UserModeMachine final : public Machine {
     return signal_group(*running, number);
   }
 
-  // The kernel and what runs in it are processes that wait for each other at every system call. On
-  // two processors each turn wakes one that sleeps, and a call takes nearly twice as long. So a
-  // node stays on one of them, the nodes in turn.
+  // The kernel and its guest processes wait for each other at every system call. Across two
+  // processors each switch needs a wakeup, which nearly doubles the cost. So each node is pinned to
+  // one processor, round robin.
   std::string processor() const {
     cpu_set_t allowed;
     CPU_ZERO(&allowed);
@@ -144,11 +144,10 @@ class UserModeMachine final : public Machine {
                           tap_name(topology_, node_.name), mac_address(topology_, node_)),
               "con=null", "con0=null,fd:1", "uml_dir=" + store_.folder().string(),
               "umid=" + node_.name + ".uml",
-              // Where the kernel knows it: several times as fast as ptrace.
+              // Several times as fast as ptrace, if the kernel supports it.
               "seccomp=auto", "lab.root=/dev/ubda", "lab.modules=/dev/ubdc", "net.ifnames=0",
               "audit=0", "lsm=", "quiet",
-              // At boot it would measure for a second how it computes RAID 6 best, and make 512
-              // terminals of a kind that nobody uses.
+              // Skip the one-second RAID 6 benchmark and 512 unused legacy terminals at boot.
               "initcall_blacklist=raid6_init", "pty.legacy_count=0"};
     if (topology_.in_pair(node_.name))
       argv.insert(argv.end(), {"ubd1=" + file(kData).string(), "lab.data=/dev/ubdb"});

@@ -13,10 +13,9 @@
 namespace ernstfall {
 namespace {
 
-// The rate of an emulated machine's time stamp counter: that of this machine's own, which qemu
-// hands on. A guest measures it at boot against an emulated timer, and where this machine is busy
-// just then, gets it wrong for good: one came out with a clock, and every kernel timer, that
-// ran 2.9 times too fast. Empty: the guest measures.
+// The host's time stamp counter rate, which qemu passes through. A guest calibrates it at boot
+// against an emulated timer, and on a busy host can be off for good (by a factor of 2.9 in one
+// case). Empty: the guest calibrates.
 std::string emulated_tsc() {
 #if defined(__x86_64__)
   static const std::string kArgument = [] {
@@ -26,7 +25,7 @@ std::string emulated_tsc() {
       Clock::duration within;
       unsigned long long ticks;
     };
-    // Of several readings the one whose two looks at the clock are closest together.
+    // Use the reading whose two clock samples are closest together.
     const auto read = [] {
       Reading best{{}, Clock::duration::max(), 0};
       for (int i = 0; i < 20; ++i) {

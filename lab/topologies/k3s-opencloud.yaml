@@ -1,5 +1,5 @@
-# The owner's cluster as it is: OpenCloud as a pod of K3s, on a volume that moves with it. As `k3s`, and the pod runs what the
-# folder `k3s-opencloud` says. Needs root, K3s and OpenCloud: ERNSTFALL_K3S=/path/to/k3s ERNSTFALL_OPENCLOUD=/path/to/opencloud
+# Like `k3s`, but the pod runs the real OpenCloud; see the `k3s-opencloud` folder.
+# Needs root, K3s and OpenCloud: ERNSTFALL_K3S=/path/to/k3s ERNSTFALL_OPENCLOUD=/path/to/opencloud
 lab: k3s-opencloud
 machines: container
 network: 10.77.0.0/24
@@ -10,4 +10,3 @@ nodes:
   mirror: {address: 10.77.0.12, roles: [service], labels: {fenceable: "false"}}
   load:   {address: 10.77.0.13, roles: [ingress, control]}
 overlay: [k3s/root, opencloud/root, k3s-opencloud/root]
-packages: [containerd, runc, containernetworking-plugins, iptables, conntrack, busybox-static]

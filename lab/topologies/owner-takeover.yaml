@@ -12,4 +12,3 @@ nodes:
   dash:   {address: 10.77.0.14, memory: 512MiB, roles: [monitoring]}
   load:   {address: 10.77.0.13, memory: 1GiB, roles: [ingress, control]}
 overlay: [k3s/root, owner/root]
-packages: [containerd, runc, containernetworking-plugins, iptables, conntrack, busybox-static, openssl, psmisc]

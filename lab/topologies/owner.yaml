@@ -1,7 +1,7 @@
-# The owner's cluster as a whole: Kubernetes with its control plane on load, real DRBD on prod and mirror, and the service a pod
-# whose volume is DRBD's file system. The pod follows the volume: whoever promotes mirror and mounts there moves it.
-# What runs on the nodes is in the folders `k3s` and `owner`. ERNSTFALL_DRBD9 brings DRBD 9 with load's vote, and
-# ERNSTFALL_OPENCLOUD the real OpenCloud in place of a web server.
+# The owner's whole cluster: Kubernetes with its control plane on load, real DRBD on prod and mirror, and the service in a pod
+# on the DRBD volume. The pod follows the volume: promote mirror and mount it there to move the pod.
+# The nodes' files are in the `k3s` and `owner` folders. Set ERNSTFALL_DRBD9 for DRBD 9 with load as tiebreaker, and
+# ERNSTFALL_OPENCLOUD for the real OpenCloud instead of Apache.
 lab: owner
 network: 10.77.0.0/24
 drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 96MiB,
@@ -14,4 +14,3 @@ nodes:
   dash:   {address: 10.77.0.14, memory: 512MiB, roles: [monitoring]}
   load:   {address: 10.77.0.13, memory: 1GiB, roles: [ingress, control]}
 overlay: [k3s/root, owner/root]
-packages: [containerd, runc, containernetworking-plugins, iptables, conntrack, busybox-static, openssl, psmisc]

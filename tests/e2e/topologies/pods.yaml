@@ -8,4 +8,3 @@ nodes:
   borg:  {address: 10.77.0.22, roles: [drbd-secondary, service]}
   curie: {address: 10.77.0.23, memory: 1GiB, roles: [ingress, control]}
 overlay: [k3s/root, owner/root]
-packages: [containerd, runc, containernetworking-plugins, iptables, conntrack, busybox-static, openssl, psmisc]

@@ -153,13 +153,24 @@ TEST(Twin, RunsKubernetesWithTheClustersTimeouts) {
 }
 
 TEST(Twin, HasWhatOpenCloudNeedsToStart) {
-  const auto lab = read_back(*twin({.opencloud = true}), {.opencloud = true});
+  const auto lab = read_back(*twin({.opencloud = true}));  // without the environment variable
   ASSERT_TRUE(lab) << to_string(lab.error());
   const auto shipped = load_topology(*named_topology("opencloud"));
   EXPECT_TRUE(lab->runs_opencloud);
   EXPECT_EQ(lab->overlays, shipped->overlays);
   EXPECT_EQ(lab->drbd_bytes, shipped->drbd_bytes);
   EXPECT_EQ(lab->find("mirror")->memory_bytes, shipped->find("mirror")->memory_bytes);
+}
+
+TEST(Twin, RunsOpenCloudInAPodEvenOnTheControlNode) {
+  auto home = parse_cluster(kHome, "home.yaml");
+  home->nodes[1].roles.emplace_back("control");
+  const auto lab = read_back(*twin_of(*home, facts("9.2.4"), {}, {.opencloud = true}, LabK3s()));
+  ASSERT_TRUE(lab) << to_string(lab.error());
+  const auto owner = load_topology(*named_topology("owner"), {.opencloud = true});
+  EXPECT_TRUE(lab->runs_opencloud);
+  EXPECT_EQ(lab->overlays, owner->overlays);
+  EXPECT_EQ(lab->find("prod")->memory_bytes, 2ULL << 30U);
 }
 
 TEST(Twin, NeedsAPair) {

@@ -1,24 +1,23 @@
-// lab: bringing a lab up and down, its power, its snapshot.
-#include "lab/lab.h"
-
+// lab_up: creates a lab, or starts it again.
 #include <pwd.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <thread>
 
-#include "harness/core/parallel.h"
 #include "harness/process/process.h"
 #include "lab/bmc.h"
 #include "lab/drbd_modules.h"
 #include "lab/guest.h"
 #include "lab/identity.h"
+#include "lab/lab.h"
 #include "lab/machines/choose.h"
-#include "lab/machines/container.h"
 #include "lab/machines/libvirt.h"
 #include "lab/machines/machine.h"
 #include "lab/network.h"
 #include "lab/programs.h"
+#include "lab/snapshot.h"
+#include "lab/topology_shipped.h"
 
 namespace ernstfall {
 
@@ -30,7 +29,6 @@ namespace {
 
 constexpr Nanos kBootMax = minutes(8);
 constexpr Nanos kSetupMax = minutes(5);
-constexpr Nanos kSnapshotMax = minutes(3);
 constexpr const char* kTopologyPath = "topology.path";
 
 // `kept`: the image that the lab has, if any.
@@ -47,28 +45,7 @@ Result<std::string> ensure_image(const Topology& topology, const std::string& ke
   return image;
 }
 
-// Every machine of a lab, in the topology's order.
-std::vector<std::unique_ptr<Machine>> all_machines(const LabStore& store, const Topology& topology,
-                                                   const LabState& state) {
-  std::vector<std::unique_ptr<Machine>> machines;
-  for (const LabNode& node : topology.nodes)
-    machines.push_back(make_machine(store, topology, node, state));
-  return machines;
-}
-
-// Does `what` with every machine at once; returns the first error.
-template <typename What>
-Status for_each_machine(const std::vector<std::unique_ptr<Machine>>& machines, const What& what) {
-  return at_once(machines, [&](const auto& machine) { return what(*machine); });
-}
-
-bool keep_memory(const std::vector<std::unique_ptr<Machine>>& machines) {
-  return std::any_of(machines.begin(), machines.end(),
-                     [](const auto& machine) { return machine->saves_memory(); });
-}
-
-// What `up` works with. Each step is safe to repeat, so that `up` resumes by doing all of them
-// again.
+// The steps of `up`. Each is safe to repeat, so `up` resumes by running them all again.
 class BringUp {
  public:
   BringUp(LabStore store, Topology topology, const LabUpOptions& options,
@@ -96,11 +73,9 @@ class BringUp {
     state_.done.insert(step);
     return store_.save(state_);
   }
-  std::vector<std::unique_ptr<Machine>> machines() const {
-    return all_machines(store_, topology_, state_);
-  }
+  Machines machines() const { return all_machines(store_, topology_, state_); }
 
-  // The image, and meanwhile what the machines run on.
+  // Builds the image and chooses the machine kinds in parallel.
   Status prepare() {
     if (topology_.runs_opencloud) {
       const fs::path overlay = store_.file("opencloud");
@@ -109,7 +84,7 @@ class BringUp {
       topology_.overlays.push_back(overlay);
     }
     if (topology_.k3s) {
-      options_.say("programs of Kubernetes");
+      options_.say("Kubernetes programs");
       ERNSTFALL_TRY(const fs::path programs,
                     kubernetes_programs(store_, topology_, options_.say, stop_));
       topology_.overlays.push_back(programs);
@@ -157,7 +132,7 @@ class BringUp {
         ERNSTFALL_CHECK(machine->cut_power(Deadline::after(seconds(10))));
       }
       ERNSTFALL_TRY(const std::string seed, node_seed(store_, topology_, node));
-      std::string initrd;  // a container has none, and takes the node's own files alone
+      std::string initrd;  // a container has none and only gets the node's files
       if (state_.machines[node.name].kind != MachineKind::container) {
         const fs::path kernel = state_.machines[node.name].kernel;
         ERNSTFALL_TRY(initrd, read_file(kernel / "initrd.img"));
@@ -178,14 +153,13 @@ class BringUp {
       running += on ? 1 : 0;
     }
     if (running == 0 && state_.has_snapshot) return resume();
-    const auto began = std::chrono::steady_clock::now();
+    const RunClock clock;
     for (const auto& machine : machines) ERNSTFALL_CHECK(machine->start(stop_));
     const auto booting = static_cast<std::ptrdiff_t>(machines.size()) - running;
     options_.say(booting == 0 ? "machines: running" : fmt::format("machines: {} booting", booting));
     ERNSTFALL_TRY(Guests guests, Guests::open(store_, topology_));
     ERNSTFALL_CHECK(guests.wait_for_ssh(Deadline::after(kBootMax), stop_));
-    const double boot_seconds =
-        std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count();
+    const double boot_seconds = to_seconds(clock.now());
     if (running == 0) {
       state_.boot_seconds = boot_seconds;
       ERNSTFALL_CHECK(store_.save(state_));
@@ -194,7 +168,18 @@ class BringUp {
     return {};
   }
 
-  Status resume();
+  Status resume() {
+    const RunClock clock;
+    options_.say("machines: from the snapshot");
+    if (const auto resumed = resume_all(store_, topology_, state_, stop_); !resumed) {
+      if (resumed.error().code == Errc::cancelled) return resumed;
+      return fail(resumed.error().code, "{}\nthe snapshot cannot be used; make the lab anew: {}",
+                  to_string(resumed.error()), lab_command("up --fresh", store_.name()));
+    }
+    options_.say(
+        fmt::format("machines: all answer over SSH after {:.1f} s", to_seconds(clock.now())));
+    return {};
+  }
 
   Status first_start() {
     ERNSTFALL_TRY(Guests guests, Guests::open(store_, topology_));
@@ -213,10 +198,9 @@ class BringUp {
   }
 
   Status finish() {
-    // A machine with KVM boots in some five seconds; deadlines are written for that.
+    // Deadlines assume KVM, where a machine boots in about five seconds.
     const double time_scale = std::clamp(state_.boot_seconds / 10, 1.0, 10.0);
-    ERNSTFALL_CHECK(write_cluster_files(store_, topology_, time_scale));
-    return {};
+    return write_cluster_files(store_, topology_, time_scale);
   }
 
   LabStore store_;
@@ -226,37 +210,7 @@ class BringUp {
   LabState state_;
 };
 
-// Starts every machine from what was saved, lets them go on together, and steps their clocks.
-Status resume_all(const LabStore& store, const Topology& topology, const LabState& state,
-                  const std::stop_token& stop) {
-  const Deadline deadline = Deadline::after(kSnapshotMax);
-  const auto machines = all_machines(store, topology, state);
-  ERNSTFALL_CHECK(for_each_machine(machines, [&](Machine& m) { return m.start_saved(stop); }));
-  // Connections between the machines were alive at the snapshot, and stay so when all of them go on
-  // within a moment.
-  ERNSTFALL_CHECK(for_each_machine(machines, [&](Machine& m) { return m.go_on(deadline, stop); }));
-  ERNSTFALL_TRY(Guests guests, Guests::open(store, topology));
-  ERNSTFALL_CHECK(guests.wait_for_ssh(deadline, stop));
-  // A machine that boots has the right time.
-  if (keep_memory(machines)) ERNSTFALL_CHECK(guests.set_clocks(deadline, stop));
-  return guests.wait_until_healthy(deadline, stop);
-}
-
-Status BringUp::resume() {
-  const auto began = std::chrono::steady_clock::now();
-  options_.say("machines: from the snapshot");
-  if (const auto resumed = resume_all(store_, topology_, state_, stop_); !resumed) {
-    if (resumed.error().code == Errc::cancelled) return resumed;
-    return fail(resumed.error().code, "{}\nthe snapshot cannot be used; make the lab anew: {}",
-                to_string(resumed.error()), lab_command("up --fresh", store_.name()));
-  }
-  options_.say(
-      fmt::format("machines: all answer over SSH after {:.1f} s",
-                  std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count()));
-  return {};
-}
-
-// All that is missing for a new lab, said at once, and before anything is made.
+// Reports everything that a new lab lacks in one error, before anything is created.
 Status check_this_machine(const Topology& topology, const std::stop_token& stop) {
   const bool as_root = ::geteuid() == 0;
   std::vector<std::string> missing;
@@ -265,7 +219,7 @@ Status check_this_machine(const Topology& topology, const std::stop_token& stop)
   };
   look(need_tools(tools_of_lab(topology, as_root)));
   look(check_network(topology, stop));
-  // Who is in no file of users has the number as name there.
+  // A user without a passwd entry is listed by number.
   const passwd* const user = ::getpwuid(::geteuid());
   if (!as_root)
     look(check_lent_ids(user != nullptr ? user->pw_name : std::to_string(::geteuid()),
@@ -276,14 +230,14 @@ Status check_this_machine(const Topology& topology, const std::stop_token& stop)
 
 Result<fs::path> topology_file(const LabUpOptions& options) {
   if (!options.topology.empty()) return named_topology(options.topology);
-  // A lab that exists knows its topology, and beside which file its overlays are.
+  // An existing lab remembers its topology file, since overlays are relative to it.
   if (!options.name.empty())
     if (const auto store = LabStore::open(options.name)) {
       const fs::path file(read_file(store->file(kTopologyPath)).value_or(""));
       std::error_code ec;
       return fs::exists(file, ec) ? file : store->file("topology.yaml");
     }
-  return data_folder() / "lab/topologies/homelab.yaml";
+  return shipped_topologies() / "homelab.yaml";
 }
 
 }  // namespace
@@ -294,7 +248,7 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
   const std::string name = options.name.empty() ? topology.name : options.name;
   ERNSTFALL_TRY(const Fd lock, lock_lab(name, "up"));
   ERNSTFALL_TRY(const std::string text, read_file(file));
-  // A lab that has its machines has their kernel, too.
+  // Existing machines already have their kernel.
   bool has_machines = false;
   if (const auto existing = LabStore::open(name)) {
     const auto state = existing->state();
@@ -322,81 +276,15 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
   const Deadline deadline = Deadline::after(kSetupMax);
   if (!state.has_snapshot) {
     const bool memory = keep_memory(all_machines(store, topology, state));
-    // K3s, or a manager of the service, has a first start of its own to finish.
+    // K3s or the service manager has to finish its own first start.
     if (memory || topology.k3s || !topology.service_manager.empty())
       ERNSTFALL_CHECK(guests.start_service(deadline, stop));
-    // Where only disks are saved, each start from them would be one after a crash, with a resync.
+    // If only disks are saved, a running service would make every reset look like a crash and
+    // resync.
     if (!memory) ERNSTFALL_CHECK(guests.stop_service(deadline, stop));
     ERNSTFALL_CHECK(lab_snapshot(name, stop, options.say));
   }
   return guests.start_service(deadline, stop);
-}
-
-Status lab_down(const std::string& lab, bool purge) {
-  ERNSTFALL_TRY(const fs::path folder, lab_folder(lab));
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  const Deadline deadline = Deadline::after(seconds(30));
-  if (const auto topology = store.topology(); topology && topology->libvirt)
-    ERNSTFALL_CHECK(end_libvirt_lab(store, *topology, purge));
-  for (const ProcessId& process : marked_processes(folder))
-    ERNSTFALL_CHECK(kill_process(process, deadline));
-  remove_container_groups(lab);
-  std::error_code ec;
-  for (const auto& entry : fs::directory_iterator(folder, ec))
-    if (entry.path().extension() == ".process" || entry.path().extension() == ".qmp")
-      fs::remove(entry.path(), ec);
-  if (!purge) return {};
-  fs::remove_all(folder, ec);
-  if (ec) return fail_at(Errc::io, folder.string(), "cannot remove: {}", ec.message());
-  return {};
-}
-
-Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say) {
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  ERNSTFALL_TRY(LabState state, store.state());
-  ERNSTFALL_TRY(const Fd lock, lock_lab(lab, "snapshot"));
-  const Deadline deadline = Deadline::after(kSnapshotMax);
-  const auto began = std::chrono::steady_clock::now();
-  ERNSTFALL_CHECK(enter_lab_namespace(lab));
-  ERNSTFALL_TRY(Guests guests, Guests::open(store, topology));
-  // Of a machine whose memory is not kept only what reached its disks is.
-  ERNSTFALL_CHECK(guests.flush_disks(deadline, stop));
-  const auto machines = all_machines(store, topology, state);
-  // Half a snapshot is none: only when all machines were saved it counts.
-  state.has_snapshot = false;
-  ERNSTFALL_CHECK(store.save(state));
-  Status result = for_each_machine(machines, [&](Machine& m) { return m.freeze(deadline, stop); });
-  if (result)
-    result = for_each_machine(machines, [&](Machine& m) { return m.save(deadline, stop); });
-  // Whatever happened: nobody stays frozen.
-  (void)for_each_machine(machines, [&](Machine& m) { return m.go_on(deadline, stop); });
-  if (!result) return result;
-  state.has_snapshot = true;
-  ERNSTFALL_CHECK(store.save(state));
-  say(fmt::format("snapshot of {} machines in {:.1f} s", machines.size(),
-                  std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count()));
-  return {};
-}
-
-Status lab_reset(const std::string& lab, const std::stop_token& stop, const Say& say) {
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
-  ERNSTFALL_TRY(const Topology topology, store.topology());
-  ERNSTFALL_TRY(const LabState state, store.state());
-  if (!state.has_snapshot)
-    return fail(Errc::usage, "lab {} has no snapshot; first: {}", lab,
-                lab_command("snapshot", lab));
-  ERNSTFALL_TRY(const Fd lock, lock_lab(lab, "snapshot"));
-  const auto began = std::chrono::steady_clock::now();
-  ERNSTFALL_CHECK(ensure_network(store, topology, stop));
-  ERNSTFALL_CHECK(enter_lab_namespace(lab));
-  ERNSTFALL_CHECK(for_each_machine(all_machines(store, topology, state), [](Machine& machine) {
-    return machine.cut_power(Deadline::after(seconds(10)));
-  }));
-  ERNSTFALL_CHECK(resume_all(store, topology, state, stop));
-  say(fmt::format("reset in {:.1f} s",
-                  std::chrono::duration<double>(std::chrono::steady_clock::now() - began).count()));
-  return {};
 }
 
 }  // namespace ernstfall

@@ -1,0 +1,30 @@
+// lab_down: stops a lab's processes and optionally deletes its files.
+#include "lab/lab.h"
+#include "lab/machines/container.h"
+#include "lab/machines/libvirt.h"
+#include "lab/store.h"
+
+namespace ernstfall {
+
+namespace fs = std::filesystem;
+
+Status lab_down(const std::string& lab, bool purge) {
+  ERNSTFALL_TRY(const fs::path folder, lab_folder(lab));
+  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
+  const Deadline deadline = Deadline::after(std::chrono::seconds(30));
+  if (const auto topology = store.topology(); topology && topology->libvirt)
+    ERNSTFALL_CHECK(end_libvirt_lab(store, *topology, purge));
+  for (const ProcessId& process : marked_processes(folder))
+    ERNSTFALL_CHECK(kill_process(process, deadline));
+  remove_container_groups(lab);
+  std::error_code ec;
+  for (const auto& entry : fs::directory_iterator(folder, ec))
+    if (entry.path().extension() == ".process" || entry.path().extension() == ".qmp")
+      fs::remove(entry.path(), ec);
+  if (!purge) return {};
+  fs::remove_all(folder, ec);
+  if (ec) return fail_at(Errc::io, folder.string(), "cannot remove: {}", ec.message());
+  return {};
+}
+
+}  // namespace ernstfall

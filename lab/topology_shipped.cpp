@@ -1,0 +1,67 @@
+// topology_shipped: finds shipped files and adds implied packages, overlays and sizes.
+#include "lab/topology_shipped.h"
+
+#include <algorithm>
+
+#include "harness/cluster/cluster_keys.h"
+#include "harness/core/installed.h"
+#include "harness/core/text.h"
+
+namespace ernstfall {
+
+std::filesystem::path shipped_topologies() {
+  return data_folder() / "lab/topologies";
+}
+
+Result<std::filesystem::path> named_topology(const std::filesystem::path& named) {
+  std::error_code ec;
+  if (named.has_parent_path() || named.has_extension() ||
+      std::filesystem::is_regular_file(named, ec))
+    return named;
+  std::vector<std::string> names;
+  const std::filesystem::path shipped = shipped_topologies();
+  for (const auto& entry : std::filesystem::directory_iterator(shipped, ec))
+    if (entry.path().extension() == ".yaml") names.push_back(entry.path().stem().string());
+  if (std::find(names.begin(), names.end(), named) != names.end())
+    return shipped / (named.string() + ".yaml");
+  std::sort(names.begin(), names.end());
+  return fail(Errc::usage, "there is no topology \"{}\"{}; expected a file, or one of {}",
+              elide(named.string(), 80), yaml::suggestion(named.string(), names),
+              join(names, ", "));
+}
+
+void add_kubernetes_packages(Topology& lab) {
+  std::vector<std::string> needed{"containerd", "runc",      "containernetworking-plugins",
+                                  "iptables",   "conntrack", "busybox-static"};
+  if (!lab.drbd_resource.empty()) needed.insert(needed.end(), {"openssl", "psmisc"});
+  for (const std::string& package : needed)
+    if (std::ranges::count(lab.packages, package) == 0) lab.packages.push_back(package);
+}
+
+void add_opencloud_overlays(Topology& lab) {
+  const auto position = [&lab](const std::string& name) {
+    return std::ranges::find_if(lab.overlays, [&name](const std::filesystem::path& overlay) {
+      return (overlay / "").string().ends_with("/" + name + "/");
+    });
+  };
+  if (position("opencloud/root") == lab.overlays.end())
+    lab.overlays.insert(lab.overlays.begin(), shipped_topologies() / "opencloud/root");
+  if (!lab.k3s || position("k3s-opencloud/root") != lab.overlays.end()) return;
+  // It replaces files of these two overlays, and the user's later ones may replace its own.
+  auto at = position("owner/root");
+  if (at == lab.overlays.end()) at = position("k3s/root");
+  if (at != lab.overlays.end()) ++at;
+  lab.overlays.insert(at, shipped_topologies() / "k3s-opencloud/root");
+}
+
+void make_room_for_opencloud(Topology& lab, const FixedSizes& fixed) {
+  constexpr std::uint64_t kMemoryBytes = 2ULL << 30U;
+  constexpr std::uint64_t kDiskBytes = 768U << 20U;
+  lab.service_user = "admin";
+  if (!fixed.disk) lab.drbd_bytes = std::max(lab.drbd_bytes, kDiskBytes);
+  for (LabNode& node : lab.nodes)
+    if (lab.serves(node.name) && !fixed.memory_by_address.contains(node.address))
+      node.memory_bytes = std::max(node.memory_bytes, kMemoryBytes);
+}
+
+}  // namespace ernstfall
