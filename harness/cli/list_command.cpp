@@ -154,7 +154,7 @@ void add_list(CLI::App& app, Context& context) {
   add_cluster_options(*command, options->cluster);
   command->add_option("--runs", options->runs, "past runs, used to estimate each scenario's cost")
       ->capture_default_str();
-  command->add_flag("--json", options->json, "one JSON document on stdout");
+  command->add_flag("--json", options->json, "print one JSON document");
   command->add_flag("--markdown", options->markdown,
                     "print the reference page for faults, rules or lint");
   command->callback([options, &context] { list(*options, context); });

@@ -90,7 +90,7 @@ Result<ExitCode> run_all(const RunArguments& options) {
   // All files are read before the first node is touched: a typo in the last one costs nothing.
   std::vector<Scenario> scenarios;
   for (const std::string& file : options.files) {
-    ERNSTFALL_TRY(Scenario scenario, read_scenario(file));
+    ERNSTFALL_TRY(Scenario scenario, read_scenario(file, options.cluster.file));
     ERNSTFALL_CHECK(take_repeat(options, scenario));
     scenarios.push_back(std::move(scenario));
   }

@@ -1,4 +1,4 @@
-// twin_lab: asks the nodes of a cluster, and writes what a lab like it would be.
+// twin_lab: reads a cluster's nodes and writes the topology of its twin.
 #include "harness/cli/twin_lab.h"
 
 #include <fmt/core.h>
@@ -46,7 +46,7 @@ std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const LintFacts&
 Status print_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster cluster, open_cluster({cluster_file.string(), {}}));
   ERNSTFALL_CHECK(check_cluster(cluster));
-  for (Node& node : cluster.nodes) node.power = {};  // nobody's power is asked for
+  for (Node& node : cluster.nodes) node.power = {};  // power controls are not needed
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
   const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
@@ -60,7 +60,7 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   return {};
 }
 
-// Reaching the nodes takes threads, and whoever begins a lab has one: both are processes of their own.
+// Runs in a child process: SSH needs threads, but entering a lab's namespace allows only one.
 Result<ProcessResult> run_own(Argv arguments, Nanos at_most) {
   arguments.insert(arguments.begin(), own_image().string());
   ProcessSpec spec;

@@ -1,4 +1,4 @@
-// twin_lab: a lab's topology, made like a cluster whose nodes are asked and not changed.
+// twin_lab: builds a lab topology from a cluster, which is only read.
 #pragma once
 
 #include <filesystem>
@@ -8,10 +8,12 @@
 
 namespace ernstfall::cli {
 
-// To a file in our cache folder, whose path it returns. When the nodes cannot be asked now, it stays as it was.
+// Writes the topology to the cache folder and returns its path. Keeps the previous file if the
+// nodes are unreachable.
 Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_file);
 
-// Brings it up, a new one when the cluster has changed, and returns it as a cluster with the guards and the `notify` of the one that it is like.
+// Starts the twin, recreating it if the cluster has changed, and returns it as a cluster with the
+// original's guards and `notify`.
 Result<Cluster> open_twin(const std::filesystem::path& cluster_file);
 
 }  // namespace ernstfall::cli

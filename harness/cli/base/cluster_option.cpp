@@ -38,7 +38,7 @@ Result<Cluster> open_cluster(const ClusterOption& option) {
 }
 
 void add_consent_options(CLI::App& command, Consent& consent) {
-  command.add_flag("--yes", consent.yes, "also on a cluster that is not marked disposable");
+  command.add_flag("--yes", consent.yes, "run even if the cluster is not marked disposable");
   command.add_option("--i-know-what-i-do", consent.destroy,
                      "name of the cluster: allow faults that may destroy its data");
 }

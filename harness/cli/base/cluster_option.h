@@ -1,5 +1,5 @@
-// cluster_option: how subcommands name the cluster: --cluster FILE, or --lab NAME for a running
-// lab; and what they agree on for every run there.
+// cluster_option: the options that select a cluster (--cluster FILE or --lab NAME) and that apply
+// to every run on it.
 #pragma once
 
 #include <cstdint>
@@ -33,7 +33,7 @@ Status enter_namespace_of(const Cluster& cluster);
 
 // What the user agrees to on a cluster that is not disposable.
 struct Consent {
-  bool yes = false;  // --yes: that anything is run there
+  bool yes = false;  // --yes: allows running anything at all
   // --i-know-what-i-do=CLUSTER: faults that may destroy its data. The name has to be typed, so that
   // a command line copied from elsewhere does not do it.
   std::string destroy;
@@ -44,10 +44,10 @@ Status check_consent(const Cluster& cluster, const Consent& consent);
 // Notes in `cluster` what was typed. Errc::refused when it was another cluster's name.
 Status confirm_destruction(Cluster& cluster, const Consent& consent);
 
-// --dead-man: how long without us until the nodes and the keeper undo what was made.
+// --dead-man: the time without a heartbeat after which the nodes and the keeper undo the faults.
 Result<Nanos> parse_dead_man(const std::string& text);
 
-// A run that our keeper watches, and that SIGUSR1 asks to undo. Without a seed one is drawn.
+// Options for a run with a keeper and undo on SIGUSR1. The seed defaults to a random one.
 RunOptions run_options(const std::filesystem::path& runs_root, Nanos dead_man = kDeadManDefault,
                        std::optional<std::uint64_t> seed = {});
 

@@ -22,7 +22,7 @@ struct HealArguments {
   bool json = false;
 };
 
-// Of a suite: the run that still owes an undo, else its last one.
+// For a suite, the run with a pending undo, else its last run.
 std::filesystem::path run_of(const std::filesystem::path& folder, const Cluster& cluster) {
   if (!is_suite_folder(folder)) return folder;
   const std::string owed = find_unhealed_run(folder, cluster.name);
@@ -73,12 +73,11 @@ void add_heal(CLI::App& app, Context& context) {
   command->add_option("run", options->run, "run folder")->capture_default_str();
   add_cluster_options(*command, options->cluster);
   command
-      ->add_option(
-          "--runs", options->runs,
-          "with --cluster: folder of run folders, whose faults are closed when the cluster "
-          "is proven clean")
+      ->add_option("--runs", options->runs,
+                   "with --cluster: folder of runs whose faults are marked undone once the cluster "
+                   "is proven clean")
       ->capture_default_str();
-  command->add_flag("--json", options->json, "one JSON document on stdout");
+  command->add_flag("--json", options->json, "print one JSON document");
   command->callback([options, &context] {
     const auto report = heal(*options);
     if (!report) return report_error(context, report.error());

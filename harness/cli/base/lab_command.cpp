@@ -139,8 +139,8 @@ Status up(const LabOptions& options, bool named, const ClusterCopies* copies) {
   up.name = named || up.topology.empty() ? options.lab : "";
   up.fresh = options.fresh;
   up.say = say;
-  // No signal thread before the namespace was entered, which wants a single thread: a signal simply
-  // ends `up`, and the next `up` or `down` finds everything that it left.
+  // No signal thread, because entering the namespace needs a single thread. A signal simply ends
+  // `up`, and the next `up` or `down` finds everything that it left.
   return lab_up(up, {});
 }
 
@@ -173,8 +173,7 @@ bool passes_a_command_on(int argc, char** argv) {
 
 void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
   auto options = std::make_shared<LabOptions>();
-  CLI::App* lab =
-      app.add_subcommand("lab", "machines with real DRBD to try things on, on this machine");
+  CLI::App* lab = app.add_subcommand("lab", "manage disposable local clusters with real DRBD");
   lab->require_subcommand(1);
   const auto add = [&](const std::string& name, const std::string& help,
                        std::function<Status(CLI::App*)> run) {
@@ -186,47 +185,48 @@ void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
     return command;
   };
   const auto quiet = [](std::string_view text) { say(text); };
-  CLI::App* up_command = add("up", "bring it up; again: resume or do nothing", [=](CLI::App* c) {
+  CLI::App* up_command = add("up", "create or start a lab; safe to repeat", [=](CLI::App* c) {
     return up(*options, c->count("--lab") > 0, copies);
   });
-  CLI::Option* topology = up_command->add_option("--topology", options->topology, "topology file");
-  up_command->add_flag("--fresh", options->fresh, "from new disks, without the snapshot");
+  CLI::Option* topology = up_command->add_option("--topology", options->topology,
+                                                 "topology file, or the name of a shipped one");
+  up_command->add_flag("--fresh", options->fresh, "start from new disks instead of the snapshot");
   if (copies != nullptr) {
     up_command
         ->add_option("--like", options->like,
-                     "cluster file: a copy of that cluster, whose nodes are asked and not changed")
+                     "copy the cluster in this file; its nodes are only read")
         ->excludes(topology);
-    add("topology", "print a topology file like a cluster that there is",
+    add("topology", "print a topology file that copies a real cluster",
         [=](CLI::App*) { return copies->print(options->like); })
         ->add_option("--like", options->like, "its cluster file")
         ->required();
   }
-  add("kernel", "which kernel the machines run, for modules of your own", [=](CLI::App*) {
+  add("kernel", "show which kernel to build custom modules for", [=](CLI::App*) {
     return kernel(*options);
-  })->add_option("--topology", options->topology, "topology file");
-  CLI::App* down = add("down", "end it; disks and snapshot are kept",
+  })->add_option("--topology", options->topology, "topology file, or the name of a shipped one");
+  CLI::App* down = add("down", "stop a lab, keeping its disks and snapshot",
                        [=](CLI::App*) { return lab_down(options->lab, options->purge); });
-  down->add_flag("--purge", options->purge, "keep nothing");
-  add("status", "what runs", [=](CLI::App*) {
+  down->add_flag("--purge", options->purge, "also delete the disks and snapshot");
+  add("status", "show a lab's machines and their state", [=](CLI::App*) {
     return status(*options);
-  })->add_flag("--json", options->json, "one JSON document on stdout");
-  add("list", "labs that exist", [](CLI::App*) { return list(); });
-  add("snapshot", "save all machines together, memory and disks",
+  })->add_flag("--json", options->json, "print one JSON document");
+  add("list", "list all labs", [](CLI::App*) { return list(); });
+  add("snapshot", "save the state of all machines",
       [=](CLI::App*) { return lab_snapshot(options->lab, {}, quiet); });
-  add("reset", "back to the snapshot",
+  add("reset", "restore the snapshot",
       [=](CLI::App*) { return lab_reset(options->lab, {}, quiet); });
-  CLI::App* ssh_command = add("ssh", "a shell, or a command, on a node",
+  CLI::App* ssh_command = add("ssh", "open a shell or run a command on a node",
                               [=, &context](CLI::App*) { return ssh(*options, context.words); });
   ssh_command->add_option("node", options->node, "node")->required();
   ssh_command->add_option("command", options->argv, "command and its arguments");
-  add("console", "what a node's serial console printed",
+  add("console", "print a node's serial console output",
       [=](CLI::App*) { return console(*options); })
       ->add_option("node", options->node, "node")
       ->required();
   add("exec", "run a command in the lab's network", [=, &context](CLI::App*) {
     return exec(*options, context.words);
   })->add_option("command", options->argv, "command and its arguments, after --");
-  CLI::App* chassis_command = add("chassis", "what a lab's management controller asks",
+  CLI::App* chassis_command = add("chassis", "handle a management controller's request",
                                   [=](CLI::App*) { return chassis(*options); });
   chassis_command->group("");
   chassis_command->add_option("node", options->node, "node")->required();

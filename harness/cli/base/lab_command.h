@@ -1,4 +1,4 @@
-// lab_command: `ernstfall lab` with copies of clusters, which this folder does not know how to make.
+// lab_command: `ernstfall lab`. The caller supplies the functions that copy a cluster.
 #pragma once
 
 #include <filesystem>
@@ -7,7 +7,7 @@
 
 namespace ernstfall::cli {
 
-// Topologies like that of a cluster, whose nodes are asked.
+// Functions that derive a topology from a cluster's nodes.
 struct ClusterCopies {
   Result<std::filesystem::path> (*write)(const std::filesystem::path& cluster_file);
   Status (*print)(const std::filesystem::path& cluster_file);  // to stdout

@@ -31,24 +31,26 @@ std::vector<fs::path> yaml_files(const fs::path& folder) {
   return files;
 }
 
-std::vector<fs::path> scenario_files() {
+std::vector<fs::path> scenario_files(const fs::path& cluster_file) {
   std::vector<fs::path> files;
   std::set<fs::path> seen;
   std::error_code ec;
-  for (const fs::path& folder : {fs::path("scenarios"), data_folder() / "scenarios"})
+  for (const fs::path& folder :
+       {scenarios_beside(cluster_file), fs::path("scenarios"), data_folder() / "scenarios"})
     for (const fs::path& file : yaml_files(folder))
       if (seen.insert(fs::weakly_canonical(file, ec)).second) files.push_back(file);
   return files;
 }
 
-Result<fs::path> find_scenario(const std::string& text) {
+Result<fs::path> find_scenario(const std::string& text, const fs::path& cluster_file) {
   std::error_code ec;
   if (fs::is_regular_file(text, ec)) return fs::path(text);
   if (fs::is_directory(text, ec))
     return fail_at(Errc::usage, text, "is a folder; expected a scenario: one of its files");
-  const std::vector<fs::path> files = scenario_files();
+  const std::vector<fs::path> files = scenario_files(cluster_file);
   const std::string name = is_yaml(text) ? fs::path(text).stem().string() : text;
-  // What looks like a path is one: a file of the same name elsewhere may say something else.
+  // A path is never looked up by name: a file of the same name elsewhere may be a different
+  // scenario.
   const bool is_path = is_yaml(text) || text.find('/') != std::string::npos;
   std::vector<std::string> names;
   for (const fs::path& file : files) {
@@ -61,8 +63,8 @@ Result<fs::path> find_scenario(const std::string& text) {
       nearest ? "did you mean " + *nearest + "?" : "these are there: ernstfall list scenarios");
 }
 
-Result<Scenario> read_scenario(const std::string& path_or_name) {
-  ERNSTFALL_TRY(const fs::path file, find_scenario(path_or_name));
+Result<Scenario> read_scenario(const std::string& path_or_name, const fs::path& cluster_file) {
+  ERNSTFALL_TRY(const fs::path file, find_scenario(path_or_name, cluster_file));
   ERNSTFALL_TRY(Scenario scenario, load_scenario(file, catalogue()));
   ERNSTFALL_CHECK(check_scenario(scenario, nullptr));
   return scenario;
@@ -86,7 +88,7 @@ Result<Scenario> scenario_for(const Scenario& scenario, const Cluster& cluster) 
   return fitted;
 }
 
-// Places in the file say nothing to somebody who only wants to know what is missing.
+// File positions do not help a reader who only wants to know what is missing.
 std::string reasons_of(const Misfit& misfit) {
   std::vector<std::string> reasons;
   for (std::string line : split(to_string(misfit.why), '\n')) {

@@ -1,5 +1,5 @@
-// scenario_check: which scenario is meant, and whether it can be run on a cluster, as far as files alone
-// tell. Every command that runs or judges scenarios asks here.
+// scenario_check: finds scenarios and checks, from files alone, whether they can run on a cluster.
+// Every command that runs or judges scenarios uses it.
 #pragma once
 
 #include <filesystem>
@@ -11,12 +11,14 @@
 
 namespace ernstfall::cli {
 
-// Those of ./scenarios first, then those that came with the program.
-std::vector<std::filesystem::path> scenario_files();
-// A path, or the name of one of those: "kill-prod". Errc::usage with the nearest name.
-Result<std::filesystem::path> find_scenario(const std::string& text);
-// The file, right as far as that can be said without a cluster.
-Result<Scenario> read_scenario(const std::string& path_or_name);
+// In search order: scenarios_beside(cluster_file), ./scenarios, then the shipped ones.
+std::vector<std::filesystem::path> scenario_files(const std::filesystem::path& cluster_file = {});
+// Resolves a path or a name such as "kill-prod". Errc::usage suggests the nearest name.
+Result<std::filesystem::path> find_scenario(const std::string& text,
+                                            const std::filesystem::path& cluster_file = {});
+// Loads a scenario and runs the checks that need no cluster.
+Result<Scenario> read_scenario(const std::string& path_or_name,
+                               const std::filesystem::path& cluster_file = {});
 
 // `cluster` nullptr: only what holds for every cluster.
 Status check_scenario(const Scenario& scenario, const Cluster* cluster);
@@ -30,8 +32,7 @@ struct Misfit {
 };
 // Each reason once, without the place in the file.
 std::string reasons_of(const Misfit& misfit);
-// Where an owner keeps the scenarios of one cluster: for home.yaml in home/scenarios beside it. Empty: there is no such
-// folder.
+// A cluster's own scenario folder: home/scenarios next to home.yaml. Empty if it does not exist.
 std::filesystem::path scenarios_beside(const std::filesystem::path& cluster_file);
 
 // As given, else the one beside the cluster file, else ./scenarios, else those that came with the program.

@@ -1,5 +1,5 @@
-// signals: the first SIGINT or SIGTERM asks to stop and heal; the second gives up waiting. SIGUSR1
-// asks to undo what holds now, and to go on.
+// signals: the first SIGINT or SIGTERM stops and heals; the second gives up waiting. SIGUSR1 undoes
+// the active faults and continues.
 #pragma once
 
 #include <cstdint>
@@ -15,8 +15,8 @@ namespace ernstfall::cli {
 std::stop_token stop_on_signals();
 // How often SIGUSR1 came; for RunOptions::undo_requests.
 std::uint64_t undo_now_requests();
-// What to print at the second signal ("ernstfall heal runs/..."), since nobody will heal then but
-// the keeper.
+// What to print at the second signal ("ernstfall heal runs/..."), after which only the keeper
+// heals.
 void set_heal_hint(const std::string& hint);
 // 130 or 143 when a signal ended the command, unless the cluster is dirty; else `code`.
 ExitCode exit_code_after_signals(ExitCode code);

@@ -3,8 +3,8 @@
 
 namespace ernstfall::cli {
 
-bool smart_terminal(int fd);  // one that can move its cursor and paint
-bool colour_wanted();         // nobody has set NO_COLOR (no-color.org)
+bool smart_terminal(int fd);  // supports cursor movement and colour
+bool colour_wanted();         // NO_COLOR is not set (no-color.org)
 bool colour_on_stdout();      // both
 
 }  // namespace ernstfall::cli

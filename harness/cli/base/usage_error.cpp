@@ -1,4 +1,4 @@
-// usage_error: follows the words of a command line as CLI11 does, up to the first that means nothing.
+// usage_error: parses a command line as CLI11 does, up to the first unknown word.
 #include "harness/cli/base/usage_error.h"
 
 #include <fmt/core.h>
@@ -16,7 +16,7 @@ namespace {
 std::string meant(const std::string& name, const std::vector<std::string>& names,
                   const std::string& before) {
   auto near = nearest_name(name, names);
-  // So short that two letters in the wrong order are a word of its own: "pu".
+  // Catches swapped letters in very short names: "pu".
   for (const std::string& one : names)
     if (!near && std::is_permutation(name.begin(), name.end(), one.begin(), one.end())) near = one;
   if (near) return fmt::format("; did you mean \"{}{}\"?", before, *near);
@@ -43,7 +43,7 @@ std::vector<const CLI::App*> commands_of(const CLI::App& app) {
   return app.get_subcommands([](const CLI::App*) { return true; });
 }
 
-// Without those that are only for us.
+// Omits hidden commands.
 std::vector<std::string> command_names(const CLI::App& app) {
   std::vector<std::string> names;
   for (const CLI::App* command : commands_of(app))

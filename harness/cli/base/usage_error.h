@@ -9,7 +9,7 @@ class App;
 
 namespace ernstfall::cli {
 
-// Of a command line that CLI11 has refused. Empty: its own words say it.
+// Explains a command line that CLI11 rejected. Empty if CLI11's own message is enough.
 std::string explain_usage(const CLI::App& app, int argc, const char* const* argv);
 
 }  // namespace ernstfall::cli

@@ -39,6 +39,18 @@ TEST_F(Program, WrongArgumentsAreUsageErrors) {
   EXPECT_THAT(created(), IsEmpty());
 }
 
+TEST_F(Program, AScenarioNameIsLookedUpNextToTheClusterFileFirst) {
+  const std::string home =
+      write("home.yaml",
+            "cluster: home\nnodes:\n  prod: {address: 192.0.2.11, ssh: {transport: local}}\n")
+          .string();
+  for (const std::string name : {"only-at-home", "kill-prod"}) {
+    // Invalid, so that the error names the file and no node is contacted.
+    const fs::path own = write("home/scenarios/" + name + ".yaml", "title: t\nfaults: 7\n");
+    EXPECT_THAT(run({"run", name, "--cluster", home, "--dry-run"}).err, HasSubstr(own.string()));
+  }
+}
+
 TEST_F(Program, ASlipOfThePenIsToldWhatWasMeant) {
   write("home.yaml", "cluster: home\n");
   const std::string typo = (elsewhere_.path() / "home.yml").string();
