@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # docs_test: every link, anchor, source path, command and flag in the docs exists, and so does every page that the program
-# or its sources name. Only `--help` is ever run.
+# or its sources name. The version is the same everywhere. Only `--help` and `--version` are ever run.
 # usage: tests/cli/docs_test.sh PROGRAM
 set -euo pipefail
 export LC_ALL=C
@@ -108,6 +108,14 @@ check_every_command_is_listed() { # PAGE
   done
 }
 
+# The program and the package both take their version from CMakeLists.txt.
+check_version() { # VERSION
+  [ "$("$program" --version)" = "ernstfall $1" ] || echo "--version: expected $1"
+  [ "$(matches -m 1 '^## [0-9]' CHANGELOG.md)" = "## $1" ] || echo "CHANGELOG.md: the newest release is not $1"
+  grep -qF "describes Ernstfall $1. Every ${1%%.*}.x" docs/reference/compatibility.md ||
+    echo "docs/reference/compatibility.md: does not describe $1"
+}
+
 read_help
 
 # The test must find one planted mistake of each kind, and nothing else.
@@ -134,10 +142,12 @@ no such flag: --gone
 $work/page.md: no such page: docs/how-to/gone.md
 END
 grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/page.md")"
+[ "$(check_version 0.0.0 | wc -l)" -eq 3 ]
 
 {
   for page in ./*.md tests/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
   check_named_pages "$program" harness probes reports lab scenarios packaging quickstart
   check_every_command_is_listed docs/reference/cli.md
+  check_version "$(sed -nE 's/^project\(ernstfall VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)"
 } | tee "$work/problems" >&2
 [ ! -s "$work/problems" ]

@@ -70,7 +70,7 @@ took "apt installs it" install_it
 # What came with it stays when it goes: none of its leftovers.
 comm -23 <(files_of_system) <(inside dpkg -L ernstfall | grep ernstfall | cut -c2- | sort) >"$work/before"
 check "no unit is enabled" test -z "$(enabled && echo enabled)"
-check "the program runs" as_user 'ernstfall --version'
+check "the program has the package's version" as_user '[ "$(ernstfall --version)" = "ernstfall $(dpkg-query -W ernstfall | cut -f 2 | grep -oE "^[0-9.]+")" ]'
 check "it brings its scenarios" grep -q '^/usr/share/ernstfall/scenarios/kill-prod.yaml' <(as_user 'ernstfall list scenarios')
 check "and manual pages" as_user 'man -w ernstfall ernstfall-run ernstfall-lab'
 
