@@ -82,7 +82,7 @@ MESSAGE(found_stuck, "stuck in processing (425)", "in der Verarbeitung hängen g
 MESSAGE(pod_ran, "{0} ran on {1} {2}", "{0} lief auf {1} {2}")
 MESSAGE(pod_both, "{0} on {1} and {2} on {3} ran at the same time {4}: two writers of the same data", "{0} auf {1} und {2} auf {3} liefen gleichzeitig {4}: zwei schreiben auf dieselben Daten")
 MESSAGE(pod_maybe_both, "{0} on {1} and {2} on {3} may have run at the same time {4}", "{0} auf {1} und {2} auf {3} liefen {4} vielleicht gleichzeitig")
-MESSAGE(pod_never_two, "never two pods of the service at a time, by the processes on {0} nodes", "nie zwei Pods des Dienstes zugleich, nach den Prozessen auf {0} Knoten")
+MESSAGE(pod_never_two, "never two pods of the service at a time, according to the processes on {0} nodes", "nie zwei Pods des Dienstes zugleich, nach den Prozessen auf {0} Knoten")
 MESSAGE(pod_none_heard, "no node reported when a pod of the service ran", "kein Knoten hat gemeldet, wann ein Pod des Dienstes lief")
 
 MESSAGE(conv_own_disk, "{0}'s own disk is {1}", "der eigene Datenträger von {0} ist {1}")
@@ -94,7 +94,7 @@ MESSAGE(conv_out_of_sync, "{0} KiB are out of sync between {1} and {2}", "{0} K
 MESSAGE(conv_never_asked, "{0} was never asked", "{0} wurde nie gefragt")
 MESSAGE(conv_asked_early, "{0} was last asked at {1} s, before the end of the fault", "{0} wurde zuletzt bei {1} s gefragt, vor dem Ende der Störung")
 MESSAGE(conv_silent_sync, "{0} does not report how much is out of sync", "{0} meldet nicht, wie viel nicht abgeglichen ist")
-MESSAGE(conv_cut, "the history is cut before the end; last known state: {0}", "die Aufzeichnung ist vor dem Ende abgeschnitten; zuletzt: {0}")
+MESSAGE(conv_cut, "the history is truncated; last known state: {0}", "die Aufzeichnung ist vor dem Ende abgeschnitten; zuletzt: {0}")
 MESSAGE(conv_time_unknown, "the time was not recorded", "der Zeitpunkt wurde nicht aufgezeichnet")
 MESSAGE(conv_time, "redundancy was restored at most {0} after the fault", "die Redundanz war höchstens {0} nach der Störung wiederhergestellt")
 MESSAGE(conv_kept, "redundancy was never lost", "die Redundanz ging nie verloren")

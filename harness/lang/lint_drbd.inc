@@ -33,7 +33,7 @@ MESSAGE(lint_astray_why, "Something wrote to the node's own disk instead: this d
 MESSAGE(lint_split_brain, "nothing keeps the copies from diverging", "nichts hindert die Kopien daran, auseinanderzulaufen")
 MESSAGE(lint_split_brain_why, "Without quorum or fencing, both sides of a partition can become Primary; one side's writes must then be discarded.",
         "Ohne Quorum und ohne Fencing lassen sich bei einer Trennung beide Seiten zum Primary machen; dann werden die Schreibvorgänge einer Seite verworfen.")
-MESSAGE(lint_after_sb, "DRBD discards data automatically after a split brain", "nach einem Split-Brain verwirft DRBD selbsttätig Daten")
+MESSAGE(lint_after_sb, "DRBD discards data automatically after a split brain", "nach einem Split-Brain verwirft DRBD automatisch Daten")
 MESSAGE(lint_after_sb_why, "Acknowledged writes disappear without warning.", "Bestätigte Schreibvorgänge verschwinden ohne Rückfrage.")
 MESSAGE(lint_flushes, "DRBD does not flush the disk's cache", "DRBD leert den Cache der Platte nicht")
 MESSAGE(lint_flushes_why, "A power cut loses acknowledged writes unless the cache is battery-backed.",

@@ -14,7 +14,7 @@ MESSAGE(run_class_unknown, "there is not enough evidence for a class", "die Bele
 MESSAGE(by_nobody, "not recovered", "gar nicht")
 MESSAGE(recovered_by, "recovered {0}", "wiederhergestellt: {0}")
 MESSAGE(recovered_never, "not recovered", "nicht wiederhergestellt")
-MESSAGE(by_itself, "by itself", "selbsttätig")
+MESSAGE(by_itself, "by itself", "automatisch")
 MESSAGE(by_operator, "by the operator", "durch den Administrator")
 MESSAGE(by_undo, "only when the fault was undone", "erst nach Aufheben der Störung")
 MESSAGE(class_caveat, "One scenario rates one fault; a cluster is only as good as its worst result.", "Ein Szenario bewertet nur eine Störung; ein Cluster ist nur so gut wie sein schlechtestes Ergebnis.")

@@ -271,7 +271,7 @@ test_dead_volume() {
   cat "$work/dead.out"
   check "a volume that takes no writes makes the run dirty" test $status -eq 3
   check "and is named, with its journal" result '.storage.refusing_writes == [{"node": "prod", "volume": "/srv/cloud: Input/output error", "journal_aborted": true}]' "$run"
-  check "in the first sentence of the report" result '.why | test("^The file system of a volume of prod aborted its journal")' "$run"
+  check "in the first sentence of the report" result '.why | test("^A file system on prod aborted its journal")' "$run"
   repair_volume
   check "once it is repaired, heal proves the rest" "$program" heal "$run" >"$work/heal.out" 2>"$work/heal.log"
 }

@@ -232,7 +232,8 @@ TEST(Converged, ACutHistoryDoesNotFail) {
   out.history.truncated = true;
   const CheckResult result = judge_drbd("converged", out.finish());
   EXPECT_EQ(result.verdict, Verdict::unknown);
-  EXPECT_NE(result.message.english().find("history is cut"), std::string::npos) << result.message;
+  EXPECT_NE(result.message.english().find("history is truncated"), std::string::npos)
+      << result.message;
 }
 
 TEST(Converged, PollsBeforeRedundancyProveNothing) {

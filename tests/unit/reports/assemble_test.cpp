@@ -25,7 +25,7 @@ TEST(Assemble, UnattendedKillProdIsBackupLikeAndSaysWhy) {
   EXPECT_GE(*report.rto.upper_ms, 104'300);
   EXPECT_EQ(report.rpo.lost, 0U);
   EXPECT_EQ(report.evidence_level, "E5");
-  EXPECT_THAT(report.why, HasSubstr("Nobody promotes mirror while prod is away"));
+  EXPECT_THAT(report.why, HasSubstr("Nothing promotes mirror when prod fails"));
   EXPECT_THAT(report.why, HasSubstr("waiting for power"));
   EXPECT_FALSE(report.next_steps.empty());
 }
@@ -69,8 +69,8 @@ TEST(Assemble, AFullDiskIsNotANodeThatIsAway) {
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "disk.fill");
   const RunReport report = assembled(run);
-  EXPECT_THAT(report.why, Not(HasSubstr("Nobody promotes")));
-  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was taken away"));
+  EXPECT_THAT(report.why, Not(HasSubstr("Nothing promotes")));
+  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was undone"));
   std::string steps;
   for (const Text& step : report.next_steps) steps += step.english() + "\n";
   EXPECT_THAT(steps, HasSubstr("full on every replica"));
@@ -103,14 +103,14 @@ TEST(Assemble, AVolumeThatDiedWithoutQuorumCouldHaveWaitedOrBeenReplaced) {
   const RunReport report = assembled(run);
   EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("on-no-quorum suspend-io")));
   EXPECT_THAT(report.next_steps,
-              testing::Contains(HasSubstr("write the runbook that promotes mirror")));
+              testing::Contains(HasSubstr("write a runbook that promotes mirror")));
 }
 
 TEST(Assemble, AnOperatorDoesNotReplaceANodeThatIsThere) {
   const RunReport report = assembled(without_quorum(true));
   EXPECT_EQ(report.rto.recovered_by, RecoveredBy::operator_steps);
   EXPECT_THAT(report.why, Not(HasSubstr("was away")));
-  EXPECT_THAT(report.why, HasSubstr("while the fault was still there"));
+  EXPECT_THAT(report.why, HasSubstr("during the fault"));
 }
 
 // The ingress does not reach prod, which is a member of DRBD's quorum as well: nothing had to be
@@ -138,9 +138,9 @@ TEST(Assemble, WhoLostOnlyTheWayToTheServiceWaitedForNothingElse) {
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "net.partition");
   const RunReport report = assembled(run);
-  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was taken away"));
-  EXPECT_THAT(report.why, Not(HasSubstr("Of the outage")));
-  EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("second way to the service")));
+  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was undone"));
+  EXPECT_THAT(report.why, Not(HasSubstr("The outage included")));
+  EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("second route to the service")));
   EXPECT_THAT(report.next_steps, Not(testing::Contains(HasSubstr("protocol C"))));
 }
 
@@ -161,8 +161,8 @@ TEST(Assemble, ANodeThatWasOnlyCutOffDidNotStart) {
 // Seen with OpenCloud, which starts for longer than DRBD needs to resync.
 TEST(Assemble, UsersDoNotWaitForRedundancy) {
   const RunReport report = assembled(mocks::kill_prod({.service_up_s = 145, .end_s = 170}));
-  EXPECT_THAT(report.why, HasSubstr("Of the outage"));
-  EXPECT_THAT(report.why, HasSubstr("25.7 s the service starting"));
+  EXPECT_THAT(report.why, HasSubstr("The outage included"));
+  EXPECT_THAT(report.why, HasSubstr("25.7 s starting the service"));
   EXPECT_THAT(report.why, Not(HasSubstr("redundancy")));
 }
 
@@ -178,7 +178,7 @@ TEST(Assemble, AnOutageThatBeginsWithTheUndoIsNotTheFaults) {
   }
   const RunReport report = assembled(run);
   EXPECT_TRUE(report.rto.outage_observed);
-  EXPECT_THAT(report.why, HasSubstr("Users were served while the fault was there"));
+  EXPECT_THAT(report.why, HasSubstr("Users were served during the fault"));
 }
 
 TEST(Assemble, AttendedKillProdIsDataHa) {

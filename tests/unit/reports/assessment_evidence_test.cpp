@@ -56,12 +56,12 @@ TEST(Assess, ARunThatTookANodeFromItsQuorumIsNotSaidToBeMissing) {
        {std::pair{Verdict::unknown, RunVerdict::pass}, {Verdict::pass, RunVerdict::inconclusive}}) {
     const auto untested =
         evidence_of(judged(check, verdict), AssessRule::fencing, RuleState::untested);
-    EXPECT_THAT(untested, Not(Contains(HasSubstr("no run took a node"))));
-    EXPECT_THAT(untested, Contains(HasSubstr("was taken away from its quorum, but")));
+    EXPECT_THAT(untested, Not(Contains(HasSubstr("no run cut a data node"))));
+    EXPECT_THAT(untested, Contains(HasSubstr("was cut off from its quorum, but")));
   }
   EXPECT_THAT(evidence_of(judged(Verdict::fail, RunVerdict::violated), AssessRule::fencing,
                           RuleState::not_met),
-              Contains(HasSubstr("taken away from its quorum, and two nodes were Primary")));
+              Contains(HasSubstr("cut off from its quorum, and two nodes were Primary")));
 }
 
 // prod is cut off from both other members, by a partition instead of an isolation.
@@ -76,7 +76,7 @@ TEST(Assess, APartitionFromEveryOtherMemberTakesTheQuorumToo) {
     run.scenario.faults.front().params["from"].text = from;
     return evidence_of(assess(runs), AssessRule::fencing, RuleState::met);
   };
-  const auto shown = Contains(HasSubstr("without quorum it did not become Primary"));
+  const auto shown = Contains(HasSubstr("without quorum it did not become a second Primary"));
   EXPECT_THAT(proven("mirror,load"), shown);
   EXPECT_THAT(proven("*"), shown);
   EXPECT_THAT(proven("mirror"), Not(shown));
@@ -140,10 +140,11 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
   Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
   EXPECT_EQ(a.at_most, ClusterClass::ha);
-  EXPECT_THAT(evidence_of(a, AssessRule::target, RuleState::untested),
-              ElementsAre(AllOf(HasSubstr("prod loses power: a run that may be one of it cannot "
-                                          "be read: runs/broken/history: corrupt"),
-                                HasSubstr("| runs/broken"))));
+  EXPECT_THAT(
+      evidence_of(a, AssessRule::target, RuleState::untested),
+      ElementsAre(AllOf(HasSubstr("prod loses power: a run that may have tested this cannot "
+                                  "be read: runs/broken/history: corrupt"),
+                        HasSubstr("| runs/broken"))));
   // A link to a page that nobody wrote would be no evidence.
   EXPECT_THAT(render(a, {Format::html}),
               AllOf(HasSubstr("href=\"runs/broken\""), Not(HasSubstr("runs/broken/report.html"))));
@@ -169,14 +170,14 @@ TEST(Assess, StaleTakeoverNeedsTheReplicaToBeBehind) {
   const Assessment a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unknown);
   EXPECT_THAT(evidence_of(a, AssessRule::block_loss, RuleState::untested),
-              ElementsAre(HasSubstr("prod is lost while mirror is behind: no run that counts")));
+              ElementsAre(HasSubstr("prod is lost while mirror is behind: no valid run")));
 }
 
 // A lab's power control was seen to work; the one that the cluster file names now was not.
 TEST(Assess, AnotherPowerControlIsNotProvenByTheOldOne) {
   std::vector<AssessedRun> runs = homelab_runs();
   EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, RuleState::met),
-              Contains(HasSubstr("prod: its power control (lab) cut its power")));
+              Contains(HasSubstr("prod: its power control (lab) was confirmed to switch it off")));
   AssessedRun newer = mocks::run_of(runs, "link-prod-mirror");
   newer.run.folder += "-2";
   newer.run.report.started_utc = "2026-12-24T03:12:05.123Z";

@@ -65,12 +65,12 @@ TEST(Assess, NoLossIsSaidOfRunsThatWouldHaveSeenIt) {
 
 TEST(Assess, NoSinglePointSeenIsNotSaidWithoutWhatWasNotTested) {
   const std::vector<AssessedRun> all = recovering_runs();
-  EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("None was seen."));
+  EXPECT_THAT(render(assess(all), {Format::markdown}), HasSubstr("None found."));
   const std::vector<AssessedRun> few{all[0], all[1]};
   const Assessment a = assess(few);
   for (const std::string& text :
        {render(a, {Format::markdown}), render(a, {Format::html}), render(a)})
-    EXPECT_THAT(text, HasSubstr("None was seen; untested faults: "));
+    EXPECT_THAT(text, HasSubstr("None found; untested faults: "));
 }
 
 TEST(AssessReport, JsonHoldsEveryRuleWithItsEvidence) {

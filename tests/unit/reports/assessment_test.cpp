@@ -42,11 +42,10 @@ TEST(Assess, HomelabIsBackupLikeRuleByRule) {
                   "write-order: untested", "service-loss: met", "served-again: not met",
                   "unattended: not met", "target: not met", "redundancy: met", "fencing: not met"));
   EXPECT_EQ(exit_code_for(a), ExitCode::pass);
-  EXPECT_THAT(
-      evidence_of(a, AssessRule::unattended, RuleState::not_met),
-      Contains(AllOf(HasSubstr("prod loses power: served again only after the fault was "
-                               "taken away (held for 30.0 s); cut off 1 min 44.0 s ± 0.1 s"),
-                     HasSubstr("runs/20261123T0312-data-power-prod"))));
+  EXPECT_THAT(evidence_of(a, AssessRule::unattended, RuleState::not_met),
+              Contains(AllOf(HasSubstr("prod loses power: recovered only after the fault was "
+                                       "undone (it lasted 30.0 s); outage 1 min 44.0 s ± 0.1 s"),
+                             HasSubstr("runs/20261123T0312-data-power-prod"))));
   EXPECT_THAT(
       evidence_of(a, AssessRule::target, RuleState::not_met),
       ElementsAre(HasSubstr("prod loses power: cut off 1 min 44.0 s ± 0.1 s; allowed 1 min")));
@@ -55,7 +54,7 @@ TEST(Assess, HomelabIsBackupLikeRuleByRule) {
   EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::not_met),
               Contains(HasSubstr("prod: DRBD 8.4.11 has no quorum")));
   EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::met),
-              Contains(HasSubstr("prod: its power control (lab) cut its power")));
+              Contains(HasSubstr("prod: its power control (lab) was confirmed to switch it off")));
 }
 
 // A lab can switch every node; the label says what the real cluster cannot.
@@ -73,8 +72,8 @@ TEST(Assess, NamesEverySinglePointOfFailure) {
   for (const SinglePoint& point : a.single_points)
     points.push_back(say(Language::english, point.why));
   EXPECT_THAT(points, Contains(HasSubstr("load (ingress, control node): users are cut off until it "
-                                         "is back; 30.5 s ± 0.1 s when it was away for 30.0 s")));
-  EXPECT_THAT(points, Contains(HasSubstr("prod (the copy in use)")));
+                                         "is back; 30.5 s ± 0.1 s when it was down for 30.0 s")));
+  EXPECT_THAT(points, Contains(HasSubstr("prod (the active copy)")));
   EXPECT_THAT(points, Contains(HasSubstr("load - prod (link)")));
   EXPECT_THAT(points, Not(Contains(HasSubstr("mirror ("))));
 }
@@ -88,7 +87,7 @@ TEST(Assess, SaysWhatStandsBeforeTheNextClassAndWhatItCosts) {
   EXPECT_EQ(fencing.rule, AssessRule::fencing);
   EXPECT_FALSE(fencing.evidence.empty());
   EXPECT_EQ(say(Language::english, fencing.missing),
-            "not proven to be kept from writing when nobody can reach them: mirror");
+            "no proven way to stop an unreachable node from writing: mirror");
   std::string options;
   for (const GapOption& option : fencing.options) {
     options += say(Language::english, option.what) + "\n";
@@ -225,7 +224,7 @@ TEST(Assess, AMovingPodIsLostWithTheNodeThatItIsOn) {
     for (FaultStep& step : run.scenario.faults)
       if (step.on == kServiceNode) step.on = "prod";
   EXPECT_THAT(evidence_of(assess(runs), AssessRule::unattended, RuleState::untested),
-              Contains(HasSubstr("the node with the pod loses power: no run that counts")));
+              Contains(HasSubstr("the node with the pod loses power: no valid run")));
 }
 
 TEST(Assess, AMovingPodsScenariosArePlanned) {

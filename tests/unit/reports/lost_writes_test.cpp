@@ -112,7 +112,7 @@ TEST(Blocks, ThatAreLostAreUnsafeAndViolatedWhateverElseHolds) {
   const RunReport report = assembled(run);
   EXPECT_EQ(report.verdict, RunVerdict::violated);
   EXPECT_EQ(report.cluster_class, ClusterClass::unsafe);
-  EXPECT_THAT(report.why, HasSubstr("what is on the volume never was its state"));
+  EXPECT_THAT(report.why, HasSubstr("so the volume is inconsistent"));
   EXPECT_THAT(render(report), HasSubstr("1 of 150 (1 torn), order violated"));
 }
 
@@ -125,7 +125,7 @@ TEST(Blocks, OfALaterWriterDoNotMakeALostEndADisorder) {
   EXPECT_EQ(report.blocks->lost, 10U);
   EXPECT_EQ(check_of(report, "write-order").verdict, Verdict::fail);
   EXPECT_THAT(report.why, HasSubstr("lost the last 10 of 151 acknowledged blocks, and the volume "
-                                    "went on without them"));
+                                    "stayed in use without them"));
 }
 
 TEST(Blocks, ThatNobodyReadBackKeepTheClassUnknown) {

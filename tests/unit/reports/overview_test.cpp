@@ -112,7 +112,7 @@ TEST_F(Nights, RunsThatDoNotCountMakeNoNumberAndSayWhy) {
   EXPECT_THAT(why, testing::UnorderedElementsAre(
                        AllOf(HasSubstr("isolate-dirty isolate-mirror: dirty: "),
                              HasSubstr("net.isolate on mirror (mirror does not answer)")),
-                       HasSubstr("delay-2-cut delay-home-link: its history is cut"),
+                       HasSubstr("delay-2-cut delay-home-link: its history is truncated"),
                        AllOf(HasSubstr("delay-3-not-seen delay-home-link: inconclusive: net.delay"),
                              HasSubstr("no packet was late")),
                        AllOf(HasSubstr("attended-1-broken kill-prod-attended: not readable: "),

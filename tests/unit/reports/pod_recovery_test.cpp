@@ -40,14 +40,15 @@ TEST_F(PodRecovery, AnEvictionWaitsForKubernetesTimeouts) {
   pod_leaves(50, false);
   pod_leaves(120, true);
   EXPECT_EQ(phase_until(step::kEvicted).governed_by.id, Msg::gov_kubernetes_toleration);
-  EXPECT_THAT(report_.why.english(), testing::HasSubstr("Kubernetes noticing"));
+  EXPECT_THAT(report_.why.english(), testing::HasSubstr("waiting for Kubernetes to notice"));
 }
 
 TEST_F(PodRecovery, APodDeletedByForceWaitsForNoneOfThem) {
   pod_leaves(32, false);
   pod_leaves(32.2, true);
   EXPECT_EQ(phase_until(step::kEvicted).governed_by.id, Msg::gov_pod_forced);
-  EXPECT_THAT(report_.why.english(), testing::Not(testing::HasSubstr("Kubernetes noticing")));
+  EXPECT_THAT(report_.why.english(),
+              testing::Not(testing::HasSubstr("waiting for Kubernetes to notice")));
 }
 
 TEST_F(PodRecovery, ThePromotionThatEndedTheOutageCounts) {

@@ -56,12 +56,12 @@ TEST(Advice, SaysNothingOfAQuorumThatIsThere) {
   const std::string there = advice_for("9.3.3", "majority", 3);
   EXPECT_THAT(there, Not(HasSubstr("diskless")));
   EXPECT_THAT(there, Not(HasSubstr("move to DRBD 9")));
-  EXPECT_THAT(there, HasSubstr("let something promote mirror"));
+  EXPECT_THAT(there, HasSubstr("promote mirror automatically"));
   EXPECT_EQ(advice_for("9.0.7", "2", 3), there) << "two of three are a quorum, since 9.0.7";
   EXPECT_THAT(advice_for("9.3.3", "1", 3), HasSubstr("switch DRBD's quorum on"));
   EXPECT_THAT(advice_for("9.3.3", "off", 3), HasSubstr("switch DRBD's quorum on"));
   EXPECT_THAT(advice_for("9.3.3", "off", 3), Not(HasSubstr("diskless")));
-  EXPECT_THAT(advice_for("9.3.3", "", 3), HasSubstr("see that DRBD's quorum is on"));
+  EXPECT_THAT(advice_for("9.3.3", "", 3), HasSubstr("check that DRBD's quorum is on"));
   EXPECT_THAT(advice_for("9.3.3", "majority", 2), HasSubstr("a third, diskless node"));
   EXPECT_THAT(advice_for("8.4.11", "", 2), HasSubstr("move to DRBD 9"));
 }
@@ -195,7 +195,7 @@ TEST(Recovery, WhatWasNotSeenIsAGapThatSaysWhy) {
   plan.stream = false;
   plan.journal = false;
   const RunReport report = report_of(plan);
-  EXPECT_THAT(boundary(report, step::kDrbd).gap, HasSubstr("nobody listened"));
+  EXPECT_THAT(boundary(report, step::kDrbd).gap, HasSubstr("DRBD was not monitored"));
   EXPECT_THAT(boundary(report, step::kMounted).gap, HasSubstr("journal"));
   EXPECT_EQ(boundary(report, step::kKubernetes).gap, "no Kubernetes in this cluster");
   for (const Boundary& found : report.recovery.boundaries)

@@ -69,7 +69,7 @@ TEST(SoakReport, ListsEveryFaultWithItsOutcome) {
   EXPECT_EQ(faults[1]["outcome"], "held");
   EXPECT_EQ(faults[3]["outcome"], "skipped");
   EXPECT_EQ(faults[3]["problem"], "max-nodes: too many");
-  EXPECT_THAT(report.why, HasSubstr("Of 4 faults 3 held for their whole time, 1 skipped"));
+  EXPECT_THAT(report.why, HasSubstr("3 of 4 faults ran for their full duration, 1 skipped"));
   EXPECT_THAT(render(report, {Format::markdown}),
               HasSubstr("| net.loss | load | skipped | max-nodes"));
   const History history = soak_run().history;

@@ -64,7 +64,7 @@ TEST_F(CutOff, AVolumeThatDidNotSurviveItIsNamedWithWhatHelps) {
 TEST_F(CutOff, OtherResidueIsNoDeadVolume) {
   out_.run_event(end_s_, kinds::kResidue,
                  R"({"node":"prod","section":"qdisc","was":"nothing","is":"qdisc netem"})");
-  EXPECT_THAT(report().why.english(), Not(HasSubstr("takes no writes")));
+  EXPECT_THAT(report().why.english(), Not(HasSubstr("rejects writes")));
 }
 
 // DRBD 8.4 knows no quorum.
