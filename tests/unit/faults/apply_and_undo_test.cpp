@@ -8,6 +8,7 @@
 
 #include "harness/faults/node_script.h"
 #include "harness/process/process.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -77,7 +78,7 @@ TEST_F(ApplyAndUndo, WhatWaitsForItsMomentDoesNotBeginAfterTheUndo) {
 TEST_F(ApplyAndUndo, AnApplyThatIsAtWorkIsWaitedFor) {
   const FaultPlan fault = plan("2");
   std::jthread apply([&] { run(script(fault.apply)); });
-  while (!has("effect")) std::this_thread::sleep_for(10ms);
+  ASSERT_TRUE(testing_support::eventually([this] { return has("effect"); }));
   EXPECT_TRUE(run(script(fault.undo)).ok());
   apply.join();
   EXPECT_FALSE(has("effect")) << "its second step came after the undo";
@@ -87,7 +88,7 @@ TEST_F(ApplyAndUndo, OneThatHangsIsEndedBeforeItCanGoOn) {
   const FaultPlan fault = plan("600");
   ProcessResult applied;
   std::jthread apply([&] { applied = run(script(fault.apply)); });
-  while (!has("effect")) std::this_thread::sleep_for(10ms);
+  ASSERT_TRUE(testing_support::eventually([this] { return has("effect"); }));
   EXPECT_TRUE(run(script(fault.undo)).ok());
   apply.join();
   EXPECT_FALSE(applied.ok());
@@ -103,7 +104,7 @@ TEST_F(ApplyAndUndo, NothingThatAHangingApplyStartedGoesOn) {
                               "keep=$keep timeout 600 sh -c 'while sleep 0.2; do echo 3 "
                               ">\"$keep/effect\"; done'");
   std::jthread apply([&] { run(apply_action); });
-  while (!has("effect")) std::this_thread::sleep_for(10ms);
+  ASSERT_TRUE(testing_support::eventually([this] { return has("effect"); }));
   EXPECT_TRUE(run(script(fault.undo)).ok());
   apply.join();
   for (int i = 0; i < 10; ++i) {
@@ -119,7 +120,7 @@ TEST_F(ApplyAndUndo, ANumberOfBeforeARestartIsNobodys) {
   spec.argv = {"sh", "-c", "echo $$; sleep 60; :", "0123abcd"};
   const auto other = LocalProcess::start(spec);
   ASSERT_TRUE(other);
-  const auto number = (*other)->next_line(Deadline::after(10s), {});
+  const auto number = (*other)->next_line(testing_support::soon(), {});
   ASSERT_TRUE(number && *number);
   std::ofstream(keep() / "turn") << **number << " 00000000-0000-0000-0000-000000000000\n";
   EXPECT_TRUE(run(script(plan("0").undo)).ok());

@@ -11,6 +11,7 @@
 #include "harness/core/files.h"
 #include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -84,7 +85,7 @@ TEST_F(InjectorTest, PowerOffIsConfirmedAndUndone) {
   EXPECT_TRUE(outcome.confirmed) << outcome.problem;
   EXPECT_FALSE(cluster_["prod"].on);
   EXPECT_TRUE(read_journal(folder_.path())->has_open_undo()) << "until undo is proven";
-  const auto undone = injector_->undo(0, fault, true, Deadline::after(std::chrono::seconds(5)));
+  const auto undone = injector_->undo(0, fault, true, testing_support::soon());
   EXPECT_TRUE(undone) << to_string(undone.error());
   EXPECT_FALSE(read_journal(folder_.path())->has_open_undo());
   const auto kinds = kinds_of_history();

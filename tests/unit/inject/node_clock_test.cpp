@@ -30,10 +30,12 @@ TEST(NodeClock, TheTruthLiesWithinTheBounds) {
   const auto remote = this_machine();
   const auto clock = measure_node_clock(*remote, 10, soon(), {});
   ASSERT_TRUE(clock) << to_string(clock.error());
-  const std::int64_t truth = wall_ns() - steady_ns();
-  constexpr std::int64_t kRead = 1'000'000;  // between our own two readings
-  EXPECT_LE(clock->ahead_min_ns, truth + kRead);
-  EXPECT_GE(clock->ahead_max_ns, truth - kRead);
+  const std::int64_t before_ns = steady_ns();
+  const std::int64_t now_ns = wall_ns();
+  const std::int64_t after_ns = steady_ns();
+  constexpr std::int64_t kSlackNs = 1'000'000;
+  EXPECT_LE(clock->ahead_min_ns, now_ns - before_ns + kSlackNs);
+  EXPECT_GE(clock->ahead_max_ns, now_ns - after_ns - kSlackNs);
   EXPECT_GT(clock->command_time, 0ns);
   EXPECT_LE(clock->uncertainty_ns(), clock->command_time.count());
 }

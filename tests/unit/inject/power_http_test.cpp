@@ -7,6 +7,7 @@
 
 #include "harness/inject/power.h"
 #include "tests/mocks/fake_power.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/inject/power_http_testing.h"
 
 namespace ernstfall {
@@ -66,8 +67,12 @@ TEST_P(EveryHttpPower, NothingIsOrderedThatIsSoAlready) {
 
 // Planted defect: it says ok and does nothing.
 TEST_P(EveryHttpPower, AnOrderWithoutEffectIsATimeout) {
-  server_->with([](FakeMachine& m) { m.stuck = true; });
-  const Status off = power()->off(enough(), {});
+  const Status off = testing_support::run_until_error_says(
+      "accepted", power_http_testing::kEnough, [this](Deadline deadline) {
+        SetUp();
+        server_->with([](FakeMachine& m) { m.stuck = true; });
+        return power()->off(deadline, {});
+      });
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::timeout);
   EXPECT_THAT(off.error().what, HasSubstr("accepted, but the power is still not off"));
@@ -112,11 +117,11 @@ TEST_P(EveryHttpPower, NeverAnythingButDroppedConnectionsIsUnreachable) {
     Answer dropped{200, "{\"a\": \"long enough to be cut\"}"};
     dropped.fault = fault;
     server_->plant([dropped](const auto&) { return dropped; });
-    const Status off = power()->off(soon(), {});
+    const Status off = power()->off(brief(), {});
     ASSERT_FALSE(off);
     // The last try may have been cut short by the deadline.
     EXPECT_THAT(off.error().code, testing::AnyOf(Errc::unreachable, Errc::timeout));
-    EXPECT_FALSE(power()->is_on(soon(), {}));
+    EXPECT_FALSE(power()->is_on(brief(), {}));
     expect_no_secret(off.error());
   }
   EXPECT_THAT(orders(), IsEmpty());
@@ -124,7 +129,11 @@ TEST_P(EveryHttpPower, NeverAnythingButDroppedConnectionsIsUnreachable) {
 
 TEST_P(EveryHttpPower, NobodyThereIsUnreachableAndSilenceATimeout) {
   (void)server_->http().go_away();
-  const Status off = power()->off(enough(), {});
+  Status off;
+  testing_support::with_enough_time(power_http_testing::kShort, [&](Nanos time) {
+    off = power()->off(Deadline::after(time), {});
+    return off || off.error().code != Errc::timeout;
+  });
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::unreachable);
   EXPECT_THAT(off.error().what, HasSubstr("does not answer"));
@@ -132,7 +141,7 @@ TEST_P(EveryHttpPower, NobodyThereIsUnreachableAndSilenceATimeout) {
   Answer silent;
   silent.fault = Fault::hang;
   server_->plant([silent](const auto&) { return silent; });
-  const auto on = power()->is_on(soon(), {});
+  const auto on = power()->is_on(brief(), {});
   ASSERT_FALSE(on);
   EXPECT_EQ(on.error().code, Errc::timeout);
 }
@@ -156,7 +165,7 @@ TEST_P(EveryHttpPower, AnUnknownStateIsAnErrorAndNotOff) {
   ASSERT_FALSE(on);
   EXPECT_EQ(on.error().code, Errc::protocol);
   EXPECT_THAT(on.error().what, HasSubstr("77"));
-  EXPECT_FALSE(power()->off(soon(), {}));
+  EXPECT_FALSE(power()->off(brief(), {}));
 }
 
 TEST_P(EveryHttpPower, AChangingStateIsNeitherOnNorOff) {
@@ -165,10 +174,10 @@ TEST_P(EveryHttpPower, AChangingStateIsNeitherOnNorOff) {
                    : GetParam().kind == Kind::netcup ? "SHUTDOWN"
                                                      : "10";
   });
-  const auto on = power()->is_on(soon(), {});
+  const auto on = power()->is_on(brief(), {});
   ASSERT_FALSE(on);
   EXPECT_EQ(on.error().code, Errc::timeout);
-  const Status off = power()->off(soon(), {});
+  const Status off = power()->off(brief(), {});
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::timeout);
 }
@@ -209,7 +218,7 @@ TEST_P(EveryHttpPower, StopEndsTheWait) {
   const auto control = power();
   std::stop_source stop;
   std::jthread stopper([&] {
-    std::this_thread::sleep_for(milliseconds(150));
+    EXPECT_TRUE(testing_support::eventually([this] { return !orders().empty(); }));
     stop.request_stop();
   });
   const Status off = control->off(patience(), stop.get_token());

@@ -6,6 +6,7 @@
 #include "harness/core/files.h"
 #include "harness/inject/power.h"
 #include "tests/mocks/fake_power.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::power_http_testing {
@@ -19,7 +20,7 @@ using Kind = PowerConfig::Kind;
 
 inline constexpr Nanos kPatience = seconds(60);     // only so that a test does not hang for ever
 inline constexpr Nanos kShort = milliseconds(400);  // what must fail, whatever happened until then
-inline constexpr Nanos kEnough = seconds(5);        // for an order, and a question after it
+inline constexpr Nanos kEnough = seconds(5);        // for an order and several polls
 
 struct Protocol {
   Kind kind;
@@ -68,9 +69,15 @@ class HttpPowerTest : public testing::Test {
     EXPECT_TRUE(made);
     return std::move(*made);
   }
-  static Deadline soon() { return Deadline::after(kShort); }
-  static Deadline enough() { return Deadline::after(kEnough); }
+  // Nothing may have to happen before this deadline.
+  static Deadline brief() { return Deadline::after(kShort); }
   static Deadline patience() { return Deadline::after(kPatience); }
+
+  // A power cut that is retried until its deadline, and then fails with `text`.
+  Status off_failing_with(std::string_view text) {
+    return testing_support::run_until_error_says(
+        text, kShort, [this](Deadline deadline) { return power()->off(deadline, {}); });
+  }
 
   std::vector<std::string> orders() {
     return server_->with([](FakeMachine& m) { return m.orders; });

@@ -4,6 +4,7 @@
 
 #include "harness/inject/power.h"
 #include "tests/mocks/fake_power.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/inject/power_http_testing.h"
 
 namespace ernstfall {
@@ -97,12 +98,17 @@ TEST_F(HttpPowerTest, AnOrderIsSentThoughTheStateIsNotKnownJustNow) {
   for (const auto& [protocol, state] : std::vector<std::pair<std::size_t, std::string>>{
            {0, "null"}, {1, "NOSTATE"}, {1, "DISK_SNAPSHOT"}, {1, "null"}, {2, "1"}}) {
     SCOPED_TRACE(state);
-    serve(protocols()[protocol]);
-    server_->with([&state = state](FakeMachine& m) { m.told_state = state; });
-    const auto on = power()->is_on(soon(), {});
+    testing_support::with_enough_time(
+        power_http_testing::kShort, [this, protocol = protocol, state = state](Nanos time) {
+          serve(protocols()[protocol]);
+          server_->with([&state](FakeMachine& m) { m.told_state = state; });
+          const Status off = power()->off(Deadline::after(time), {});
+          EXPECT_FALSE(off);
+          return off || !orders().empty();
+        });
+    const auto on = power()->is_on(brief(), {});
     ASSERT_FALSE(on);
     EXPECT_EQ(on.error().code, Errc::timeout) << to_string(on.error());
-    EXPECT_FALSE(power()->off(soon(), {}));
     EXPECT_THAT(orders(), ElementsAre(protocols()[protocol].off));
   }
 }
@@ -112,7 +118,7 @@ TEST_F(Redfish, CredentialsGoToNoOtherHost) {
   for (const std::string& target :
        {thief.url("/x"), std::string("//127.0.0.1/x"), std::string("x")}) {
     server_->with([&](FakeMachine& m) { m.reset_target = target; });
-    EXPECT_FALSE(power()->off(soon(), {})) << target;
+    EXPECT_FALSE(power()->off(brief(), {})) << target;
   }
   EXPECT_THAT(thief.received(), IsEmpty());
   Answer redirect{302, "", {}, {"Location: " + thief.url("/y")}};
@@ -125,7 +131,7 @@ TEST_F(Redfish, CredentialsGoToNoOtherHost) {
 
 TEST_F(Redfish, TheReasonOfARefusalIsQuoted) {
   server_->with([](FakeMachine& m) { m.refuse_orders = "The fan is on fire"; });
-  const Status off = power()->off(enough(), {});
+  const Status off = off_failing_with("The fan is on fire");
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::protocol);
   EXPECT_THAT(off.error().what, HasSubstr("The fan is on fire"));
@@ -161,7 +167,7 @@ TEST_F(Netcup, AWrongServerIsRefused) {
 TEST_F(Netcup, AnAnswerAboutAnotherServerIsNotBelieved) {
   server_->with([](FakeMachine& m) { m.other_id = "4712"; });
   EXPECT_FALSE(power()->is_on(patience(), {}));
-  EXPECT_FALSE(power()->off(soon(), {}));
+  EXPECT_FALSE(power()->off(brief(), {}));
   EXPECT_THAT(orders(), IsEmpty());
 }
 
@@ -205,9 +211,15 @@ TEST_F(Netcup, ATaskThatFailedSaysWhy) {
 }
 
 TEST_F(Netcup, ATaskThatIsStillRunningIsWaitedForAndTheStateDecides) {
-  server_->with([](FakeMachine& m) { m.task_state = "RUNNING"; });
+  Status off;
   // Half of the time is for the task, the other half for the state.
-  const Status off = power()->off(Deadline::after(seconds(8)), {});
+  testing_support::with_enough_time(std::chrono::milliseconds(7500), [&](Nanos time) {
+    SetUp();
+    server_->with([](FakeMachine& m) { m.task_state = "RUNNING"; });
+    off = power()->off(Deadline::after(time), {});
+    // An order gets at most 15 s, so a longer deadline would hide one that uses all of its time.
+    return off || time >= seconds(15);
+  });
   EXPECT_TRUE(off) << to_string(off.error());
 }
 
@@ -246,7 +258,7 @@ TEST_F(Amt, WhatItDoesNotSupportIsSaidAtOnce) {
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::unsupported);
   server_->with([](FakeMachine& m) { m.refuse_orders = "2"; });
-  const Status again = power()->off(enough(), {});
+  const Status again = off_failing_with("gave 2");
   ASSERT_FALSE(again);
   EXPECT_THAT(again.error().what, HasSubstr("gave 2"));
 }

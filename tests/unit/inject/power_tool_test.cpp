@@ -8,6 +8,7 @@
 
 #include "harness/core/files.h"
 #include "harness/inject/power.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -103,8 +104,7 @@ class ToolPowerTest : public testing::Test {
     return all;
   }
   std::unique_ptr<Power> power() { return std::move(*make_power(node_)); }
-  static Deadline soon() { return Deadline::after(milliseconds(500)); }
-  static Deadline enough() { return Deadline::after(seconds(5)); }
+  static Deadline brief() { return Deadline::after(milliseconds(500)); }
   static Deadline patience() { return Deadline::after(seconds(60)); }
 
   testing_support::TempFolder folder_;
@@ -130,7 +130,11 @@ TEST_P(EveryToolPower, StateIsSetAndReadBack) {
 
 TEST_P(EveryToolPower, AnOrderWithoutEffectIsATimeout) {
   put("stuck", "");
-  const Status off = power()->off(enough(), {});
+  const Status off =
+      testing_support::run_until_error_says("accepted", seconds(5), [this](Deadline deadline) {
+        put("argv", "");
+        return power()->off(deadline, {});
+      });
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::timeout);
   EXPECT_THAT(off.error().what, HasSubstr("accepted, but the power is still not off"));
@@ -139,7 +143,7 @@ TEST_P(EveryToolPower, AnOrderWithoutEffectIsATimeout) {
 
 TEST_P(EveryToolPower, AProgramThatHangsIsEnded) {
   put("hang", "");
-  const auto on = power()->is_on(soon(), {});
+  const auto on = power()->is_on(brief(), {});
   ASSERT_FALSE(on);
   EXPECT_EQ(on.error().code, Errc::timeout);
   EXPECT_THAT(on.error().what, HasSubstr("does not answer"));
@@ -172,7 +176,12 @@ TEST_P(EveryToolPower, WordsAreAskedForInEnglish) {
 
 TEST_P(EveryToolPower, AFailureThatIsNotKnownIsQuotedAndTriedAgain) {
   put("fail", "something odd\nthe last line\n");
-  const Status off = power()->off(enough(), {});
+  Status off;
+  testing_support::with_enough_time(seconds(1), [&](Nanos time) {
+    put("argv", "");
+    off = power()->off(Deadline::after(time), {});
+    return off || calls().size() > 1;
+  });
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::protocol);
   EXPECT_THAT(to_string(off.error()), HasSubstr("prod: power control "));

@@ -4,6 +4,7 @@
 
 #include "harness/faults/node_script.h"
 #include "harness/inject/executor.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -36,7 +37,7 @@ class StartTest : public ::testing::Test {
     const std::string keep = "keep=/run/ernstfall/$token";
     script.replace(script.find(keep), keep.size(), "keep=" + keep_.path().string());
     std::filesystem::remove(keep_.path() / "turn");  // as arming leaves it
-    const ScriptAction action{"apply", "here", "0123abcd", script, {"one", "two"}, 30s};
+    const ScriptAction action{"apply", "here", "0123abcd", script, {"one", "two"}, 2min};
     return Executor(*nodes_).begin(action, at_ns, {});
   }
   testing_support::TempFolder keep_;
@@ -66,7 +67,7 @@ TEST_F(StartTest, WithoutAMomentItBeginsAtOnce) {
 TEST_F(StartTest, AMomentFarAwayIsNotWaitedFor) {
   const auto began_waiting = std::chrono::steady_clock::now();
   ASSERT_TRUE(begin(wall_now_ns() + 3'600'000'000'000));
-  EXPECT_LT(std::chrono::steady_clock::now() - began_waiting, 9s);
+  EXPECT_LT(std::chrono::steady_clock::now() - began_waiting, testing_support::kHangLimit);
 }
 
 // Planted defect: an apply that does not say it.

@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/inject/cluster_lock.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/sim_nodes.h"
 
 namespace ernstfall {
@@ -35,7 +36,7 @@ TEST(StopBeforeTheDeed, APowerControlThatWasAskedOnlyIsNotOrdered) {
   std::stop_source stop;
   int orders = 0;
   const auto power = confirm_power("prod", std::make_unique<SlowSwitch>(stop, orders));
-  const auto off = power->off(Deadline::after(10s), stop.get_token());
+  const auto off = power->off(testing_support::soon(), stop.get_token());
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::cancelled);
   EXPECT_EQ(orders, 0);

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "harness/load/ledger_audit.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/load/ledger_testing.h"
 
 namespace ernstfall {
@@ -166,7 +167,7 @@ TEST_F(Audit, OneErrorInsideTheServiceIsNotYetUnreadable) {
               IsEmpty());
   ASSERT_FALSE(result_);
   EXPECT_EQ(result_.error().code, Errc::timeout);
-  EXPECT_THAT(steps(with_control([](int) { return status(500); }), seconds(2)),
+  EXPECT_THAT(steps(with_control([](int) { return status(500); }), minutes(1)),
               ElementsAre(LedgerStep::unreadable));
   EXPECT_TRUE(result_);
 }
@@ -179,9 +180,12 @@ TEST_F(Audit, ErrorsBeforeTheServiceWentAwayAccuseNobody) {
 }
 
 TEST_F(Audit, AServiceThatIsAwayIsAskedNowAndThen) {
-  EXPECT_THAT(steps([](const std::string&, int) { return no_answer(); }, seconds(1)), IsEmpty());
+  testing_support::with_enough_time(seconds(1), [this](Nanos time) {
+    EXPECT_THAT(steps([](const std::string&, int) { return no_answer(); }, time), IsEmpty());
+    EXPECT_LE(asked_, time / milliseconds(50) + 1);
+    return asked_ >= 2;
+  });
   EXPECT_GE(asked_, 2);
-  EXPECT_LE(asked_, 21) << "every 50 ms";
 }
 
 // The file that the audit stores when it has none that can be read.

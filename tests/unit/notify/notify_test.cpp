@@ -12,6 +12,7 @@
 #include "harness/core/files.h"
 #include "harness/notify/encode.h"
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -35,7 +36,7 @@ class NotifyTest : public testing::Test {
     notify.kind = kind;
     notify.url = server_.url(path);
     notify.secret = {SecretRef::Kind::environment, "NOTIFY_TEST_SECRET"};
-    notify.timeout = std::chrono::seconds(5);
+    notify.timeout = testing_support::kHangLimit;
     return notify;
   }
   static Notice bad() {

@@ -11,6 +11,7 @@
 
 #include "harness/http/engine.h"
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/probes/http_testing.h"
 #include "tests/unit/probes/reach_testing.h"
 
@@ -145,8 +146,11 @@ TEST_F(HttpEngineTest, ConnectionThatDoesNotComeIsATimeoutAndNotSent) {
 TEST_F(HttpEngineTest, HangBeforeTlsIsAConnectionToWorkOffAndNotSent) {
   LoopbackPort silent;
   silent.listen();
-  const HttpResponse response =
-      perform(put(fmt::format("https://127.0.0.1:{}/", silent.port()), 100, kShort));
+  HttpResponse response;
+  testing_support::with_enough_time(kShort, [&](Nanos time) {
+    response = perform(put(fmt::format("https://127.0.0.1:{}/", silent.port()), 100, time));
+    return response.connected;
+  });
   EXPECT_TRUE(response.timed_out);
   EXPECT_TRUE(response.connected);
   EXPECT_FALSE(response.maybe_sent);
@@ -154,7 +158,11 @@ TEST_F(HttpEngineTest, HangBeforeTlsIsAConnectionToWorkOffAndNotSent) {
 
 TEST_F(HttpEngineTest, HangAfterTheBodyIsATimeoutThatMayBeSent) {
   HttpServer server(always(faulty(Fault::hang)));
-  const HttpResponse response = perform(put(server.url(), 100, kShort));
+  HttpResponse response;
+  testing_support::with_enough_time(kShort, [&](Nanos time) {
+    response = perform(put(server.url(), 100, time));
+    return !server.received().empty();
+  });
   EXPECT_TRUE(response.timed_out);
   EXPECT_TRUE(response.maybe_sent);
   EXPECT_EQ(response.curl_error, CURLE_OPERATION_TIMEDOUT);

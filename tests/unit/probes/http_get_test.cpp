@@ -45,7 +45,7 @@ class HttpGetTest : public ProbeBench {
 TEST_F(HttpGetTest, AGoodPage) {
   serve({200, R"({"installed":true})"});
   const Sample sample =
-      first_sample(spec("http.get", 20, seconds(5), {{"contains", text("\"installed\":true")}}));
+      first_sample(spec("http.get", 20, seconds(30), {{"contains", text("\"installed\":true")}}));
   EXPECT_EQ(sample.outcome, Outcome::ok);
   EXPECT_EQ(sample.code, 200);
   EXPECT_EQ(sample.detail, "");
@@ -64,7 +64,7 @@ TEST_F(HttpGetTest, AGoodPage) {
 
 TEST_F(HttpGetTest, EveryWrongAnswer) {
   serve({503});
-  Sample sample = first_sample(spec("http.get", 20, seconds(5)));
+  Sample sample = first_sample(spec("http.get", 20, seconds(30)));
   EXPECT_EQ(sample.outcome, Outcome::failed);
   EXPECT_EQ(sample.code, 503);
   EXPECT_EQ(sample.detail, "unavailable");
@@ -73,7 +73,7 @@ TEST_F(HttpGetTest, EveryWrongAnswer) {
 TEST_F(HttpGetTest, Refused) {
   serve({200});
   (void)server_->go_away();
-  const Sample sample = first_sample(spec("http.get", 20, seconds(5)));
+  const Sample sample = first_sample(spec("http.get", 20, seconds(30)));
   EXPECT_EQ(sample.outcome, Outcome::failed);
   EXPECT_EQ(sample.code, -CURLE_COULDNT_CONNECT);
   EXPECT_EQ(sample.detail, "no connection: Connection refused");
@@ -90,10 +90,10 @@ TEST_F(HttpGetTest, Timeout) {
 TEST_F(HttpGetTest, LogsInWhenAsked) {
   serve({200});
   const ParamValue yes{ParamValue::Kind::boolean, "true", 1};
-  EXPECT_EQ(first_sample(spec("http.get", 20, seconds(5), {{"login", yes}})).outcome, Outcome::ok);
+  EXPECT_EQ(first_sample(spec("http.get", 20, seconds(30), {{"login", yes}})).outcome, Outcome::ok);
   EXPECT_EQ(server_->received().front().header("authorization"), "Basic YW5uIGI6aHVudGVyMg==");
   cluster_.service->user.clear();
-  const auto nobody = start({spec("http.get", 20, seconds(5), {{"login", yes}})});
+  const auto nobody = start({spec("http.get", 20, seconds(30), {{"login", yes}})});
   ASSERT_FALSE(nobody.has_value());
   EXPECT_THAT(nobody.error().what, HasSubstr("names no `user`"));
 }

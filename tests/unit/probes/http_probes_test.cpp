@@ -101,7 +101,7 @@ class HttpProbesTest : public ProbeBench {
 // --- webdav.read --------------------------------------------------------------------------------
 
 TEST_F(HttpProbesTest, ReadStoresItsFileAndFindsIt) {
-  const Sample sample = sample_after(spec("webdav.read", 20, seconds(5)), "-", {}, 200);
+  const Sample sample = sample_after(spec("webdav.read", 20, seconds(30)), "-", {}, 200);
   EXPECT_EQ(sample.outcome, Outcome::ok);
   ASSERT_EQ(files_.files().size(), 1U);
   EXPECT_EQ(files_.files().begin()->first, std::string(kFolder) + "/known0");
@@ -154,7 +154,7 @@ INSTANTIATE_TEST_SUITE_P(
     name_of);
 
 TEST_F(HttpProbesTest, ReadSeesOtherBytes) {
-  const auto runner = start({spec("webdav.read", 20, seconds(5))});
+  const auto runner = start({spec("webdav.read", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
   std::string body = files_.files().begin()->second;
   body[body.size() / 2] ^= 1;
@@ -171,7 +171,7 @@ class ForgottenFile : public HttpProbesTest, public testing::WithParamInterface<
 
 TEST_P(ForgottenFile, IsSaidAndIsNoOutageForEver) {
   const bool truncated = GetParam();
-  const auto runner = start({spec("webdav.read", 20, seconds(5))});
+  const auto runner = start({spec("webdav.read", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
   if (truncated)
     files_.truncate_everything();
@@ -193,7 +193,7 @@ INSTANTIATE_TEST_SUITE_P(All, ForgottenFile, testing::Bool());
 // --- webdav.write -------------------------------------------------------------------------------
 
 TEST_F(HttpProbesTest, WriteStoresANewFileForEverySlot) {
-  const auto runner = start({spec("webdav.write", 50, seconds(5))});
+  const auto runner = start({spec("webdav.write", 50, seconds(30))});
   ASSERT_TRUE(runner.has_value());
   ASSERT_TRUE(history_.wait_for([](const std::vector<Sample>& samples) {
     return std::count_if(samples.begin(), samples.end(),
@@ -245,7 +245,7 @@ INSTANTIATE_TEST_SUITE_P(
     name_of);
 
 TEST_F(HttpProbesTest, AWriteThatIsRefusedIsNotIndeterminate) {
-  const auto runner = start({spec("webdav.write", 20, seconds(5))});
+  const auto runner = start({spec("webdav.write", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
   (void)server_.go_away();
   EXPECT_TRUE(history_.wait_for([](const std::vector<Sample>& samples) {
@@ -264,7 +264,7 @@ TEST_F(HttpProbesTest, StartWaitsForAServiceThatBoots) {
     files_.plant("MKCOL", Answer{201});
     files_.plant("PUT", Answer{201});
   });
-  const auto runner = start({spec("webdav.write", 20, seconds(5))});
+  const auto runner = start({spec("webdav.write", 20, seconds(30))});
   boot.join();
   EXPECT_TRUE(runner.has_value());
 }

@@ -9,6 +9,7 @@
 #include <mutex>
 
 #include "probes/icmp_socket.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/probes/reach_testing.h"
 
 namespace ernstfall {
@@ -67,15 +68,22 @@ TEST_F(ReachEngineTest, TimeoutsEndInTheirOwnOrder) {
   LoopbackPort silent;
   silent.listen_with_full_backlog();
   std::vector<int> order;  // the engine's thread writes, the promise hands over
-  std::promise<void> all;
-  for (const int ms : {660, 60, 360})
-    ASSERT_TRUE(engine_->submit({Kind::tcp, "127.0.0.1", silent.port(), milliseconds(ms)},
-                                [&, ms](const ReachResponse&) {
-                                  order.push_back(ms);
-                                  if (order.size() == 3) all.set_value();
-                                }));
-  all.get_future().get();
-  EXPECT_EQ(order, (std::vector<int>{60, 360, 660}));
+  testing_support::with_enough_time(milliseconds(300), [&](Nanos gap) {
+    order.clear();
+    std::promise<void> all;
+    const Deadline submitted_by = Deadline::after(gap / 2);
+    for (const int rank : {2, 0, 1})
+      EXPECT_TRUE(
+          engine_->submit({Kind::tcp, "127.0.0.1", silent.port(), milliseconds(60) + rank * gap},
+                          [&, rank](const ReachResponse&) {
+                            order.push_back(rank);
+                            if (order.size() == 3) all.set_value();
+                          }));
+    const bool submitted_together = !submitted_by.expired();
+    EXPECT_EQ(all.get_future().wait_for(2 * gap + kReachLong), std::future_status::ready);
+    return submitted_together;
+  });
+  EXPECT_EQ(order, (std::vector<int>{0, 1, 2}));
 }
 
 TEST_F(ReachEngineTest, SshGreeting) {

@@ -6,6 +6,7 @@
 #include "probes/service_folder.h"
 #include "probes/service_request.h"
 #include "tests/mocks/fake_webdav.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/random_input.h"
 
 namespace ernstfall {
@@ -67,8 +68,10 @@ TEST_F(ServiceTrash, AServiceWithoutOneIsLeftAlone) {
 TEST_F(ServiceTrash, TroubleIsAskedAgainUntilTheDeadline) {
   const std::string key = cloud_.throw_away("ernstfall-1");
   cloud_.set_gateway(503);
-  const Status removed = purge_from_trash(
-      *http_, service_, "ernstfall-1", {Deadline::after(std::chrono::milliseconds(600))}, {}, {});
+  const Status removed = testing_support::run_until_error_says(
+      "HTTP 503", std::chrono::milliseconds(600), [this](Deadline deadline) {
+        return purge_from_trash(*http_, service_, "ernstfall-1", {deadline}, {}, {});
+      });
   ASSERT_FALSE(removed);
   EXPECT_THAT(to_string(removed.error()),
               HasSubstr("looking into the trash does not work (HTTP 503"));

@@ -13,6 +13,7 @@
 #include <thread>
 
 #include "harness/process/process.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/process/process_testing.h"
 
 namespace ernstfall {
@@ -22,7 +23,7 @@ using ::testing::HasSubstr;
 using namespace std::chrono_literals;
 
 Deadline shortly() {
-  return Deadline::after(20s);
+  return testing_support::soon();
 }
 
 std::unique_ptr<LocalProcess> start(const ProcessSpec& spec) {

@@ -90,7 +90,7 @@ TEST(RunProcess, GrandchildHoldingStdoutDoesNotDelayTheResult) {
   const auto result = run_process(shell("sleep 600 & echo $!; exit 7"), soon(), {});
   ASSERT_TRUE(result);
   EXPECT_EQ(result->exit_code, 7);
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, 10s);
+  EXPECT_LT(std::chrono::steady_clock::now() - begin, testing_support::kHangLimit / 2);
   // A grandchild is left alone when its parent ends well: this is how daemons are started.
   const int grandchild = std::stoi(result->out);
   EXPECT_TRUE(still_runs(grandchild));

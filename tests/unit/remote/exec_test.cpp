@@ -5,6 +5,7 @@
 #include <map>
 #include <thread>
 
+#include "tests/mocks/moments.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/unit/remote/sshd_fixture.h"
 
@@ -84,7 +85,7 @@ TEST_P(Exec, MissingProgramFails) {
 
 TEST_P(Exec, GrandchildHoldingTheOutputDoesNotDelayTheResult) {
   const auto result = run(*remote_, "sleep 600 & echo $!; exit 3");
-  ASSERT_TRUE(result) << to_string(result.error());  // the deadline is 20 s
+  ASSERT_TRUE(result) << to_string(result.error());  // long before the sleep ends
   EXPECT_EQ(result->exit_code, 3);
   const int grandchild = std::stoi(result->out);
   EXPECT_TRUE(still_runs(grandchild));
@@ -127,8 +128,8 @@ TEST_P(Exec, DeadlineEndsTheWaitAndHarmsNoOther) {
   });
   ASSERT_TRUE(run(*remote_, "true"));
   const SteadyTime begin = std::chrono::steady_clock::now();
-  const auto result = run(*remote_, "exec sleep 30", Deadline::after(200ms));
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, 10s);
+  const auto result = run(*remote_, "exec sleep 120", Deadline::after(200ms));
+  EXPECT_LT(std::chrono::steady_clock::now() - begin, testing_support::kHangLimit);
   ASSERT_FALSE(result);
   EXPECT_EQ(result.error().code, Errc::timeout);
   EXPECT_TRUE(run(*remote_, "true"));

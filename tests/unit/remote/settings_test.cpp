@@ -114,16 +114,17 @@ TEST_F(SshSettingsTest, UnknownJumpHostAsksNobody) {
   const Variable askpass("SSH_ASKPASS", sshd_.file("askpass"));
   const Variable display("DISPLAY", ":0");
   const SteadyTime begin = std::chrono::steady_clock::now();
-  const auto said = run(
-      *connect_to(alias("inner", fmt::format("Host gate\n  HostName 127.0.0.1\n  Port {}\n"
-                                             "Host inner\n  HostName 127.0.0.1\n  ProxyJump gate\n"
-                                             "Host *\n  IdentityFile {}\n",
-                                             gate.port(), key()))),
-      "true");
+  SshAccess access =
+      alias("inner", fmt::format("Host gate\n  HostName 127.0.0.1\n  Port {}\n"
+                                 "Host inner\n  HostName 127.0.0.1\n  ProxyJump gate\n"
+                                 "Host *\n  IdentityFile {}\n",
+                                 gate.port(), key()));
+  access.connect_timeout = 50s;
+  const auto said = run(*connect_to(access), "true");
   ASSERT_FALSE(said);
   EXPECT_EQ(said.error().code, Errc::host_key) << to_string(said.error());
   EXPECT_THAT(said.error().what, HasSubstr("by hand"));
-  EXPECT_LT(std::chrono::steady_clock::now() - begin, 8s) << "it waited for an answer";
+  EXPECT_LT(std::chrono::steady_clock::now() - begin, 40s) << "it waited for an answer";
   EXPECT_FALSE(std::filesystem::exists(asked));
 }
 

@@ -10,6 +10,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "tests/mocks/moments.h"
+
 namespace ernstfall {
 namespace {
 
@@ -121,6 +123,7 @@ SshAccess TestSshd::access(Transport transport) const {
   access.transport = transport;
   access.host = "127.0.0.1";
   access.port = port_;
+  access.connect_timeout = testing_support::kHangLimit / 2;
   access.user = user_name();
   access.identity_file = user_key("ed25519");
   access.known_hosts_file = file("known_hosts");

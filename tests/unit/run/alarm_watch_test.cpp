@@ -37,7 +37,7 @@ TEST(AlarmWatch, SaysHowManyThereAreWhenThatChangesAndAtTheEnd) {
   {
     const auto http = *HttpEngine::start(clock);
     const std::jthread watch([&](const std::stop_token& stop) {
-      watch_alarms(*http, *cluster.where_alarms_arrive(), *history, source, 2ms, 5s, stop);
+      watch_alarms(*http, *cluster.where_alarms_arrive(), *history, source, 2ms, 1min, stop);
     });
     for (const int now : {1, 3, -1, 2}) {
       alarms = now;

@@ -73,7 +73,7 @@ TEST_F(Watches, AnAnswerBoundsTheClockAndASilentNodeIsSaidToBeSilent) {
   remotes_["mirror"]->down(Error{Errc::unreachable, "no route", ""});
   remotes_["load"]->on({"date"}).out("date: bad option\n");
   ClockWatch watch(*nodes_, *history_, source_);
-  watch.ask_all("the run begins", Deadline::after(5s), {});
+  watch.ask_all("the run begins", testing_support::soon(), {});
   const NodeTimes times(history());
   const auto offset = times.offset_at("prod", clock_.now());
   ASSERT_TRUE(offset);
@@ -165,7 +165,7 @@ TEST_F(Watches, SettingsOfUnitsAreReadWhereTheScenarioNamesThem) {
   EXPECT_THAT(settings, ElementsAre(Pair("kubernetes: prod node-monitor-grace-period", "20s"),
                                     Pair("unit: prod apache2.service RestartUSec", "100ms")));
   remotes_["prod"]->on({"sh"}).out("unit apache2.service Restart=no\n");
-  EXPECT_THAT(read_settings(*nodes_, scenario, {}, Deadline::after(5s), {}),
+  EXPECT_THAT(read_settings(*nodes_, scenario, {}, testing_support::soon(), {}),
               ElementsAre(Pair("unit: prod apache2.service Restart", "no")));
   EXPECT_THAT(remotes_["load"]->calls(), IsEmpty()) << "who has nothing to tell is not asked";
 }

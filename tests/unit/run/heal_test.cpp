@@ -15,6 +15,7 @@
 #include "harness/run/traffic.h"
 #include "probes/service_folder.h"
 #include "tests/mocks/fake_webdav.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -142,13 +143,13 @@ TEST_F(HealTest, TheRunbooksWayBackComesAfterTheFault) {
 TEST_F(HealTest, ADifferenceToTheStateBeforeTheRunIsAProblem) {
   sim_["prod"].state_text = "== qdisc\nqdisc noqueue\n";
   sim_["mirror"].state_text = "== qdisc\nqdisc noqueue\n";
-  const ClusterState before = observe_cluster(*sim_.set, StateDepth::fingerprint,
-                                              Deadline::after(std::chrono::seconds(5)), {});
+  const ClusterState before =
+      observe_cluster(*sim_.set, StateDepth::fingerprint, testing_support::soon(), {});
   journal("initial-state", {{"state", state_to_json(before).dump()}});
   sim_["prod"].state_text = "== qdisc\nqdisc netem delay 100ms\n";
   const auto differences = state_differences(
-      state_to_json(before), observe_cluster(*sim_.set, StateDepth::fingerprint,
-                                             Deadline::after(std::chrono::seconds(5)), {}));
+      state_to_json(before),
+      observe_cluster(*sim_.set, StateDepth::fingerprint, testing_support::soon(), {}));
   ASSERT_EQ(differences.size(), 1U);
   EXPECT_THAT(differences.front().text(),
               HasSubstr("prod: qdisc: was qdisc noqueue, is qdisc netem"));
@@ -156,7 +157,7 @@ TEST_F(HealTest, ADifferenceToTheStateBeforeTheRunIsAProblem) {
 
 // The canary's folder while the run is on is no residue, and left behind it refuses the next run.
 TEST_F(HealTest, TheFolderOfACanaryIsWatchedBesideTheFingerprint) {
-  const Deadline deadline = Deadline::after(std::chrono::seconds(5));
+  const Deadline deadline = testing_support::soon();
   const ClusterState before = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});
   sim_["prod"].state_text = "== canaries\n/srv/cloud/.ernstfall-canary-r\n";
   const ClusterState now = observe_cluster(*sim_.set, StateDepth::fingerprint, deadline, {});

@@ -8,6 +8,7 @@
 #include "harness/history/kinds.h"
 #include "harness/run/watchers/metric.h"
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/patient_engine.h"
 #include "tests/mocks/sim_injection.h"
 #include "tests/mocks/temp_folder.h"
@@ -126,7 +127,7 @@ TEST_F(MetricTest, AWrongValueEndsTheFaultOnlyAfterItsTime) {
   answers(vector_of({"6"}));
   const auto begun = std::chrono::steady_clock::now();
   const auto metric = watch();
-  EXPECT_THAT(trouble_within(*metric, 10s), HasSubstr("is 6, above 5 for 300 ms"));
+  EXPECT_THAT(trouble_within(*metric, 1min), HasSubstr("is 6, above 5 for 300 ms"));
   EXPECT_GE(std::chrono::steady_clock::now() - begun, 300ms);
 }
 
@@ -142,12 +143,12 @@ TEST_F(MetricTest, ABlindConditionIsSaidAndEndsNothing) {
   answers("gone", 500);
   {
     const auto metric = watch();
-    const Deadline deadline = Deadline::after(10s);
+    const Deadline deadline = Deadline::after(1min);
     while (progress_.warnings().empty() && !deadline.expired())
       sleep_until(deadline.at_most(5ms), {});
     EXPECT_EQ(metric->trouble(), "");
     answers(vector_of({"6"}));
-    EXPECT_THAT(trouble_within(*metric, 10s), HasSubstr("above 5")) << "it looks again";
+    EXPECT_THAT(trouble_within(*metric, 1min), HasSubstr("above 5")) << "it looks again";
   }
   EXPECT_THAT(progress_.warnings(), Contains(HasSubstr("blind")));
   const auto events = said();
@@ -167,7 +168,7 @@ TEST_F(MetricTest, ATimeWithoutDataIsABreak) {
   const auto metric =
       *MetricWatch::start({flapping.url("/"), ""}, condition_, *history_, source_, progress_, 20ms);
   EXPECT_EQ(trouble_within(*metric, 3s), "");
-  EXPECT_GT(count, 10);
+  EXPECT_TRUE(testing_support::eventually([&count] { return count > 10; }));
 }
 
 }  // namespace

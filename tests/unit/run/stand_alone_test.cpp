@@ -37,13 +37,13 @@ class StandAlone : public ::testing::Test {
     began_ = std::chrono::steady_clock::now();
     return wait_until_redundant(*sim_.set, Deadline::after(at_most), {});
   }
-  bool gave_up_early() const { return std::chrono::steady_clock::now() - began_ < 20s; }
+  bool gave_up_early() const { return std::chrono::steady_clock::now() - began_ < 1min; }
   sim::SimCluster sim_{{"prod", "mirror"}};
   SteadyTime began_;
 };
 
 TEST_F(StandAlone, IsNotWaitedForUntilTheDeadline) {
-  EXPECT_THAT(wait(30s), HasSubstr("StandAlone on prod, mirror and does not connect by itself"));
+  EXPECT_THAT(wait(2min), HasSubstr("StandAlone on prod, mirror and does not connect by itself"));
   EXPECT_TRUE(gave_up_early());
 }
 

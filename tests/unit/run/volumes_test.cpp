@@ -27,12 +27,14 @@ class VolumesTest : public ::testing::Test {
 
 TEST_F(VolumesTest, OneThatRefusesWritesForLongHasGivenUp) {
   sim_["prod"].state_text = "== refused-writes\n/srv/cloud: Read-only file system\n";
-  EXPECT_EQ(ask(20s), "prod: /srv/cloud: Read-only file system");
+  EXPECT_EQ(ask(1min), "prod: /srv/cloud: Read-only file system");
 }
 
 TEST_F(VolumesTest, AMomentOrANodeThatDoesNotAnswerIsNoSuchThing) {
   sim_["prod"].state_text = "== refused-writes\n/srv/cloud: Read-only file system\n";
+  sim_.cluster.time_scale = 1;  // so that a slow machine cannot stretch the moment past the limit
   EXPECT_EQ(ask(200ms), "");
+  sim_.cluster.time_scale = 0.01;
   sim_["prod"].on = false;
   EXPECT_EQ(ask(1s), "");
 }
