@@ -128,7 +128,8 @@ Result<ExitCode> validate(const ValidateOptions& options) {
   for (const std::string& file : options.files) {
     std::error_code ec;
     // The name of a scenario will do.
-    const auto named = std::filesystem::exists(file, ec) ? file : find_scenario(file);
+    const auto named =
+        std::filesystem::exists(file, ec) ? file : find_scenario(file, options.cluster.file);
     findings.push_back(examine(named ? named->string() : file, options.as));
   }
   ERNSTFALL_TRY(const auto fit, cluster_to_fit(options, findings));
