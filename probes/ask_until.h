@@ -16,14 +16,14 @@ namespace ernstfall {
 
 struct Patience {
   Deadline deadline;  // no question begins later
-  // For one answer, also past the deadline. None: what is left until then.
+  // Time for one answer, even past the deadline. None: the time remaining.
   std::optional<Nanos> request = {};
   // While credentials are refused, where that may last longer: a service that has just started does
   // not know its users for up to a minute.
   std::optional<Deadline> refused = {};
 };
-// For a first request of a probe or load that gives each of its own requests `timeout`. A slow
-// cluster has more time, and nobody has less than he will have later.
+// For the first request of a probe or load whose later requests get `timeout`. Scaled for slow
+// clusters, and never less than `timeout`.
 Patience start_patience(const Cluster& cluster, Nanos timeout);
 
 struct Question {

@@ -21,7 +21,7 @@ struct Judgement {
 // A known file that takes longer than this is available, but not as it should be.
 constexpr Nanos kSlowRead = std::chrono::seconds(2);
 
-// Of an exchange that was not completed, where nothing can have been stored.
+// For an incomplete exchange that cannot have stored anything.
 Judgement judge_no_answer(const HttpResponse& response);
 // GET of a page: 200, the text is in it, and it is a JSON object with all members of `json`. A text
 // that is members of a JSON object itself, such as "installed":true, is also found where the page

@@ -50,7 +50,7 @@ class IcmpSocket {
 
   IcmpSocket(Fd fd, int family, bool raw);
   std::array<char, kPacketBytes> packet(std::uint64_t serial) const;
-  // The serial number, when these bytes are a packet of ours with that type.
+  // The serial number, if these bytes are one of this process's packets with that type.
   std::optional<std::uint64_t> recognise(std::span<const char> bytes, std::uint8_t type) const;
   void receive_errors(std::vector<IcmpAnswer>& answers);
 

@@ -37,7 +37,7 @@ struct ProbeContext {
   HttpEngine& http;
   ReachEngine& reach;
   std::function<Remote*(std::string_view node)> remote;  // nullptr: no such node
-  // Of the start alone: the user's stop, and who hears what takes long.
+  // Used only during start: the user's stop request, and a sink for progress messages.
   std::stop_token stop = {};
   Say say = {};
   // False: the service is asked in each slot, whether or not it keeps up (restraint.h).
@@ -50,7 +50,7 @@ class Probe {
   virtual SourceId source() const = 0;
   // Asks once; returns at once. Called by the schedule thread, in order of slots.
   virtual void fire(TimeNs scheduled) = 0;
-  // Anything that runs beside the schedule (event streams).
+  // Starts anything that runs outside the schedule, such as event streams.
   virtual Status start() { return {}; }
   // Called after the last fire(); returns when nothing of it is running any more.
   virtual void stop() {}

@@ -1,5 +1,5 @@
-// reach_engine: asks many addresses at once whether they are there: ICMP echo where this process
-// may, else a TCP connection, on one thread of its own.
+// reach_engine: checks many addresses concurrently on one dedicated thread, by ICMP echo if
+// permitted, else by TCP connection.
 #pragma once
 
 #include <cstdint>
@@ -28,8 +28,8 @@ struct ReachResponse {
   TimeNs started = 0;
   TimeNs ended = 0;
   bool answered = false;
-  // An active "no" of the address itself (RST, ICMP error): its kernel lives. What a router says,
-  // or our own kernel when nobody answers ARP, is an error and not this.
+  // The address itself refused (RST, ICMP error), so its kernel is alive. A router's reply or a
+  // local ARP failure is an error instead.
   bool refused = false;
   bool timed_out = false;
   bool own_fault = false;  // this machine could not ask: says nothing about the other one

@@ -1,9 +1,9 @@
 // restraint: a service that does not keep up is asked less and less often.
 //
-// What it is asked while it hangs it has to work off when it goes on, and its users wait for that: at
-// full rates our own questions made an outage of 32 s one of 43 s. So the pause between two questions
-// grows with the root of the time that it owes us an answer. That keeps the sum of both small, of what
-// was asked in vain and of the time in which nobody sees that the service is back.
+// Requests queue up while the service hangs, and users wait for that backlog afterwards: at full
+// rates, the probes stretched a 32 s outage to 43 s. So the pause between requests grows with the
+// square root of the time without an answer. That keeps both the backlog and the delay in noticing
+// the recovery small.
 #pragma once
 
 #include <mutex>
@@ -19,7 +19,7 @@ namespace ernstfall {
 // after its timeout, and a slot is fired a little late: a few more than `at_most` for that.
 std::size_t most_in_flight(Nanos timeout, double rate_hz, std::size_t at_most);
 
-// Of one probe or load that asks every `period`. Thread-safe.
+// For one probe or load that sends a request every `period`. Thread-safe.
 class Restraint {
  public:
   Restraint(Nanos period, Nanos timeout) : period_(period), timeout_(timeout) {}

@@ -10,8 +10,8 @@
 
 namespace ernstfall {
 
-// Both ask until the service says yes, see ask_until_good(); Errc::usage when the secret cannot be
-// read. That the folder is there already, or is gone already, is fine.
+// Both retry until they succeed, see ask_until_good(); Errc::usage if the secret cannot be read.
+// Both are idempotent.
 Status make_service_folder(HttpEngine& http, const ServiceConfig& service,
                            const std::string& run_id, const Patience& patience,
                            const std::stop_token& stop, const Say& say = {});

@@ -1,7 +1,7 @@
-// service_trash: what a service keeps of files that were deleted, and how ours leave it for good.
+// service_trash: permanently removes a run's deleted files from the service's trash.
 //
-// OpenCloud, ownCloud and Nextcloud move what is deleted into a trash, on the same volume, which
-// without a limit of its own grows with every run. A service without one has nothing to do here.
+// OpenCloud, ownCloud and Nextcloud keep deleted files in a trash on the same volume, which would
+// grow with every run. Services without a trash are left alone.
 #pragma once
 
 #include <string>
@@ -14,8 +14,8 @@
 
 namespace ernstfall {
 
-// Where the trash of ServiceConfig::files_path may be, as paths below the URL of the service. Empty
-// where no service is known that has such a path.
+// Possible trash locations for ServiceConfig::files_path, relative to the service URL. Empty if the
+// path matches no known service.
 std::vector<std::string> trash_paths(const ServiceConfig& service);
 
 // Which items of a trash were called `name` in the place that they come from: the last parts of their

@@ -46,8 +46,8 @@ struct PowerConfig {
   int cipher_suite = -1;  // ipmi; -1: ipmitool asks the controller which it knows
   std::string user;       // amt, redfish, ipmi
   SecretRef secret;       // "password" (amt, redfish, ipmi) or "refresh_token" (netcup)
-  // Of https: which CA is trusted instead of the system's, or which certificate alone, whatever
-  // name and issuer it has. Both empty: the system's CAs.
+  // For https: a CA to trust instead of the system's, or a single pinned certificate, whatever its
+  // name and issuer. Both empty: the system's CAs.
   std::string ca_file;
   std::string pinned_certificate_file;
   std::string place = {};  // "file:line:col"; empty when it comes from no file
@@ -149,8 +149,8 @@ struct AcceptedOutcome {
   std::string place = {};  // "file:line:col"; empty when it comes from no file
 };
 
-// Who is told how a night went. A field is the key of the same name in the cluster file; which ones
-// there are follows from the kind. Never a part of a run folder.
+// A recipient of night results. Fields match the cluster file's keys; the kind determines which
+// apply. Never stored in a run folder.
 struct NotifyConfig {
   enum class Kind {
     url,
@@ -187,7 +187,7 @@ struct NotifyConfig {
 std::string_view notify_kind_name(NotifyConfig::Kind kind);
 std::string_view notify_event_name(NotifyConfig::Event event);
 
-// Of a lab: the cluster that it is a copy of, and what it has not. Reports say it first.
+// For a lab: the cluster that it copies, and what it lacks. Shown at the top of reports.
 struct TwinOf {
   std::string name;                             // "home"
   std::map<std::string, std::string> versions;  // there: "drbd@prod": "9.2.4"
@@ -227,7 +227,7 @@ struct Cluster {
   const AcceptedOutcome* find_accepted(std::string_view scenario) const;
   bool runs_drbd(std::string_view node) const;
   bool serves_from_pods() const { return service && service->pods; }
-  // As the file says, else those of its Prometheus.
+  // From the cluster file; defaults to the alerts of its Prometheus.
   std::optional<AlarmConfig> where_alarms_arrive() const;
   bool may_be_destroyed() const { return disposable || destruction_confirmed; }
   int max_nodes() const {

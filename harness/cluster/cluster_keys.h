@@ -1,5 +1,5 @@
-// cluster_keys: what stands in more than one place of our files: addresses, URLs, secrets, what holds
-// for now; and the keys of a node's power control, of what is accepted, of who is told, and of a runbook.
+// cluster_keys: keys shared by several file formats (addresses, URLs, secrets, expiry dates), and
+// the keys for power controls, accepted outcomes, notifications and runbooks.
 #pragma once
 
 #include "harness/cluster/cluster.h"

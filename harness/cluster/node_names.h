@@ -12,7 +12,7 @@ namespace ernstfall {
 // Empty: none, or it could be several.
 std::string own_name(const std::vector<std::string>& names, std::string_view called);
 
-// Of the members of a DRBD resource the one at the other end of a connection of `node`. DRBD 8.4 names none of them.
+// The DRBD member at the other end of a connection from `node`. DRBD 8.4 does not name its peer.
 std::string drbd_peer(const std::vector<std::string>& members, std::string_view node,
                       std::string_view conn_name);
 

@@ -1,12 +1,12 @@
-// pods_runbook: what a person does where the service is a pod of Kubernetes' that follows its volume.
+// pods_runbook: operator steps for a service in a Kubernetes pod that follows its volume.
 #pragma once
 
 #include "harness/cluster/cluster.h"
 
 namespace ernstfall {
 
-// Nobody stops or starts a pod by hand: its controllers are told how many there shall be. `control` is a node with a key for
-// the API. Without pods, that they have ended is waited for: until then they hold the volume.
+// Stops or starts pods by scaling their controllers. `control` is a node with API credentials.
+// Scaling to zero waits for the pods to exit, because they hold the volume until then.
 std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string& control,
                                      int replicas);
 

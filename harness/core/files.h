@@ -18,15 +18,15 @@ Result<std::string> read_file(const std::filesystem::path& path,
 Status write_file_atomic(const std::filesystem::path& path, std::string_view content,
                          unsigned mode = 0644);
 Status make_directories(const std::filesystem::path& path);
-// Creates root/STEM, or root/STEM-2 ... when that is there already. The path is absolute.
+// Creates root/STEM, or root/STEM-2 and so on if it exists. The path is absolute.
 Result<std::filesystem::path> make_unique_folder(const std::filesystem::path& root,
                                                  const std::string& stem);
-// Makes the link `latest` beside a folder point to it.
+// Points the `latest` link in the parent folder at this folder.
 Status point_latest(const std::filesystem::path& folder);
 // The file that this process was started from, for others to start; empty when the system does not say.
 // After an upgrade a newer program lies there.
 std::filesystem::path own_program();
-// What this process runs, for children of ours: also after an upgrade, or when the file is gone.
+// This process's executable, for starting children. Works even if the file was replaced or deleted.
 std::filesystem::path own_image();
 Status fsync_directory(const std::filesystem::path& path);
 

@@ -9,15 +9,15 @@
 
 namespace ernstfall {
 
-// Files of ours that are needed at run time: $ERNSTFALL_DATA, else those installed with this
-// program (../share/ernstfall), else the source tree. Its `docs` is the documentation.
+// The folder of run-time files: $ERNSTFALL_DATA, else ../share/ernstfall relative to the program,
+// else the source tree. Its `docs` is the documentation.
 std::filesystem::path data_folder();
 std::string_view source_folder();  // where it was built
 
 // The program `name`, where a shell finds it or where only root's shell looks; empty: nowhere.
 std::filesystem::path find_program_file(std::string_view name);
 
-// As main() got it, and the names of all commands; once, before anything is printed.
+// Call once before printing anything, with argv[0] and the names of all commands.
 void remember_how_called(std::string_view argv0, std::vector<std::string> commands);
 
 // Texts say "ernstfall heal runs/latest" and "docs/reference/cluster-file.md". What is printed says them as they work for

@@ -25,7 +25,7 @@ enum class Errc {
   refused,      // a guard or precondition says no
   busy,         // another run is in progress on the cluster
   unsupported,  // this node, version or backend cannot do it
-  internal,     // a bug of ours, or a third-party exception
+  internal,     // a bug in Ernstfall, or a third-party exception
 };
 
 struct Text;

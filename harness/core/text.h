@@ -21,7 +21,7 @@ std::string shell_quote_word(std::string_view word);
 std::optional<std::string> nearest_name(std::string_view name,
                                         std::span<const std::string> candidates);
 
-// Of a whole URL: "https://cloud.example.org:8443/" is "cloud.example.org".
+// "https://cloud.example.org:8443/" gives "cloud.example.org".
 std::string host_of_url(const std::string& url);
 bool is_ip_address(const std::string& text);  // IPv4 or IPv6, without prefix or zone
 

@@ -65,7 +65,7 @@ struct DrbdNodeState {
   bool fully_redundant() const;
   bool resyncing() const;
   bool diskless_on_purpose() const;  // the node has no copy, and is not meant to have one
-  // "Secondary UpToDate, peer: Connecting/Unknown DUnknown": for people.
+  // For display: "Secondary UpToDate, peer: Connecting/Unknown DUnknown".
   std::string summary() const;
   // Roles, disks, connections, replication; without counters. Two equal keys = the same state.
   std::string comparison_key() const;

@@ -23,7 +23,7 @@ struct DrbdOption {
 struct DrbdOptions {
   std::vector<DrbdOption> all;
 
-  // Of every connection and volume, each value once.
+  // The distinct values across all connections and volumes.
   std::vector<std::string> values(std::string_view key) const;
   bool has(std::string_view key, std::string_view value) const;
 };

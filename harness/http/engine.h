@@ -1,4 +1,4 @@
-// engine: many HTTP requests in flight on one thread of its own (libcurl's multi interface).
+// engine: runs many concurrent HTTP requests on one dedicated thread (libcurl's multi interface).
 //
 // With exchange.h the only user of libcurl. Redirects are never followed and nothing is ever
 // repeated: a probe must see what a user would see at the first try.
@@ -39,7 +39,7 @@ struct HttpRequest {
   bool want_certificate = false;           // when it ends
 };
 
-// From an ingress: nobody behind it answered in time.
+// From an ingress: no backend answered in time.
 constexpr int kGatewayTimeout = 504;
 
 struct HttpResponse {

@@ -25,12 +25,13 @@ struct DraftChoice {
 
 // Errc::usage when two nodes give themselves the same name.
 Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice);
-// The resource, its nodes and their roles; what is left out is said. Of each of `nodes` the cluster has one, in their order.
+// Drafts the resource, its nodes and their roles, and notes what it leaves out. The cluster's nodes
+// must match `nodes` in order.
 void draft_drbd(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // What a person would do when the Primary is gone, and to go back, from what the nodes have. Nothing
 // without a Primary and a standby.
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft);
-// As a person would write it; load_cluster() reads it.
+// Readable YAML for load_cluster().
 std::string draft_text(const Draft& draft, const std::string& today);
 
 }  // namespace ernstfall

@@ -7,7 +7,7 @@
 
 namespace ernstfall {
 
-// Of each node, in their order.
+// One list per node, in the same order.
 std::vector<std::vector<std::string>> own_addresses(const std::vector<SurveyedNode>& nodes);
 
 }  // namespace ernstfall

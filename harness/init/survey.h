@@ -52,7 +52,7 @@ struct SurveyedNode {
   std::vector<std::string> unknown;            // "listeners: ss ended with 1"
 
   const Listener* listener(
-      std::initializer_list<int> ports) const;  // nullptr: nobody listens there
+      std::initializer_list<int> ports) const;  // nullptr: no process listens there
 };
 
 SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers);

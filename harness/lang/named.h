@@ -1,5 +1,4 @@
-// named: the values of an enum, each with its name for machines, which never changes, and with its
-// words for people.
+// named: an enum's values, each with a stable machine-readable name and a display text.
 #pragma once
 
 #include <algorithm>

@@ -24,7 +24,7 @@ struct Text;
 struct DurationValue {
   double ms = 0;
 };
-// A time without service: bounds as of RtoResult.
+// An outage, with the same bounds as RtoResult.
 struct OutageValue {
   std::optional<double> lower_ms;
   std::optional<double> upper_ms;
@@ -75,7 +75,7 @@ struct Text {
   // Right behind it, without anything between the two.
   Text& operator+=(const Text& more);
 
-  // As it reads in English. Friends, so that no two strings are ever compared as Texts.
+  // Compares the English wording. Hidden friends, so that two strings are never compared as Texts.
   template <std::convertible_to<std::string_view> Words>
   friend bool operator==(const Text& text, const Words& english) {
     return text.english() == std::string_view(english);

@@ -1,6 +1,6 @@
-// drbd_advice: what an owner pastes to change DRBD, by who looks after the resource. LINSTOR writes its files anew, so options
-// are told to LINSTOR; Pacemaker and drbd-reactor promote by themselves, so they are asked why they do not.
-// See also set_drbd_option() in rule.h.
+// drbd_advice: commands that fix DRBD, depending on what manages the resource. LINSTOR regenerates
+// its files, so options go through LINSTOR; Pacemaker and drbd-reactor promote automatically, so
+// the commands show why they did not. See also set_drbd_option() in rule.h.
 #pragma once
 
 #include <string>

@@ -20,7 +20,7 @@
 
 namespace ernstfall {
 
-// How far a node's clock is ahead of ours: the command took a while, so this is known within bounds.
+// How far a node's clock is ahead of the local one. An interval, because the command takes time.
 struct NodeClockFacts {
   double lower_s = 0;
   double upper_s = 0;
@@ -35,7 +35,7 @@ struct MountFacts {
   bool has(std::string_view option) const;
 };
 
-// Of a file system that can be written: df's columns, in KiB or in inodes.
+// df's columns for a writable file system, in KiB or inodes.
 struct SpaceFacts {
   std::string place;
   std::uint64_t free = 0;
@@ -63,13 +63,13 @@ struct HostFacts {
   Result<std::vector<SpaceFacts>> space;
   Result<std::vector<SpaceFacts>> inodes;
   Result<std::vector<std::string>> fstab;
-  // Of the source of a mount or a line of fstab, whether DRBD lies below it; what the node cannot tell is missing.
+  // Whether each mount or fstab source is backed by DRBD; omitted if the node cannot tell.
   Result<std::map<std::string, bool>> on_drbd;
   // Files where something belongs that is not mounted, and of which the node cannot tell whether it lies on DRBD.
   Result<std::vector<std::string>> perhaps_astray;
   Result<std::vector<std::string>> failed_units;
   Result<std::vector<std::string>> ext4_errors;    // "sda1 3"
-  Result<std::vector<std::string>> ours;           // what a run of ours has there, or left
+  Result<std::vector<std::string>> ours;           // traces of a current or past Ernstfall run
   Result<std::string> panic;                       // seconds until a kernel that panicked restarts
   Result<std::vector<std::string>> memory_errors;  // "FILE COUNT" of each controller
   Result<std::vector<std::string>> watchdogs;      // "active", "inactive"
@@ -121,7 +121,7 @@ struct LintFacts {
 
   // Where a node has mounted what lies on DRBD.
   std::set<std::string> replicated_places() const;
-  // Whose word on the cluster counts: the first API that is ready, else the first; nullptr: nobody was asked.
+  // The API to trust: the first that is ready, else the first; nullptr if none was queried.
   const K8sFacts* k8s_that_answers() const;
 };
 

@@ -14,8 +14,8 @@ namespace ernstfall {
 // A node without one cannot be asked.
 using RemoteOf = std::function<Remote*(const std::string& node)>;
 
-// Each family of facts by a program of its own, so that a slow one does not hide the others. What is
-// not there by the deadline is unknown.
+// Runs a separate program per family of facts, so that a slow one does not block the others.
+// Anything missing at the deadline is unknown.
 LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline deadline,
                        const std::stop_token& stop);
 

@@ -1,4 +1,4 @@
-// k8s_facts: what `check` knows of Kubernetes. Names of nodes are those of the cluster file.
+// k8s_facts: what `check` knows about Kubernetes. Nodes are named as in the cluster file.
 #pragma once
 
 #include <optional>

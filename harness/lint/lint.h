@@ -19,7 +19,7 @@ struct MeasuredCost {
 struct LintOutcome {
   enum class State { found, unknown, ignored, passed, skipped };
   const LintRule* rule = nullptr;
-  // Of several nodes the worst counts. skipped: there is nothing here that it could be about.
+  // The worst state across nodes. skipped: the rule does not apply here.
   State state = State::skipped;
   std::vector<LintPlace> found;
   std::vector<LintPlace> unknown;  // `what` is why

@@ -32,8 +32,7 @@ namespace ernstfall {
 // notice: good to know, and no reason to be woken up.
 enum class LintSeverity { error, warning, notice };
 
-// What a run shows of it that has met the fault which makes it matter: `check` then says what was
-// measured, beside what may happen.
+// The damage that a run can measure for this finding. `check` shows it next to the general risk.
 enum class LintCost {
   none,
   copies_diverge,    // two nodes wrote apart
@@ -98,7 +97,7 @@ struct LintRule {
                              void (*)(const LintFacts&, Look&)>;
   std::string_view id;  // "FAMILY.NAME"
   LintSeverity severity;
-  bool blocks_upgrade = false;  // until it is gone, nobody should touch the cluster
+  bool blocks_upgrade = false;  // must be fixed before changing the cluster
   Msg title;
   Msg why;
   std::string_view source;
@@ -121,12 +120,11 @@ std::span<const LintRule> k8s_pod_rules();
 std::span<const LintRule> k8s_service_rules();
 std::span<const LintRule> service_rules();
 
-// What an owner pastes to change an option of DRBD: the file opened, then applied; `option` as it stands
-// in the file.
+// Commands that edit and apply a DRBD option; `option` is spelled as in the file.
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option);
-// Whoever makes the pod, as kubectl takes it: "-n default deployment/cloud".
+// The pod's controller, as kubectl arguments: "-n default deployment/cloud".
 std::string controller_in_namespace(const K8sPod& pod);
-// Of the ranges that the internet does not carry.
+// Whether the address is in a range that is not routed on the internet.
 bool is_private_address(const std::string& address);
 
 }  // namespace ernstfall

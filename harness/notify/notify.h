@@ -1,4 +1,4 @@
-// notify: tells somebody how a night went, as `notify` in the cluster file says.
+// notify: sends a night's result to the recipients under `notify` in the cluster file.
 //
 //   Notice + NotifyConfig -> call_for() -> one HTTP request, or one command with the text on stdin
 //
@@ -53,7 +53,7 @@ Result<NotifyCall> call_for(const NotifyConfig& notify, const Notice& notice,
 
 // How long to wait before another try; as many tries as there are pauses, and one.
 using NotifyPauses = std::vector<Nanos>;
-const NotifyPauses& usual_pauses();  // a minute altogether: who is told may just be coming back
+const NotifyPauses& usual_pauses();  // a minute in total: the recipient may be restarting
 
 // Until it was taken, refused for good (Errc::auth, protocol, usage) or tried often enough. No error
 // holds a secret or a URL, which may be one.

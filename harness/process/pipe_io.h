@@ -25,7 +25,7 @@ class CappedText {
 
 enum class PipeState { open, closed };
 
-// Reads what is there now, at most `max_bytes`; resets `fd` and says closed at its end.
+// Reads the available data, at most `max_bytes`. At end of file, resets `fd` and returns closed.
 PipeState read_available(Fd& fd, CappedText& into, std::size_t max_bytes = 1U << 20U);
 
 // Writes what fits now and removes it from `rest`. A reader that is gone is `closed`, not SIGPIPE.

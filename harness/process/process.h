@@ -21,7 +21,7 @@
 
 namespace ernstfall {
 
-// Of a program that goes on, here or on a node: a longer line is an error.
+// For streamed output, local or remote: a longer line is an error.
 constexpr std::size_t kMaxLineBytes = 1U << 20U;
 
 struct ProcessSpec {
@@ -89,8 +89,8 @@ class LocalProcess {
 // attached children, of which none may run any more. Errc::internal when other threads remain.
 Status return_to_one_thread();
 
-// Starts a program in a session of its own that outlives us, and is as nice as we are: stdin from
-// /dev/null, stdout and stderr appended to `log_path`. Returns its pid.
+// Starts a program in a new session that outlives this process and inherits its nice value: stdin
+// from /dev/null, stdout and stderr appended to `log_path`. Returns its pid.
 Result<int> spawn_detached(const ProcessSpec& spec, const std::string& log_path);
 
 // True while `pid` is alive and was started at `start_ticks` (field 22 of /proc/PID/stat): a number

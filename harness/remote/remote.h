@@ -24,12 +24,12 @@ namespace ernstfall {
 
 enum class Transport { libssh2, openssh, local, automatic };
 
-// How to reach one node, as somebody said it; ssh_settings.h fills in the rest. Nothing secret in
-// it: only paths of files.
+// How to reach one node, as configured; ssh_settings.h fills in the rest. Holds only file paths, no
+// secrets.
 //
-// What is left open is as `ssh HOST` would have it. One with a key of its own says all, unless it
-// names a ssh_config or wants openssh: then an open port is 22, an open user root, and nothing of
-// the user's ssh_config holds.
+// Unset fields default to what `ssh HOST` would use. If a key is given, and neither an ssh_config
+// nor openssh is requested, the user's ssh_config is ignored: the port defaults to 22 and the user
+// to root.
 struct SshAccess {
   Transport transport = Transport::automatic;
   std::string host;              // address, or an alias of ssh_config
@@ -62,9 +62,9 @@ struct ExecResult {
   std::string summary() const;  // "exit 1: last line of stderr"
 };
 
-// A command that goes on and prints lines; its stderr is kept for summary(), the first 64 KiB. At
-// most `kMaxBufferedLines` are held: then we stop reading and SSH's window makes the node wait
-// (back-pressure), nothing is dropped.
+// A long-running command that prints lines. The first 64 KiB of stderr are kept for summary(). Once
+// `kMaxBufferedLines` are buffered, reading pauses and SSH's window applies back-pressure, so
+// nothing is dropped.
 class LineStream {
  public:
   static constexpr std::size_t kMaxBufferedLines = 4096;
@@ -95,8 +95,8 @@ class Remote {
   virtual ~Remote() = default;
   // Errc::unreachable | auth | host_key | unsupported (no common algorithm) | timeout | cancelled |
   // protocol. After a timeout or a lost connection the command may or may not have run, and may
-  // still run: the caller must look. Nothing is sent any more once `stop` was requested. The result
-  // comes when the command itself has ended, also when something it started keeps its output open.
+  // still be running: the caller must check. Nothing is sent after `stop` is requested. Returns
+  // when the command itself exits, even if a child keeps its output open.
   virtual Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                                   const std::stop_token& stop) = 0;
   // Returns when the command has started.
@@ -109,8 +109,8 @@ class Remote {
   virtual Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) = 0;
 };
 
-// What was left open can be filled in, and key and known-hosts files are there and readable. Looks
-// at this machine only.
+// Checks locally that unset fields can be resolved and that the key and known-hosts files are
+// readable.
 Status check_ssh_access(const std::string& node_name, const SshAccess& access);
 // Where SSH goes to: "192.0.2.11:22", and by way of which jump host.
 std::string ssh_place(const SshAccess& access);
@@ -121,8 +121,8 @@ Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const 
 // Exec, with an exit other than 0 turned into an Error; returns stdout.
 Result<std::string> exec_ok(Remote& remote, const Argv& argv, Deadline deadline,
                             const std::stop_token& stop);
-// Runs a script of ours by the node's sh; its text travels on stdin and `args` are its "$1"... .
-// Any exit code is a result.
+// Runs a script with the node's sh, passing its text on stdin and `args` as "$1"... . Any exit code
+// is a result.
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,
                                Deadline deadline, const std::stop_token& stop);
 

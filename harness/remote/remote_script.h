@@ -18,8 +18,8 @@ namespace ernstfall {
 std::string random_mark();
 // A line for a login shell, which may be bash, dash, fish, tcsh ...: runs `command` and then marks its end.
 std::string exec_line(const Argv& argv, const std::string& mark);
-// The same for a command that goes on. Its input must stay open: the command is ended on the node,
-// with all that it has started, as soon as that closes, for whatever reason.
+// The same for a long-running command. Its input must stay open: once that closes for any reason,
+// the node kills the command and its children.
 std::string stream_line(const RemoteCommand& command, const std::string& mark);
 // Without a login shell in between.
 Argv stream_argv(const RemoteCommand& command, const std::string& mark);

@@ -32,7 +32,7 @@ struct Ssh2Job {
   // The owner looks at it before it sends the command: the asking thread may wake up too late.
   const std::stop_token stop;
 
-  // Set by the asking thread when nobody waits any more.
+  // Set by the calling thread when it stops waiting.
   std::atomic<bool> abandoned = false;
 
   // What the owner hands back; all below is guarded.

@@ -2,9 +2,9 @@
 //
 //   start() -> advance() ... true -> open channels with raw(), pump() after each round
 //
-// Outgoing bytes go into a buffer of ours and from there to the socket. So no libssh2 call ever
-// ends half-way in a send: in libssh2 such a call must be repeated before any other, which several
-// channels side by side cannot promise.
+// Outgoing bytes are buffered before they reach the socket, so no libssh2 call ever returns in the
+// middle of a send. libssh2 requires such a call to be repeated before any other, which concurrent
+// channels cannot guarantee.
 #pragma once
 
 #include <libssh2.h>

@@ -15,7 +15,7 @@ struct SshKeyInfo {
 
 SshKeyInfo classify_private_key(std::string_view file_content);
 
-// Of a public key as SSH sends it: "ssh-ed25519"; empty: it is none.
+// The type of a public key in SSH wire format: "ssh-ed25519"; empty if it is not a key.
 std::string_view public_key_type(std::string_view key);
 // Empty when it is no base64; white space in it is passed over.
 std::string decode_base64(std::string_view text);

@@ -19,8 +19,8 @@ struct SshSettings {
   Transport by = {};              // automatic: libssh2 first, and what it refuses OpenSSH decides
   Argv client = {};               // for ssh: options and host, as a person would type them
   std::string only_openssh = {};  // what libssh2 cannot do here: "proxyjump"; empty: it can
-  std::vector<std::string> identities = {};  // for libssh2: private keys, in the order of ssh
-  std::string unusable_key = {};  // why ssh passes over a key that is there; empty: it does not
+  std::vector<std::string> identities = {};   // for libssh2: private keys, in the order of ssh
+  std::string unusable_key = {};              // why ssh skips an existing key; empty if it does not
   std::vector<std::string> known_hosts = {};  // the user's files, then the system's
   SshAlgorithms allowed = {};                 // by ssh_config; an empty list: all
   std::string jump = {};                      // host or program on the way; empty: there is none
@@ -30,8 +30,8 @@ struct SshSettings {
 
 Result<SshSettings> ssh_settings(const SshAccess& access);
 
-// The same node, said in full: what a cluster file needs to know that is read by somebody else, or
-// without ssh_config. Nullopt when only ssh_config can say it.
+// The same access with every field spelled out, for a cluster file used by another user or without
+// ssh_config. Nullopt if it can only be expressed in ssh_config.
 std::optional<SshAccess> said_in_full(const SshAccess& access);
 
 // Whether this process' libssh2 signs with an RSA key as servers of today want it.

@@ -13,7 +13,7 @@ namespace ernstfall {
 // From now on, for every Remote that make_remote() makes. Errc::io.
 Status trace_commands(const std::filesystem::path& file);
 
-// `remote`, traced if somebody asked for it.
+// `remote`, traced if tracing is on.
 std::unique_ptr<Remote> with_trace(const std::string& node_name, std::unique_ptr<Remote> remote);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// shortest_run: how long a run of a scenario takes at least, which is told before it begins.
+// shortest_run: the minimum duration of a scenario's run, shown before it starts.
 #pragma once
 
 #include "harness/core/clock.h"

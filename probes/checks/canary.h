@@ -1,9 +1,9 @@
 // canary: what became of the blocks that a block canary was told are on the disk.
 //
-// A block is acknowledged when its acknowledgement reached us. It is lost when a look at the volume
-// that began later does not show it as it was written. Lost out of order is what protocol C
-// excludes even for a crash: it is gone, and a block that was issued after its acknowledgement is
-// there, wholly or in part. Both are read from one look at one node.
+// A block is acknowledged once the harness has received its acknowledgement. It is lost if a later
+// read of the volume does not return it as written. It is lost out of order if a block issued after
+// its acknowledgement survived, wholly or in part, which protocol C rules out even after a crash.
+// Both are judged from a single read of one node.
 #pragma once
 
 #include <cstdint>
@@ -32,7 +32,7 @@ struct LostCanaryBlock {
 
 struct OrderViolation {
   LostCanaryBlock lost;
-  std::uint64_t present = 0;   // the next one after it that is there
+  std::uint64_t present = 0;   // the next block that survived
   bool other_stretch = false;  // it was written by another writer, after a new begin
 };
 

@@ -64,14 +64,14 @@ struct ClockCourse {
 
 class ClockModel {
  public:
-  // In order of `answered`. `node_ns` counts from the axis' base (wall time at the base taken off);
-  // `asked`: nullopt when nobody asked (a line of a stream): then only the lower bound is known.
+  // Call in order of `answered`. `node_ns` is the node's wall time minus the wall time at the axis
+  // base. `asked` is nullopt for a streamed line, which gives only a lower bound.
   void add(std::optional<TimeNs> asked, TimeNs answered, std::int64_t node_ns,
            std::int64_t resolution_ns = 0);
   // The same as bounds of the offset, for what was measured elsewhere.
   void add_bounds(TimeNs at, ClockBounds offset);
 
-  // Node's clock minus our axis; nullopt: nobody ever asked.
+  // The node's clock minus the run's axis; nullopt if it was never polled.
   std::optional<ClockBounds> offset_at(TimeNs at) const;
   // When the node's clock said `node_ns`. Bounds narrow it, and tell apart what a clock that was
   // set back said twice. nullopt: never between them, or nothing is known.

@@ -1,8 +1,8 @@
 // latency: how long the service's users waited for an answer, before, during and after the fault.
 //
-// Of good answers only, each from the time at which it was to be asked. An outage is no latency:
-// who is cut off gets no good answer, and the rto says for how long. A page and a write are not
-// mixed: each probe has numbers of its own.
+// Only good answers count, each measured from its scheduled time. An outage produces no good
+// answers and is measured by the rto instead. Each probe has separate figures, so pages and writes
+// are not mixed.
 #pragma once
 
 #include <optional>
@@ -26,7 +26,7 @@ struct SlowestAnswer {
   double ms = 0;
 };
 
-// Of one probe in one part of a run.
+// For one probe in one part of a run.
 struct Latency {
   // As measured, and without the time in which this machine itself was provably late.
   struct Value {
@@ -51,7 +51,7 @@ struct ProbeLatency {
   Latency limited;  // from the first fault on, undo included: by expect.latency_max
 };
 
-// Of every service probe. The one whose outages are believed first is the first.
+// One entry per service probe, starting with the one preferred for measuring outages.
 std::vector<ProbeLatency> measure_latency(const History& history, const Scenario& scenario,
                                           const RunFacts& facts);
 

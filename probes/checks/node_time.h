@@ -40,7 +40,7 @@ struct NodeClockSummary {
   std::size_t round_trips = 0;
   std::size_t one_way = 0;
   std::size_t silent = 0;             // the clock watch asked and got no answer
-  std::optional<ClockBounds> offset;  // where it is known best: node's clock minus ours
+  std::optional<ClockBounds> offset;  // best estimate of node clock minus local clock
   TimeNs offset_at = 0;
   std::int64_t uncertainty_max_ns = 0;  // over the readings' time
   std::optional<ClockModel::Drift> drift;
@@ -56,7 +56,7 @@ class NodeTimes {
   // contradicts them.
   std::optional<Placement> place(std::string_view node, std::int64_t unix_ns, TimeNs not_before,
                                  TimeNs not_after) const;
-  // By its wall clock and by the clock that counts since its boot, which nobody sets.
+  // Uses both its wall clock and its time since boot, which cannot be set.
   std::optional<Placement> place(const JournalLine& line, TimeNs not_before) const;
   std::optional<ClockBounds> offset_at(std::string_view node, TimeNs at) const;
   // When the poll whose dump arrived with `event` was asked.
@@ -72,7 +72,7 @@ class NodeTimes {
   std::map<std::string, ClockModel, std::less<>> wall_;
   std::map<std::pair<std::string, std::string>, ClockModel> since_boot_;  // by node and boot id
   std::map<std::string, std::size_t> silent_;
-  // Of each source that polls: when a poll ended and when it was asked, in order.
+  // For each polling source: the end and start time of each poll, in order.
   std::map<SourceId, std::vector<std::pair<TimeNs, TimeNs>>> polls_;
 };
 

@@ -1,4 +1,4 @@
-// nodes_ready: whether every node of Kubernetes is Ready, and since when, as the API server told it.
+// nodes_ready: whether every Kubernetes node is Ready, and since when, according to the API server.
 // Pure.
 #pragma once
 

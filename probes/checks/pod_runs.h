@@ -1,6 +1,6 @@
-// pod_runs: when the pods of the service ran, and where, by the processes on the nodes and not by
-// what the API believed: cut off from the control plane, a node goes on with a pod that is running
-// elsewhere by then.
+// pod_runs: when and where the service's pods ran, according to the nodes' processes rather than
+// the API. A node cut off from the control plane keeps running a pod that has been replaced
+// elsewhere.
 #pragma once
 
 #include <string>

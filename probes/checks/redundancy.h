@@ -5,9 +5,8 @@
 
 namespace ernstfall {
 
-// From `from` to `until` every node with the resource was heard without a gap, and each of its
-// lines and polls says that all copies are UpToDate, connected and equal. False also when nobody
-// knows.
+// True if every node with the resource reported without a gap from `from` to `until`, always with
+// all copies UpToDate, connected and in sync. False if unknown.
 bool redundancy_was_kept(const DrbdTimeline& timeline, const Cluster& cluster, TimeNs from,
                          TimeNs until);
 

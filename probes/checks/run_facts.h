@@ -139,8 +139,8 @@ struct RunFacts {
   int metric_unknown = 0;
   std::string metric_unknown_why;
   TimeNs end = 0;  // time of the last thing recorded
-  // Until when the probes were to watch: the moment they were stopped on purpose, and `end` when
-  // nobody stopped them. What is not known of the time before is missing.
+  // When the probes were deliberately stopped, or `end` if they were not. Any gap before this time
+  // is missing data.
   TimeNs watched_until = 0;
   int unreadable_events = 0;
 
@@ -154,12 +154,12 @@ struct RunFacts {
   std::optional<TimeNs> undone_at() const;  // all of them; nullopt: not all
   std::optional<TimeNs> first_operator_step_at() const;
   std::optional<TimeNs> first_restore_at() const;
-  // When all had recovered, and what followed was ours: comparing the nodes, reading every recorded
-  // write back.
+  // When everything had recovered. After that the harness only compares nodes and reads writes
+  // back.
   std::optional<TimeNs> judged_until() const;
 };
 
-// Of every step with two targets or more, in order.
+// One entry per step with at least two targets, in order.
 std::vector<StartSkew> start_skews(const RunFacts& facts);
 
 RunFacts read_facts(const History& history);

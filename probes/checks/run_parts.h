@@ -21,8 +21,8 @@ struct RunPart {
 // connections, a cluster still settling) is not in it, nor is the time after it, in which nodes are
 // busy with the making of the fault.
 RunPart baseline_part(const RunFacts& facts, Nanos baseline, TimeNs period_ns);
-// Of every fault that held: from when it was seen to take effect until its undo began. On a busy node
-// an undo takes longer than the fault was held, and most of that time nothing is left of it.
+// For each confirmed fault: from its confirmation to the start of its undo. On a busy node the undo
+// can outlast the hold, with the fault already gone for most of that time.
 std::vector<RunPart> fault_parts(const RunFacts& facts);
 // Until when the service answered its users: then come the owner's way back, or our looks at every
 // node, which keep them busy.

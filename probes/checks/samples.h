@@ -17,7 +17,7 @@ struct Slot {
   const Sample* sample = nullptr;
   Outcome outcome = Outcome::missed;
 };
-// Of one source, by time.
+// The slots of one source, sorted by time.
 std::vector<Slot> slots_in_order(std::vector<const Sample*> samples);
 
 // Its end is missing: what it says last is not how the run ended.

@@ -13,13 +13,13 @@
 
 namespace ernstfall {
 
-// Nobody of ours asked for it, and DRBD called it no split brain.
+// A disconnect that the run did not request and that DRBD did not report as a split brain.
 struct LeftAlone {
   std::string node;
   std::string peer;
   TimeNs since = 0;
   TimeNs until = 0;
-  bool at_end = false;      // nobody connected the two again
+  bool at_end = false;      // the two never reconnected
   bool heard = false;       // the kernel of one of the two told how it came to that:
   std::string reason = {};  // "incompatible after-sb-0pri settings"; empty: it was told to
 
@@ -27,7 +27,8 @@ struct LeftAlone {
 };
 
 struct SplitBrainSigns {
-  // Calls of DRBD's helpers for it, and the kernel's own lines. Empty: proof only as far as somebody was heard.
+  // Calls to DRBD's split-brain helpers, and kernel messages. An empty list only covers the time in
+  // which nodes were reporting.
   std::vector<Evidence> signs;
   std::vector<LeftAlone> left_alone;
 
