@@ -109,7 +109,7 @@ TEST(Assemble, AVolumeThatDiedWithoutQuorumCouldHaveWaitedOrBeenReplaced) {
 TEST(Assemble, AnOperatorDoesNotReplaceANodeThatIsThere) {
   const RunReport report = assembled(without_quorum(true));
   EXPECT_EQ(report.rto.recovered_by, RecoveredBy::operator_steps);
-  EXPECT_THAT(report.why, Not(HasSubstr("was away")));
+  EXPECT_THAT(report.why, Not(HasSubstr("was down")));
   EXPECT_THAT(report.why, HasSubstr("during the fault"));
 }
 

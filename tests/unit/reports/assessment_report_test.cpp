@@ -103,13 +103,13 @@ TEST(AssessReport, APairThatWaitedForTheUndoIsNoFailure) {
   ASSERT_EQ(a.cluster_class, ClusterClass::ha);
   const std::string html = render(a, {Format::html});
   EXPECT_THAT(html,
-              AllOf(HasSubstr("two faults at once"), Not(HasSubstr("✕</b>&nbsp;served again"))));
+              AllOf(HasSubstr("two faults at once"), Not(HasSubstr("✕</b>&nbsp;down until"))));
   EXPECT_THAT(render(a, {Format::markdown, Language::german}),
               HasSubstr("zwei Störungen zugleich"));
 
   // The same of one fault is one.
   mocks::outage(mocks::run_of(runs, "data-power-prod"), RecoveredBy::undo, 80'000, 80'500);
-  EXPECT_THAT(render(assess(runs), {Format::html}), HasSubstr("✕</b>&nbsp;served again"));
+  EXPECT_THAT(render(assess(runs), {Format::html}), HasSubstr("✕</b>&nbsp;down until"));
 }
 
 // A quorum, and no way to fence: what is met has to be read, not counted.

@@ -46,9 +46,8 @@ TEST(Assess, HomelabIsBackupLikeRuleByRule) {
               Contains(AllOf(HasSubstr("prod loses power: recovered only after the fault was "
                                        "undone (it lasted 30.0 s); outage 1 min 44.0 s ± 0.1 s"),
                              HasSubstr("runs/20261123T0312-data-power-prod"))));
-  EXPECT_THAT(
-      evidence_of(a, AssessRule::target, RuleState::not_met),
-      ElementsAre(HasSubstr("prod loses power: cut off 1 min 44.0 s ± 0.1 s; allowed 1 min")));
+  EXPECT_THAT(evidence_of(a, AssessRule::target, RuleState::not_met),
+              ElementsAre(HasSubstr("prod loses power: outage 1 min 44.0 s ± 0.1 s; limit 1 min")));
   EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::not_met),
               Contains(HasSubstr("mirror: the cluster file names no power control for it")));
   EXPECT_THAT(evidence_of(a, AssessRule::fencing, RuleState::not_met),
@@ -108,7 +107,7 @@ TEST(Assess, AcknowledgedBlocksLostIsUnsafe) {
   EXPECT_EQ(a.cluster_class, ClusterClass::unsafe);
   EXPECT_EQ(exit_code_for(a), ExitCode::violated);
   EXPECT_THAT(evidence_of(a, AssessRule::block_loss, RuleState::not_met),
-              ElementsAre(HasSubstr("block-loss broken: 3 of 18220 blocks are missing")));
+              ElementsAre(HasSubstr("block-loss violated: 3 of 18220 blocks are missing")));
 }
 
 TEST(Assess, SaysWhyACheckCouldNotBeJudged) {
