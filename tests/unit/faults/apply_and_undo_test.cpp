@@ -62,13 +62,16 @@ undo() { rm -f "$keep/effect"; }
 
 TEST_F(ApplyAndUndo, WhatWaitsForItsMomentDoesNotBeginAfterTheUndo) {
   const FaultPlan fault = plan("0");
-  const auto moment = std::chrono::system_clock::now().time_since_epoch() + 3s;
+  // Its moment comes when the undo is over, however long that takes.
+  const std::filesystem::path gate = folder_.path() / "gate";
+  ScriptAction waiting = script(fault.apply);
+  waiting.script.insert(waiting.script.find("left=$((start_at"),
+                        "until [ -e " + gate.string() + " ]; do sleep 0.02; done; ");
   ProcessResult applied;
-  std::jthread apply([&] {
-    applied = run(script(fault.apply),
-                  {"at:" + std::to_string(std::chrono::duration_cast<Nanos>(moment).count())});
-  });
+  std::jthread apply(
+      [&] { applied = run(waiting, {"at:" + std::to_string(testing_support::wall_ns())}); });
   EXPECT_TRUE(run(script(fault.undo)).ok());
+  std::filesystem::create_directory(gate);
   apply.join();
   EXPECT_FALSE(applied.ok());
   EXPECT_THAT(applied.err, HasSubstr("its undo has begun already"));

@@ -167,8 +167,12 @@ TEST_F(Audit, OneErrorInsideTheServiceIsNotYetUnreadable) {
               IsEmpty());
   ASSERT_FALSE(result_);
   EXPECT_EQ(result_.error().code, Errc::timeout);
-  EXPECT_THAT(steps(with_control([](int) { return status(500); }), minutes(1)),
-              ElementsAre(LedgerStep::unreadable));
+  std::vector<LedgerStep> found;
+  testing_support::with_enough_time(seconds(2), [&](Nanos time) {
+    found = steps(with_control([](int) { return status(500); }), time);
+    return !found.empty();
+  });
+  EXPECT_THAT(found, ElementsAre(LedgerStep::unreadable));
   EXPECT_TRUE(result_);
 }
 

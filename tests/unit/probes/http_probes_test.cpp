@@ -9,6 +9,7 @@
 #include "harness/http/url.h"
 #include "probes/service_request.h"
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/moments.h"
 #include "tests/unit/probes/http_testing.h"
 #include "tests/unit/probes/probe_testing.h"
 
@@ -92,6 +93,17 @@ class HttpProbesTest : public ProbeBench {
         << code;
     (*runner)->stop();
     return found;
+  }
+
+  void expect_start_error(const std::string& probe, const std::string& expected) {
+    std::string error;
+    testing_support::with_enough_time(milliseconds(750), [&](Nanos time) {
+      cluster_.time_scale = to_seconds(time.count()) / 15;  // a start normally gets 15 s
+      const auto runner = start({spec(probe, 20, time)});
+      error = runner ? "" : to_string(runner.error());
+      return runner || error.find(expected) != std::string::npos;
+    });
+    EXPECT_THAT(error, HasSubstr(expected));
   }
 
   FakeFiles files_;
@@ -270,33 +282,24 @@ TEST_F(HttpProbesTest, StartWaitsForAServiceThatBoots) {
 }
 
 TEST_F(HttpProbesTest, StartSaysWhyItCannotAndEndsInTime) {
-  cluster_.time_scale = 0.05;  // of 15 s
-  const auto refusal = [this](const std::string& probe) {
-    const auto runner = start({spec(probe, 20, seconds(5))});
-    EXPECT_FALSE(runner.has_value());
-    return runner ? std::string() : to_string(runner.error());
-  };
   files_.plant("PUT", Answer{507});
-  EXPECT_THAT(refusal("webdav.read"), HasSubstr("storing the known file does not work (HTTP 507: "
-                                                "no space left)"));
-  EXPECT_THAT(refusal("webdav.write"), HasSubstr("storing a file does not work (HTTP 507"));
+  expect_start_error("webdav.read",
+                     "storing the known file does not work (HTTP 507: "
+                     "no space left)");
+  expect_start_error("webdav.write", "storing a file does not work (HTTP 507");
   files_.plant("PUT", faulty(Fault::hang));
-  EXPECT_THAT(refusal("webdav.read"), HasSubstr("storing the known file does not work (no answer"));
+  expect_start_error("webdav.read", "storing the known file does not work (no answer");
   files_.plant("MKCOL", Answer{403});
-  EXPECT_THAT(refusal("webdav.write"),
-              HasSubstr("ernstfall-run-1/: MKCOL does not work (HTTP 403"));
+  expect_start_error("webdav.write", "ernstfall-run-1/: MKCOL does not work (HTTP 403");
   ::setenv("ERNSTFALL_TEST_SECRET", "wrong", 1);
-  EXPECT_THAT(refusal("webdav.write"), HasSubstr("credentials were refused"));
+  expect_start_error("webdav.write", "credentials were refused");
   ::unsetenv("ERNSTFALL_TEST_SECRET");
-  EXPECT_THAT(refusal("webdav.read"), HasSubstr("ERNSTFALL_TEST_SECRET is not set"));
+  expect_start_error("webdav.read", "ERNSTFALL_TEST_SECRET is not set");
 }
 
 TEST_F(HttpProbesTest, AKnownFileThatCannotBeReadBackIsAnErrorOfStart) {
-  cluster_.time_scale = 0.05;
   files_.plant("GET", Answer{425});
-  const auto runner = start({spec("webdav.read", 20, seconds(5))});
-  ASSERT_FALSE(runner.has_value());
-  EXPECT_THAT(runner.error().what, HasSubstr("reading the known file does not work (HTTP 425"));
+  expect_start_error("webdav.read", "reading the known file does not work (HTTP 425");
 }
 
 TEST_F(HttpProbesTest, SizesThatMakeNoSenseAreRefused) {

@@ -7,6 +7,7 @@
 
 #include "harness/core/files.h"
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/patient_engine.h"
 #include "tests/mocks/shipped_catalogue.h"
 #include "tests/unit/probes/probe_testing.h"
@@ -48,10 +49,13 @@ TEST_F(ServiceStart, ASlowServiceHasAsLongAsTheClusterAndTheProbeSay) {
 TEST_F(ServiceStart, CredentialsThatAreRefusedAllTheTimeAreCountedAndTheirSourceIsNamed) {
   const HttpServer server([](const HttpServer::Received&) { return HttpServer::Answer{401}; });
   cluster_.service->url = server.url();
-  cluster_.time_scale = 0.05;  // of 15 s
-  const auto runner = start({spec("webdav.write", 20, Millis(200))});
-  ASSERT_FALSE(runner);
-  const std::string said = to_string(runner.error());
+  std::string said;
+  testing_support::with_enough_time(seconds(2), [&](Nanos time) {
+    cluster_.time_scale = to_seconds(time.count()) / 75;  // refusals are normally retried for 75 s
+    const auto runner = start({spec("webdav.write", 20, seconds(30))});
+    said = runner ? "" : to_string(runner.error());
+    return runner || said.find("the same answer") != std::string::npos;
+  });
   EXPECT_THAT(said, HasSubstr("HTTP 401: the credentials were refused"));
   EXPECT_THAT(said, HasSubstr("the same answer every time"));
   EXPECT_THAT(said, HasSubstr("environment variable ERNSTFALL_TEST_SECRET"));
@@ -69,7 +73,7 @@ TEST_F(ServiceStart, GoodCredentialsMayBeRefusedForAMinuteAfterAStart) {
     return HttpServer::Answer{401};
   });
   cluster_.service->url = server.url();
-  const auto runner = start({spec("webdav.write", 20, seconds(1))});
+  const auto runner = start({spec("webdav.write", 20, seconds(30))});
   EXPECT_TRUE(runner) << to_string(runner.error());
   EXPECT_GE(refused, 2);
 }

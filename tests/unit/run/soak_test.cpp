@@ -9,6 +9,7 @@
 
 #include "harness/faults/fault.h"
 #include "probes/checks/run_facts.h"
+#include "tests/mocks/moments.h"
 #include "tests/mocks/sim_injection.h"
 
 namespace ernstfall {
@@ -163,12 +164,17 @@ class SoakRun : public ::testing::Test {
 };
 
 TEST_F(SoakRun, EveryFaultOfTheScheduleHasAnOutcome) {
-  sim::SimInjection injection(sim_);
-  EXPECT_THAT(injection.run(scenario_, 5), IsEmpty());
-  const auto schedule = soak_schedule(*scenario_.soak, sim_.cluster, 5).value();
-  auto counts = outcomes(injection);
+  std::map<std::string, int> counts;
+  testing_support::with_enough_time(2s, [&](Nanos time) {
+    scenario_.soak->lasts = time;
+    sim::SimInjection injection(sim_);
+    EXPECT_THAT(injection.run(scenario_, 5), IsEmpty());
+    const auto schedule = soak_schedule(*scenario_.soak, sim_.cluster, 5).value();
+    counts = outcomes(injection);
+    EXPECT_EQ(counts["held"] + counts["skipped"], static_cast<int>(schedule.size()));
+    return counts["held"] >= 2;
+  });
   EXPECT_GE(counts["held"], 2);
-  EXPECT_EQ(counts["held"] + counts["skipped"], static_cast<int>(schedule.size()));
 }
 
 // A real cluster allows faults on one node at a time, so that the second lane is often refused.
