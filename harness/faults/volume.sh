@@ -11,7 +11,8 @@ refused_write() { # MOUNT SECONDS: why a block does not reach the volume; nothin
   (
     # The folder is the owner's: its time stays as it was.
     time=$(stat -c %y "$1")
-    { rm -f "$file"; dd if=/dev/zero bs=4096 count=1 conv=fsync; } >"$file"
+    # Earlier ones too: a cluster manager that unmounts the volume may have killed their writer.
+    { rm -f "$1"/.ernstfall-write-*; dd if=/dev/zero bs=4096 count=1 conv=fsync; } >"$file"
     ended=$?
     touch -d "$time" "$1" 2>/dev/null
     echo $ended >&3
