@@ -70,22 +70,34 @@ int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
   return reached;
 }
 
-void take_numbers(RehearsalResult& result, const json& steps, const FaultFacts& fault) {
+void take_numbers(RehearsalResult& result, const json& steps) {
   if (const auto ns = json_integer_at(steps, {"mount", "took_ns"})) result.mounted_ms = to_ms(*ns);
   if (const auto ns = json_integer_at(steps, {"service", "took_ns"}))
     result.service_up_ms = to_ms(*ns);
   result.resync_bytes = json_integer_at(steps, {"", "resync_bytes"});
-  if (json_at(steps, {"copy", "paused"}) == false)
-    result.pause_ms = 0;
-  else if (fault.effect_from && fault.undone_at)
-    result.pause_ms = to_ms(*fault.undone_at - *fault.effect_from);
+  if (json_at(steps, {"copy", "paused"}) == false) result.pause_ms = 0;
+}
+
+// As the Primary saw it: from losing the standby until both were in sync again.
+std::optional<double> pause_ms(const DrbdTimeline& drbd, const FaultFacts& fault) {
+  if (!fault.effect_from || !fault.undone_at) return std::nullopt;
+  for (const DrbdNodeTimeline& node : drbd.nodes) {
+    std::optional<TimeNs> since;
+    for (const DrbdObservation& seen : node.stream) {
+      if (seen.at < *fault.effect_from || seen.state.role != "Primary") continue;
+      const bool in_sync = seen.state.fully_redundant();
+      if (since && in_sync) return to_ms(seen.at - *since);
+      if (!since && !in_sync && seen.at < *fault.undone_at) since = seen.at;
+    }
+  }
+  return std::nullopt;
 }
 
 RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
   const json steps = recorded_steps(history, fault);
   RehearsalResult result;
   result.node = fault.node;
-  take_numbers(result, steps, fault);
+  take_numbers(result, steps);
   std::vector<Text> defects;
   Text open;
   for (const StepKind& kind : kSteps) {
@@ -117,7 +129,7 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
 }
 
 CheckResult judge(const CheckContext& context) {
-  const auto all = judge_rehearsals(context.history, read_facts(context.history));
+  const auto all = judge_rehearsals(context.history, read_facts(context.history), {});
   if (all.empty()) return {{}, Verdict::unknown, Msg::reh_none, {}};
   CheckResult result{{}, Verdict::pass, {}, {}};
   for (const RehearsalResult& one : all) {
@@ -132,11 +144,14 @@ CheckResult judge(const CheckContext& context) {
 }  // namespace
 }  // namespace rehearsal_check
 
-std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts) {
+std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts,
+                                              const DrbdTimeline& drbd) {
   std::vector<RehearsalResult> all;
-  for (const FaultFacts& fault : facts.faults)
-    if (fault.fault == kRehearsalFault && !fault.skipped)
-      all.push_back(rehearsal_check::judge_one(history, facts, fault));
+  for (const FaultFacts& fault : facts.faults) {
+    if (fault.fault != kRehearsalFault || fault.skipped) continue;
+    RehearsalResult& one = all.emplace_back(rehearsal_check::judge_one(history, facts, fault));
+    if (!one.pause_ms) one.pause_ms = rehearsal_check::pause_ms(drbd, fault);
+  }
   return all;
 }
 

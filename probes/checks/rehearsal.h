@@ -2,7 +2,7 @@
 #pragma once
 
 #include "probes/checks/check.h"
-#include "probes/checks/run_facts.h"
+#include "probes/checks/drbd_timeline.h"
 
 namespace ernstfall {
 
@@ -22,11 +22,12 @@ struct RehearsalResult {
   int evidence_level = 0;   // the highest of E1 to E4 that passed, below any that failed
   std::optional<double> mounted_ms;
   std::optional<double> service_up_ms;
-  std::optional<double> pause_ms;  // at most
+  std::optional<double> pause_ms;  // with the resync
   std::optional<std::int64_t> resync_bytes;
   std::optional<double> predicted_outage_ms;  // set by the report, which knows DRBD's settings
 };
 
-std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts);
+std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts,
+                                              const DrbdTimeline& drbd);
 
 }  // namespace ernstfall

@@ -62,6 +62,7 @@ eventually() { # SECONDS COMMAND...
   done
 }
 json_has() { # FILE EXPRESSION [WHAT]: what it has instead is shown, or only WHAT of it
+  [ -s "$1" ] || return 1 # jq 1.6 finds every expression true of an empty file
   jq -e "$2" "$1" >/dev/null || { jq "${3:-.}" "$1" >&3; return 1; }
 }
 not_seen() { on_node "$@"; [ $? -eq 1 ]; }

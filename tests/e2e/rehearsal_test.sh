@@ -59,7 +59,9 @@ disconnected() {
 dropped_writes() {
   begin_rehearsal 'compare: 0B'
   eventually 120 on_node prod 'ls /srv/cloud/files/*/ernstfall-*/ledger.webdav-10 && sync'
-  plant mirror 'modprobe dm-flakey; dmsetup table data | sed "s/linear\(.*\)/flakey\1 0 3600 1 drop_writes/" | dmsetup load data; dmsetup resume data'
+  plant mirror 'modprobe dm-flakey; dmsetup table data | tee /run/table | sed "s/linear\(.*\)/flakey\1 0 3600 1 drop_writes/" | dmsetup load data; dmsetup resume data'
+  reaches files:
+  plant mirror 'dmsetup load data </run/table; dmsetup resume data'
   wait "$harness"
   says 'its copy is not current.*acknowledged files are missing.*overwritten file is at version'
 }
@@ -112,11 +114,13 @@ kill_harness() {
 }
 recovers() {
   check "mirror replicates again by itself, and nothing is left" eventually 180 is_standby_again
-  check "heal agrees" "$program" heal "$(find "$runs" -maxdepth 1 -name '2*' | sort | tail -n 1)" >"$work/heal.log"
+  check "heal agrees" "$program" heal "$(find "$runs" -maxdepth 1 -name '2*' | sort | tail -n 1)" >"$work/heal.log" 2>&1
 }
 killed_at() { # PATTERN SECONDS
   begin_rehearsal
   reaches "$1"
+  # Nothing is touched before the timer is armed, and only `heal` removes a half-made one.
+  [ "$1" != inject ] || plant mirror 'until systemctl list-timers | grep ernstfall-; do :; done'
   sleep "$2"
   kill_harness
   recovers
@@ -161,9 +165,9 @@ mirror_restarts() {
 network_cut() {
   in_the_middle
   plant mirror 'link=$(ip -o route get 10.77.0.11 | cut -d " " -f 3)
-    systemd-run --collect sh -c "sleep 1; ip link set $link down; sleep 20; drbdadm cstate r0 >/run/alone; ip link set $link up"'
+    systemd-run --collect sh -c "sleep 1; ip link set $link down; sleep 20; dmsetup ls >/run/alone; ip link set $link up"'
   ends_without_a_verdict
-  check "mirror had ended the pause alone" on_node mirror 'grep -v StandAlone /run/alone'
+  check "mirror had removed the copy alone" on_node mirror 'grep data /run/alone && ! grep ernstfall /run/alone'
 }
 # Every byte, by other means than the rehearsal's own.
 same_data() {

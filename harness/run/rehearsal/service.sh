@@ -93,7 +93,7 @@ listeners() { # PORT, or 0 for those that other machines could reach; or else th
 }
 last_words() {
   { grep -iE 'error|fatal|fail|cannot|could not|no such' "$room/log" || tail -n 2 "$room/log"
-    journalctl -q -o cat -p warning -n 20 -u "$mark-service-*"; } | sed -e '/connect to .*bus/d' -e "s|$root||g" -e "s/$mark-service-//g" | one_line 2
+    journalctl -q -o cat -p warning -n 20 -u "$mark-service-*"; } | sed -e '/connect to .*bus\|world-inaccessible/d' -e "s|$root||g" -e "s/$mark-service-//g" | one_line 2
 }
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS PORT HOST LOGIN PATH SHA256

@@ -220,8 +220,9 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
 }
 
 // Nothing failed in a rehearsal, so it has no recovery and shows no class.
-void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
-  report.rehearsals = judge_rehearsals(input.history, facts);
+void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts,
+                     const DrbdTimeline& drbd) {
+  report.rehearsals = judge_rehearsals(input.history, facts, drbd);
   if (!report.is_rehearsal()) return;
   if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
   report.phases.clear();
@@ -306,7 +307,7 @@ RunReport assemble(const AssembleInput& input) {
   take_accepted(report, input, facts);
   classify(report, facts);
   explain(report, facts, input.cluster, input.scenario, input.settings);
-  take_rehearsals(report, input, facts);
+  take_rehearsals(report, input, facts, drbd);
   if (report.history_truncated)
     report.not_measured.insert(
         report.not_measured.begin(),

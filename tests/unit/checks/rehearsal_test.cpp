@@ -27,7 +27,7 @@ RehearsalResult rehearsed(const std::string& odd, const std::string& verdict, bo
   RunFacts facts;
   facts.faults.emplace_back().fault = kRehearsalFault;
   facts.faults.back().node = "mirror";
-  return judge_rehearsals(out.finish(), facts).at(0);
+  return judge_rehearsals(out.finish(), facts, {}).at(0);
 }
 
 TEST(RehearsalVerdict, PassesWithoutAnOnlineVerify) {
