@@ -1,5 +1,7 @@
 // night_command: `ernstfall night`: what is due, without anybody watching.
 
+#include <algorithm>
+
 #include "harness/cli/awake.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
@@ -14,7 +16,28 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// Applies `nights` of the cluster file. A folder without a rehearsal gets the shipped one.
+Status follow_cluster_file(const Cluster& cluster, NightSettings& settings,
+                           std::vector<Scenario>& scenarios) {
+  const NightsConfig config = cluster.nights.value_or(NightsConfig());
+  settings.faults = config.faults;
+  const auto rehearses = [](const Scenario& one) { return one.name == kNightRehearsal; };
+  // A twin's standby says nothing about the real one.
+  if (!config.rehearse || settings.on_twin) {
+    std::erase_if(scenarios, rehearses);
+  } else if (std::ranges::none_of(scenarios, rehearses)) {
+    ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
+    if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
+  }
+  if (config.faults == NightsConfig::Faults::never && std::ranges::none_of(scenarios, rehearses))
+    return fail_at(Errc::usage, cluster.source.string(),
+                   "nothing to run: nights.faults is never, and the rehearsal {}",
+                   config.rehearse ? "does not fit this cluster" : "is turned off");
+  return {};
+}
+
 Result<ExitCode> night(NightSettings settings) {
+  const bool scenarios_given = !settings.scenarios.empty();
   // Looked up here because a twin has a cluster file of its own.
   if (settings.scenarios.empty()) settings.scenarios = scenarios_beside(settings.cluster.file);
   if (settings.on_twin && settings.cluster.file.empty())
@@ -23,8 +46,8 @@ Result<ExitCode> night(NightSettings settings) {
                                                                : open_cluster(settings.cluster),
                                               settings));
   ERNSTFALL_CHECK(check_accepted_scenarios(cluster, settings.scenarios));
-  ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
-                load_scenarios_for(cluster, settings.scenarios));
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios_for(cluster, settings.scenarios));
+  if (!scenarios_given) ERNSTFALL_CHECK(follow_cluster_file(cluster, settings, scenarios));
   if (night_turns(scenarios, {}, settings.budget).empty())
     return tl::unexpected(none_fits(cluster, scenarios, settings.scenarios,
                                     settings.budget.is_set()
@@ -48,7 +71,8 @@ Result<ExitCode> night(NightSettings settings) {
 
 void add_night(CLI::App& app, Context& context) {
   const auto [command, options] = add_command<NightSettings>(
-      app, context, "night", night, "run the scenarios that are due and report what changed");
+      app, context, "night", night,
+      "rehearse, run the scenarios that are due and report what changed");
   add_run_options(*command, *options, "print what would run and what it would cost");
   add_scenarios_option(*command, options->scenarios);
   add_parsed(*command, "--budget", options->budget.time, parse_duration,

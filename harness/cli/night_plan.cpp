@@ -24,21 +24,27 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
   const std::vector<NightTurn> turns = night_turns(scenarios, known.runs, settings.budget);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
+  const bool due =
+      faults_are_due(settings.faults, known.nights, format_utc(std::chrono::system_clock::now()));
   NightCost spent;
+  NightCost rehearsal;  // outside the budget
   for (const NightTurn& turn : turns) {
-    const auto why = why_not_now(turn, settings.budget, spent,
-                                 open ? std::optional(*open - spent.time) : std::nullopt);
+    auto why =
+        why_not_now(turn, settings.budget, spent,
+                    open ? std::optional(*open - spent.time - rehearsal.time) : std::nullopt);
+    if (!due && !turn.rehearses()) why = NotRun::not_due;
     fmt::print("{:<34} {:<12} {} {:<14} users cut off {:<14} last proof {}\n", turn.scenario->name,
                why ? not_run_name(*why) : "runs", turn.measured ? "takes" : "about",
                format_duration(turn.cost.time), format_duration(turn.cost.outage),
                turn.last_proof.empty() ? "never" : turn.last_proof);
     if (why) continue;
-    spent.time += turn.cost.time;
-    spent.outage += turn.cost.outage;
+    NightCost& sum = turn.rehearses() ? rehearsal : spent;
+    sum.time += turn.cost.time;
+    sum.outage += turn.cost.outage;
   }
-  fmt::print("altogether {}, users cut off for {}\n", format_duration(spent.time),
-             format_duration(spent.outage));
-  if (settings.budget.is_set())
+  fmt::print("altogether {}, users cut off for {}\n", format_duration(spent.time + rehearsal.time),
+             format_duration(spent.outage + rehearsal.outage));
+  if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nights\n",
                nights_for_all(turns, settings.budget));
   return {};

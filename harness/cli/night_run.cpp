@@ -77,6 +77,7 @@ class NightInProgress {
     const std::vector<RunSummary> before = past_;
     const std::vector<NightTurn> turns = night_turns(scenarios, past_, settings_.budget);
     ERNSTFALL_CHECK(open(turns, known.nights));
+    faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
     tell_first();
     for (const NightTurn& turn : turns) {
@@ -150,6 +151,11 @@ class NightInProgress {
       night_.passed_over.push_back({name, *night_.ended_by, {}});
       return {};
     }
+    // Even a fault that users never noticed before may rely on the standby.
+    if (!turn.rehearses() && (!faults_due_ || standby_failed(night_))) {
+      night_.passed_over.push_back({name, faults_due_ ? NotRun::no_standby : NotRun::not_due, {}});
+      return {};
+    }
     ERNSTFALL_TRY(const std::optional<Nanos> open, open_for(cluster_));
     if (const auto why = why_not_now(turn, settings_.budget, spent_, open)) {
       night_.passed_over.push_back({name, *why, {}});
@@ -168,7 +174,7 @@ class NightInProgress {
       const std::string& name = turn.scenario->name;
       const bool ran = std::ranges::any_of(
           night_.runs, [&name](const NightRun& one) { return one.run.scenario == name; });
-      if (!ran || !is_in_doubt(name, past_, nights)) continue;
+      if (!ran || turn.rehearses() || !is_in_doubt(name, past_, nights)) continue;
       fmt::print(stderr, "-- {}: its last two nights were its slowest; once more\n", name);
       const std::vector<RunSummary> before = past_;
       std::vector<RunSummary> more;
@@ -195,6 +201,7 @@ class NightInProgress {
     const SteadyTime begun = std::chrono::steady_clock::now();
     auto made = finish(scenario);
     spent_.time += std::chrono::steady_clock::now() - begun;
+    if (turn.rehearses()) spent_ = {};  // it comes first, and the budget begins after it
     return made;
   }
 
@@ -269,6 +276,7 @@ class NightInProgress {
   std::optional<NightReport> before_;
   std::vector<RunSummary> past_;  // those of this night, too
   NightCost spent_;
+  bool faults_due_ = true;
   NightPassedOver not_run_;
 };
 

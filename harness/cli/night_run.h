@@ -12,6 +12,7 @@ namespace ernstfall::cli {
 struct NightSettings : RunRequest {
   std::string metrics;  // folder of the node exporter; empty: nothing is written
   NightBudget budget;
+  NightsConfig::Faults faults = NightsConfig::Faults::nightly;
   bool on_twin = false;
 };
 

@@ -205,6 +205,12 @@ struct ClusterGuards {
   std::vector<std::string> windows;
 };
 
+struct NightsConfig {
+  enum class Faults { nightly, weekly, monthly, never };
+  bool rehearse = true;
+  Faults faults = Faults::nightly;  // how often scenarios other than the rehearsal run
+};
+
 struct Cluster {
   std::string name;
   std::filesystem::path source;  // the file it came from
@@ -221,6 +227,7 @@ struct Cluster {
   std::vector<IgnoredFinding> ignored;
   std::vector<AcceptedOutcome> accepted;  // one of a scenario
   std::vector<NotifyConfig> notify;
+  std::optional<NightsConfig> nights;
   std::optional<TwinOf> twin;
 
   const Node* find_node(std::string_view name) const;

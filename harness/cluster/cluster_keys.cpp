@@ -36,6 +36,12 @@ void guard_keys(Keys& keys, ClusterGuards& guards) {
               "always"});
 }
 
+void nights_keys(Keys& keys, NightsConfig& nights) {
+  keys.boolean("rehearse", nights.rehearse, "begin every night with the rehearsal");
+  keys.choice("faults", nights.faults, {"nightly", "weekly", "monthly", "never"},
+              "how often the other scenarios run: `nightly`, `weekly`, `monthly` or `never`");
+}
+
 // What a key meant in files of earlier releases it means still: there `openssh` had the user root,
 // and took port 22 for the one that ssh_config says.
 void keep_meaning(Keys& keys, SshAccess& ssh) {
@@ -204,6 +210,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.number("time_scale", cluster.time_scale, 1, 1000,
               "multiplies deadlines, but not expectations");
   keys.mapping("guards", cluster.guards, guard_keys, {"limits on what a run may do", "see below"});
+  keys.mapping("nights", cluster.nights, nights_keys, {"what `ernstfall night` runs", "see below"});
   keys.named("nodes", cluster.nodes, "node", node_keys, required("name -> node, at least one"));
   keys.refuse_empty("nodes", "the cluster has no nodes");
   const auto drbd = [&](Keys& inner, DrbdConfig& value) { drbd_keys(inner, value, cluster); };

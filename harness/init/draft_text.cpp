@@ -13,6 +13,11 @@ constexpr const char* kNoPower = R"(
 #   power: {kind: command, on: [./power, NODE, "on"], off: [./power, NODE, "off"], status: [./power, NODE, status]}
 )";
 
+constexpr const char* kOnlyRehearsals = R"(
+# Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+nights: {faults: never}
+)";
+
 constexpr const char* kDraftEnd = R"(
 # When runs may begin, in local time:
 # guards: {windows: ["02:00-05:00"]}
@@ -104,7 +109,7 @@ class DraftWriter {
     for (const Node& node : cluster.nodes) text += node_text(node);
     return text + drbd() + service() + runbook() + prometheus() +
            (cluster.nodes.front().power.kind == PowerConfig::Kind::none ? kNoPower : "") +
-           kDraftEnd;
+           (cluster.drbd ? kOnlyRehearsals : "") + kDraftEnd;
   }
 
  private:

@@ -53,6 +53,7 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
   run.latency_during_ms = number_of(json, "latency_during_ms");
   run.lost = static_cast<std::uint64_t>(std::max(0.0, number_of(json, "lost").value_or(0)));
   run.accepted = acceptance_from(json.value("accepted", NightJson()), run.scenario);
+  run.rehearsal = past_rehearsal_from(json_at(json, {"rehearsal"}));
   one.news = value_named(kNightNews, text_of(json, "news")).value_or(one.news);
   one.since_utc = text_of(json, "since");
   one.longer_since_utc = text_of(json, "longer_since");

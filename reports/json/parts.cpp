@@ -1,6 +1,8 @@
 // parts: bounds, summaries, runs and settings as JSON.
 #include "reports/json/parts.h"
 
+#include "reports/analysis/archive/results.h"
+
 namespace ernstfall {
 
 ReportJson or_null(const std::string& text) {
@@ -39,6 +41,7 @@ void to_json(ReportJson& json, const RunSummary& run) {
           {"latency_before_ms", or_null(run.latency_before_ms)},
           {"latency_during_ms", or_null(run.latency_during_ms)},
           {"lost", run.lost}};
+  if (run.rehearsal) json["rehearsal"] = past_rehearsal_json(run.rehearsal);
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
 }
 

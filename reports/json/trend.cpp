@@ -45,6 +45,23 @@ ReportJson trend_night_json(const NightReport& night) {
           {"why", night.why}};
 }
 
+ReportJson trend_takeover_json(const TrendTakeover& takeover) {
+  ReportJson json = takeover.run;
+  json.update({{"scenario", takeover.run.scenario},
+               {"takeover_ms", or_null(takeover.run.takeover_ms)},
+               {"predicted_outage_ms", or_null(takeover.predicted_ms)},
+               {"predicted_on", or_null(takeover.predicted_utc)}});
+  return json;
+}
+
+ReportJson trend_month_json(const TrendMonth& month) {
+  return {{"month", month.month},
+          {"rehearsals", month.rehearsals},
+          {"other_runs", month.other_runs},
+          {"unmeasured", month.unmeasured},
+          {"outage_ms", month.outage_ms}};
+}
+
 }  // namespace
 
 std::string render_json(const TrendReport& trend, const View& /*view*/) {
@@ -64,6 +81,9 @@ std::string render_json(const TrendReport& trend, const View& /*view*/) {
                         {"cluster", trend.cluster},
                         {"at", trend.now_utc},
                         {"scenarios", json_list(trend.scenarios, trend_scenario_json)},
+                        {"rehearsals", trend.rehearsals},
+                        {"takeovers", json_list(trend.takeovers, trend_takeover_json)},
+                        {"months", json_list(trend.months, trend_month_json)},
                         {"nights", json_list(trend.nights, trend_night_json)},
                         {"missing_nights", std::move(gaps)},
                         {"thresholds", std::move(thresholds)}};

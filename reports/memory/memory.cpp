@@ -60,8 +60,9 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
                 file.run("SELECT name, scenario, started, duration_s, verdict, counts, aborted, "
                          "why, outage_lower_ms, outage_upper_ms, outage_observed, "
                          "outage_allowed_ms, lost, settings, latency_before_ms, "
-                         "latency_during_ms, json FROM runs LEFT JOIN accepted "
-                         "USING (name) WHERE cluster = ? ORDER BY started, name",
+                         "latency_during_ms, json, rehearsal, takeover_ms FROM runs "
+                         "LEFT JOIN accepted USING (name) "
+                         "WHERE cluster = ? ORDER BY started, name",
                          {cluster}));
   std::vector<RunSummary> runs;
   for (const SqlRow& row : rows) {
@@ -85,6 +86,8 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
       run.settings = known->second;
     run.latency_before_ms = row.number(14);
     run.latency_during_ms = row.number(15);
+    run.rehearsal = past_rehearsal_from(nlohmann::json::parse(row.text(17), nullptr, false));
+    run.takeover_ms = row.number(18);
     runs.push_back(std::move(run));
   }
   return runs;

@@ -31,7 +31,8 @@ const std::vector<std::vector<std::string_view>> kVersions{
     {"ALTER TABLE runs ADD COLUMN latency_before_ms REAL",
      "ALTER TABLE runs ADD COLUMN latency_during_ms REAL",
      // The acceptance that applied when a run was made.
-     "CREATE TABLE accepted (name TEXT PRIMARY KEY, json TEXT NOT NULL)"}};
+     "CREATE TABLE accepted (name TEXT PRIMARY KEY, json TEXT NOT NULL)"},
+    {"ALTER TABLE runs ADD COLUMN rehearsal TEXT", "ALTER TABLE runs ADD COLUMN takeover_ms REAL"}};
 
 struct Found;
 using Store = Status (*)(SqliteFile& file, const Found& found, const std::string& cluster);
@@ -71,13 +72,27 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
   ERNSTFALL_TRY(const std::int64_t settings, id_of(file, *run->settings));
   ERNSTFALL_CHECK(
       file.run("INSERT OR REPLACE INTO runs VALUES "
-               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
-               {found.name, found.stamp, run->cluster, run->scenario, run->started_utc,
-                run->duration_s, std::string(run_verdict_name(run->verdict)),
-                std::int64_t{run->counts}, run->aborted, run->why, sql_value(run->outage.lower_ms),
-                sql_value(run->outage.upper_ms), std::int64_t{run->outage.observed},
-                sql_value(run->outage_allowed_ms), static_cast<std::int64_t>(run->lost), settings,
-                sql_value(run->latency_before_ms), sql_value(run->latency_during_ms)}));
+               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+               {found.name,
+                found.stamp,
+                run->cluster,
+                run->scenario,
+                run->started_utc,
+                run->duration_s,
+                std::string(run_verdict_name(run->verdict)),
+                std::int64_t{run->counts},
+                run->aborted,
+                run->why,
+                sql_value(run->outage.lower_ms),
+                sql_value(run->outage.upper_ms),
+                std::int64_t{run->outage.observed},
+                sql_value(run->outage_allowed_ms),
+                static_cast<std::int64_t>(run->lost),
+                settings,
+                sql_value(run->latency_before_ms),
+                sql_value(run->latency_during_ms),
+                dump_json(past_rehearsal_json(run->rehearsal)),
+                sql_value(run->takeover_ms)}));
   ERNSTFALL_CHECK(file.run("DELETE FROM accepted WHERE name = ?", {found.name}));
   if (run->accepted)
     ERNSTFALL_CHECK(file.run("INSERT INTO accepted VALUES (?, ?)",

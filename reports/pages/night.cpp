@@ -82,6 +82,7 @@ Document page_of(const NightReport& night, const View& /*view*/) {
   page.about = {{{}, UtcValue{night.started_utc}}};
   page.finding = {tone_of(night.outcome), night_outcome_text(night.outcome), night_headline(night)};
   Section head;
+  head.parts.emplace_back(Paragraph{night_rehearsal_text(night)});
   if (const Text ended = night_ended_text(night);
       !ended.empty() && !(ended == night_headline(night)))
     head.parts.emplace_back(Paragraph{ended});

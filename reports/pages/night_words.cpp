@@ -89,10 +89,12 @@ Text night_headline(const NightReport& night) {
       return {Msg::tr_slower, {names}};
     }
     case NightOutcome::violated:
+      if (standby_failed(night)) return Msg::ni_no_standby;
       return sentences(
           some_of(Msg::ni_violated, scenarios_with(night, RunVerdict::violated), night),
           accepted_text(night));
     case NightOutcome::inconclusive:
+      if (night.runs.empty() && !night.ended_by) return Msg::ni_nothing;
       if (night.runs.empty()) break;
       return some_of(Msg::ni_inconclusive, scenarios_with(night, RunVerdict::inconclusive), night);
     case NightOutcome::dirty: {
@@ -105,6 +107,7 @@ Text night_headline(const NightReport& night) {
     case NightOutcome::unwell:
       break;
     case NightOutcome::idle:
+      if (is_night_off(night)) return Msg::ni_off;
       if (!night.ended_by) return Msg::ni_nothing;
       break;
   }
@@ -131,9 +134,20 @@ Text night_ended_text(const NightReport& night) {
       return Msg::ni_ended_failed;
     case NotRun::over_budget:
     case NotRun::never_fits:
+    case NotRun::not_due:
+    case NotRun::no_standby:
     case NotRun::not_possible:
       break;
   }
+  return {};
+}
+
+Text night_rehearsal_text(const NightReport& night) {
+  for (const NightRun& one : night.runs)
+    if (one.run.rehearsal) return {Msg::ni_rehearsed, {one.run.rehearsal->summary}};
+  for (const NightPassedOver& one : night.passed_over)
+    if (one.scenario == kNightRehearsal && one.reason == NotRun::not_possible)
+      return {Msg::ni_not_rehearsed, {one.detail}};
   return {};
 }
 
@@ -178,6 +192,8 @@ std::string night_title(const NightReport& night, Language language) {
 std::string night_text(const NightReport& night, Language language) {
   std::string text = say(language, night_headline(night)) + "\n";
   const std::string headline = text;
+  if (const Text rehearsal = night_rehearsal_text(night); !rehearsal.empty())
+    text += say(language, rehearsal) + "\n";
   if (const std::string ended = say(language, night_ended_text(night)) + "\n";
       ended != "\n" && ended != headline)
     text += ended;

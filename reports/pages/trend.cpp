@@ -137,6 +137,58 @@ Section standing(const TrendReport& trend) {
   return {Msg::ov_matrix, {std::move(table)}};
 }
 
+Text time_if_known(const std::optional<double>& ms) {
+  return ms ? Text(DurationValue{*ms}) : Text(Msg::unknown);
+}
+
+// The console has room for the last few rows only.
+Section newest_rows(Msg title, Table table, const View& view) {
+  constexpr std::size_t kMostBriefRows = 5;
+  table.rows.resize(std::min(table.rows.size(), view.brief() ? kMostBriefRows : kMostNights));
+  table.caption = title;
+  return {title, {std::move(table)}};
+}
+
+Table rehearsals_table(const TrendReport& trend) {
+  Table table;
+  table.columns = {{Msg::ov_col_started},    {Msg::col_outcome},  {Msg::tr_col_mounted},
+                   {Msg::tr_col_service_up}, {Msg::tr_col_pause}, {Msg::tr_col_predicted}};
+  for (const RunSummary& run : trend.rehearsals) {
+    const PastRehearsal& found = *run.rehearsal;
+    Cell outcome = verdict_cell(run);
+    if (found.could_take_over != true) outcome.notes.emplace_back(found.summary);
+    table.rows.push_back({UtcValue{run.started_utc}, std::move(outcome),
+                          time_if_known(found.mounted_ms), time_if_known(found.service_up_ms),
+                          time_if_known(found.pause_ms), time_if_known(found.predicted_outage_ms)});
+  }
+  return table;
+}
+
+Table takeovers_table(const TrendReport& trend) {
+  Table table;
+  table.columns = {{Msg::ov_col_started},      {Msg::fact_scenario},    {Msg::rr_cut_off},
+                   {Msg::tr_col_without_wait}, {Msg::tr_col_predicted}, {Msg::tr_col_predicted_on}};
+  for (const auto& [run, predicted_ms, predicted_utc] : trend.takeovers)
+    table.rows.push_back({UtcValue{run.started_utc}, run.scenario, run.outage,
+                          time_if_known(run.takeover_ms), time_if_known(predicted_ms),
+                          time_text(predicted_utc)});
+  return table;
+}
+
+Table months_table(const TrendReport& trend) {
+  Table table;
+  table.columns = {
+      {Msg::tr_col_month}, {Msg::tr_col_rehearsals}, {Msg::tr_col_other_runs}, {Msg::rr_cut_off}};
+  for (const TrendMonth& month : trend.months) {
+    Cell outage(Text(DurationValue{month.outage_ms}));
+    if (month.unmeasured > 0)
+      outage.notes.push_back({Msg::tr_unmeasured, {CountValue{month.unmeasured}}});
+    table.rows.push_back({month.month, CountValue{month.rehearsals}, CountValue{month.other_runs},
+                          std::move(outage)});
+  }
+  return table;
+}
+
 Text or_not_set(const std::string& value) {
   return value.empty() ? Text(Msg::tr_not_set) : recorded(value);
 }
@@ -250,7 +302,13 @@ Document page_of(const TrendReport& trend, const View& view) {
   page.title = {Msg::tr_title, {trend.cluster}};
   page.about = {{{}, UtcValue{trend.now_utc}}};
   page.finding = trend_finding(trend);
-  page.sections = {standing(trend), shifts(trend), nights_that_fell_short(trend), limits(trend),
+  page.sections = {standing(trend),
+                   shifts(trend),
+                   newest_rows(Msg::tr_rehearsals, rehearsals_table(trend), view),
+                   newest_rows(Msg::tr_takeovers, takeovers_table(trend), view),
+                   newest_rows(Msg::tr_months, months_table(trend), view),
+                   nights_that_fell_short(trend),
+                   limits(trend),
                    charts(trend, view.language)};
   page.footer = Msg::tr_footer;
   page.wide = true;

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # night_test: nights on a lab as its user has them: one that finds something, one whose finding is accepted, one that is
-# stopped, one on a sick cluster, one beside another; who hears of them, and what is remembered.
+# stopped, one on a sick cluster, one that only rehearses, one beside another; who hears of them, and what is remembered.
 # usage: night_test PROGRAM [--lab NAME] [--output FOLDER]
 #   --lab      a lab that is up, and is left up
 #   --output   keep the nights there
@@ -9,10 +9,11 @@ set -uo pipefail
 runs=${output:-$work}/runs
 
 in_lab=("$program" lab exec --lab "$lab" --)
+scenarios=(--scenarios "$top/tests/e2e/nights")
 night() { # ARGUMENTS...: $night is its folder, $status how it ended
   status=0
   "${in_lab[@]}" sh -c 'echo $$ >"$0"; exec "$@"' "$work/night.pid" "$program" night --cluster "$work/cluster.yaml" \
-    --scenarios "$top/tests/e2e/nights" --runs "$runs" "$@" >"$work/night.out" 2>"$work/night.log" || status=$?
+    "${scenarios[@]}" --runs "$runs" "$@" >"$work/night.out" 2>"$work/night.log" || status=$?
   night=$(find "$runs" -maxdepth 1 -type d -name '*Z-night*' | sort | tail -n 1)
   say "night: exit $status: $(jq -r '.outcome + " " + (.ended_by // "") + " " + .why' "$night/night.json" | head -n 1)"
 }
@@ -71,6 +72,16 @@ check "its run is what it was, and says why it is no news" has '.outcome == "goo
 check "nobody is told" heard 'VIOLATED pause-web' 1
 check "nor is Prometheus alarmed" grep -q 'ernstfall_scenario_held{.*scenario="pause-web"} 1' "$work"/ernstfall-*.prom
 
+# Without --scenarios the cluster file decides. The owner's own scenarios are next to it.
+mkdir "$work/cluster" && cp -r "$top/tests/e2e/nights" "$work/cluster/scenarios"
+echo 'nights: {faults: weekly}' >>"$work/cluster.yaml"
+scenarios=()
+night --yes
+scenarios=(--scenarios "$top/tests/e2e/nights")
+check "a night rehearses" has '[.runs[] | .scenario, .rehearsal.could_take_over] == ["rehearsal", true]'
+check "and is good" test $status -eq 0
+check "faults have had their turn this week" has '[.passed_over[].reason] == ["not-due", "not-due"]'
+
 # Stopped while a fault holds. The one whose proof is older would be next.
 before=$(runs_made)
 : >"$work/night.log" # the first night's has a fault that holds, too
@@ -104,7 +115,9 @@ check "a night without a network says that" has '.ended_by == "unreachable" and 
 # Whoever deletes a run keeps its result.
 rm -rf "$runs"/*-pause-web
 trend() { "$program" trend "$runs" --json >"$work/trend.json" && json_has "$work/trend.json" "$1"; }
-check "the trend knows how each scenario stands" trend '[.scenarios[] | {(.scenario): .proof.verdict}] == [{"kill-web": "pass"}, {"pause-web": "violated"}]'
-check "and which nights fell short" trend '[.nights[].ended_by] == ["unreachable", "unwell", "stopped", null, null]'
+check "the trend knows how each scenario stands" trend '[.scenarios[] | {(.scenario): .proof.verdict}] == [{"kill-web": "pass"}, {"pause-web": "violated"}, {"rehearsal": "pass"}]'
+check "what the rehearsal measured" trend '.rehearsals[0].rehearsal.mounted_ms > 0'
+check "what the faults cost" trend '[.months[].outage_ms] | add > 0'
+check "and which nights fell short" trend '[.nights[].ended_by] == ["unreachable", "unwell", "stopped", null, null, null]'
 
 finish

@@ -36,6 +36,8 @@ if [ "${1:-}" = --all ]; then
   done
   check "a scenario of the owner's own" ernstfall scenario new --cluster "$cluster" --fault unit.kill --on atlas --hold 10s --output web.yaml
   check "runs as it is" run web.yaml
+  check "init allows only rehearsals at night" grep -qx 'nights: {faults: never}' "$cluster"
+  sed -i 's/faults: never/faults: weekly/' "$cluster"
   check "a night" ernstfall night --cluster "$cluster" --budget 5min --yes
   check "the gate says what is missing" ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run
 fi

@@ -95,7 +95,7 @@ eventually 300 grep -q '  hold  ' "$work/night.log"
 check "it is upgraded while a fault holds" install_it --reinstall
 wait $night
 say "$(grep -- '^-- ' "$work/night.log" | paste -sd' ')"
-check "the night went on to its end" test "$(jq '.runs | length' "$root"/var/lib/ernstfall/home/*-night/night.json)" -eq 2
+check "the night went on to its end" test "$(jq '.runs | length' "$root"/var/lib/ernstfall/home/*-night/night.json)" -eq 3
 check "and nothing of it is broken" test "$(jq -r '.outcome' "$root"/var/lib/ernstfall/home/*-night/night.json)" = violated
 
 check "the lab goes" as_user 'ernstfall lab down --purge'

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # thirty_nights_test: a month on a lab whose days last a minute. DRBD's ping-timeout is raised after the twentieth night, and
 # the web server starts slowly every few nights from the beginning: the first is to be found with its cause, the second is no
-# change. Then three nights that go wrong, each in its own way.
+# change. Then three nights that go wrong, each in its own way. Each of the thirty begins with the rehearsal.
 # usage: thirty_nights_test PROGRAM [--lab NAME] [--output FOLDER]
 #   --lab      a lab that is up, and is left up
 #   --output   keep the nights there
@@ -22,12 +22,12 @@ that_day() { echo "LD_PRELOAD=$clock FAKETIME=+${today}d FAKETIME_DONT_FAKE_MONO
 night() { # COMMAND...: through which it reaches the lab; $night is its folder, $status how it ended
   status=0
   # shellcheck disable=SC2046 # one word each
-  "$@" env $(that_day) sh -c 'echo $$ >"$0"; exec "$@"' "$work/night.pid" "$program" night --cluster "$work/cluster.yaml" --scenarios "$work/scenarios" --runs "$runs" --yes \
+  "$@" env $(that_day) sh -c 'echo $$ >"$0"; exec "$@"' "$work/night.pid" "$program" night --cluster "$work/cluster.yaml" --runs "$runs" --yes \
     >"$work/night.out" 2>"$work/night.log" || status=$?
   # The clock's own files, which it leaves when a program takes the place of another.
   rm -f "/dev/shm/faketime_shm_$(cat "$work/night.pid")" "/dev/shm/sem.faketime_sem_$(cat "$work/night.pid")"
   night=$(find "$runs" -maxdepth 1 -type d -name '*Z-night*' | sort | tail -n 1)
-  say "night $today: exit $status: $(jq -r '[.outcome, .ended_by // empty, (.runs[] | "\(.scenario) \(.outage_ms.upper / 100 | round / 10) s"), (.doubts[] | "\(.scenario) again: \(.answer)")] | join(", ")' "$night/night.json")"
+  say "night $today: exit $status: $(jq -r '[.outcome, .ended_by // empty, (.runs[] | "\(.scenario) \((.outage_ms.upper // 0) / 100 | round / 10) s"), (.doubts[] | "\(.scenario) again: \(.answer)")] | join(", ")' "$night/night.json")"
 }
 lab_night() { night "$program" lab exec --lab "$lab" --; }
 has() { json_has "$night/night.json" "$1"; }
@@ -48,8 +48,8 @@ alarms() { grep -hE "^(\* |VIOLATED )$1" "$work"/phone/* 2>/dev/null; }
 first_on_the_processors
 topology=${topology:-$top/tests/e2e/topologies/pair.yaml}
 bring_lab_up
-mkdir -p "$work/phone" "$work/scenarios" "$runs"
-cp "$top"/tests/e2e/thirty_nights/*.yaml "$top/tests/e2e/nights/kill-web.yaml" "$work/scenarios"
+mkdir -p "$work/phone" "$work/cluster/scenarios" "$runs"
+cp "$top"/tests/e2e/thirty_nights/*.yaml "$top/tests/e2e/nights/kill-web.yaml" "$work/cluster/scenarios"
 {
   cat "$files/cluster-plain.yaml"
   printf 'notify:\n  - {kind: command, command: [sh, -c, "cat >%s/$(date +%%s).txt", sh]}\n' "$work/phone"
@@ -76,6 +76,12 @@ check "the chart has it, too" trend '[.scenarios[] | select(.scenario == "lose-r
 check "with its cause beside it" trend '.scenarios[] | select(.scenario == "lose-replica") | .shifts[0].changes | any(.what | test("ping-timeout"))'
 check "a flaky service is no change" trend '[.scenarios[] | select(.scenario == "kill-web") | .shifts[]] == []'
 check "no night is missing" trend '.missing_nights == []'
+check "the standby could have taken over every night" trend '[.rehearsals[] | select(.rehearsal.could_take_over)] | length == 30'
+check "and no rehearsal cut users off" trend 'all(.rehearsals[]; .outage_ms.observed | not)'
+say "$(jq -rs 'def minutes(runs): [runs | .outage_ms | select(.observed) | .upper // .lower] | (add // 0) / 600 | round / 100;
+  "minutes of outage: faults nightly \(minutes(.[].runs[])), in every seventh night \(minutes(.[range(0; 30; 7)].runs[])), " +
+  "rehearsals only \(minutes(.[].runs[] | select(.rehearsal)))"' "$runs"/*Z-night*/night.json)"
+echo 'nights: {rehearse: false}' >>"$work/cluster.yaml"
 
 next_day
 check "DRBD is cut" on_node mirror 'drbdadm disconnect r0'

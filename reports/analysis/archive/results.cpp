@@ -6,6 +6,7 @@
 #include "harness/core/json.h"
 #include "probes/checks/check.h"
 #include "reports/analysis/archive/folders.h"
+#include "reports/analysis/recovery/steps.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -24,7 +25,68 @@ RunSummary identity_from(const Json& json, const std::filesystem::path& run_fold
   return run;
 }
 
+constexpr std::pair<const char*, std::optional<double> PastRehearsal::*> kRehearsedTimes[] = {
+    {"mounted_ms", &PastRehearsal::mounted_ms},
+    {"service_up_ms", &PastRehearsal::service_up_ms},
+    {"pause_ms", &PastRehearsal::pause_ms},
+    {"predicted_outage_ms", &PastRehearsal::predicted_outage_ms}};
+
+std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
+  for (const Json& check : objects_of(result, "checks")) {
+    if (text_of(check, "name") != "rehearsal") continue;
+    PastRehearsal rehearsal;
+    // Of several standbys, the slowest counts.
+    for (const Json& standby : objects_of(result, "rehearsals"))
+      for (const auto& [key, time] : kRehearsedTimes)
+        rehearsal.*time = std::max(rehearsal.*time, number_of(standby, key));
+    rehearsal.summary = text_of(check, "message");
+    if (const std::string verdict = text_of(check, "verdict");
+        verdict != verdict_name(Verdict::unknown))
+      rehearsal.could_take_over = verdict == verdict_name(Verdict::pass);
+    return rehearsal;
+  }
+  return std::nullopt;
+}
+
+std::optional<double> takeover_ms_in_result(const Json& result, const RunSummary& run) {
+  const bool by_operator = run.recovered_by == RecoveredBy::operator_steps;
+  const bool taken_over = by_operator || run.recovered_by == RecoveredBy::itself;
+  if (!run.scenario.starts_with("kill-prod") || !run.counts || !taken_over || !run.outage.observed)
+    return std::nullopt;
+  if (!by_operator || !run.outage.upper_ms) return run.outage.upper_ms;
+  // Until DRBD has noticed, an automatic takeover would have had to wait too.
+  std::optional<double> noticed_ms;
+  for (const Json& phase : objects_of(result, "phases")) {
+    const std::string until = text_of(phase, "until");
+    const auto end_ms = number_of(phase, "end_ms");
+    if (until == step::kDrbd.name) noticed_ms = end_ms;
+    if (until == step::kOperatorBegins.name && end_ms)
+      return *run.outage.upper_ms - (*end_ms - noticed_ms.value_or(*end_ms));
+  }
+  return std::nullopt;
+}
+
 }  // namespace
+
+nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal) {
+  using Ordered = nlohmann::ordered_json;
+  if (!rehearsal) return nullptr;
+  const auto nullable = [](const auto& value) { return value ? Ordered(*value) : Ordered(); };
+  Ordered json{{"could_take_over", nullable(rehearsal->could_take_over)},
+               {"summary", rehearsal->summary}};
+  for (const auto& [key, time] : kRehearsedTimes) json[key] = nullable((*rehearsal).*time);
+  return json;
+}
+
+std::optional<PastRehearsal> past_rehearsal_from(const Json& json) {
+  if (!json.is_object()) return std::nullopt;
+  PastRehearsal rehearsal;
+  if (json_at(json, {"could_take_over"}).is_boolean())
+    rehearsal.could_take_over = flag_of(json, "could_take_over");
+  rehearsal.summary = text_of(json, "summary");
+  for (const auto& [key, time] : kRehearsedTimes) rehearsal.*time = number_of(json, key);
+  return rehearsal;
+}
 
 RunSummary read_meta(const std::filesystem::path& run_folder) {
   return identity_from(read_json(run_folder / "meta.json").value_or(Json()), run_folder);
@@ -59,6 +121,8 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   run.lost = static_cast<std::uint64_t>(
       std::max(0.0, number_of(json_at(json, {"rpo"}), "lost").value_or(0)));
   run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
+  run.rehearsal = rehearsal_in_result(json);
+  run.takeover_ms = takeover_ms_in_result(json, run);
   std::map<std::string, std::string> versions;
   const Json& stored_versions = json_at(json, {"versions"});
   for (const auto& [name, version] : stored_versions.items())

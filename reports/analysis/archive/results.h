@@ -3,6 +3,7 @@
 
 #include <filesystem>
 #include <map>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
@@ -31,6 +32,10 @@ RunSummary read_meta(const std::filesystem::path& run_folder);
 Result<RunSummary> read_summary(const std::filesystem::path& run_folder);
 // From SUITE/threshold.json. The same errors.
 Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_folder);
+
+// As night.json, the trend and memory.sqlite hold it; null stands for none.
+nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal);
+std::optional<PastRehearsal> past_rehearsal_from(const nlohmann::json& json);
 
 // The newest that counts; nullptr: there is none.
 const RunSummary* newest_proof(const std::vector<RunSummary>& runs, const std::string& scenario);

@@ -37,6 +37,14 @@ NightNews news_of(const RunSummary& run, const RunSummary* before) {
   return is_accepted(run.accepted) ? NightNews::same : NightNews::broke;
 }
 
+// Left idle, a cluster that is only ever rehearsed would go untested without anyone being told.
+bool could_not_even_rehearse(const NightReport& night) {
+  return night.runs.empty() &&
+         std::ranges::any_of(night.passed_over, [](const NightPassedOver& one) {
+           return one.scenario == kNightRehearsal && one.reason == NotRun::not_possible;
+         });
+}
+
 }  // namespace
 
 std::string_view night_outcome_name(NightOutcome outcome) {
@@ -67,6 +75,33 @@ std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
   return setting_changes(*known->settings, *runs.back().run.settings);
 }
 
+bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
+                    const std::string& now_utc) {
+  if (allowed == NightsConfig::Faults::nightly) return true;
+  if (allowed == NightsConfig::Faults::never) return false;
+  // Half a day short, because nights do not begin at the same minute.
+  const double days = allowed == NightsConfig::Faults::weekly ? 6.5 : 29.5;
+  const double since_s = parse_utc(now_utc).value_or(0) - days * 86'400;
+  for (const NightReport& night : nights)
+    for (const NightRun& one : night.runs)
+      if (one.run.scenario != kNightRehearsal && parse_utc(night.started_utc).value_or(0) > since_s)
+        return false;
+  return true;
+}
+
+bool standby_failed(const NightReport& night) {
+  return std::ranges::any_of(night.runs, [](const NightRun& one) {
+    return one.run.rehearsal && one.run.rehearsal->could_take_over == false;
+  });
+}
+
+bool is_night_off(const NightReport& night) {
+  return night.runs.empty() && !night.passed_over.empty() &&
+         std::ranges::all_of(night.passed_over, [](const NightPassedOver& one) {
+           return one.reason == NotRun::not_due;
+         });
+}
+
 void judge_night(NightReport& night) {
   night.outcome = NightOutcome::idle;
   const auto take = [&night](NightOutcome outcome) {
@@ -82,7 +117,9 @@ void judge_night(NightReport& night) {
   if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable)
     take(NightOutcome::unwell);
   if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
-  if (night.ended_by == NotRun::not_begun) take(NightOutcome::inconclusive);
+  if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
+    take(NightOutcome::inconclusive);
+  if (standby_failed(night)) take(NightOutcome::violated);
 }
 
 std::vector<std::string> slower_scenarios(const NightReport& night) {
@@ -104,6 +141,9 @@ std::vector<std::string> bad_news(const NightReport& night) {
   if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
       night.ended_by == NotRun::left_dirty || night.ended_by == NotRun::not_begun)
     news.emplace_back(not_run_name(*night.ended_by));
+  if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
+  if (could_not_even_rehearse(night))
+    news.push_back(std::string(kNightRehearsal) + " not-possible");
   std::ranges::sort(news);
   return news;
 }
@@ -124,6 +164,7 @@ ExitCode exit_code_for(const NightReport& night) {
     case NightOutcome::idle:
       break;
   }
+  if (is_night_off(night)) return ExitCode::pass;
   // As a run that a guard refuses.
   return night.ended_by == NotRun::busy ? ExitCode::unreachable : ExitCode::usage;
 }

@@ -95,6 +95,13 @@ inline constexpr const char* kNightFile = "night.json";
 NightRun night_run(RunSummary run, const std::vector<RunSummary>& past);
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
                                          const std::vector<RunSummary>& past);
+// Whether a night that begins now may run more than the rehearsal.
+bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
+                    const std::string& now_utc);
+// The night's rehearsal found that the standby could not take over.
+bool standby_failed(const NightReport& night);
+// Nothing ran because nothing was due.
+bool is_night_off(const NightReport& night);
 // Sets `outcome` by what ran and what ended it.
 void judge_night(NightReport& night);
 // Scenarios of which it became certain in this night that they are slower.

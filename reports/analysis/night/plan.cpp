@@ -28,6 +28,7 @@ Nanos holds_of(const Scenario& scenario) {
 }
 
 bool is_nightly(const Scenario& scenario) {
+  if (scenario.name == kNightRehearsal) return true;
   return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
 }
 
@@ -43,9 +44,11 @@ int nights_at(Nanos all, const std::optional<Nanos>& budget) {
       std::ceil(static_cast<double>(all.count()) / static_cast<double>(budget->count())));
 }
 
-constexpr std::array<Named<NotRun>, 10> kNotRun{{
+constexpr std::array<Named<NotRun>, 12> kNotRun{{
     {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
     {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
+    {NotRun::not_due, "not-due", Msg::ni_why_not_due},
+    {NotRun::no_standby, "no-standby", Msg::ni_why_no_standby},
     {NotRun::window, "window", Msg::ni_why_window},
     {NotRun::stopped, "stopped", Msg::ni_why_stopped},
     {NotRun::busy, "busy", Msg::ni_why_busy},
@@ -75,6 +78,7 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past)
   turn.scenario = &scenario;
   turn.cost = {shortest_run(scenario) + kAroundRun,
                scenario.expect.rto_max.value_or(holds_of(scenario))};
+  if (turn.rehearses()) turn.cost.outage = {};
   int learned = 0;
   for (auto run = past.rbegin(); run != past.rend() && learned < kRunsToLearnFrom; ++run) {
     if (!run->counts || run->scenario != scenario.name) continue;
@@ -104,12 +108,14 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   // One that was never proven is before everything.
   std::ranges::stable_sort(
       turns, [](const NightTurn& a, const NightTurn& b) { return a.last_proof < b.last_proof; });
+  std::ranges::stable_partition(turns, &NightTurn::rehearses);
   return turns;
 }
 
 std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
                                   const NightCost& spent, const std::optional<Nanos>& open_for) {
   if (open_for && turn.cost.time > *open_for) return NotRun::window;
+  if (turn.rehearses()) return std::nullopt;
   const auto over = [](Nanos cost, const std::optional<Nanos>& limit) {
     return limit && cost > *limit;
   };
@@ -124,10 +130,11 @@ std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budg
 int nights_for_all(const std::vector<NightTurn>& turns, const NightBudget& budget) {
   NightCost all;
   for (const NightTurn& turn : turns) {
+    if (turn.rehearses()) continue;
     all.time += turn.cost.time;
     all.outage += turn.cost.outage;
   }
-  return std::max(nights_at(all.time, budget.time), nights_at(all.outage, budget.outage));
+  return std::max({1, nights_at(all.time, budget.time), nights_at(all.outage, budget.outage)});
 }
 
 }  // namespace ernstfall

@@ -1,5 +1,6 @@
 // plan: whose turn it is in a night: the scenario whose proof is oldest first.
 //
+//   always first      the rehearsal, which no budget counts
 //   without a budget  every scenario with the tag `nightly`
 //   with one          all scenarios in turn, as many a night as fit into it
 //
@@ -18,6 +19,7 @@
 namespace ernstfall {
 
 inline constexpr const char* kNightlyTag = "nightly";
+inline constexpr const char* kNightRehearsal = "rehearsal";  // the scenario's name
 
 // The limits of one night.
 struct NightBudget {
@@ -35,6 +37,8 @@ struct NightCost {
 enum class NotRun {
   over_budget,   // of time, or of outage: its turn comes in another night
   never_fits,    // it alone is over the budget
+  not_due,       // the cluster file allows no faults tonight
+  no_standby,    // the rehearsal found that the standby could not take over
   window,        // it would not have ended within the hours that the cluster file allows
   stopped,       // by the user
   busy,          // another run was in progress
@@ -53,6 +57,8 @@ struct NightTurn {
   NightCost cost;
   bool measured = false;   // by its own runs
   std::string last_proof;  // when, as it is today (proof.h); empty: never
+
+  bool rehearses() const { return scenario->name == kNightRehearsal; }
 };
 
 // Pure. `past`: runs of this cluster, the oldest first.

@@ -221,6 +221,16 @@ struct ClassReason {
   bool known = true;  // false: there is no evidence either way
 };
 
+// What nights and trends keep of a rehearsal.
+struct PastRehearsal {
+  std::optional<bool> could_take_over;  // none: unknown
+  std::string summary;                  // in English
+  std::optional<double> mounted_ms;
+  std::optional<double> service_up_ms;
+  std::optional<double> pause_ms;
+  std::optional<double> predicted_outage_ms;
+};
+
 // A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.
 // Fields that its source does not hold keep their defaults, which mean "unknown".
 struct RunSummary {
@@ -240,6 +250,9 @@ struct RunSummary {
   std::optional<double> latency_during_ms;
   std::uint64_t lost = 0;  // acknowledged writes
   std::optional<Acceptance> accepted;
+  std::optional<PastRehearsal> rehearsal;
+  // If another node took over from a killed Primary: the outage without the wait for an operator.
+  std::optional<double> takeover_ms;
   SharedSettings settings = make_settings({});
 
   // In result.json, but not in memory.sqlite.

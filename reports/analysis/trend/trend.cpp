@@ -158,7 +158,9 @@ void note_longer_outages(NightReport& night, const std::vector<RunSummary>& runs
 }
 
 bool fell_short(const NightReport& night) {
-  return night.ended_by || night.ended_utc.empty() || night.outcome == NightOutcome::idle;
+  if (night.ended_by || night.ended_utc.empty()) return true;
+  if (night.outcome == NightOutcome::inconclusive) return night.runs.empty();
+  return night.outcome == NightOutcome::idle && !is_night_off(night);
 }
 
 TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
@@ -192,6 +194,10 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
   trend.nights.assign(nights.rbegin(), nights.rend());
   trend.gaps = gaps_between(nights, now_utc);
   trend.thresholds = newest_thresholds(thresholds);
+  for (auto run = runs.rbegin(); run != runs.rend(); ++run)
+    if (run->rehearsal) trend.rehearsals.push_back(*run);
+  trend.takeovers = takeovers_of(runs);
+  trend.months = months_of(runs);
   return trend;
 }
 

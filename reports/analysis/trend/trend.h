@@ -66,6 +66,21 @@ struct TrendGap {
   std::size_t nights = 0;
 };
 
+// A run in which another node took over, and the latest prediction before it, if there is one.
+struct TrendTakeover {
+  RunSummary run;
+  std::optional<double> predicted_ms;
+  std::string predicted_utc;
+};
+
+struct TrendMonth {
+  std::string month;  // "2026-11", in UTC
+  std::size_t rehearsals = 0;
+  std::size_t other_runs = 0;
+  std::size_t unmeasured = 0;  // runs whose outage has no upper bound; their lower one is added
+  double outage_ms = 0;        // upper bounds of the observed outages
+};
+
 struct TrendReport {
   int schema_version = 1;
   std::string cluster;
@@ -74,12 +89,17 @@ struct TrendReport {
   std::vector<NightReport> nights;        // the newest first
   std::vector<TrendGap> gaps;             // the newest first
   std::vector<PastThreshold> thresholds;  // the newest search of each scenario
+  std::vector<RunSummary> rehearsals;     // the newest first
+  std::vector<TrendTakeover> takeovers;   // the newest first
+  std::vector<TrendMonth> months;         // the newest first
 };
 
 // Pure. All of one cluster, the oldest first.
 TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
                      const std::vector<NightReport>& nights,
                      const std::vector<PastThreshold>& thresholds, const std::string& now_utc);
+std::vector<TrendTakeover> takeovers_of(const std::vector<RunSummary>& runs);
+std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs);
 // The least favourable bound in ms, infinity when it never recovered; none: not measured.
 std::optional<double> worst_outage(const RunSummary& run);
 // Those that have a value, the first of each day: ten runs on one evening share that evening.

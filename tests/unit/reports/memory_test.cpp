@@ -9,6 +9,7 @@
 #include "harness/core/files.h"
 #include "harness/core/text.h"
 #include "harness/suite/suite_log.h"
+#include "reports/analysis/trend/trend.h"
 #include "reports/render.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -262,12 +263,44 @@ TEST_F(RunsFolder, WhatWasAcceptedStaysKnownAndAnEarlierFileWorks) {
     ASSERT_TRUE(file);
     for (const char* change :
          {"DROP TABLE accepted", "ALTER TABLE runs DROP COLUMN latency_before_ms",
-          "ALTER TABLE runs DROP COLUMN latency_during_ms", "PRAGMA user_version = 1"})
+          "ALTER TABLE runs DROP COLUMN latency_during_ms",
+          "ALTER TABLE runs DROP COLUMN rehearsal", "ALTER TABLE runs DROP COLUMN takeover_ms",
+          "PRAGMA user_version = 1"})
       ASSERT_TRUE(file->run(change)) << change;
   }
   std::string problem;
   EXPECT_EQ(recall(&problem).runs.at(0).accepted, std::nullopt);
   EXPECT_EQ(problem, "");
+}
+
+TEST_F(RunsFolder, TheTrendPutsATakeoverBesideThePredictionBeforeIt) {
+  const auto write_with = [this](const std::string& name, int day, const char* patch) {
+    write_run(name, day);
+    auto result = nlohmann::json::parse(read_file(root() / name / "result.json").value());
+    result.merge_patch(nlohmann::json::parse(patch));
+    write(name + "/result.json", result.dump());
+    recall();
+    fs::remove_all(root() / name);
+  };
+  const char* rehearsal = R"({"scenario": "rehearsal", "rto": {"outage_observed": false},
+    "checks": [{"name": "rehearsal", "verdict": "pass"}],
+    "rehearsals": [{"predicted_outage_ms": 29000}, {"predicted_outage_ms": 9000}]})";
+  write_with("a", 1, R"({"rto": {"recovered_by": "itself"}})");
+  write_with("b", 2, rehearsal);
+  write_with("c", 3, R"({"rto": {"recovered_by": "operator"}, "phases": [
+    {"until": "noticed by DRBD", "end_ms": 5000}, {"until": "operator begins", "end_ms": 15000}]})");
+  write_with("d", 4, R"({"rto": {"recovered_by": "undo"}})");
+  write_with("e", 5, rehearsal);
+  const TrendReport trend = trend_of("home", recall().runs, {}, {}, "2026-11-20T00:00:00Z");
+  ASSERT_THAT(trend.rehearsals, SizeIs(2));
+  EXPECT_EQ(trend.rehearsals[0].rehearsal->could_take_over, true);
+  ASSERT_THAT(trend.takeovers, SizeIs(2));
+  EXPECT_EQ(trend.takeovers[0].run.takeover_ms, 31'000);
+  EXPECT_EQ(trend.takeovers[0].predicted_utc, "2026-11-12T02:00:00.000Z");
+  EXPECT_EQ(trend.takeovers[1].predicted_ms, std::nullopt);
+  ASSERT_THAT(trend.months, SizeIs(1));
+  EXPECT_EQ(trend.months[0].outage_ms, 3 * 41'000);
+  EXPECT_THAT(render(trend, {Format::html}), HasSubstr("29.0"));
 }
 
 }  // namespace

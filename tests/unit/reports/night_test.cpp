@@ -316,5 +316,66 @@ TEST(NightTell, ChangedIsBothWays) {
   EXPECT_THAT(heard(who, {good, bad, bad, good}), ElementsAre(false, true, false, true));
 }
 
+TEST(NightRehearsal, ComesFirstAndOutsideTheBudget) {
+  const std::vector<Scenario> scenarios{scenario("a"), scenario("rehearsal", false)};
+  const std::vector<NightTurn> turns = night_turns(scenarios, {run("rehearsal", 1)}, {});
+  ASSERT_THAT(names(turns), ElementsAre("rehearsal", "a"));
+  const NightBudget tiny{std::chrono::seconds(1), std::chrono::seconds(1)};
+  EXPECT_EQ(why_not_now(turns[0], tiny, {}, {}), std::nullopt);
+  EXPECT_EQ(why_not_now(turns[0], tiny, {}, std::chrono::seconds(1)), NotRun::window);
+  EXPECT_EQ(nights_for_all({turns[0]}, tiny), 1);
+}
+
+TEST(NightRehearsal, FaultsComeAsRarelyAsAllowed) {
+  const auto days_with_faults = [](NightsConfig::Faults allowed) {
+    std::vector<NightReport> nights;
+    std::vector<int> days;
+    for (int day = 1; day <= 15; ++day) {
+      NightReport night;
+      night.runs = {night_run(run("rehearsal", day), {})};
+      night.started_utc = night.runs[0].run.started_utc;
+      if (faults_are_due(allowed, nights, night.started_utc)) {
+        night.runs.push_back(night_run(run("a", day), {}));
+        days.push_back(day);
+      }
+      nights.push_back(night);
+    }
+    return days;
+  };
+  EXPECT_EQ(days_with_faults(NightsConfig::Faults::nightly).size(), 15U);
+  EXPECT_THAT(days_with_faults(NightsConfig::Faults::weekly), ElementsAre(1, 8, 15));
+  EXPECT_THAT(days_with_faults(NightsConfig::Faults::monthly), ElementsAre(1));
+  EXPECT_THAT(days_with_faults(NightsConfig::Faults::never), IsEmpty());
+}
+
+TEST(NightRehearsal, AStandbyThatCannotTakeOverIsTheHeadline) {
+  RunSummary failed = run("rehearsal", 1, RunVerdict::violated);
+  failed.rehearsal.emplace().could_take_over = false;
+  failed.rehearsal->summary = "3 files are missing on mirror";
+  NightReport night;
+  night.ended_utc = failed.started_utc;
+  night.runs = {night_run(failed, {})};
+  judge_night(night);
+  night = parse_night(render(night, {Format::json}), "/runs/night").value();
+  EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
+  EXPECT_THAT(night_text(night, Language()), testing::StartsWith("The standby could not"));
+  EXPECT_THAT(night_text(night, Language()), HasSubstr("3 files are missing"));
+}
+
+TEST(NightRehearsal, AMissingToolIsBadNewsOnlyIfNothingElseRan) {
+  NightReport night;
+  night.passed_over = {{"a", NotRun::not_due, ""}};
+  judge_night(night);
+  EXPECT_EQ(exit_code_for(night), ExitCode::pass);
+  night.passed_over.push_back({"rehearsal", NotRun::not_possible, "no dmsetup"});
+  judge_night(night);
+  EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
+  EXPECT_THAT(bad_news(night), ElementsAre("rehearsal not-possible"));
+  EXPECT_THAT(night_text(night, Language()), HasSubstr("no dmsetup"));
+  night.runs = {night_run(run("b", 1), {})};
+  judge_night(night);
+  EXPECT_EQ(night.outcome, NightOutcome::good);
+}
+
 }  // namespace
 }  // namespace ernstfall

@@ -49,5 +49,8 @@ runbook:
     - {name: "send users to atlas", on: curie, run: [sed, "-i", "s/10[.]77[.]0[.]22/10.77.0.21/g", /etc/haproxy/active], timeout: 20s, attempts: 3}
     - {name: "restart haproxy.service", on: curie, run: [systemctl, restart, haproxy.service], timeout: 20s, attempts: 3}
 
+# Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+nights: {faults: never}
+
 # When runs may begin, in local time:
 # guards: {windows: ["02:00-05:00"]}

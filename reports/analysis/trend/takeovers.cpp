@@ -1,0 +1,38 @@
+// takeovers: real takeovers next to what rehearsals predicted, and what all runs cost per month.
+#include <algorithm>
+
+#include "reports/analysis/trend/trend.h"
+
+namespace ernstfall {
+
+std::vector<TrendTakeover> takeovers_of(const std::vector<RunSummary>& runs) {
+  std::vector<TrendTakeover> takeovers;
+  const RunSummary* prediction = nullptr;
+  for (const RunSummary& run : runs) {
+    if (run.rehearsal && run.rehearsal->predicted_outage_ms) prediction = &run;
+    if (!run.takeover_ms) continue;
+    TrendTakeover& takeover = takeovers.emplace_back();
+    takeover.run = run;
+    if (prediction == nullptr) continue;
+    takeover.predicted_ms = prediction->rehearsal->predicted_outage_ms;
+    takeover.predicted_utc = prediction->started_utc;
+  }
+  std::ranges::reverse(takeovers);
+  return takeovers;
+}
+
+std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs) {
+  std::vector<TrendMonth> months;
+  for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
+    const std::string name = run->started_utc.substr(0, 7);
+    if (months.empty() || months.back().month != name) months.push_back({name});
+    TrendMonth& month = months.back();
+    ++(run->rehearsal ? month.rehearsals : month.other_runs);
+    const OutageValue& outage = run->outage;
+    if (outage.observed) month.outage_ms += outage.upper_ms.value_or(outage.lower_ms.value_or(0));
+    if (!outage.upper_ms) ++month.unmeasured;
+  }
+  return months;
+}
+
+}  // namespace ernstfall
