@@ -148,13 +148,14 @@ FoundStep replicas_whole_again(const StepSearch& search) {
   return {milestone, {}};
 }
 
-// With DRBD and Kubernetes whatever came last.
+// With both DRBD and Kubernetes, the later of the two counts.
 FoundStep redundancy_restored(const StepSearch& search) {
   const Cluster& cluster = search.run.cluster;
   const bool in_pods = cluster.serves_from_pods();
   if (!cluster.drbd && !in_pods) return {std::nullopt, Msg::gap_no_drbd};
   if (!in_pods) return replicas_whole_again(search);
   FoundStep nodes = nodes_ready_again(search);
+  if (nodes.milestone) nodes.milestone->governed_by = Msg::gov_node_ready;
   if (!cluster.drbd) return nodes;
   FoundStep replicas = replicas_whole_again(search);
   const auto kept = [](const FoundStep& one) {
@@ -195,15 +196,7 @@ const StepType step::kRedundant{
     .words = Msg::step_redundant,
     .find = redundancy_restored,
     .governed_by = [](const RecoveryInput& run) -> Text {
-      // With Kubernetes it may have been a node that came last.
-      const auto effect = effect_of(run.facts);
-      const auto found =
-          effect ? redundancy_restored({run, effect->lower}).milestone : std::nullopt;
-      const bool by_node = found && found->proof.id == Msg::proof_ready_again;
-      return run.cluster.drbd && !by_node
-                 ? drbd_governs(run,
-                                {"connect-int", resync_speed_setting(run.settings, run.cluster)})
-                 : Text(Msg::gov_node_ready);
+      return drbd_governs(run, {"connect-int", resync_speed_setting(run.settings, run.cluster)});
     },
 };
 

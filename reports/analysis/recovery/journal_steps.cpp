@@ -135,7 +135,10 @@ FoundStep noticed_by_kubernetes(const StepSearch& search) {
 }
 
 FoundStep evicted_by_kubernetes(const StepSearch& search) {
-  if (auto seen = pod_told_to_end(search)) return {seen, {}};
+  if (auto seen = pod_told_to_end(search)) {
+    if (seen->proof.id == Msg::proof_pod_forced) seen->governed_by = Msg::gov_pod_forced;
+    return {seen, {}};
+  }
   // The same before and since Kubernetes 1.29, whose controller also names itself when it starts.
   constexpr std::array<std::string_view, 2> kWords{"TaintManager is deleting pod",
                                                    R"("Deleting pod" controller="taint-eviction)"};
@@ -178,13 +181,6 @@ FoundStep started_on_node(const StepSearch& search) {
   return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_start};
 }
 
-Text eviction_governed_by(const RecoveryInput& run) {
-  const auto effect = effect_of(run.facts);
-  const auto evicted = effect ? pod_told_to_end({run, effect->lower}) : std::nullopt;
-  const bool forced = evicted && evicted->proof.id == Msg::proof_pod_forced;
-  return forced ? Msg::gov_pod_forced : Msg::gov_kubernetes_toleration;
-}
-
 }  // namespace
 
 const StepType step::kKubernetes{
@@ -200,7 +196,7 @@ const StepType step::kEvicted{
     .words = Msg::step_evicted,
     .waited_for = Msg::wait_eviction,
     .find = evicted_by_kubernetes,
-    .governed_by = eviction_governed_by,
+    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_kubernetes_toleration; },
 };
 
 const StepType step::kMounted{

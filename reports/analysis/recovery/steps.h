@@ -1,13 +1,12 @@
-// steps: what a recovery is made of, each step with the event that proves it, as bounds on our axis.
-// Pure.
+// steps: the steps of a recovery, each with the event that proves it and bounds on its time.
 //
-// Adding one: a StepType in a file of this folder, and a line in steps.inc. The timeline, the table
-// of phases, `compare` and the advice go by what it says here, and never by its name.
+// To add one, define a StepType in this folder, then declare and list it below. The timeline, the
+// phase table, `compare` and the advice use its properties, never its name.
 #pragma once
 
+#include <array>
 #include <map>
 #include <optional>
-#include <span>
 #include <string>
 #include <vector>
 
@@ -25,11 +24,12 @@ struct StepType;
 
 struct Milestone {
   const StepType* step = nullptr;
-  TimeNs at = 0;     // what the report counts with: the moment of the proof
+  TimeNs at = 0;     // the time of the proof, which reports use
   TimeNs lower = 0;  // it happened between these
   TimeNs upper = 0;
   Text proof = {};
   std::string node = {};  // where; empty: not about one node
+  Text governed_by = {};  // overrides the step's own, where that depends on the proof
 };
 
 // A milestone, or why there is none.
@@ -47,14 +47,14 @@ struct RecoveryInput {
   const RtoMeasurement& rto;
   const NodeTimes& times;
   const std::vector<JournalLine>& journal;
-  // As AssembleInput's: what governs a phase is told with its value where that is known.
+  // The recorded settings, so that a phase can show the value that governs it.
   const std::map<std::string, std::string>& settings;
 };
 
 struct StepSearch {
   const RecoveryInput& run;
-  TimeNs effect = 0;  // the earliest moment of it: nothing before is a part of the recovery
-  // What was found of the steps before this one, in the order of steps.inc.
+  TimeNs effect = 0;  // the fault's earliest possible effect; the search starts here
+  // The steps found so far, in the order of step::kAll.
   std::vector<Milestone> before = {};
 
   const Milestone* found(const StepType& step) const;
@@ -74,21 +74,24 @@ struct StepType {
   FoundStep (*find)(const StepSearch&) = nullptr;
   // Or something that happens in some recoveries, and explains how long they took.
   std::vector<Milestone> (*happened)(const StepSearch&) = nullptr;
-  // The setting that the length of the phase before it follows from; empty: none is known.
+  // The setting that determines how long it takes to reach this step, if one is known.
   Text (*governed_by)(const RecoveryInput&) = nullptr;
 };
 
-// In the order in which they are expected.
-std::span<const StepType* const> all_steps();
-
 namespace step {
-extern const StepType kBaseline;  // the phase before the fault; no step of a recovery
-#define ERNSTFALL_STEP(type) extern const StepType type;
-#include "reports/analysis/recovery/steps.inc"
-#undef ERNSTFALL_STEP
+extern const StepType kBaseline;  // the phase before the fault, not a recovery step
+extern const StepType kEffect, kFirstFailure, kDrbd, kKubernetes, kEvicted, kPromoted, kMounted,
+    kStarted, kAnswers, kStable, kRedundant, kOperatorBegins, kOperatorDone, kPowerBack,
+    kNodeReachable, kLabelled, kScheduled;
+
+// In the expected order.
+inline constexpr std::array kAll{
+    &kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes, &kEvicted,   &kPromoted,
+    &kMounted,      &kStarted,      &kAnswers,       &kStable,     &kRedundant, &kOperatorBegins,
+    &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,   &kScheduled};
 }  // namespace step
 
-// The fault's own moment; none: it never took effect.
+// When the fault took effect, if it did.
 std::optional<Milestone> effect_of(const RunFacts& facts);
 
 }  // namespace ernstfall

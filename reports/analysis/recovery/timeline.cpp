@@ -16,7 +16,7 @@ struct SoughtStep {
 
 std::vector<SoughtStep> seek_steps(StepSearch& search) {
   std::vector<SoughtStep> sought;
-  for (const StepType* type : all_steps()) {
+  for (const StepType* type : step::kAll) {
     if (type->find == nullptr) continue;
     sought.push_back({type, type->find(search)});
     if (const auto& milestone = sought.back().found.milestone) search.before.push_back(*milestone);
@@ -52,7 +52,7 @@ std::vector<Boundary> boundaries_of(const std::vector<SoughtStep>& steps) {
 // In order of time.
 std::vector<Milestone> milestones_of(const StepSearch& search) {
   std::vector<Milestone> milestones;
-  for (const StepType* type : all_steps())
+  for (const StepType* type : step::kAll)
     if (type->happened != nullptr)
       for (Milestone& milestone : type->happened(search))
         milestones.push_back(std::move(milestone));
@@ -63,7 +63,7 @@ std::vector<Milestone> milestones_of(const StepSearch& search) {
   return milestones;
 }
 
-// Of the outage; what follows the first lasting answer keeps nobody from working.
+// Only the outage counts: users no longer wait once the service answers again.
 void name_largest(Timeline& timeline) {
   const auto& phases = timeline.phases;
   const auto answered = std::find_if(phases.begin(), phases.end(), [](const PhaseSpan& phase) {
@@ -111,15 +111,6 @@ void add_baseline(Timeline& timeline, const RunFacts& facts, const Milestone& ef
 
 }  // namespace
 
-std::span<const StepType* const> all_steps() {
-  static const std::array kAll{
-#define ERNSTFALL_STEP(type) &step::type,
-#include "reports/analysis/recovery/steps.inc"
-#undef ERNSTFALL_STEP
-  };
-  return kAll;
-}
-
 const Milestone* StepSearch::found(const StepType& step) const {
   for (const Milestone& milestone : before)
     if (milestone.step == &step) return &milestone;
@@ -150,7 +141,7 @@ Timeline timeline_of(const RecoveryInput& input) {
   Milestone last = *effect;
   for (const Milestone& milestone : milestones_of(search)) {
     if (milestone.at < last.at || (first_restore && milestone.at > *first_restore)) continue;
-    const auto governed_by = milestone.step->governed_by;
+    const auto usual = milestone.governed_by.empty() ? milestone.step->governed_by : nullptr;
     timeline.phases.push_back(
         {.until = milestone.step,
          .begin = last.at,
@@ -159,7 +150,7 @@ Timeline timeline_of(const RecoveryInput& input) {
          .lower_ns = std::max<TimeNs>(0, milestone.lower - last.upper),
          .upper_ns = std::max<TimeNs>(0, milestone.upper - last.lower),
          .unordered = last.step != &step::kEffect && may_be_swapped(last, milestone),
-         .governed_by = governed_by == nullptr ? Text() : governed_by(input)});
+         .governed_by = usual != nullptr ? usual(input) : milestone.governed_by});
     last = milestone;
   }
   name_largest(timeline);
