@@ -1,7 +1,3 @@
-# mirror loses its disk
-#
-# cause   mirror detaches its backing device for 30 s
-# effect  users notice nothing; redundancy returns by a resync after the disk is attached again
 title: mirror loses its disk
 cause: >-
   mirror detaches its backing device for 30 s
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: drbd.detach, on: mirror, hold: 30s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# prod loses its disk
-#
-# cause   prod detaches its backing device for up to 100 s, and serves the data from mirror over the network
-# effect  the service moves to mirror, which has the data, and back after the resync
 title: prod loses its disk
 cause: >-
   prod detaches its backing device for up to 100 s, and serves the data from mirror over the network
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: drbd.detach, on: prod, hold: 100s, end_when_recovered: true}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# prod hangs
-#
-# cause   every service of prod but SSH is frozen for up to 75 s; the kernel, and with it DRBD, goes on
-# effect  prod is silent, so the cluster restarts it, and mirror serves
 title: prod hangs
 cause: >-
   every service of prod but SSH is frozen for up to 75 s; the kernel, and with it DRBD, goes on
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: node.freeze, on: prod, hold: 75s, end_when_recovered: true}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

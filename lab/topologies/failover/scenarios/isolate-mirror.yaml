@@ -1,7 +1,3 @@
-# mirror is cut off from everyone
-#
-# cause   no packet passes between mirror and anyone else for up to 60 s, as when the home link is down
-# effect  prod acknowledges nothing until it has restarted mirror; redundancy returns by a resync
 title: mirror is cut off from everyone
 cause: >-
   no packet passes between mirror and anyone else for up to 60 s, as when the home link is down
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: net.isolate, on: mirror, hold: 60s, end_when_recovered: true}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,8 +1,3 @@
-# prod is cut off from everyone, and the pair takes over by itself
-#
-# cause   no packet passes between prod and anyone else for up to 75 s; our own SSH connection is exempt
-# effect  prod acknowledges nothing any more and loses its quorum; mirror has the vote of load, restarts
-#         prod and serves
 title: prod is cut off from everyone
 cause: >-
   no packet passes between prod and anyone else for up to 75 s; our own SSH connection is exempt
@@ -19,7 +14,7 @@ node_back_max: 5min
 faults:
   - {fault: net.isolate, on: prod, hold: 75s, end_when_recovered: true}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

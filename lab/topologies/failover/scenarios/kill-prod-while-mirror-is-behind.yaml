@@ -1,9 +1,3 @@
-# prod loses power while mirror is behind
-#
-# cause   the replication link is cut; 20 s later, with writes that mirror never saw, the power of prod is cut
-#         for 30 s; the link comes back last
-# effect  nothing may promote mirror: its copy is old. Users are cut off until prod is back, and nothing that
-#         was acknowledged is lost
 title: prod loses power while mirror is behind
 cause: >-
   the replication link is cut, and 20 s later, with writes that mirror never saw, the power of prod
@@ -22,7 +16,7 @@ faults:
   - {fault: net.partition, on: mirror, hold: 70s, with: {from: prod, ports: 7789}}
   - {fault: node.power-off, on: prod, at: 20s, hold: 30s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,8 +1,3 @@
-# prod loses power, and the pair takes over by itself
-#
-# cause   the power of prod is cut while it is DRBD Primary and serves the files
-# effect  the cluster restarts prod, to be sure that nothing of it goes on, and mirror serves; prod comes
-#         back, resyncs, and the service goes home
 title: prod loses power
 cause: the power of prod is cut while it is DRBD Primary and serves the files
 effect: >-
@@ -21,7 +16,7 @@ faults:
     hold: 100s
     end_when_recovered: true
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# the service's processes are killed
-#
-# cause   every process of the web server on prod gets SIGKILL
-# effect  Pacemaker finds it dead and starts it again; nothing is lost
 title: the service's processes are killed
 cause: >-
   every process of the web server on prod gets SIGKILL
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: unit.kill, on: prod, hold: 60s, with: {unit: apache2.service}}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,8 +1,3 @@
-# load is cut off from everyone
-#
-# cause   no packet passes between load and anyone else, users included, for 30 s; our own SSH connection is
-#         exempt
-# effect  users notice nothing: prod and mirror have two votes of three without load
 title: load is cut off from everyone
 cause: >-
   no packet passes between load and anyone else, users included, for 30 s; our own SSH connection is exempt
@@ -17,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: net.isolate, on: load, hold: 30s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

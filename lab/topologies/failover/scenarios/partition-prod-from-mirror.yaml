@@ -1,8 +1,3 @@
-# prod and mirror do not see each other
-#
-# cause   the replication link is cut for up to 60 s
-# effect  the vote of load is prod's: it acknowledges nothing until it has restarted mirror, and goes on
-#         alone; redundancy returns by a resync
 title: prod and mirror do not see each other
 cause: >-
   the replication link is cut for up to 60 s
@@ -18,7 +13,7 @@ settle_max: 10min
 faults:
   - {fault: net.partition, on: prod, hold: 60s, end_when_recovered: true, with: {from: mirror}}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

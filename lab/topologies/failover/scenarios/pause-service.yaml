@@ -1,8 +1,3 @@
-# the service hangs, and is restarted where it is
-#
-# cause   the web server on prod is frozen for up to 60 s: it holds its connections and answers nothing
-# effect  the web server is ended for its silence, and Pacemaker starts it again; requests that waited get
-#         no answer
 title: the service hangs
 cause: >-
   the web server on prod is frozen for up to 60 s: it holds its connections and answers nothing
@@ -17,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: unit.pause, on: prod, hold: 60s, end_when_recovered: true, with: {unit: apache2.service}}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

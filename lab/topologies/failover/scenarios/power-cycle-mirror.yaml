@@ -1,8 +1,3 @@
-# mirror's power fails for a moment and comes back
-#
-# cause   the power of mirror is cut at its management controller and given back two seconds later
-# effect  prod acknowledges nothing until the cluster has made sure that mirror is gone; redundancy returns
-#         by a resync
 title: mirror's power fails for a moment
 cause: the power of mirror is cut and comes back two seconds later
 effect: >-
@@ -18,7 +13,7 @@ node_back_max: 5min
 faults:
   - {fault: node.power-cycle, on: mirror, hold: 5min, with: {off_for: 2s}}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

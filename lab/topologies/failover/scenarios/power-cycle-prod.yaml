@@ -1,7 +1,3 @@
-# prod's power fails for a moment and comes back.
-#
-# cause   the power of prod is cut and given back two seconds later
-# effect  prod is lost for the cluster before it has booted: as if its power had stayed off
 title: prod's power fails for a moment
 cause: the power of prod is cut and comes back two seconds later
 effect: >-
@@ -19,7 +15,7 @@ faults:
     hold: 5min
     with: {off_for: 2s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# mirror is restarted
-#
-# cause   mirror is restarted in an orderly way, as for a kernel update
-# effect  users notice nothing; redundancy is gone until mirror is back and has resynced
 title: mirror is restarted
 cause: >-
   mirror is restarted in an orderly way, as for a kernel update
@@ -16,7 +12,7 @@ settle_max: 10min
 faults:
   - {fault: node.reboot, on: mirror, hold: 3min}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# the node with the service's pod hangs
-#
-# cause   every process of the node that runs the pod stands still for 60 s
-# effect  Kubernetes starts another pod on the other node; the old one wakes up beside it
 title: the node with the service's pod hangs
 cause: every process of the node that runs the pod stands still for 60 s
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: node.freeze, on: service-node, hold: 60s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

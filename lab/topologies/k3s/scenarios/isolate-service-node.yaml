@@ -1,7 +1,3 @@
-# the node with the service's pod is cut off from everyone
-#
-# cause   no packet passes between the node that runs the pod and any other for 60 s
-# effect  Kubernetes starts another pod on the other node, while the old one may go on with the same data
 title: the node with the service's pod is cut off from everyone
 cause: no packet passes between the node that runs the pod and any other for 60 s
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: net.isolate, on: service-node, hold: 60s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

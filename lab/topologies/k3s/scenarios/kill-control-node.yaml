@@ -1,7 +1,3 @@
-# the control node loses power
-#
-# cause   the power of load is cut, which has the control plane and the way in
-# effect  users are cut off until it is back; the pod runs on
 title: the control node loses power
 cause: the power of load is cut, which has the control plane and the way in
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: node.power-off, on: load, hold: 30s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

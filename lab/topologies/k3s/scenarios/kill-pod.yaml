@@ -1,7 +1,3 @@
-# the service's pod is killed
-#
-# cause   the pod is deleted without any time to tidy up
-# effect  its Deployment makes a new one, which users reach once it is Ready
 title: the service's pod is killed
 cause: the pod is deleted without any time to tidy up
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: k8s.pod-kill, on: service-node, hold: 5s, with: {selector: app=cloud}}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# the node with the service's pod loses power
-#
-# cause   the power of the node is cut that runs the pod, wherever that is now
-# effect  Kubernetes notices, gives the pod up after its toleration, and starts another one on the other node
 title: the node with the service's pod loses power
 cause: the power of the node is cut that runs the pod, wherever that is now
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: node.power-off, on: service-node, hold: 60s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}

@@ -1,7 +1,3 @@
-# the node with the service's pod restarts
-#
-# cause   the node that runs the pod is restarted in good order
-# effect  the pod is back with its node, or on the other one if that takes long
 title: the node with the service's pod restarts
 cause: the node that runs the pod is restarted in good order
 effect: >-
@@ -16,7 +12,7 @@ node_back_max: 3min
 faults:
   - {fault: node.reboot, on: service-node, hold: 60s}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Service probes have no rate here: it is fitted to what the service can handle.
 probes:
   - {probe: webdav.write, timeout: 2s}
   - {probe: webdav.read, timeout: 2s}
