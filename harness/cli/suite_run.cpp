@@ -7,7 +7,7 @@
 #include "harness/cli/base/console_progress.h"
 #include "harness/core/installed.h"
 #include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
 #include "harness/suite/suite.h"
@@ -50,7 +50,7 @@ Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
   const auto outcome = run_scenario(cluster, once, options, *progress, stop);
   if (!outcome) {
     if (ends_suite(outcome.error())) return tl::unexpected(outcome.error());
-    run.why = written(Msg::rec_could_not_begin, to_string(outcome.error()));
+    run.why = {Msg::rec_could_not_begin, {inner(message_of(outcome.error()))}};
     run.interrupted = stop.stop_requested();
     return run;
   }
@@ -59,7 +59,7 @@ Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
   ERNSTFALL_CHECK(write_reports(outcome->folder, loaded.report, loaded.history, language));
   const Trial trial = judge_trial(loaded.report, loaded.history, threshold);
   run.outcome = trial.outcome;
-  run.why = trial.why.english();
+  run.why = trial.why;
   run.dirty = loaded.report.verdict == RunVerdict::dirty;
   run.interrupted = outcome->interrupted;
   return run;
@@ -94,7 +94,7 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   };
   hooks.clear = [&folder] {
     const auto report = load_suite(folder, catalogue());
-    return report ? clear_answer(*report) : std::string();
+    return report ? clear_answer(*report) : Text();
   };
   hooks.say = [](const std::string& text) { fmt::print(stderr, "-- {}\n", text); };
   hooks.after_run = [&folder, &request] { warn_on(write_suite(folder, request.output.language)); };
@@ -102,7 +102,7 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
   ERNSTFALL_TRY(const fs::path page,
                 write_report(folder, report.file_stem(), report, request.output.language));
-  if (state.end == kSuiteStopped)
+  if (state.end.id == Msg::rec_stopped_by_user)
     fmt::print(stderr, "to continue: {}\n",
                as_usable_here("ernstfall run --resume " + shell_quote_word(folder.string())));
   request.output.print(report);

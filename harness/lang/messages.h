@@ -39,11 +39,6 @@ std::string say(Language language, Msg id, Names&&... names) {
 // "5 min 41.2 s ± 0.1 s", "at least 2 min 10.0 s, not recovered", "not at all", "unknown"
 std::string outage_in(Language language, const OutageValue& outage);
 
-// A sentence of recorded.inc in English, for a suite's log.
-template <typename... Names>
-std::string written(Msg id, Names&&... names) {
-  return say(Language::english, id, std::forward<Names>(names)...);
-}
 // The message that a stored English sentence stands for; anything else is quoted as it is. Only for old
 // runs, and to translate what is merely shown.
 Text recorded(const std::string& english);

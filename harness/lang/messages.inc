@@ -24,3 +24,4 @@
 #include "harness/lang/twin.inc"
 #include "harness/lang/rehearsal.inc"
 #include "harness/lang/recorded.inc"
+#include "harness/lang/recorded_suite.inc"

@@ -16,6 +16,7 @@ constexpr std::pair<Msg, std::string_view> kOldSentences[]{
      "the answer is clear after {0} runs: all held, and their times lie close together"},
     {Msg::rec_clear_violated,
      "the answer is clear after {0} runs: all violated, and their times lie close together"},
+    {Msg::rec_suite_complete, "complete"},
     {Msg::rec_run_dirty, "run {0} is dirty"},
     {Msg::rec_harness_ended, "it has not ended, or the harness was killed"},
     {Msg::rec_could_not_begin, "could not begin: {0}"},
@@ -102,7 +103,7 @@ std::optional<std::vector<std::string>> match(std::string_view pattern, std::str
   }
 }
 
-// A value is a figure, a sentence of ours once more, or a name.
+// A value is a figure, a nested sentence or a name.
 TextValue said_again(const std::string& value) {
   Text text = recorded(value);
   if (text.id != Msg::name_only) return inner(std::move(text));

@@ -1,5 +1,5 @@
 // stored: how a run records a sentence: as an id and values, next to the English for people who read
-// the file. The ids are those of recorded.inc, name_only and two_clauses.
+// the file. Only the ids of recorded*.inc, name_only and two_clauses are certain to stay.
 //
 //   "why": "reset prod from inside", "why_message": {"id": "rec_reset", "values": ["prod"]}
 #pragma once

@@ -15,11 +15,11 @@ namespace {
 namespace fs = std::filesystem;
 
 bool useless(const SuiteRun& run, SuiteKind kind) {
-  // Of a threshold a level that cannot be tried is a result; a run that cannot begin is none.
+  // In a threshold search an unclear level is still a result, unless the run could not begin.
   return run.outcome == TrialOutcome::unclear && (kind == SuiteKind::repeat || run.folder.empty());
 }
 
-// The last runs that were of no use, without a break.
+// Counts back from the latest run.
 int useless_in_a_row(const SuiteState& state) {
   int count = 0;
   for (auto run = state.runs.rbegin(); run != state.runs.rend(); ++run) {
@@ -30,18 +30,18 @@ int useless_in_a_row(const SuiteState& state) {
   return count;
 }
 
-std::string last_why(const SuiteState& state) {
+Text last_why(const SuiteState& state) {
   for (auto run = state.runs.rbegin(); run != state.runs.rend(); ++run)
     if (!run->why.empty()) return run->why;
-  return "no reason known";
+  return Msg::rec_no_reason;
 }
 
 Result<SuiteStep> next_repeat(const Scenario& scenario, const SuiteState& state,
-                              const std::function<std::string()>& clear) {
+                              const std::function<Text()>& clear) {
   const int counted = counted_runs(state);
   SuiteStep step;
   if (counted >= scenario.repeat.at_most) {
-    step.end = kSuiteComplete;
+    step.end = Msg::rec_suite_complete;
     return step;
   }
   if (scenario.repeat.early_end() && counted >= scenario.repeat.at_least && clear) {
@@ -58,7 +58,7 @@ Result<SuiteStep> next_trial(const Scenario& scenario, const SuiteState& state) 
   const auto level = search.next();
   SuiteStep step;
   if (!level) {
-    step.end = kSuiteComplete;
+    step.end = Msg::rec_suite_complete;
     return step;
   }
   step.level = levels[*level].text;
@@ -89,7 +89,7 @@ Status log_lost_runs(const fs::path& folder, SuiteLog& log, SuiteState& state) {
     if (run.ended) continue;
     run.folder = unlogged_run(folder, state);
     run.ended = run.interrupted = true;
-    run.why = "the harness ended in the middle of it";
+    run.why = Msg::rec_run_lost;
     ERNSTFALL_CHECK(log.run_end(run));
   }
   return {};
@@ -123,13 +123,12 @@ Result<ThresholdSearch> search_of(const SuiteState& state, const Threshold& thre
 }
 
 Result<SuiteStep> next_step(const Scenario& scenario, const SuiteState& state,
-                            const std::function<std::string()>& clear) {
+                            const std::function<Text()>& clear) {
   if (useless_in_a_row(state) >= kUselessInARow)
     return SuiteStep{
         std::nullopt, "",
-        fmt::format("{} runs in a row {}, the last one: {}", kUselessInARow,
-                    state.kind == SuiteKind::repeat ? "do not count" : "could not begin",
-                    last_why(state))};
+        Text(state.kind == SuiteKind::repeat ? Msg::rec_none_count : Msg::rec_none_began,
+             {plain_number(kUselessInARow), inner(last_why(state))})};
   return scenario.threshold ? next_trial(scenario, state) : next_repeat(scenario, state, clear);
 }
 
@@ -160,11 +159,10 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     ERNSTFALL_CHECK(log_lost_runs(folder, log, state));
     say(fmt::format("goes on after {} runs", state.runs.size()));
   }
-  state.end.clear();
-  bool dirty = false;
+  state.end = {};
   while (state.end.empty()) {
     if (stop.stop_requested()) {
-      state.end = kSuiteStopped;
+      state.end = Msg::rec_stopped_by_user;
       break;
     }
     ERNSTFALL_TRY(const SuiteStep step, next_step(scenario, state, hooks.clear));
@@ -186,15 +184,15 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     run.folder = came.folder;
     run.outcome = came.outcome;
     run.why = came.why;
-    run.dirty = dirty = came.dirty;
+    run.dirty = came.dirty;
     run.interrupted = came.interrupted && !came.dirty;
     run.ended = true;
     ERNSTFALL_CHECK(log.run_end(run));
     state.runs.push_back(run);
     say(fmt::format("run {}: {}{}{}", run.number, trial_outcome_name(run.outcome),
-                    run.why.empty() ? "" : ": ", run.why));
+                    run.why.empty() ? "" : ": ", run.why.english()));
     if (hooks.after_run) hooks.after_run();
-    if (dirty) state.end = written(Msg::rec_run_dirty, run.folder);
+    if (run.dirty) state.end = {Msg::rec_run_dirty, {run.folder}};
   }
   ERNSTFALL_CHECK(log.suite_end(state.end));
   return state;

@@ -26,42 +26,38 @@ namespace ernstfall {
 
 inline constexpr int kUselessInARow = 3;
 
-// What is next. Neither: it is over, and `end` says why.
+// The next run. Without a scenario the suite is over, and `end` says why.
 struct SuiteStep {
   std::optional<Scenario> scenario;
   std::string level;  // of a threshold
-  std::string end;
+  Text end;
 };
 
 struct SuiteHooks {
-  // One run, to its end. Only outcome, why, folder, dirty and interrupted of the answer count. An
-  // error ends the suite; that a run could not begin is none, but an unclear run without a folder.
+  // Makes one run; its number and level are filled in afterwards. An error ends the suite, so a run
+  // that could not begin is returned as unclear, without a folder.
   std::function<Result<SuiteRun>(const Scenario& scenario, const SuiteStep& step)> run;
-  // Why the answer of the repeats is clear; empty: it is not, yet. May be absent.
-  std::function<std::string()> clear = {};
+  // Optional. Says why more repeats are not needed; empty while they are.
+  std::function<Text()> clear = {};
   std::function<void(const std::string&)> say = {};
-  // After each run: reports of what there is. May be absent.
+  // Optional. Updates the reports.
   std::function<void()> after_run = {};
 };
 
-// Runs that count, among those that somebody let end.
+// Finished runs that held or broke.
 int counted_runs(const SuiteState& state);
-// The search with all trials so far. `levels` as of threshold_levels(). Errc::usage, at the
-// threshold's place: a trial was made at a level that it does not have; its range or its resolution
-// was changed since, and no interval follows from what is left.
+// Replays the logged trials over `levels`, from threshold_levels(). Errc::usage if a trial used
+// another level, which means that the range or the resolution has been changed since.
 Result<ThresholdSearch> search_of(const SuiteState& state, const Threshold& threshold,
                                   const std::vector<ParamValue>& levels);
 Result<SuiteStep> next_step(const Scenario& scenario, const SuiteState& state,
-                            const std::function<std::string()>& clear);
+                            const std::function<Text()>& clear);
 // "at most 15 runs, each of 1 min 20.0 s or more": said before the first one.
 Result<std::string> suite_cost(const Scenario& scenario);
 
-// Goes on from what is logged in the folder until it is over, stopped or dirty. What a crash cut
-// off is logged as lost first. Errc::io ...: the log cannot be written, or hooks.run failed.
+// Continues from the log until the suite is complete, stopped or dirty. A run that a crash cut off
+// is first logged as lost. Fails if the log cannot be written or hooks.run fails.
 Result<SuiteState> run_suite(const std::filesystem::path& folder, const Scenario& scenario,
                              const SuiteHooks& hooks, const std::stop_token& stop);
-
-inline constexpr std::string_view kSuiteComplete = "complete";
-inline constexpr std::string_view kSuiteStopped = "stopped by the user";
 
 }  // namespace ernstfall

@@ -8,57 +8,38 @@
 #include <cerrno>
 
 #include "harness/core/json.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::ordered_json;
 
-constexpr std::uint64_t kMaxLogBytes = 64ULL << 20U;
-
-std::string one_line(const Json& json) {
-  return dump_json(json) + "\n";
-}
-
-// Fields may be missing or of another type: the file may come from another version.
-template <typename T>
-T value_or(const Json& json, const char* key, T otherwise) {
-  const auto it = json.find(key);
-  if (it == json.end()) return otherwise;
-  try {
-    return it->get<T>();
-  } catch (const Json::exception&) {
-    return otherwise;
-  }
-}
-
-void take_run_end(const Json& json, SuiteRun& run) {
+void take_run_end(const nlohmann::json& json, SuiteRun& run) {
   run.ended = true;
-  run.folder = value_or<std::string>(json, "folder", "");
-  run.outcome = trial_outcome_from(value_or<std::string>(json, "outcome", ""))
-                    .value_or(TrialOutcome::unclear);
-  run.why = value_or<std::string>(json, "why", "");
-  run.dirty = value_or(json, "dirty", false);
-  run.interrupted = value_or(json, "interrupted", false);
+  run.folder = json_text_at(json, {"folder"});
+  run.outcome = trial_outcome_from(json_text_at(json, {"outcome"})).value_or(TrialOutcome::unclear);
+  run.why = message_at(json, "why");
+  run.dirty = json_at(json, {"dirty"}) == true;
+  run.interrupted = json_at(json, {"interrupted"}) == true;
 }
 
-void take_line(const Json& json, SuiteState& state) {
-  const auto kind = value_or<std::string>(json, "kind", "");
+void take_line(const nlohmann::json& json, SuiteState& state) {
+  const auto kind = json_text_at(json, {"kind"});
+  const auto number = static_cast<int>(json_integer_at(json, {"number"}).value_or(0));
   if (kind == "run-begin") {
     SuiteRun run;
-    run.number = value_or(json, "number", 0);
-    run.level = value_or<std::string>(json, "level", "");
+    run.number = number;
+    run.level = json_text_at(json, {"level"});
     state.runs.push_back(std::move(run));
   } else if (kind == "run-end") {
-    const int number = value_or(json, "number", 0);
     const auto run = std::find_if(state.runs.begin(), state.runs.end(),
                                   [number](const SuiteRun& r) { return r.number == number; });
     if (run != state.runs.end()) take_run_end(json, *run);
   } else if (kind == "suite-end") {
-    state.end = value_or<std::string>(json, "why", "");
+    state.end = message_at(json, "why");
   } else if (kind == "resumed") {
-    state.end.clear();
+    state.end = {};
   }
 }
 
@@ -81,7 +62,7 @@ Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& c
   ERNSTFALL_TRY(const fs::path folder, make_unique_folder(runs_root, stem));
   ERNSTFALL_CHECK(write_file_atomic(folder / "scenario.yaml", dump_scenario(scenario)));
   ERNSTFALL_CHECK(write_file_atomic(folder / "cluster.yaml", dump_cluster(cluster)));
-  const Json first{
+  const nlohmann::json first{
       {"kind", "suite-begin"},
       {"schema_version", 1},
       {"suite", suite_kind_name(scenario.threshold ? SuiteKind::threshold : SuiteKind::repeat)},
@@ -91,32 +72,32 @@ Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& c
       {"started", format_utc(clock.wall_base)},
       {"program_version", version}};
   // Last: from here on the folder is a suite.
-  ERNSTFALL_CHECK(write_file_atomic(folder / kSuiteLogName, one_line(first)));
+  ERNSTFALL_CHECK(write_file_atomic(folder / kSuiteLogName, dump_json(first) + "\n"));
   ERNSTFALL_CHECK(point_latest(folder));
   return folder;
 }
 
 Result<SuiteState> read_suite(const fs::path& folder) {
   const fs::path path = folder / kSuiteLogName;
-  ERNSTFALL_TRY(const std::string text, read_file(path, kMaxLogBytes));
+  ERNSTFALL_TRY(const std::string text, read_file(path));
   SuiteState state;
   bool begun = false;
   for (const std::string& line : split(text, '\n')) {
-    const Json entry = Json::parse(line, nullptr, false);
+    const nlohmann::json entry = nlohmann::json::parse(line, nullptr, false);
     if (!entry.is_object()) continue;
     if (begun) {
       take_line(entry, state);
       continue;
     }
-    if (value_or<std::string>(entry, "kind", "") != "suite-begin") continue;
+    if (json_text_at(entry, {"kind"}) != "suite-begin") continue;
     begun = true;
-    state.kind = value_or<std::string>(entry, "suite", "") == "threshold" ? SuiteKind::threshold
-                                                                          : SuiteKind::repeat;
-    state.scenario = value_or<std::string>(entry, "scenario", "");
-    state.cluster = value_or<std::string>(entry, "cluster", "");
-    state.seed = value_or<std::uint64_t>(entry, "seed", 0);
-    state.started_utc = value_or<std::string>(entry, "started", "");
-    state.program_version = value_or<std::string>(entry, "program_version", "");
+    state.kind =
+        json_text_at(entry, {"suite"}) == "threshold" ? SuiteKind::threshold : SuiteKind::repeat;
+    state.scenario = json_text_at(entry, {"scenario"});
+    state.cluster = json_text_at(entry, {"cluster"});
+    state.seed = static_cast<std::uint64_t>(json_integer_at(entry, {"seed"}).value_or(0));
+    state.started_utc = json_text_at(entry, {"started"});
+    state.program_version = json_text_at(entry, {"program_version"});
   }
   if (!begun) return fail_at(Errc::corrupt, path.string(), "its first line is not that of a suite");
   return state;
@@ -126,38 +107,37 @@ Result<SuiteLog> SuiteLog::open(const fs::path& folder) {
   const fs::path path = folder / kSuiteLogName;
   Fd fd(::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC));
   if (!fd.valid()) return tl::unexpected(errno_error(path, "cannot open"));
-  SuiteLog log(std::move(fd), path);
-  // Behind a line that a crash cut, so that the next one is whole; an empty line says nothing.
-  ERNSTFALL_CHECK(log.append("\n"));
-  return log;
+  // Ends a line that a crash may have cut, so that the next one is whole.
+  ERNSTFALL_CHECK(write_durably(fd, path, "\n"));
+  return SuiteLog(std::move(fd), path);
 }
 
-Status SuiteLog::append(const std::string& line) {
-  return write_durably(fd_, path_, line);
+Status SuiteLog::append(const nlohmann::json& entry) {
+  return write_durably(fd_, path_, dump_json(entry) + "\n");
 }
 
 Status SuiteLog::run_begin(const SuiteRun& run) {
-  Json entry{{"kind", "run-begin"}, {"number", run.number}};
+  nlohmann::json entry{{"kind", "run-begin"}, {"number", run.number}};
   if (!run.level.empty()) entry["level"] = run.level;
-  return append(one_line(entry));
+  return append(entry);
 }
 
 Status SuiteLog::run_end(const SuiteRun& run) {
-  return append(one_line({{"kind", "run-end"},
-                          {"number", run.number},
-                          {"folder", run.folder},
-                          {"outcome", trial_outcome_name(run.outcome)},
-                          {"why", run.why},
-                          {"dirty", run.dirty},
-                          {"interrupted", run.interrupted}}));
+  return append(put_message("why", run.why,
+                            {{"kind", "run-end"},
+                             {"number", run.number},
+                             {"folder", run.folder},
+                             {"outcome", trial_outcome_name(run.outcome)},
+                             {"dirty", run.dirty},
+                             {"interrupted", run.interrupted}}));
 }
 
 Status SuiteLog::resumed() {
-  return append(one_line({{"kind", "resumed"}}));
+  return append({{"kind", "resumed"}});
 }
 
-Status SuiteLog::suite_end(const std::string& why) {
-  return append(one_line({{"kind", "suite-end"}, {"why", why}}));
+Status SuiteLog::suite_end(const Text& why) {
+  return append(put_message("why", why, {{"kind", "suite-end"}}));
 }
 
 }  // namespace ernstfall

@@ -1,5 +1,5 @@
-// suite_log: what a suite did so far, in a file that is only ever appended to, each line flushed to
-// the disk. From it a stopped suite goes on, and its report is made.
+// suite_log: a suite's progress, in an append-only file that is flushed after every line. It is
+// used to resume a stopped suite and to make its report.
 //
 //   SUITE/{suite.jsonl, scenario.yaml, cluster.yaml, RUN/..., latest -> RUN, lock}
 //
@@ -9,12 +9,14 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "harness/core/files.h"
 #include "harness/core/result.h"
+#include "harness/lang/text.h"
 #include "harness/scenario/scenario.h"
 #include "harness/suite/search.h"
 
@@ -29,13 +31,13 @@ std::string_view suite_kind_name(SuiteKind kind);
 
 struct SuiteRun {
   int number = 0;      // from 1
-  std::string level;   // of a threshold, as written; empty of a repeat
+  std::string level;   // as written; only in a threshold search
   std::string folder;  // inside the suite; empty: the run did not begin
-  // Of a repeat: held is pass, broke is violated, unclear does not count.
+  // For repeats, held is pass, broke is violated, unclear does not count.
   TrialOutcome outcome = TrialOutcome::unclear;
-  std::string why;
+  Text why;
   bool dirty = false;
-  bool interrupted = false;  // by the user or a crash: it says nothing, and is made again
+  bool interrupted = false;  // by the user or a crash: it is ignored and repeated
   bool ended = false;
 };
 
@@ -47,7 +49,7 @@ struct SuiteState {
   std::string started_utc;
   std::string program_version;
   std::vector<SuiteRun> runs;
-  std::string end;  // why it ended; empty: it has not, or goes on again
+  Text end;  // why it ended; empty while it is running
 };
 
 // Creates runs_root/<time>-<scenario>-suite with the resolved files and the first line.
@@ -64,11 +66,11 @@ class SuiteLog {
   Status run_begin(const SuiteRun& run);
   Status run_end(const SuiteRun& run);
   Status resumed();
-  Status suite_end(const std::string& why);
+  Status suite_end(const Text& why);
 
  private:
   SuiteLog(Fd fd, std::filesystem::path path) : fd_(std::move(fd)), path_(std::move(path)) {}
-  Status append(const std::string& line);
+  Status append(const nlohmann::json& entry);
 
   Fd fd_;
   std::filesystem::path path_;

@@ -283,7 +283,7 @@ class AssessmentPage {
     Table table{{}, {{Msg::as_setting}, {Msg::as_values}}};
     table.caption = Msg::as_differences_about;
     for (const EnvironmentDifference& difference : a_.differences)
-      table.rows.push_back({difference.key, recorded(difference.base)});
+      table.rows.push_back({difference.key, difference.base});
     return {Msg::as_differences, {std::move(table)}};
   }
 

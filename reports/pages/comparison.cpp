@@ -138,7 +138,7 @@ Table differences(const ScenarioComparison& comparison) {
   for (const EnvironmentDifference& difference : comparison.environment) {
     Cell key(difference.key);
     if (difference.other_test) key.mark = Msg::cmp_another_test;
-    table.rows.push_back({key, recorded(difference.base), recorded(difference.candidate)});
+    table.rows.push_back({key, difference.base, difference.candidate});
   }
   return table;
 }

@@ -99,8 +99,7 @@ class OverviewPage {
     Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::col_before}, {Msg::ov_now}}};
     table.caption = Msg::ov_version_changes_caption;
     for (const EnvironmentDifference& difference : row.version_differences)
-      table.rows.push_back(
-          {difference.key, recorded(difference.base), recorded(difference.candidate)});
+      table.rows.push_back({difference.key, difference.base, difference.candidate});
     return table;
   }
 
@@ -165,7 +164,7 @@ class OverviewPage {
     Table table{title, {{Msg::ov_setting}, {Msg::ov_values}}};
     table.caption = Msg::ov_around_caption;
     for (const EnvironmentDifference& difference : differences)
-      table.rows.push_back({difference.key, recorded(difference.base)});
+      table.rows.push_back({difference.key, difference.base});
     return table;
   }
 

@@ -39,9 +39,8 @@ Text settings_text(const OverviewCluster& cluster) {
   Text shown;
   const std::size_t count = std::min(cluster.differences.size(), kMaxMixedShown);
   for (std::size_t i = 0; i < count; ++i)
-    shown = clauses(shown,
-                    {Msg::labelled,
-                     {cluster.differences[i].key, inner(recorded(cluster.differences[i].base))}});
+    shown = clauses(
+        shown, {Msg::labelled, {cluster.differences[i].key, inner(cluster.differences[i].base)}});
   const std::size_t all = cluster.differences.size() + cluster.differences_more;
   return all > count ? clauses(shown, number_text(Msg::ov_and_more, all - count)) : shown;
 }

@@ -142,8 +142,8 @@ std::vector<Text> suite_remarks(const SuiteReport& report) {
       remarks.push_back({Msg::su_not_counted, {plain_number(report.not_counted)}});
     if (report.held > 0 && report.broke > 0) remarks.push_back(Msg::su_both);
   }
-  if (!report.end.empty() && report.end != kSuiteComplete)
-    remarks.push_back({Msg::su_ended, {inner(recorded(report.end))}});
+  if (!report.end.empty() && report.end.id != Msg::rec_suite_complete)
+    remarks.push_back({Msg::su_ended, {inner(report.end)}});
   if (report.end.empty()) remarks.push_back(Msg::su_goes_on);
   return remarks;
 }

@@ -12,6 +12,7 @@
 #include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/drbd/options.h"
+#include "harness/lang/messages.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -21,6 +22,7 @@ namespace fs = std::filesystem;
 
 constexpr std::size_t kMaxValueShown = 200;
 constexpr int kMaxYamlDepth = 32;
+constexpr const char* kNoValue = "not recorded";
 constexpr const char* kScenarioPrefix = "scenario: ";
 
 void flatten(const std::string& key, const YAML::Node& node, int depth, Environment& out) {
@@ -67,7 +69,7 @@ void add_lines(const std::string& prefix, const std::string& text, std::size_t w
   }
 }
 
-// `drbdsetup show`, and before it what it complains of.
+// The output of `drbdsetup show`, which may begin with warnings.
 void add_drbd_options(const std::string& prefix, const std::string& text, Environment& out) {
   const auto options = parse_drbd_options(
       std::string_view(text).substr(std::min(text.find("resource "), text.size())));
@@ -131,12 +133,13 @@ std::set<std::string> values_of(const std::vector<const Environment*>& side,
   std::set<std::string> values;
   for (const Environment* environment : side) {
     const auto it = environment->find(key);
-    values.insert(it == environment->end() ? "not recorded" : it->second);
+    values.insert(it == environment->end() ? kNoValue : it->second);
   }
   return values;
 }
 
-std::string shown_values(const std::set<std::string>& values) {
+Text shown_values(const std::set<std::string>& values) {
+  if (values.size() == 1 && values.contains(kNoValue)) return Msg::pred_not_recorded;
   const std::vector<std::string> list(values.begin(), values.end());
   return elide(join(list, " | "), kMaxValueShown);
 }
@@ -185,7 +188,7 @@ void add_versions(Environment& environment, const std::map<std::string, std::str
 
 Environment scenario_environment(const Scenario& scenario) {
   Environment environment;
-  // Our own text: it can be read.
+  // Cannot fail: dump_scenario() writes valid YAML.
   static_cast<void>(
       add_yaml(dump_scenario(scenario), scenario.source, kScenarioPrefix, environment));
   return environment;

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/core/result.h"
+#include "harness/lang/text.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {
@@ -34,8 +35,8 @@ std::string test_identity(const Environment& environment);
 
 struct EnvironmentDifference {
   std::string key;
-  std::string base;  // the values of all runs, joined by " | "; "not recorded" where there is none
-  std::string candidate;
+  Text base;  // the values of all runs, joined by " | "; "not recorded" where there is none
+  Text candidate;
   // The scenario differs in more than wording or limits.
   bool other_test = false;
 };

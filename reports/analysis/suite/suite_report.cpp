@@ -110,7 +110,7 @@ SuiteRunResult as_logged(const SuiteRun& logged) {
   result.level = logged.level;
   result.interrupted = logged.interrupted || !logged.ended;
   result.outcome = TrialOutcome::unclear;
-  result.why = logged.ended ? recorded(logged.why) : Text(Msg::su_run_not_ended);
+  result.why = logged.ended ? logged.why : Text(Msg::su_run_not_ended);
   return result;
 }
 
@@ -137,7 +137,7 @@ void take_folder(SuiteRunResult& result, const SuiteRun& logged, const Result<Lo
     result.why = {Msg::lo_not_readable, {to_string(run.error())}};
   if (!result.interrupted) return;
   result.outcome = TrialOutcome::unclear;
-  if (logged.ended) result.why = recorded(logged.why);
+  if (logged.ended) result.why = logged.why;
 }
 
 // The log with the outcomes as they are now recomputed: what the search is replayed from.
@@ -171,7 +171,7 @@ Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteSt
 
 void count(SuiteReport& report) {
   for (const SuiteRunResult& run : report.runs) {
-    if (run.interrupted || run.outcome == TrialOutcome::unclear)
+    if (!run.counts())
       ++report.not_counted;
     else
       ++(run.outcome == TrialOutcome::held ? report.held : report.broke);
@@ -207,7 +207,7 @@ std::vector<SuiteMeasure> suite_measures(const std::vector<const RunReport*>& co
   return measures;
 }
 
-std::string clear_answer(const SuiteReport& report) {
+Text clear_answer(const SuiteReport& report) {
   const std::size_t counted = report.held + report.broke;
   if (counted < kFewestForClear || (report.held > 0 && report.broke > 0)) return {};
   for (const SuiteMeasure& measure : report.measures) {
@@ -216,8 +216,8 @@ std::string clear_answer(const SuiteReport& report) {
         measure.kind == MeasureKind::outage || measure.kind == MeasureKind::redundancy;
     if (decides && !narrow(measure)) return {};
   }
-  return written(report.broke == 0 ? Msg::rec_clear_held : Msg::rec_clear_violated,
-                 std::to_string(counted));
+  return {report.broke == 0 ? Msg::rec_clear_held : Msg::rec_clear_violated,
+          {plain_number(counted)}};
 }
 
 Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogue) {

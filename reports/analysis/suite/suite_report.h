@@ -79,7 +79,7 @@ struct SuiteReport {
   std::size_t not_counted = 0;
   std::vector<SuiteMeasure> measures;  // of repeats
   std::optional<ThresholdReport> threshold;
-  std::string end;  // why it ended; empty: it goes on
+  Text end;  // why it ended; empty: it goes on
   bool dirty = false;
 
   std::string file_stem() const { return threshold ? "threshold" : "suite"; }
@@ -97,7 +97,7 @@ constexpr double kClearLeastMs = 250;
 //   4. of the outage and of redundancy restored, whichever was measured, the 90 % interval of the
 //      median is no wider than 10 % of the median, or than 250 ms; or it never came back in any.
 // It is asked after each run, so the true confidence is somewhat below 90 %. Empty: not clear.
-std::string clear_answer(const SuiteReport& report);
+Text clear_answer(const SuiteReport& report);
 
 // Errors: not a suite folder, its own files damaged. A run that cannot be read is among the runs,
 // unclear, with the reason.

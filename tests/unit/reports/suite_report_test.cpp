@@ -11,6 +11,7 @@
 #include "harness/core/files.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
+#include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
 #include "harness/suite/suite.h"
 #include "reports/analysis/archive/load.h"
@@ -91,7 +92,7 @@ class SuiteFolders : public testing::Test {
       const Trial trial = judge_trial(loaded->report, loaded->history,
                                       scenario_.threshold ? &*scenario_.threshold : nullptr);
       run.outcome = trial.outcome;
-      run.why = trial.why.english();
+      run.why = trial.why;
       return run;
     };
     hooks.clear = [this] { return clear_answer(load()); };
@@ -130,7 +131,7 @@ TEST_F(SuiteFolders, BothOutcomesAreNeverClear) {
   go([this](double) { return made_ % 2 == 0 ? 60 : 120; });
   const SuiteReport report = load();
   EXPECT_EQ(report.held + report.broke, 6U);
-  EXPECT_EQ(report.end, kSuiteComplete);
+  EXPECT_EQ(report.end.id, Msg::rec_suite_complete);
   EXPECT_EQ(exit_code_for(report), ExitCode::violated);
   EXPECT_THAT(render(report), AllOf(HasSubstr("MIXED"), HasSubstr("both outcomes")));
 }

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <random>
 
+#include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
 #include "tests/mocks/shipped_catalogue.h"
 #include "tests/mocks/temp_folder.h"
@@ -79,7 +80,7 @@ TEST_F(Suite, RepeatsUntilSoManyCount) {
     if (runs_made_ == 2) run.why = "there was no steady state";
   };
   const SuiteState state = go();
-  EXPECT_EQ(state.end, kSuiteComplete);
+  EXPECT_EQ(state.end.id, Msg::rec_suite_complete);
   EXPECT_THAT(state.runs, SizeIs(5));
   EXPECT_EQ(counted_runs(state), 4);
   EXPECT_EQ(state.runs[1].why, "there was no steady state");
@@ -98,7 +99,7 @@ TEST_F(Suite, EndsInBetweenWhenTheAnswerIsClear) {
 TEST_F(Suite, AFixedNumberIsNotEndedEarly) {
   begin_repeat("6");
   hooks_.clear = [] { return std::string("all the same"); };
-  EXPECT_EQ(go().end, kSuiteComplete);
+  EXPECT_EQ(go().end.id, Msg::rec_suite_complete);
   EXPECT_EQ(runs_made_, 6);
 }
 
@@ -129,14 +130,36 @@ TEST_F(Suite, StopsCleanlyAndGoesOn) {
     run.outcome = TrialOutcome::unclear;
     run.interrupted = true;
   };
-  EXPECT_EQ(go().end, kSuiteStopped);
-  EXPECT_EQ(read_suite(folder_)->end, kSuiteStopped);
+  EXPECT_EQ(go().end.id, Msg::rec_stopped_by_user);
+  EXPECT_EQ(read_suite(folder_)->end.id, Msg::rec_stopped_by_user);
   EXPECT_EQ(runs_made_, 3);
   stop_ = std::stop_source();
   const SuiteState state = go();
-  EXPECT_EQ(state.end, kSuiteComplete);
+  EXPECT_EQ(state.end.id, Msg::rec_suite_complete);
   EXPECT_EQ(counted_runs(state), 5);
   EXPECT_EQ(runs_made_, 6) << "the stopped run is made again, the others are not";
+}
+
+TEST_F(Suite, ReadsItsLogByIdAndOldLogsBySentence) {
+  begin_repeat("1");
+  answer_ = [](SuiteRun& run) { run.why = {Msg::rec_could_not_begin, {"no route"}}; };
+  go();
+  EXPECT_EQ(read_suite(folder_)->runs.at(0).why.id, Msg::rec_could_not_begin);
+  EXPECT_EQ(read_suite(folder_)->end.id, Msg::rec_none_count);
+  const std::string log = *read_file(folder_ / kSuiteLogName);
+  for (const char* end :
+       {R"({"kind":"suite-end","why":"complete"})",
+        R"({"kind":"suite-end","why":"reworded","why_message":{"id":"rec_suite_complete"}})"}) {
+    ASSERT_TRUE(write_file_atomic(folder_ / kSuiteLogName, log + end));
+    EXPECT_EQ(read_suite(folder_)->end.id, Msg::rec_suite_complete) << end;
+  }
+}
+
+TEST_F(Suite, KeepsTheLargestSeed) {
+  begin_repeat("1");
+  const auto folder = create_suite_folder(
+      runs_.path(), *load_cluster("tests/golden/good/cluster.yaml"), scenario_, UINT64_MAX, "0");
+  EXPECT_EQ(read_suite(folder.value())->seed, UINT64_MAX);
 }
 
 // Killed in the middle of a run: its line is there, perhaps half of the next one, and a run folder
@@ -156,7 +179,7 @@ TEST_F(Suite, GoesOnAfterAKill) {
   ASSERT_TRUE(write_file_atomic(folder_ / kSuiteLogName,
                                 *read_file(folder_ / kSuiteLogName) + R"({"kind":"run-e)"));
   const SuiteState state = go();
-  EXPECT_EQ(state.end, kSuiteComplete);
+  EXPECT_EQ(state.end.id, Msg::rec_suite_complete);
   EXPECT_EQ(counted_runs(state), 3);
   ASSERT_THAT(state.runs, SizeIs(4));
   EXPECT_EQ(state.runs[1].folder, "lost");
@@ -170,7 +193,7 @@ TEST_F(Suite, FindsTheDelayAtWhichAServiceBreaks) {
     run.outcome = level() >= 137e6 ? TrialOutcome::broke : TrialOutcome::held;
   };
   const SuiteState state = go();
-  EXPECT_EQ(state.end, kSuiteComplete);
+  EXPECT_EQ(state.end.id, Msg::rec_suite_complete);
   EXPECT_THAT(last_.name, HasSubstr("far-at-"));
   const auto levels = threshold_levels(*scenario_.threshold).value();
   const SearchResult result = found();
@@ -192,7 +215,7 @@ TEST_F(Suite, AThresholdStoppedAfterEachRunComesToTheSame) {
     stop_.request_stop();
   };
   int sessions = 0;
-  while (go().end == kSuiteStopped && ++sessions < 50) stop_ = std::stop_source();
+  while (go().end.id == Msg::rec_stopped_by_user && ++sessions < 50) stop_ = std::stop_source();
   EXPECT_EQ(found().end, SearchEnd::found);
   EXPECT_LE(runs_made_, 14);
   EXPECT_EQ(sessions, runs_made_);
