@@ -9,7 +9,6 @@
 
 namespace ernstfall {
 
-namespace fs = std::filesystem;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 

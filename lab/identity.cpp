@@ -10,8 +10,6 @@
 
 namespace ernstfall {
 
-namespace fs = std::filesystem;
-
 namespace {
 
 Status run(Argv argv, const fs::path& folder, const std::stop_token& stop,

@@ -8,8 +8,6 @@
 
 namespace ernstfall {
 
-namespace fs = std::filesystem;
-
 namespace {
 
 // What DRBD 9 adds: node ids, a full connection mesh, and quorum.

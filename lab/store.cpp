@@ -132,7 +132,8 @@ std::optional<ProcessId> LabStore::process(const std::string& what) const {
   if (!text) return std::nullopt;
   const std::vector<std::string> words = split(trim(*text), ' ');
   if (words.size() != 2) return std::nullopt;
-  ProcessId process{std::atoi(words[0].c_str()), std::strtoull(words[1].c_str(), nullptr, 10)};
+  ProcessId process{parse_number<int>(words[0]).value_or(0),
+                    std::strtoull(words[1].c_str(), nullptr, 10)};
   if (!process.alive()) return std::nullopt;
   return process;
 }

@@ -90,8 +90,7 @@ IcmpSocket::IcmpSocket(Fd fd, int family, bool raw)
 }
 
 std::optional<IcmpSocket> IcmpSocket::open(int family) {
-  const int protocol =
-      family == AF_INET ? static_cast<int>(IPPROTO_ICMP) : static_cast<int>(IPPROTO_ICMPV6);
+  const int protocol = family == AF_INET ? int{IPPROTO_ICMP} : IPPROTO_ICMPV6;
   bool raw = false;
   Fd fd(::socket(family, SOCK_DGRAM | SOCK_CLOEXEC | SOCK_NONBLOCK, protocol));
   if (!fd.valid()) {

@@ -43,6 +43,11 @@ target_compile_definitions(tests_of_cli PRIVATE ERNSTFALL_PROGRAM="$<TARGET_FILE
 add_dependencies(test_cli ernstfall)
 add_test(NAME style COMMAND ${CMAKE_SOURCE_DIR}/.ci/style)
 set_tests_properties(style PROPERTIES LABELS fast TIMEOUT 300)
+# clang-tidy starts early and uses only the processor time that the labs leave.
+add_test(NAME tidy COMMAND ${CMAKE_SOURCE_DIR}/.ci/session 19 ${CMAKE_SOURCE_DIR}/.ci/tidy)
+add_test(NAME tidy_finds_defects COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/tidy_test.sh)
+set_tests_properties(tidy tidy_finds_defects PROPERTIES LABELS lint TIMEOUT 7200 SKIP_RETURN_CODE 77)
+set_tests_properties(tidy PROPERTIES COST 9000)
 add_test(NAME docs COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/docs_test.sh $<TARGET_FILE:ernstfall>)
 set_tests_properties(docs PROPERTIES LABELS fast TIMEOUT 300)
 add_test(NAME lab_kernel COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/lab_kernel_test.sh)

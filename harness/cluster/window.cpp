@@ -25,6 +25,7 @@ Result<int> minute_of(std::string_view text) {
   char colon = 0;
   char rest = 0;
   if (text.size() != 5 ||
+      // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the widths rule out overflow
       std::sscanf(std::string(text).c_str(), "%2d%c%2d%c", &hour, &colon, &minute, &rest) != 3 ||
       colon != ':' || hour < 0 || hour > 23 || minute < 0 || minute > 59)
     return fail(Errc::usage, "\"{}\" is no time of day; write it like 02:00", text);

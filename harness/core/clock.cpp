@@ -48,6 +48,7 @@ std::optional<double> parse_utc(const std::string& text) {
   std::tm utc{};
   double seconds = 0;
   char end = 0;
+  // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the widths rule out overflow
   if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%lf%c", &utc.tm_year, &utc.tm_mon,
                   &utc.tm_mday, &utc.tm_hour, &utc.tm_min, &seconds, &end) != 7 ||
       end != 'Z')

@@ -45,7 +45,7 @@ void put(std::string& body, const std::string& text) {
 template <typename Number>
 bool take(std::string_view& body, Number& value) {
   if (body.size() < sizeof value) return false;
-  std::memcpy(&value, body.data(), sizeof value);
+  body.copy(reinterpret_cast<char*>(&value), sizeof value);
   body.remove_prefix(sizeof value);
   return true;
 }
@@ -94,7 +94,7 @@ bool decode_into(History& history, std::string_view body) {
     records.push_back(std::move(record));
     return true;
   };
-  Kind kind{};
+  Kind kind{};  // NOLINT(bugprone-invalid-enum-default-initialization): read next
   if (!take(body, kind)) return false;
   switch (kind) {
     case Kind::header:

@@ -45,7 +45,8 @@ std::vector<Listener> read_listeners(const std::vector<std::string>& lines) {
   std::vector<Listener> all;
   for (const std::string& line : lines)
     if (const auto words = words_of(line); words.size() == 3)
-      all.push_back({std::atoi(words[0].c_str()), words[1] == "-" ? "" : words[1], words[2]});
+      all.push_back(
+          {parse_number<int>(words[0]).value_or(0), words[1] == "-" ? "" : words[1], words[2]});
   return all;
 }
 
@@ -197,7 +198,7 @@ Result<SshAccess> parse_ssh_target(const std::string& text) {
   const bool has_port = colon != std::string::npos &&
                         (in_brackets ? place[colon - 1] == ']' : place.find(':') == colon);
   if (has_port) {
-    ssh.port = std::atoi(place.c_str() + colon + 1);
+    ssh.port = parse_number<int>(place.substr(colon + 1)).value_or(0);
     place.resize(colon);
   }
   ssh.host = in_brackets ? place.substr(1, place.find(']') - 1) : place;

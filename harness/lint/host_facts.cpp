@@ -74,7 +74,8 @@ std::optional<double> parse_date(const std::vector<std::string>& words) {
   const auto local = parse_utc(words[0] + "T" + words[1] + "Z");
   if (!local) return std::nullopt;
   const long zone = std::strtol(words[2].c_str(), nullptr, 10);  // +0530
-  return *local - static_cast<double>(zone / 100 * 3600 + zone % 100 * 60);
+  const auto zone_s = zone / 100 * 3600 + zone % 100 * 60;
+  return *local - static_cast<double>(zone_s);
 }
 
 int whole_days(double seconds) {

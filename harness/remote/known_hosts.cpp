@@ -57,7 +57,7 @@ std::string keyscan_hint(const std::string& host, int port, const std::string& k
                      known_hosts_file);
 }
 
-KnownHosts::KnownHosts(const std::vector<std::string>& files, std::string host, int port)
+KnownHosts::KnownHosts(const std::vector<std::string>& files, const std::string& host, int port)
     : host_(lower_case(host)),
       port_(port),
       hint_(keyscan_hint(host, port, files.empty() ? "~/.ssh/known_hosts" : files.front())) {

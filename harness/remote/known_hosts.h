@@ -15,7 +15,7 @@ namespace ernstfall {
 class KnownHosts {
  public:
   // Reads what concerns the host. A file that cannot be read says nothing.
-  KnownHosts(const std::vector<std::string>& files, std::string host, int port);
+  KnownHosts(const std::vector<std::string>& files, const std::string& host, int port);
 
   // Key types that are on file for the host. A server has keys of several types; asking for another
   // one than is on file would look like a stranger.

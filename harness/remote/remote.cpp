@@ -93,7 +93,7 @@ Result<ControlPath> ssh_connection(Remote& remote, Deadline deadline, const std:
   const std::vector<std::string> words = split(text, ' ');  // our address, port; the node's, port
   if (words.size() != 4)
     return fail_at(Errc::unsupported, remote.describe(), "the node sets no SSH_CONNECTION");
-  return ControlPath{words[0], std::atoi(words[3].c_str())};
+  return ControlPath{words[0], parse_number<int>(trim(words[3])).value_or(0)};
 }
 
 }  // namespace ernstfall

@@ -164,7 +164,7 @@ Result<SshSettings> as_ssh_says(const SshAccess& access) {
   ERNSTFALL_TRY(const SshConfig config, SshConfig::ask(settings.client));
   SshAccess& full = settings.access;
   full.host = config.value("hostname");
-  full.port = std::atoi(config.value("port").c_str());
+  full.port = parse_number<int>(config.value("port")).value_or(0);
   full.user = config.value("user");
   if (full.host.empty() || full.port == 0 || full.user.empty())
     return fail(Errc::protocol, "`ssh -G {}` names no host, port and user", access.host);

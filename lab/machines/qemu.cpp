@@ -12,8 +12,6 @@
 
 namespace ernstfall {
 
-namespace fs = std::filesystem;
-
 namespace {
 
 constexpr const char* kSnapshotTag = "base";

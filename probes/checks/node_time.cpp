@@ -44,7 +44,7 @@ std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp) {
       !zone_minute)
     return std::nullopt;
   if (stamp[26] != '+' && stamp[26] != '-') return std::nullopt;
-  const std::int64_t zone = (*zone_hour * 60 + *zone_minute) * (stamp[26] == '-' ? -60 : 60);
+  const int zone = (*zone_hour * 60 + *zone_minute) * (stamp[26] == '-' ? -60 : 60);
   const std::chrono::sys_days date = std::chrono::year(*year) / *month / *day;
   const std::int64_t seconds =
       ((date.time_since_epoch().count() * 24 + *hour) * 60 + *minute) * 60 + *second - zone;
@@ -95,7 +95,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
       if (event.kind == kinds::kClockSilent) {
         ++silent_[about];
       } else if (event.kind == kinds::kClockAnswer && asked && answered && said) {
-        wall_[about].add(*asked, *answered, *said - wall_base_ns_);
+        wall_[about].add(asked, *answered, *said - wall_base_ns_);
       } else if (const auto offset = json_integer_at(json, {"offset_ns"})) {
         const std::int64_t margin = json_integer_at(json, {"uncertainty_ns"}).value_or(0);
         wall_[about].add_bounds(event.at, {*offset - margin, *offset + margin});
@@ -109,7 +109,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
       const auto asked = poll_asked(event);
       if (!stamps || !asked) continue;
       // Its first line was printed after we asked, its last one before it arrived.
-      wall_[node].add(*asked, event.at, stamps->first - wall_base_ns_, kMicro);
+      wall_[node].add(asked, event.at, stamps->first - wall_base_ns_, kMicro);
       wall_[node].add(std::nullopt, event.at, stamps->second - wall_base_ns_, kMicro);
     } else if (event.kind == kinds::kJournalLine) {
       const ClockJson json = ClockJson::parse(event.text, nullptr, false);

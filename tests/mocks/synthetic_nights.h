@@ -23,7 +23,7 @@ struct CalmRun {
 
 inline SyntheticRun calm_run(const CalmRun& calm) {
   HistoryBuilder out("calm");
-  out.history.header.wall_base_unix_ns += calm.day * 86'400 * kNsPerSecond;
+  out.history.header.wall_base_unix_ns += calm.day * kNsPerSecond * 86'400;
   out.source("run");
   KillProd p;
   p.service_up_s = p.cut_s;

@@ -270,7 +270,7 @@ inline void add_drbd_after(HistoryBuilder& out, const KillProd& p) {
 inline SyntheticRun kill_prod(const KillProd& p = {}) {
   HistoryBuilder out(p.attended ? "20261123T034410Z-kill-prod-attended"
                                 : "20261123T031205Z-kill-prod");
-  out.history.header.wall_base_unix_ns += p.day * 86'400 * kNsPerSecond;
+  out.history.header.wall_base_unix_ns += p.day * kNsPerSecond * 86'400;
   detail::Noise noise;
   out.source("run");
   detail::add_service_samples(out, p, "webdav.write", 26, noise);

@@ -13,7 +13,7 @@ bool is_private_address(const std::string& address) {
     return true;
   const std::vector<std::string> parts = split(address, '.');
   if (parts.size() != 4) return false;
-  const int second = std::atoi(parts[1].c_str());
+  const int second = parse_number<int>(parts[1]).value_or(0);
   return (parts[0] == "172" && second >= 16 && second < 32) ||
          (parts[0] == "100" && second >= 64 && second < 128);
 }

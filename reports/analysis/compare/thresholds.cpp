@@ -11,8 +11,6 @@
 namespace ernstfall {
 namespace {
 
-namespace fs = std::filesystem;
-
 constexpr double kWithoutEnd = std::numeric_limits<double>::infinity();
 
 // How fine and how often was searched changes the width of an answer, not the test. What counts as

@@ -82,13 +82,13 @@ Text overview_phase_text(const MeasureId& measure) {
 void take_measures(OverviewScenario& row, const std::vector<const RunReport*>& counted) {
   for (SuiteMeasure& measure : suite_measures(counted)) {
     if (measure.kind == MeasureKind::outage)
-      row.outage = std::move(measure.values);
+      row.outage = measure.values;
     else if (measure.kind == MeasureKind::redundancy)
-      row.redundancy = std::move(measure.values);
+      row.redundancy = measure.values;
     else if (measure.kind == MeasureKind::latency)
-      row.latency = std::move(measure.values);
+      row.latency = measure.values;
     else if (measure.kind == MeasureKind::phase)
-      row.phases.push_back({overview_phase_text(measure), std::move(measure.values)});
+      row.phases.push_back({overview_phase_text(measure), measure.values});
   }
 }
 

@@ -194,7 +194,7 @@ class Predictor {
       } else if (restart == "no" || restart == "on-success") {
         prediction.why = {Msg::pred_no_restart, {restart}};
       } else {
-        prediction.lower_ms = *pause;
+        prediction.lower_ms = pause;
         if (start) prediction.upper_ms = *pause + *start;
         for (const char* name :
              {"RestartUSec", "TimeoutStartUSec", "StartLimitIntervalUSec", "StartLimitBurst"})

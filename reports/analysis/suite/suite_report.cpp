@@ -202,7 +202,7 @@ std::vector<SuiteMeasure> suite_measures(const std::vector<const RunReport*>& co
     SuiteMeasure measure{values};
     measure.values = summary_of_values(values.base, values.base_missing);
     measure.median_interval = median_interval(values.base, kMedianConfidence);
-    measures.push_back(std::move(measure));
+    measures.push_back(measure);
   }
   return measures;
 }

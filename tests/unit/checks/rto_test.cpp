@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include <cmath>
+
 #include "probes/checks/check.h"
 #include "tests/mocks/synthetic_run.h"
 
@@ -292,11 +294,11 @@ TEST(RtoCheck, FailsPassesAndStraddlesExactlyAtTheBounds) {
   const History history = out.finish();
   const RtoMeasurement rto = measure(history, scenario_with(5));
   Scenario scenario = scenario_with(5);
-  scenario.expect.rto_max = Nanos(static_cast<std::int64_t>(*rto.upper_ms * 1e6 + 0.5));
+  scenario.expect.rto_max = Nanos(std::llround(*rto.upper_ms * 1e6));
   EXPECT_EQ(judge_rto(history, scenario).verdict, Verdict::pass);
   scenario.expect.rto_max = *scenario.expect.rto_max - Nanos(1000);
   EXPECT_EQ(judge_rto(history, scenario).verdict, Verdict::unknown);
-  scenario.expect.rto_max = Nanos(static_cast<std::int64_t>(*rto.lower_ms * 1e6 + 0.5));
+  scenario.expect.rto_max = Nanos(std::llround(*rto.lower_ms * 1e6));
   EXPECT_EQ(judge_rto(history, scenario).verdict, Verdict::unknown);
   scenario.expect.rto_max = *scenario.expect.rto_max - Nanos(1000);
   EXPECT_EQ(judge_rto(history, scenario).verdict, Verdict::fail);

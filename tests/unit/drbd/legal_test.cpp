@@ -43,9 +43,7 @@ class LegalOptions {
   explicit LegalOptions(unsigned seed) : chance_(seed) {
     open("resource " + word());
     while (text_.size() < 200 || !blocks_.empty()) {
-      if (blocks_.size() > 1 && chance_.one_in(3))
-        close();
-      else if (text_.size() > 2000)
+      if ((blocks_.size() > 1 && chance_.one_in(3)) || text_.size() > 2000)
         close();
       else if (blocks_.size() < 5 && chance_.one_in(4))
         open(chance_.text("abcdefgh-", 2, 9) + (chance_.one_in(2) ? " " + word() : ""));

@@ -97,7 +97,6 @@ TEST_F(K8s, ACordonOfSomebodyElseIsRefusedAndStays) {
 TEST_F(K8s, UndoLeavesTheMarkOfAnotherFaultAlone) {
   const auto cordon = plan("k8s.cordon");
   ASSERT_TRUE(bench.apply(*cordon).ok);
-  const auto marked = bench.read("nodes");
   const auto other = plan("k8s.cordon", {}, "fedc9876", "mirror");
   ASSERT_TRUE(bench.apply(*other).ok);
   ASSERT_TRUE(bench.fire(*other).ok);

@@ -125,7 +125,6 @@ class K8s : public ::testing::Test {
   }
   // Applied, seen to be there, undone as the node does it, and again; nothing of ours is left.
   void whole_way(const FaultPlan& plan) {
-    const auto before = bench.read("nodes");
     ASSERT_TRUE(bench.ready(plan).ok) << bench.ready(plan).err;
     const auto applied = bench.apply(plan);
     ASSERT_TRUE(applied.ok) << applied.err;

@@ -24,7 +24,6 @@ class LoginShell : public ::testing::TestWithParam<const char*> {
 };
 
 TEST_P(LoginShell, PassesEveryArgumentOnAsItIs) {
-  const std::string shell = GetParam();
   // Starting fish ten times takes as long as all others together.
   std::set<std::string> words{"", "\\", "'\\", "\\\\", "!", "!x", "a\nb", "\n", "$HOME", "%s", "ä"};
   const auto word = rc::gen::container<std::string>(

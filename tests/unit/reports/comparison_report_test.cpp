@@ -18,7 +18,6 @@ using comparison_testing::compare;
 using comparison_testing::Sides;
 using comparison_testing::ten_each;
 using mocks::Recovery;
-using mocks::recovery_runs;
 using testing::AllOf;
 using testing::HasSubstr;
 using testing::IsEmpty;

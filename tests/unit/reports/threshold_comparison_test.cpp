@@ -16,7 +16,6 @@ namespace {
 
 using mocks::searched;
 using testing::HasSubstr;
-using testing::Not;
 
 ScenarioComparison compare(const ComparedThreshold& base, const ComparedThreshold& candidate,
                            const CompareSettings& settings = {}) {

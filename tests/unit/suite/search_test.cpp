@@ -12,7 +12,6 @@
 namespace ernstfall {
 namespace {
 
-using testing::Contains;
 using testing::ElementsAre;
 using testing::IsEmpty;
 using testing::Not;

@@ -11,7 +11,6 @@ namespace ernstfall {
 namespace {
 
 using testing::ElementsAre;
-using testing::IsEmpty;
 using testing::Pair;
 using testing_support::TempFolder;
 
