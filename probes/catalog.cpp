@@ -1,5 +1,6 @@
 // catalog: the list of all probes.
 
+#include "harness/core/lists.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -9,9 +10,7 @@ std::span<const ProbeType* const> all_probes() {
 }
 
 const ProbeType* find_probe(std::string_view name) {
-  for (const ProbeType* type : all_probes())
-    if (type->name == name) return type;
-  return nullptr;
+  return find_by(all_probes(), &ProbeType::name, name);
 }
 
 int service_rank(const Source& source) {

@@ -11,7 +11,7 @@ Status check_probe_targets(const Scenario& scenario, const Cluster& cluster) {
     const ProbeType* type = find_probe(spec.probe);
     if (type == nullptr || !type->needs_node || type->applies == nullptr) continue;
     ERNSTFALL_TRY(const std::vector<std::string> targets, resolve_targets(spec.on, cluster));
-    if (std::any_of(targets.begin(), targets.end(), [&](const std::string& target) {
+    if (std::ranges::any_of(targets, [&](const std::string& target) {
           return type->applies(cluster, *cluster.find_node(target));
         }))
       continue;
@@ -24,7 +24,7 @@ Status check_probe_targets(const Scenario& scenario, const Cluster& cluster) {
 }
 
 bool watches_service(const Scenario& scenario) {
-  return std::any_of(scenario.probes.begin(), scenario.probes.end(), [](const ProbeSpec& spec) {
+  return std::ranges::any_of(scenario.probes, [](const ProbeSpec& spec) {
     const ProbeType* type = find_probe(spec.probe);
     return type != nullptr && type->service_rank > 0;
   });

@@ -29,8 +29,8 @@ std::vector<ProbeSpec> with_direct_pages(std::vector<ProbeSpec> specs, const Clu
   const auto is = [](const ProbeType& type) {
     return [&type](const ProbeSpec& spec) { return spec.probe == type.name; };
   };
-  const auto page = std::find_if(specs.begin(), specs.end(), is(kHttpGet));
-  const bool asked = std::any_of(specs.begin(), specs.end(), is(kHttpDirect));
+  const auto page = std::ranges::find_if(specs, is(kHttpGet));
+  const bool asked = std::ranges::any_of(specs, is(kHttpDirect));
   if (page == specs.end() || asked || !cluster.service || cluster.service->direct_urls.empty())
     return specs;
   ProbeSpec direct = *page;

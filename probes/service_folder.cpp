@@ -1,9 +1,9 @@
 // service_folder: MKCOL and DELETE, repeated, and nothing left in the trash.
 #include "probes/service_folder.h"
 
-#include <algorithm>
 #include <vector>
 
+#include "harness/core/lists.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
 #include "probes/service_trash.h"
@@ -18,8 +18,7 @@ Result<Question> about_folder(const ServiceConfig& service, std::string_view met
   return Question{service, std::move(request),
                   [good = std::move(good)](const HttpResponse& response) -> Judgement {
                     if (!response.completed()) return {Outcome::failed, response.error};
-                    if (std::find(good.begin(), good.end(), response.status) != good.end())
-                      return {Outcome::ok, {}};
+                    if (contains(good, response.status)) return {Outcome::ok, {}};
                     return {Outcome::failed, status_words(response.status)};
                   },
                   method};

@@ -24,8 +24,7 @@ void widen(std::optional<T>& limit, const std::optional<T>& other) {
 
 // The worst run of a scenario sets its limits.
 void add_entry(std::vector<AcceptedOutcome>& entries, AcceptedOutcome entry) {
-  const auto known = std::ranges::find_if(
-      entries, [&entry](const AcceptedOutcome& one) { return one.scenario == entry.scenario; });
+  const auto known = std::ranges::find(entries, entry.scenario, &AcceptedOutcome::scenario);
   if (known == entries.end()) return entries.push_back(std::move(entry));
   widen(known->rto_max, entry.rto_max);
   widen(known->lost_max, entry.lost_max);

@@ -3,12 +3,11 @@
 
 #include <fmt/core.h>
 
-#include <algorithm>
-
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/none_fits.h"
 #include "harness/cli/trend.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/run/cluster_state.h"
@@ -70,7 +69,7 @@ std::string needs_in_words(const AssessPlan& plan, const std::vector<std::size_t
 void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario*>& to_run) {
   Nanos total{};
   for (const PlannedScenario& planned : plan.scenarios) {
-    const bool open = std::find(to_run.begin(), to_run.end(), &planned) != to_run.end();
+    const bool open = contains(to_run, &planned);
     if (open) total += planned.at_least;
     fmt::print("{:<34} {:<22} {}\n", planned.scenario->name,
                open ? fmt::format("at least {}", format_duration(planned.at_least))

@@ -49,9 +49,8 @@ std::map<std::string_view, std::string> shared_param_items(const FaultFamily& fa
 
 std::string text_or_link(const FaultType& fault, const FaultFamily& family,
                          std::string_view FaultType::*text) {
-  const FaultType* first = *std::find_if(family.begin(), family.end(), [&](const FaultType* one) {
-    return one->*text == fault.*text;
-  });
+  const FaultType* first = *std::ranges::find_if(
+      family, [&](const FaultType* one) { return one->*text == fault.*text; });
   return first == &fault ? std::string(fault.*text) : "see " + fault_link(*first);
 }
 

@@ -10,6 +10,7 @@
 #include "harness/cli/options.h"
 #include "harness/cli/trend.h"
 #include "harness/core/files.h"
+#include "harness/core/lists.h"
 #include "harness/inject/executor.h"
 #include "harness/lint/gather.h"
 #include "harness/run/cluster_state.h"
@@ -36,10 +37,9 @@ Result<std::vector<Scenario>> chosen(const GateArguments& arguments, const Clust
                   "has the tag \"nightly\" and is run once (--scenario names one)"));
   };
   if (all.empty()) return none();
-  std::vector<std::string> names;
-  for (const Scenario& scenario : all) names.push_back(scenario.name);
+  std::vector<std::string> names = pluck(all, &Scenario::name);
   for (const std::string& name : arguments.wanted) {
-    if (std::find(names.begin(), names.end(), name) != names.end()) continue;
+    if (contains(names, name)) continue;
     const auto nearest = nearest_name(name, names);
     return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
                 cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
@@ -47,7 +47,7 @@ Result<std::vector<Scenario>> chosen(const GateArguments& arguments, const Clust
   std::erase_if(all, [&arguments](const Scenario& scenario) {
     const auto& list = arguments.wanted.empty() ? scenario.tags : arguments.wanted;
     const std::string& one = arguments.wanted.empty() ? kNightlyTag : scenario.name;
-    return scenario.is_suite() || std::find(list.begin(), list.end(), one) == list.end();
+    return scenario.is_suite() || !contains(list, one);
   });
   if (all.empty()) return none();
   return all;
@@ -80,8 +80,7 @@ class Gate {
   Result<ExitCode> make_missing_runs(const std::stop_token& stop) {
     std::map<std::string, std::size_t> in_vain;
     while (const auto name = report_.plan.next_missing(report_.repeats)) {
-      const auto scenario =
-          std::ranges::find_if(scenarios_, [&](const Scenario& one) { return one.name == *name; });
+      const auto scenario = std::ranges::find(scenarios_, *name, &Scenario::name);
       const std::size_t before = runs_of(*name);
       fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
       ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, arguments_, stop));
@@ -120,8 +119,7 @@ class Gate {
  private:
   Status plan() {
     ERNSTFALL_TRY(const Remembered past, recall(arguments_.runs, cluster_.name));
-    std::vector<std::string> names;
-    for (const Scenario& scenario : scenarios_) names.push_back(scenario.name);
+    std::vector<std::string> names = pluck(scenarios_, &Scenario::name);
     report_.plan = plan_gate(names, past.runs, versions_);
     return {};
   }

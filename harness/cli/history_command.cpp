@@ -8,6 +8,7 @@
 #include "harness/config/yaml_decoder.h"
 #include "harness/core/files.h"
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/history/history.h"
 
 namespace ernstfall::cli {
@@ -40,8 +41,7 @@ Result<fs::path> history_folder(const std::string& run) {
 
 Status check_source(const History& history, const std::string& source) {
   if (source.empty() || history.find_source(source) != nullptr) return {};
-  std::vector<std::string> names;
-  for (const Source& known : history.sources) names.push_back(known.name);
+  std::vector<std::string> names = pluck(history.sources, &Source::name);
   return fail(Errc::usage, "there is no source \"{}\"{}", source, yaml::suggestion(source, names));
 }
 
@@ -61,7 +61,7 @@ std::vector<Line> select(const History& history, const HistoryOptions& options) 
   take(history.events, Line::Kind::event, "events", [](const Event& e) { return e.at; });
   take(history.ledger, Line::Kind::ledger, "ledger", [](const LedgerRecord& r) { return r.at; });
   // Records of one kind and time stay in the order in which they were appended.
-  std::ranges::stable_sort(lines, [](const Line& a, const Line& b) { return a.at < b.at; });
+  std::ranges::stable_sort(lines, {}, &Line::at);
   return lines;
 }
 

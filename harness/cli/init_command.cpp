@@ -47,10 +47,8 @@ Result<std::vector<SshAccess>> typed_nodes(const InitArguments& arguments) {
 Status check_power(const Cluster& cluster) {
   for (const Node& node : cluster.nodes) {
     if (node.power.kind == PowerConfig::Kind::none) continue;
-    const auto power = make_power(node);
-    if (!power) return tl::unexpected(power.error());
-    const auto on = (*power)->is_on(Deadline::after(std::chrono::seconds(30)), stop_on_signals());
-    if (!on) return tl::unexpected(on.error());
+    ERNSTFALL_TRY(const auto power, make_power(node));
+    ERNSTFALL_CHECK(power->is_on(Deadline::after(std::chrono::seconds(30)), stop_on_signals()));
   }
   return {};
 }

@@ -5,6 +5,7 @@
 
 #include "harness/cli/base/scenario_check.h"
 #include "harness/config/yaml_decoder.h"
+#include "harness/core/lists.h"
 #include "lab/store.h"
 #include "reports/analysis/night/plan.h"
 
@@ -27,8 +28,7 @@ std::vector<Objection> objections(const Cluster& cluster, const fs::path& folder
   std::vector<Objection> all;
   for (const Misfit& misfit : misfits) {
     const auto& tags = misfit.scenario.tags;
-    all.push_back({misfit.scenario.name, reasons_of(misfit),
-                   std::find(tags.begin(), tags.end(), kNightlyTag) != tags.end()});
+    all.push_back({misfit.scenario.name, reasons_of(misfit), contains(tags, kNightlyTag)});
   }
   return all;
 }
@@ -47,8 +47,7 @@ Error none_fits(const Cluster& cluster, const std::vector<Scenario>& fitting,
             {}};
   const fs::path folder = scenario_folder(cluster, scenarios);
   const std::vector<Objection> all = objections(cluster, folder);
-  const auto nearest = std::ranges::min_element(
-      all, [](const Objection& one, const Objection& other) { return one.rank() < other.rank(); });
+  const auto nearest = std::ranges::min_element(all, {}, &Objection::rank);
   std::string why;
   if (nearest != all.end())
     why = fmt::format("; {} comes nearest: {}", nearest->scenario, nearest->why);
@@ -64,7 +63,7 @@ Status check_accepted_scenarios(const Cluster& cluster, const std::string& scena
   for (const fs::path& folder : {scenario_folder(cluster, scenarios), data_folder() / "scenarios"})
     for (const fs::path& file : yaml_files(folder)) known.push_back(file.stem().string());
   for (const AcceptedOutcome& accepted : cluster.accepted)
-    if (std::find(known.begin(), known.end(), accepted.scenario) == known.end())
+    if (!contains(known, accepted.scenario))
       return fail_at(Errc::usage, accepted.place, "accept: there is no scenario \"{}\"{}",
                      accepted.scenario, yaml::suggestion(accepted.scenario, known));
   return {};

@@ -9,6 +9,7 @@
 #include "harness/cli/new_file.h"
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/faults/fault.h"
 
@@ -66,8 +67,7 @@ Status ask_for_fault(FaultOptions& fault) {
 Status ask_what_is_missing(NewScenario& wanted, const Cluster& cluster) {
   if (wanted.fault.fault.empty()) ERNSTFALL_CHECK(ask_for_fault(wanted.fault));
   if (wanted.fault.on.empty()) {
-    std::vector<std::string> names;
-    for (const Node& node : cluster.nodes) names.push_back(node.name);
+    std::vector<std::string> names = pluck(cluster.nodes, &Node::name);
     ERNSTFALL_TRY(wanted.fault.on, ask("To which node? " + join(names, ", "), names.front()));
   }
   if (wanted.fault.hold.empty()) {

@@ -1,5 +1,6 @@
 // accept_key: `accept` of a cluster file: outcomes of scenarios that the owner lives with, for now.
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -55,9 +56,7 @@ void accept_key(Keys& keys, std::vector<AcceptedOutcome>& accepted) {
 }
 
 const AcceptedOutcome* Cluster::find_accepted(std::string_view scenario) const {
-  for (const AcceptedOutcome& one : accepted)
-    if (one.scenario == scenario) return &one;
-  return nullptr;
+  return find_by(accepted, &AcceptedOutcome::scenario, scenario);
 }
 
 }  // namespace ernstfall

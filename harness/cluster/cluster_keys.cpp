@@ -1,10 +1,9 @@
 // cluster_keys: the keys of a cluster file, and the rules between them.
 #include "harness/cluster/cluster_keys.h"
 
-#include <algorithm>
-
 #include "harness/cluster/window.h"
 #include "harness/config/json_value.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -17,8 +16,7 @@ using yaml::required;
 Format node_format(const Cluster& cluster) {
   return {yaml::plain_name().schema, [&cluster](std::string_view, const std::string& name) {
             if (cluster.find_node(name) != nullptr) return std::string();
-            std::vector<std::string> names;
-            for (const Node& node : cluster.nodes) names.push_back(node.name);
+            std::vector<std::string> names = pluck(cluster.nodes, &Node::name);
             return fmt::format("there is no node \"{}\"{}", name, yaml::suggestion(name, names));
           }};
 }
@@ -277,7 +275,7 @@ std::vector<std::string> Node::addresses() const {
 }
 
 bool Node::has_role(std::string_view role) const {
-  return std::find(roles.begin(), roles.end(), role) != roles.end();
+  return contains(roles, role);
 }
 
 std::string PrometheusConfig::api_url(std::string_view what) const {
@@ -294,13 +292,11 @@ std::optional<AlarmConfig> Cluster::where_alarms_arrive() const {
 }
 
 const Node* Cluster::find_node(std::string_view wanted) const {
-  for (const Node& node : nodes)
-    if (node.name == wanted) return &node;
-  return nullptr;
+  return find_by(nodes, &Node::name, wanted);
 }
 
 bool Cluster::runs_drbd(std::string_view node) const {
-  return drbd && std::find(drbd->nodes.begin(), drbd->nodes.end(), node) != drbd->nodes.end();
+  return drbd && contains(drbd->nodes, node);
 }
 
 }  // namespace ernstfall

@@ -1,8 +1,7 @@
 // node_names: compares names label by label, without case: Kubernetes writes them in small letters.
 #include "harness/cluster/node_names.h"
 
-#include <algorithm>
-
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -15,7 +14,7 @@ bool is_short_for(const std::string& name, const std::string& whole) {
 }  // namespace
 
 std::string own_name(const std::vector<std::string>& names, std::string_view called) {
-  if (std::find(names.begin(), names.end(), called) != names.end()) return std::string(called);
+  if (contains(names, called)) return std::string(called);
   const std::string wanted = lower_case(called);
   std::string
       in_short;  // the longest: of "cloud" and "cloud.berlin" the second is "cloud.berlin.example"

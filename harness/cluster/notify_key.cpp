@@ -3,6 +3,7 @@
 #include <array>
 
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -53,7 +54,7 @@ void on_key(Keys& keys, NotifyConfig& notify) {
   const std::vector<std::string> names(kNotifyEvents.begin(), kNotifyEvents.end());
   const yaml::Format event{
       {{"enum", names}}, [names](std::string_view key, const std::string& text) {
-        if (std::find(names.begin(), names.end(), text) != names.end()) return std::string();
+        if (contains(names, text)) return std::string();
         return fmt::format("{}: \"{}\" is no event; expected {}", key, text, join(names, ", "));
       }};
   std::vector<std::string> words;
@@ -64,8 +65,7 @@ void on_key(Keys& keys, NotifyConfig& notify) {
   if (!keys.given("on")) return;
   notify.on.clear();
   for (std::size_t i = 0; i < names.size(); ++i)
-    if (std::find(words.begin(), words.end(), names[i]) != words.end())
-      notify.on.push_back(static_cast<NotifyEvent>(i));
+    if (contains(words, names[i])) notify.on.push_back(static_cast<NotifyEvent>(i));
 }
 
 // What is written {like} this and means nothing is a slip of the pen; braces of JSON are not.
@@ -77,7 +77,7 @@ std::string place_problem(const std::string& text, bool has_secret) {
     const std::size_t end = text.find_first_not_of("abcdefghijklmnopqrstuvwxyz_", open + 1);
     if (end == std::string::npos || text[end] != '}' || end == open + 1) continue;
     const std::string name = text.substr(open + 1, end - open - 1);
-    if (std::find(places.begin(), places.end(), name) == places.end())
+    if (!contains(places, name))
       return fmt::format("there is no place {{{}}}{}", name, yaml::suggestion(name, places));
     if (name == "secret" && !has_secret) return "{secret} without a \"secret\"";
   }
@@ -119,8 +119,9 @@ void keys_of_notify_kind(Keys& keys, NotifyConfig& notify) {
       keys.command("command", notify.command,
                    required("command and its arguments, run without a shell; a path like `./tell` "
                             "is looked up next to this file"));
-      if (std::any_of(notify.command.begin(), notify.command.end(),
-                      [](const std::string& word) { return word.find("{secret}") != word.npos; }))
+      if (std::ranges::any_of(notify.command, [](const std::string& word) {
+            return word.find("{secret}") != word.npos;
+          }))
         keys.refuse("command",
                     "command: everybody on this machine can read arguments; let the command read "
                     "the secret itself");

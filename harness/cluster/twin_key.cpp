@@ -1,7 +1,7 @@
 // twin_key: the key `twin` of cluster and topology files, which `ernstfall lab up --like` writes.
-#include <algorithm>
 
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -19,10 +19,9 @@ void twin_key(yaml::Keys& keys, std::optional<TwinOf>& twin) {
                 "what its nodes run: `drbd@prod: 9.2.4`");
     yaml::Format lack{{{"enum", twin_lacks()}}, [](std::string_view key, const std::string& text) {
                         const auto& known = twin_lacks();
-                        return std::find(known.begin(), known.end(), text) != known.end()
-                                   ? std::string()
-                                   : std::string(key) + ": \"" + elide(text, 80) + "\"" +
-                                         yaml::suggestion(text, known);
+                        return contains(known, text) ? std::string()
+                                                     : std::string(key) + ": \"" + elide(text, 80) +
+                                                           "\"" + yaml::suggestion(text, known);
                       }};
     inner.distinct_words("lacks", value.lacks, lack, "what this copy of it has not");
   };

@@ -21,7 +21,7 @@ std::string Problems::place(const YAML::Mark& mark) const {
 Error Problems::error() const {
   // From top to bottom, as one reads the file.
   std::vector<Line> lines = lines_;
-  std::stable_sort(lines.begin(), lines.end(), [](const Line& a, const Line& b) {
+  std::ranges::stable_sort(lines, [](const Line& a, const Line& b) {
     return std::pair(a.mark.line, a.mark.column) < std::pair(b.mark.line, b.mark.column);
   });
   std::string text;

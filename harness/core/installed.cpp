@@ -3,12 +3,12 @@
 
 #include <unistd.h>
 
-#include <algorithm>
 #include <cctype>
 #include <cstdlib>
 #include <cstring>
 
 #include "harness/core/files.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -47,7 +47,7 @@ bool is_command(std::string_view rest) {
   std::string_view next = word_at(rest, 1);
   while (next.ends_with('.')) next.remove_suffix(1);
   const std::vector<std::string>& known = called().commands;
-  return std::find(known.begin(), known.end(), next) != known.end();
+  return contains(known, next);
 }
 
 // "docs/reference/cli.md": from the current folder where that is a checkout, else the whole path.

@@ -132,8 +132,8 @@ std::vector<std::string> words_of(std::string line) {
 }
 
 bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes) {
-  return std::any_of(prefixes.begin(), prefixes.end(),
-                     [text](std::string_view one) { return text.starts_with(one); });
+  return std::ranges::any_of(prefixes,
+                             [text](std::string_view one) { return text.starts_with(one); });
 }
 
 std::string lower_case(std::string_view text) {
@@ -166,7 +166,7 @@ bool matches_glob(std::string_view pattern, std::string_view text) {
 }
 
 bool is_alphanumeric(std::string_view text, std::string_view others) {
-  return std::all_of(text.begin(), text.end(), [others](char c) {
+  return std::ranges::all_of(text, [others](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || others.find(c) != others.npos;
   });
 }

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -29,10 +30,7 @@ bool is_timestamp(std::string_view word) {
 }
 
 bool is_known_action(std::string_view word) {
-  if (word == "rename") return true;
-  for (const std::string_view action : kActions)
-    if (word == action) return true;
-  return false;
+  return word == "rename" || contains(kActions, word);
 }
 
 bool is_digits(std::string_view word) {

@@ -5,6 +5,7 @@
 #include <array>
 #include <utility>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -20,8 +21,7 @@ std::string address_in(const std::string& text) {
   constexpr std::array<std::string_view, 5> kFamilies{"ipv4", "ipv6", "sdp", "ssocks", "sci"};
   const std::vector<std::string> words = unquoted_words(text);
   for (std::size_t i = 0; i + 1 < words.size(); ++i)
-    if (std::find(kFamilies.begin(), kFamilies.end(), words[i]) != kFamilies.end())
-      return words[i] + " " + words[i + 1];
+    if (contains(kFamilies, words[i])) return words[i] + " " + words[i + 1];
   return {};
 }
 
@@ -39,11 +39,11 @@ bool has_address(std::string_view key) {
 }  // namespace
 
 bool DrbdHost::is(const std::string& name, const std::vector<std::string>& addresses) const {
-  return std::any_of(names.begin(), names.end(),
-                     [&name](const std::string& whole) {
-                       return whole == name || whole.starts_with(name + ".");
-                     }) ||
-         std::any_of(addresses.begin(), addresses.end(), [this](const std::string& own) {
+  return std::ranges::any_of(names,
+                             [&name](const std::string& whole) {
+                               return whole == name || whole.starts_with(name + ".");
+                             }) ||
+         std::ranges::any_of(addresses, [this](const std::string& own) {
            return !address.empty() && own.substr(0, own.find('/')) == address;
          });
 }
@@ -89,8 +89,7 @@ std::vector<std::string> drbd_addresses(const DrbdOptions& options) {
   std::vector<std::string> all;
   const auto add = [&all](const std::string& text) {
     const std::string address = address_in(text);
-    if (!address.empty() && std::find(all.begin(), all.end(), address) == all.end())
-      all.push_back(address);
+    if (!address.empty()) add_once(all, address);
   };
   for (const DrbdOption& option : options.all) {
     for (const std::string& block : option.blocks)

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/drbd/events2.h"
 
@@ -12,8 +13,7 @@ namespace {
 constexpr std::size_t kMaxHelpers = 64;
 
 bool has_field(const DrbdEvent& event, std::string_view key) {
-  return std::any_of(event.fields.begin(), event.fields.end(),
-                     [&](const auto& field) { return field.first == key; });
+  return std::ranges::any_of(event.fields, [&](const auto& field) { return field.first == key; });
 }
 
 // DRBD prints counters that went below zero as unsigned: 18446744073709551608 is -8.
@@ -120,9 +120,8 @@ void DrbdNodeState::apply(const DrbdEvent& event, std::string_view resource) {
   if (event.object == "device") return apply_device(*this, event);
   if (event.object == "helper") {
     const std::string helper(event.field("helper"));
-    if (event.action == "call" && !helper.empty() && helpers.size() < kMaxHelpers &&
-        std::find(helpers.begin(), helpers.end(), helper) == helpers.end())
-      helpers.push_back(helper);
+    if (event.action == "call" && !helper.empty() && helpers.size() < kMaxHelpers)
+      add_once(helpers, helper);
     return;
   }
   // A connection of 8.4 that is StandAlone has no name any more.
@@ -160,7 +159,7 @@ bool DrbdNodeState::resyncing() const {
 }
 
 bool DrbdNodeState::diskless_on_purpose() const {
-  return !volumes.empty() && std::all_of(volumes.begin(), volumes.end(), [](const auto& volume) {
+  return !volumes.empty() && std::ranges::all_of(volumes, [](const auto& volume) {
     return volume.second.client == true;
   });
 }

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <optional>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -109,15 +110,13 @@ bool is_drbd_quorum(std::string_view option, std::size_t members) {
 std::vector<std::string> DrbdOptions::values(std::string_view key) const {
   std::vector<std::string> values;
   for (const DrbdOption& option : all)
-    if (option.key == key && std::find(values.begin(), values.end(), option.value) == values.end())
-      values.push_back(option.value);
+    if (option.key == key) add_once(values, option.value);
   return values;
 }
 
 bool DrbdOptions::has(std::string_view key, std::string_view value) const {
-  return std::any_of(all.begin(), all.end(), [&](const DrbdOption& option) {
-    return option.key == key && option.value == value;
-  });
+  return std::ranges::any_of(
+      all, [&](const DrbdOption& option) { return option.key == key && option.value == value; });
 }
 
 }  // namespace ernstfall

@@ -5,6 +5,7 @@
 #include <array>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/init/own_addresses.h"
 
 namespace ernstfall {
@@ -39,8 +40,7 @@ Result<std::vector<Node>> draft_nodes(const std::vector<SurveyedNode>& surveyed)
     node.address = one.ssh.host;
     // An alias of ssh_config is no address.
     if (!is_ip_address(one.ssh.host) && !own.empty()) {
-      const bool arrived = !one.reached.empty() &&
-                           std::find(own.begin(), own.end(), one.reached.front()) != own.end();
+      const bool arrived = !one.reached.empty() && contains(own, one.reached.front());
       node.address = arrived ? one.reached.front() : own.front();
     }
     std::copy_if(own.begin(), own.end(), std::back_inserter(node.more_addresses),
@@ -50,13 +50,6 @@ Result<std::vector<Node>> draft_nodes(const std::vector<SurveyedNode>& surveyed)
     nodes.push_back(std::move(node));
   }
   return nodes;
-}
-
-// By the name that with_short_names() gave it.
-Node* node_named(Cluster& cluster, const std::string& name) {
-  for (Node& node : cluster.nodes)
-    if (node.name == name) return &node;
-  return nullptr;
 }
 
 // The first ingress, else the first that serves.
@@ -75,7 +68,7 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
       node.roles.emplace_back("service");
   // A program of the node's own that passes users on: Kubernetes' ingress is one of its pods.
   for (const SurveyedNode& one : surveyed) {
-    Node* node = node_named(draft.cluster, one.name);
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
     const Listener* listener = one.listener({443, 80});
     if (listener != nullptr && listener->unit.ends_with(".service") &&
         !listener->unit.starts_with("k3s") && !node->has_role("service"))
@@ -86,7 +79,7 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
 // Who waits for users: with the data it serves them, without it passes them on.
 void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   for (const SurveyedNode& one : surveyed) {
-    Node* node = node_named(draft.cluster, one.name);
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
     const Listener* listener = one.listener({443, 80, 8443, 8080, 9200});
     if (listener == nullptr || listener->unit.starts_with("k3s")) continue;
     if (draft.cluster.drbd && !node->has_role("drbd-primary")) {
@@ -96,7 +89,7 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
     node->roles.emplace_back("service");
     if (!draft.cluster.service || !listener->unit.ends_with(".service")) continue;
     if (std::vector<std::string>& units = draft.cluster.service->units;
-        std::find(units.begin(), units.end(), listener->unit) == units.end())
+        !contains(units, listener->unit))
       units.push_back(listener->unit);
     draft.notes["service.units"] =
         fmt::format("assumed: it listens on port {} of {}", listener->port, one.name);
@@ -108,9 +101,9 @@ bool may_be_called_by_users(const std::string& name, const std::vector<std::stri
   constexpr std::array<std::string_view, 6> kInside{".default",     ".svc",       ".cluster.local",
                                                     ".localdomain", ".localhost", "ingress.local"};
   return !name.starts_with("*") && name.find('.') != std::string::npos &&
-         std::none_of(kInside.begin(), kInside.end(),
-                      [&name](std::string_view end) { return name.ends_with(end); }) &&
-         std::find(host_names.begin(), host_names.end(), name) == host_names.end();
+         std::ranges::none_of(kInside,
+                              [&name](std::string_view end) { return name.ends_with(end); }) &&
+         !contains(host_names, name);
 }
 
 // As the certificates say that users call it; those of an ingress come first.
@@ -132,7 +125,7 @@ void draft_prometheus(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   for (const SurveyedNode& one : surveyed) {
     const Listener* listener = one.listener({9090});
     if (listener == nullptr || listener->unit.find("prometheus") == std::string::npos) continue;
-    Node* node = node_named(draft.cluster, one.name);
+    Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
     node->roles.emplace_back("monitoring");
     const bool is_v6 = node->address.find(':') != std::string::npos;
     if (!draft.cluster.prometheus && listener->for_others())
@@ -155,8 +148,7 @@ void draft_power(const Argv& command, Node& node) {
 
 Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice) {
   const std::vector<SurveyedNode> nodes = with_short_names(surveyed);
-  std::vector<std::string> host_names;
-  for (const SurveyedNode& node : surveyed) host_names.push_back(node.name);
+  std::vector<std::string> host_names = pluck(surveyed, &SurveyedNode::name);
   Draft draft;
   draft.cluster.name = choice.name;
   ERNSTFALL_TRY(draft.cluster.nodes, draft_nodes(nodes));
@@ -178,7 +170,7 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
     draft.cluster.service->user = choice.user;
     draft.cluster.service->password = choice.password;
   }
-  const auto route = std::find_if(routes.begin(), routes.end(), [&draft](const Route& one) {
+  const auto route = std::ranges::find_if(routes, [&draft](const Route& one) {
     return draft.cluster.service->url.starts_with(one.url);
   });
   if (route != routes.end())

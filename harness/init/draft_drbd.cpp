@@ -24,9 +24,8 @@ std::vector<DrbdMember> members_of(const DrbdMembers& files,
   std::vector<DrbdMember> members;
   for (std::size_t i = 0; i < nodes.size(); ++i) {
     const std::vector<Replicated>& own = nodes[i].replicated;
-    const auto found = std::find_if(own.begin(), own.end(), [&files](const Replicated& one) {
-      return one.members.resource == files.resource;
-    });
+    const auto found = std::ranges::find_if(
+        own, [&files](const Replicated& one) { return one.members.resource == files.resource; });
     if (found != own.end())
       members.push_back({i, &*found});
     else if (section_of(nodes[i], files) != nullptr)
@@ -43,9 +42,8 @@ void sort_by_files(std::vector<DrbdMember>& members, const std::vector<SurveyedN
     return host == nullptr ? files.hosts.size()
                            : static_cast<std::size_t>(host - files.hosts.data());
   };
-  std::stable_sort(
-      members.begin(), members.end(),
-      [&place](const DrbdMember& a, const DrbdMember& b) { return place(a) < place(b); });
+  std::ranges::stable_sort(
+      members, [&place](const DrbdMember& a, const DrbdMember& b) { return place(a) < place(b); });
 }
 
 // Whom the files name, and nobody has named to `init`.
@@ -53,7 +51,7 @@ std::vector<std::string> not_asked(const std::vector<SurveyedNode>& nodes,
                                    const DrbdMembers& files) {
   std::vector<std::string> missing;
   for (const DrbdHost& host : files.hosts)
-    if (std::none_of(nodes.begin(), nodes.end(), [&host](const SurveyedNode& node) {
+    if (std::ranges::none_of(nodes, [&host](const SurveyedNode& node) {
           return host.is(node.name, node.addresses);
         }))
       missing.push_back(host.text());

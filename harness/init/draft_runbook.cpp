@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "harness/cluster/pods_runbook.h"
+#include "harness/core/lists.h"
 #include "harness/init/draft.h"
 
 namespace ernstfall {
@@ -19,9 +20,8 @@ struct Backend {
 };
 
 bool has(const Pairs& pairs, const std::string& file, const std::vector<std::string>& addresses) {
-  return std::any_of(pairs.begin(), pairs.end(), [&](const auto& pair) {
-    return pair.first == file &&
-           std::find(addresses.begin(), addresses.end(), pair.second) != addresses.end();
+  return std::ranges::any_of(pairs, [&](const auto& pair) {
+    return pair.first == file && contains(addresses, pair.second);
   });
 }
 
@@ -33,7 +33,7 @@ std::vector<Backend> backends_to_change(const std::vector<SurveyedNode>& nodes, 
     if (listener == nullptr || one.name == primary.name || one.name == standby.name) continue;
     for (const auto& [file, address] : one.backends) {
       const std::vector<std::string> own = primary.addresses();
-      if (std::find(own.begin(), own.end(), address) == own.end()) continue;
+      if (!contains(own, address)) continue;
       if (!has(one.backends, file, standby.addresses()))
         found.push_back({one.name, file, listener->unit, address, standby.address});
     }
@@ -147,8 +147,8 @@ class RunbookDraft {
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   const Cluster& cluster = draft.cluster;
   const auto with_role = [&cluster](const char* role) {
-    return std::find_if(cluster.nodes.begin(), cluster.nodes.end(),
-                        [role](const Node& node) { return node.has_role(role); });
+    return std::ranges::find_if(cluster.nodes,
+                                [role](const Node& node) { return node.has_role(role); });
   };
   const auto primary = with_role("drbd-primary");
   const auto standby = with_role("drbd-secondary");

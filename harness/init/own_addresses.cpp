@@ -62,11 +62,10 @@ std::vector<std::vector<std::string>> own_addresses(const std::vector<SurveyedNo
     std::erase_if(here, [&had](const Address& address) { return had.count(address.ip) > 1; });
   const auto meets_another = [&all](const std::vector<Address>& here, const Address& address) {
     return !is_link_local(address.ip) &&
-           std::any_of(all.begin(), all.end(), [&](const std::vector<Address>& there) {
-             return &there != &here &&
-                    std::any_of(there.begin(), there.end(), [&](const Address& other) {
-                      return in_one_network(address, other);
-                    });
+           std::ranges::any_of(all, [&](const std::vector<Address>& there) {
+             return &there != &here && std::ranges::any_of(there, [&](const Address& other) {
+               return in_one_network(address, other);
+             });
            });
   };
   std::vector<std::vector<std::string>> own;

@@ -5,6 +5,7 @@
 #include <future>
 
 #include "embedded/init.h"
+#include "harness/core/lists.h"
 #include "harness/drbd/events2.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/mount_facts.h"
@@ -25,9 +26,7 @@ std::vector<Replicated> read_resources(const DrbdOptions& files, const std::stri
     const auto event = parse_events2_line(line);
     if (!event || event->action != "exists" || event->object != "resource") continue;
     const std::string name(event->field("name"));
-    if (std::none_of(resources.begin(), resources.end(),
-                     [&name](const DrbdMembers& known) { return known.resource == name; }))
-      resources.push_back({name, {}});
+    if (!contains(resources, &DrbdMembers::resource, name)) resources.push_back({name, {}});
   }
   std::vector<Replicated> all;
   for (DrbdMembers& members : resources) {
@@ -136,10 +135,8 @@ bool Listener::for_others() const {
 }
 
 const Listener* SurveyedNode::listener(std::initializer_list<int> ports) const {
-  const auto found =
-      std::find_if(listeners.begin(), listeners.end(), [&ports](const Listener& listener) {
-        return std::find(ports.begin(), ports.end(), listener.port) != ports.end();
-      });
+  const auto found = std::ranges::find_if(
+      listeners, [&ports](const Listener& listener) { return contains(ports, listener.port); });
   return found == listeners.end() ? nullptr : &*found;
 }
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/cluster/node_names.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 
@@ -20,11 +21,9 @@ std::string own_node_name(const Cluster& cluster, const std::string& name, const
   for (const Node& node : cluster.nodes) {
     const std::vector<std::string> own = node.addresses();
     for (const json& address : addresses)
-      if (std::count(own.begin(), own.end(), json_text_at(address, {"address"})) > 0)
-        return node.name;
+      if (contains(own, json_text_at(address, {"address"}))) return node.name;
   }
-  std::vector<std::string> names;
-  for (const Node& node : cluster.nodes) names.push_back(node.name);
+  std::vector<std::string> names = pluck(cluster.nodes, &Node::name);
   const std::string own = own_name(names, name);
   return own.empty() ? name : own;
 }
@@ -44,7 +43,7 @@ bool serves_users(const Cluster& cluster, const json& pod) {
   const PodSelection& selection = *cluster.service->pods;
   if (json_text_at(pod, {"metadata", "namespace"}) != selection.name_space) return false;
   const std::vector<std::string> wanted = split(selection.selector, ',');
-  return std::all_of(wanted.begin(), wanted.end(), [&pod](const std::string& one) {
+  return std::ranges::all_of(wanted, [&pod](const std::string& one) {
     const std::size_t equals = one.find('=');
     return json_text_at(pod, {"metadata", "labels", one.substr(0, equals).c_str()}) ==
            one.substr(equals + 1);

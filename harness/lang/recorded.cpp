@@ -3,6 +3,7 @@
 #include <array>
 #include <optional>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 
 namespace ernstfall {
@@ -72,8 +73,7 @@ TextValue figure_or_name(const std::string& text) {
   constexpr std::array<std::string_view, 12> kUnits{"",  "ms",  "s",   "min s", "h min s", "%",
                                                     "B", "KiB", "MiB", "GiB",   "KiB/s",   "MiB/s"};
   const bool dots = std::count(text.begin(), text.end(), '.') <= 1;
-  if (digits && dots && std::find(kUnits.begin(), kUnits.end(), letters) != kUnits.end())
-    return FigureValue{text};
+  if (digits && dots && contains(kUnits, letters)) return FigureValue{text};
   return text;
 }
 

@@ -1,6 +1,7 @@
 // drbd_facts: what drbd.sh says.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lint/facts.h"
 
@@ -51,7 +52,7 @@ Result<std::vector<KernelFacts>> parse_kernels(const std::vector<std::string>& l
 }  // namespace
 
 bool DrbdFacts::is_managed_by(std::string_view manager) const {
-  return std::find(managers.begin(), managers.end(), manager) != managers.end();
+  return contains(managers, manager);
 }
 
 DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers answers) {

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lint/mount_facts.h"
 
@@ -110,8 +111,7 @@ bool HostFacts::shares_its_kernel() const {
   constexpr std::array<std::string_view, 10> kShared{
       "uml",    "lxc",    "lxc-libvirt", "systemd-nspawn", "docker",
       "podman", "openvz", "wsl",         "proot",          "container-other"};
-  return virtualization &&
-         std::find(kShared.begin(), kShared.end(), *virtualization) != kShared.end();
+  return virtualization && contains(kShared, *virtualization);
 }
 
 HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {

@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/core/lists.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/facts.h"
 
@@ -108,7 +109,7 @@ void read_probes(const Json& container, K8sPod& pod) {
   const bool opencloud = json_text_at(container, {"image"}).find("opencloud") != std::string::npos;
   for (const char* probe : {"readinessProbe", "livenessProbe"}) {
     const std::string path = json_text_at(container, {probe, "httpGet", "path"});
-    if (opencloud && std::find(kBlind.begin(), kBlind.end(), path) != kBlind.end())
+    if (opencloud && contains(kBlind, path))
       pod.blind_probes.push_back(std::string(probe) + " " + path);
   }
   if (json_at(container, {"readinessProbe"}).is_object()) pod.asked_whether_ready = true;

@@ -5,6 +5,7 @@
 #include <functional>
 
 #include "harness/config/yaml_decoder.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace {
@@ -89,9 +90,7 @@ std::vector<const LintRule*> lint_rules() {
 }
 
 const LintRule* find_lint_rule(std::string_view id) {
-  for (const LintRule* rule : lint_rules())
-    if (rule->id == id) return rule;
-  return nullptr;
+  return find_by(lint_rules(), &LintRule::id, id);
 }
 
 Status check_ignored_rules(const Cluster& cluster) {
@@ -133,9 +132,7 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   for (const HostFacts& host : facts.hosts) report.nodes.push_back(host.node);
   for (const LintRule* rule : lint_rules()) {
     if (choice.for_upgrade && !rule->blocks_upgrade) continue;
-    if (!choice.rules.empty() &&
-        std::find(choice.rules.begin(), choice.rules.end(), rule->id) == choice.rules.end())
-      continue;
+    if (!choice.rules.empty() && !contains(choice.rules, rule->id)) continue;
     Look look;
     std::visit(Asking{facts, look}, rule->judge);
     report.outcomes.emplace_back(*rule, std::move(look), facts);
@@ -144,16 +141,13 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
 }
 
 std::size_t LintReport::count(LintOutcome::State state) const {
-  return static_cast<std::size_t>(
-      std::count_if(outcomes.begin(), outcomes.end(),
-                    [state](const LintOutcome& outcome) { return outcome.state == state; }));
+  return static_cast<std::size_t>(std::ranges::count(outcomes, state, &LintOutcome::state));
 }
 
 std::size_t LintReport::count(LintOutcome::State state, LintSeverity severity) const {
-  return static_cast<std::size_t>(
-      std::count_if(outcomes.begin(), outcomes.end(), [&](const LintOutcome& outcome) {
-        return outcome.state == state && outcome.rule->severity == severity;
-      }));
+  return static_cast<std::size_t>(std::ranges::count_if(outcomes, [&](const LintOutcome& outcome) {
+    return outcome.state == state && outcome.rule->severity == severity;
+  }));
 }
 
 LintOutcome::State LintReport::verdict() const {

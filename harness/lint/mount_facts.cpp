@@ -5,6 +5,7 @@
 #include <array>
 #include <cstdlib>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -30,7 +31,7 @@ bool is_of_the_node(const MountFacts& mount) {
     return mount.place == "/run" || mount.place == "/run/lock" || mount.place == "/tmp" ||
            (mount.place.starts_with("/var/") && !mount.place.starts_with("/var/lib/"));
   static constexpr std::array<std::string_view, 4> kDisks{"zfs", "btrfs", "bcachefs", "ubifs"};
-  return std::find(kDisks.begin(), kDisks.end(), mount.type) != kDisks.end() &&
+  return contains(kDisks, mount.type) &&
          !starts_with_any(mount.place, {"/var/lib/docker/", "/var/lib/containers/", "/run/"});
 }
 
@@ -74,7 +75,7 @@ std::map<std::string, bool> parse_on_drbd(const std::vector<std::string>& lines)
 }
 
 bool MountFacts::has(std::string_view option) const {
-  return std::find(options.begin(), options.end(), option) != options.end();
+  return contains(options, option);
 }
 
 std::optional<bool> HostFacts::lies_on_drbd(const MountFacts& mount) const {

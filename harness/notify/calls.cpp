@@ -53,8 +53,8 @@ std::string with_query(const std::string& url, const Query& query) {
   if (mark != std::string::npos)
     for (const std::string& own : split(std::string_view(url).substr(mark + 1), '&')) {
       const std::string name = own.substr(0, own.find('='));
-      if (!name.empty() && std::none_of(query.begin(), query.end(),
-                                        [&name](const auto& ours) { return ours.first == name; }))
+      if (!name.empty() &&
+          std::ranges::none_of(query, [&name](const auto& ours) { return ours.first == name; }))
         parts.push_back(own);
     }
   const std::string place = url.substr(0, mark);
@@ -66,10 +66,6 @@ std::string below(std::string url, const std::string& path) {
   url.resize(std::min(url.find('#'), url.size()));
   const std::size_t mark = std::min(url.find('?'), url.size());
   return without_slash(url.substr(0, mark)) + path + url.substr(mark);
-}
-
-std::string dumped(const NotifyJson& json) {
-  return dump_json(json);
 }
 
 // The same for start and end of a night.
@@ -201,10 +197,10 @@ class CallOf {
   }
 
   NotifyCall gotify() const {
-    HttpRequest request =
-        api_request("/message", dumped({{"title", notice_.title},
-                                        {"message", notice_.text},
-                                        {"priority", 2 * urgency_of(notice_.event)}}));
+    HttpRequest request = api_request(
+        "/message", dump_json<NotifyJson>({{"title", notice_.title},
+                                           {"message", notice_.text},
+                                           {"priority", 2 * urgency_of(notice_.event)}}));
     request.headers = {"Content-Type: application/json"};
     if (!secret_.empty() && !secret_in_url()) request.headers.push_back("X-Gotify-Key: " + secret_);
     return call(std::move(request));
@@ -295,7 +291,7 @@ class CallOf {
   }
 
   NotifyCall post_json(const std::string& path, const NotifyJson& body) const {
-    HttpRequest request = api_request(path, dumped(body));
+    HttpRequest request = api_request(path, dump_json<NotifyJson>(body));
     request.headers = {"Content-Type: application/json"};
     if (!secret_.empty() && !secret_in_url())
       request.headers.push_back("Authorization: Bearer " + secret_);

@@ -18,8 +18,8 @@ std::string encode_for_url(std::string_view value) {
 std::string encode_for_header(std::string_view value) {
   // A line break would begin a header of its own.
   std::string line = on_one_line(std::string(value));
-  const bool ascii = std::all_of(line.begin(), line.end(),
-                                 [](char c) { return static_cast<unsigned char>(c) < 0x80; });
+  const bool ascii =
+      std::ranges::all_of(line, [](char c) { return static_cast<unsigned char>(c) < 0x80; });
   if (ascii) return line;
   line = percent_encode(line);
   std::replace(line.begin(), line.end(), '%', '=');

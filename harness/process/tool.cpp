@@ -3,9 +3,8 @@
 
 #include <unistd.h>
 
-#include <algorithm>
-
 #include "harness/core/installed.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 
@@ -28,8 +27,7 @@ Status need_tools(std::span<const Tool> tools) {
       continue;
     missing.emplace_back(tool.name);
     const std::string package(tool.package);
-    if (std::find(packages.begin(), packages.end(), package) == packages.end())
-      packages.push_back(package);
+    add_once(packages, package);
   }
   if (missing.empty()) return {};
   return fail(Errc::unsupported, "this machine has no {}; first: {}", join(missing, ", "),

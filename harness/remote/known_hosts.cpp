@@ -7,6 +7,7 @@
 #include <array>
 
 #include "harness/core/files.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/remote/ssh_key_file.h"
 
@@ -92,8 +93,7 @@ void KnownHosts::read(const std::string& file, const std::string& text) {
 // Without a key for this port, those for the name alone count.
 bool KnownHosts::decides(const Entry& entry) const {
   return entry.marker == Marker::none &&
-         (entry.for_this_port ||
-          std::none_of(entries_.begin(), entries_.end(), [](const Entry& other) {
+         (entry.for_this_port || std::ranges::none_of(entries_, [](const Entry& other) {
             return other.marker == Marker::none && other.for_this_port;
           }));
 }
@@ -101,8 +101,7 @@ bool KnownHosts::decides(const Entry& entry) const {
 std::vector<std::string> KnownHosts::types() const {
   std::vector<std::string> types;
   for (const Entry& entry : entries_)
-    if (decides(entry) && std::find(types.begin(), types.end(), entry.type) == types.end())
-      types.push_back(entry.type);
+    if (decides(entry)) add_once(types, entry.type);
   return types;
 }
 

@@ -24,7 +24,7 @@ constexpr std::string_view kStreamScript = R"(setsid "$@"; exit)";
 // Also between quotes, csh reads "!" and newlines, and fish some backslashes. Such arguments travel
 // in octal digits.
 std::string line_for_any_shell(std::string_view script, const Argv& args) {
-  const bool is_plain = std::none_of(args.begin(), args.end(), [](const std::string& word) {
+  const bool is_plain = std::ranges::none_of(args, [](const std::string& word) {
     return word.find_first_of("!\\\n") != std::string::npos;
   });
   if (is_plain) {

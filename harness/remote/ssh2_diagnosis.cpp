@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <span>
 
+#include "harness/core/lists.h"
+
 namespace ernstfall {
 namespace {
 
@@ -32,9 +34,7 @@ std::optional<std::string_view> after_banner(std::string_view bytes) {
 }
 
 bool common(const std::vector<std::string>& a, const std::vector<std::string>& b) {
-  return std::any_of(a.begin(), a.end(), [&](const std::string& name) {
-    return std::find(b.begin(), b.end(), name) != b.end();
-  });
+  return std::ranges::any_of(a, [&](const std::string& name) { return contains(b, name); });
 }
 
 }  // namespace

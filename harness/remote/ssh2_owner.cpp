@@ -140,8 +140,7 @@ bool Ssh2Owner::step_channels() {
 Result<bool> Ssh2Owner::step_one(std::list<Ssh2Channel>::iterator& channel) {
   const auto current = channel++;
   if (current->opening()) {
-    const auto first = std::find_if(channels_.begin(), channels_.end(),
-                                    [](const Ssh2Channel& other) { return other.opening(); });
+    const auto first = std::ranges::find_if(channels_, &Ssh2Channel::opening);
     if (first != current || !room_for_channel()) return false;
     ERNSTFALL_TRY(const Ssh2Channel::Step step, current->step(session_));
     if (step == Ssh2Channel::Step::full) back_off(current);
@@ -157,8 +156,7 @@ Result<bool> Ssh2Owner::step_one(std::list<Ssh2Channel>::iterator& channel) {
 // The node refused one more channel. Nothing ran yet, so it is asked again: when one of ours is
 // closed, or soon, because sshd counts a session for a moment longer than we do.
 void Ssh2Owner::back_off(std::list<Ssh2Channel>::iterator channel) {
-  const auto opening = std::count_if(channels_.begin(), channels_.end(),
-                                     [](const Ssh2Channel& other) { return other.opening(); });
+  const auto opening = std::ranges::count_if(channels_, &Ssh2Channel::opening);
   const std::size_t open = channels_.size() - static_cast<std::size_t>(opening) + closed_.size();
   max_channels_ = std::max<std::size_t>(open, 1);
   if (open > 0) return;
@@ -183,21 +181,18 @@ bool Ssh2Owner::room_for_channel() const {
   if (std::chrono::steady_clock::now() < next_open_) return false;
   // One command is begun at a time: while a channel waits for the answer to its request, libssh2 takes
   // the answer to another one's for an error.
-  if (std::any_of(channels_.begin(), channels_.end(),
-                  [](const Ssh2Channel& channel) { return channel.requesting(); }))
-    return false;
-  const auto open = std::count_if(channels_.begin(), channels_.end(),
-                                  [](const Ssh2Channel& channel) { return !channel.opening(); });
+  if (std::ranges::any_of(channels_, &Ssh2Channel::requesting)) return false;
+  const auto open = std::ranges::count_if(
+      channels_, [](const Ssh2Channel& channel) { return !channel.opening(); });
   return static_cast<std::size_t>(open) + closed_.size() < max_channels_;
 }
 
 // Whether the next round will read from the socket: else waiting for bytes would never sleep.
 bool Ssh2Owner::reading() const {
   const bool room = room_for_channel();
-  return !closed_.empty() ||
-         std::any_of(channels_.begin(), channels_.end(), [room](const Ssh2Channel& channel) {
-           return channel.opening() ? room : channel.wants_read();
-         });
+  return !closed_.empty() || std::ranges::any_of(channels_, [room](const Ssh2Channel& channel) {
+    return channel.opening() ? room : channel.wants_read();
+  });
 }
 
 Deadline Ssh2Owner::next_deadline() const {

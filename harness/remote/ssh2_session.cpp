@@ -13,6 +13,7 @@
 #include <cstring>
 #include <mutex>
 
+#include "harness/core/lists.h"
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh2_diagnosis.h"
 #include "harness/remote/ssh_key_file.h"
@@ -175,7 +176,7 @@ Status Ssh2Session::begin_handshake() {
   host_key_types_.clear();
   for (const std::string& type : hosts.types())
     for (const std::string& name : signatures_of(type))
-      if (std::find(all.begin(), all.end(), name) != all.end()) host_key_types_.push_back(name);
+      if (contains(all, name)) host_key_types_.push_back(name);
   if (!host_key_types_.empty())
     libssh2_session_method_pref(session_, LIBSSH2_METHOD_HOSTKEY,
                                 join(host_key_types_, ",").c_str());
@@ -226,8 +227,7 @@ Status Ssh2Session::check_algorithms() const {
                                       std::pair(LIBSSH2_METHOD_CRYPT_CS, &allowed.cipher),
                                       std::pair(LIBSSH2_METHOD_CRYPT_SC, &allowed.cipher)}) {
     const char* used = libssh2_session_methods(session_, method);
-    if (used != nullptr && !names->empty() &&
-        std::find(names->begin(), names->end(), used) == names->end())
+    if (used != nullptr && !names->empty() && !contains(*names, used))
       return fail(Errc::unsupported, "libssh2 would use {}, which ssh_config does not allow", used);
   }
   return {};

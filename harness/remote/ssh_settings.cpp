@@ -5,11 +5,11 @@
 #include <pwd.h>
 #include <unistd.h>
 
-#include <algorithm>
 #include <cstdlib>
 #include <filesystem>
 
 #include "harness/core/files.h"
+#include "harness/core/lists.h"
 #include "harness/remote/ssh_config.h"
 #include "harness/remote/ssh_key_file.h"
 
@@ -150,9 +150,7 @@ std::string choose_keys(const SshConfig& config, SshSettings& settings) {
     if (words.size() > 1) std::erase(in_agent, words[1]);
   }
   if (!given.empty() || config.value("identitiesonly") == "yes")
-    std::erase_if(in_agent, [&named](const std::string& key) {
-      return std::find(named.begin(), named.end(), key) == named.end();
-    });
+    std::erase_if(in_agent, [&named](const std::string& key) { return !contains(named, key); });
   if (!in_agent.empty()) return "the ssh-agent";
   return chosen.empty() ? "no key without a passphrase" : std::string();
 }

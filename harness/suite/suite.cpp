@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
@@ -67,8 +68,7 @@ Result<SuiteStep> next_trial(const Scenario& scenario, const SuiteState& state) 
 }
 
 bool is_logged(const SuiteState& state, const std::string& folder) {
-  return std::any_of(state.runs.begin(), state.runs.end(),
-                     [&folder](const SuiteRun& run) { return run.folder == folder; });
+  return contains(state.runs, &SuiteRun::folder, folder);
 }
 
 // The folder of the run that a crash cut off: the one that no line names.
@@ -98,19 +98,16 @@ Status log_lost_runs(const fs::path& folder, SuiteLog& log, SuiteState& state) {
 }  // namespace
 
 int counted_runs(const SuiteState& state) {
-  return static_cast<int>(
-      std::count_if(state.runs.begin(), state.runs.end(), [](const SuiteRun& run) {
-        return run.ended && !run.interrupted && run.outcome != TrialOutcome::unclear;
-      }));
+  return static_cast<int>(std::ranges::count_if(state.runs, [](const SuiteRun& run) {
+    return run.ended && !run.interrupted && run.outcome != TrialOutcome::unclear;
+  }));
 }
 
 Result<ThresholdSearch> search_of(const SuiteState& state, const Threshold& threshold,
                                   const std::vector<ParamValue>& levels) {
   ThresholdSearch search(levels.size(), threshold.repeat);
   for (const SuiteRun& run : state.runs) {
-    const auto level = std::find_if(levels.begin(), levels.end(), [&run](const ParamValue& value) {
-      return value.text == run.level;
-    });
+    const auto level = std::ranges::find(levels, run.level, &ParamValue::text);
     if (level == levels.end())
       return fail_at(Errc::usage, threshold.place,
                      "threshold: run {} was made at \"{}\", which is none of its levels: expected "

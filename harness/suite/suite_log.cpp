@@ -33,8 +33,7 @@ void take_line(const nlohmann::json& json, SuiteState& state) {
     run.level = json_text_at(json, {"level"});
     state.runs.push_back(std::move(run));
   } else if (kind == "run-end") {
-    const auto run = std::find_if(state.runs.begin(), state.runs.end(),
-                                  [number](const SuiteRun& r) { return r.number == number; });
+    const auto run = std::ranges::find(state.runs, number, &SuiteRun::number);
     if (run != state.runs.end()) take_run_end(json, *run);
   } else if (kind == "suite-end") {
     state.end = message_at(json, "why");

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
@@ -78,8 +79,8 @@ struct Present {
 // The first block after `seq` that a look shows, wholly or in part; `runs` by number.
 std::optional<Present> next_present(const std::vector<std::pair<StretchRuns::Run, int>>& present,
                                     std::uint64_t seq) {
-  const auto after = std::find_if(present.begin(), present.end(),
-                                  [seq](const auto& run) { return run.first.to > seq; });
+  const auto after =
+      std::ranges::find_if(present, [seq](const auto& run) { return run.first.to > seq; });
   if (after == present.end()) return std::nullopt;
   return Present{std::max(after->first.from, seq + 1), after->second};
 }
@@ -90,8 +91,8 @@ void judge_look(const Look& look, Blocks& blocks, std::set<std::uint64_t>& unack
   for (const StretchRuns& file : look.files)
     for (const StretchRuns::Run& run : file.runs)
       if (run.state == "whole" || run.state == "torn") present.emplace_back(run, file.stretch);
-  std::sort(present.begin(), present.end(),
-            [](const auto& a, const auto& b) { return a.first.from < b.first.from; });
+  std::ranges::sort(present,
+                    [](const auto& a, const auto& b) { return a.first.from < b.first.from; });
   for (const StretchRuns& file : look.files)
     for (const StretchRuns::Run& run : file.runs) {
       const bool there = run.state == "whole" || run.state == "torn" || run.state == "wrong";
@@ -120,8 +121,7 @@ bool is_canary(const History& history, SourceId source) {
 }
 
 bool has_canary(const Scenario& scenario) {
-  return std::any_of(scenario.loads.begin(), scenario.loads.end(),
-                     [](const LoadSpec& load) { return load.on_volume; });
+  return std::ranges::any_of(scenario.loads, &LoadSpec::on_volume);
 }
 
 CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) {
@@ -151,8 +151,7 @@ CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) 
   std::map<std::uint64_t, OrderViolation> violations;
   for (const auto& [round, look] : looks) {
     judge_look(look, blocks, unacknowledged, violations);
-    if (std::find(result.nodes.begin(), result.nodes.end(), look.node) == result.nodes.end())
-      result.nodes.push_back(look.node);
+    add_once(result.nodes, look.node);
   }
   for (auto& [seq, block] : blocks) {
     if (!block.judged) ++result.unaudited;

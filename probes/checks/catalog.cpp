@@ -1,6 +1,7 @@
 // catalog: the list of all checks, and the guard around running one.
 #include <exception>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
 
@@ -11,9 +12,7 @@ std::span<const CheckType* const> all_checks() {
 }
 
 const CheckType* find_check(std::string_view name) {
-  for (const CheckType* type : all_checks())
-    if (type->name == name) return type;
-  return nullptr;
+  return find_by(all_checks(), &CheckType::name, name);
 }
 
 Invariant invariant_of(std::string_view check) {

@@ -29,8 +29,8 @@ Text complaint(const DrbdNodeState& state, const Cluster& cluster, const std::st
     return {Msg::conv_connections,
             {node, plain_number(state.connections.size()),
              plain_number(cluster.drbd->nodes.size() - 1)}};
-  const bool has_disk = std::any_of(state.volumes.begin(), state.volumes.end(),
-                                    [](const auto& v) { return !diskless_on_purpose(v.second); });
+  const bool has_disk = std::ranges::any_of(
+      state.volumes, [](const auto& v) { return !diskless_on_purpose(v.second); });
   for (const auto& [name, connection] : state.connections) {
     const std::string peer = peer_node(*cluster.drbd, node, name);
     if (connection.connection != "Connected")

@@ -8,6 +8,7 @@
 
 #include "harness/cluster/node_names.h"
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/node_time.h"
@@ -81,8 +82,8 @@ class StreamFolder {
   // moments.
   void drop_after(TimeNs since) {
     std::vector<DrbdObservation>& seen = out_.stream;
-    const auto first = std::find_if(seen.begin(), seen.end(),
-                                    [since](const DrbdObservation& o) { return o.at > since; });
+    const auto first =
+        std::ranges::find_if(seen, [since](const DrbdObservation& o) { return o.at > since; });
     seen.erase(first, seen.end());
     for (const DrbdObservation& poll : out_.polls)
       if (poll.at > since) seen.push_back(poll);
@@ -101,9 +102,8 @@ using Knowledge = RoleSegment::Knowledge;
 
 // A Primary without quorum writes nothing, and others may be promoted.
 std::string role_of(const DrbdNodeState& state) {
-  const bool may_write =
-      std::none_of(state.volumes.begin(), state.volumes.end(),
-                   [](const auto& volume) { return volume.second.quorum == false; });
+  const bool may_write = std::ranges::none_of(
+      state.volumes, [](const auto& volume) { return volume.second.quorum == false; });
   return state.role != "Primary" || may_write ? state.role : "Primary without quorum";
 }
 
@@ -195,8 +195,7 @@ void fill(std::vector<RoleSegment>& known, const std::vector<RoleSegment>& extra
     }
   }
   known.insert(known.end(), added.begin(), added.end());
-  std::stable_sort(known.begin(), known.end(),
-                   [](const RoleSegment& a, const RoleSegment& b) { return a.begin < b.begin; });
+  std::ranges::stable_sort(known, {}, &RoleSegment::begin);
 }
 
 // A peer that was restarted is Connected until its old connection is found dead.
@@ -256,9 +255,7 @@ void complete(DrbdTimeline& timeline, const DrbdConfig& config, const RunFacts& 
 }  // namespace
 
 const DrbdNodeTimeline* DrbdTimeline::find(std::string_view node) const {
-  for (const DrbdNodeTimeline& candidate : nodes)
-    if (candidate.node == node) return &candidate;
-  return nullptr;
+  return find_by(nodes, &DrbdNodeTimeline::node, node);
 }
 
 std::string peer_node(const DrbdConfig& config, std::string_view node, std::string_view conn_name) {

@@ -23,8 +23,7 @@ std::vector<RunPart> own_delays(const std::vector<const Sample*>& samples) {
   for (const Sample* sample : samples)
     if (sample->started - sample->scheduled > kOnTime)
       late.push_back({sample->scheduled, sample->started});
-  std::sort(late.begin(), late.end(),
-            [](const RunPart& a, const RunPart& b) { return a.from < b.from; });
+  std::ranges::sort(late, {}, &RunPart::from);
   std::vector<RunPart> merged;
   for (const RunPart& one : late)
     if (merged.empty() || one.from > merged.back().until)
@@ -114,10 +113,10 @@ ProbeLatency latency_of(const std::vector<const Sample*>& samples, const Source&
   GoodAnswers limited(late);
   for (const Sample* sample : samples) {
     const TimeNs at = sample->scheduled;
-    const bool in_fault = std::any_of(faults.begin(), faults.end(),
-                                      [at](const RunPart& fault) { return fault.has(at); });
-    const bool since_fault = std::any_of(faults.begin(), faults.end(),
-                                         [at](const RunPart& fault) { return at >= fault.from; });
+    const bool in_fault =
+        std::ranges::any_of(faults, [at](const RunPart& fault) { return fault.has(at); });
+    const bool since_fault =
+        std::ranges::any_of(faults, [at](const RunPart& fault) { return at >= fault.from; });
     if (at >= baseline.from && sample->ended <= baseline.until) before.take(*sample);
     if (in_fault) during.take(*sample);
     if (!in_fault && stable && at > *stable && at <= until) after.take(*sample);
@@ -153,7 +152,7 @@ std::vector<ProbeLatency> measure_latency(const History& history, const Scenario
     sources.push_back(&source);
     all.insert(all.end(), by_source[source.id].begin(), by_source[source.id].end());
   }
-  std::stable_sort(sources.begin(), sources.end(), [](const Source* a, const Source* b) {
+  std::ranges::stable_sort(sources, [](const Source* a, const Source* b) {
     return service_rank(*a) > service_rank(*b);
   });
   const std::vector<RunPart> late = own_delays(all);

@@ -5,6 +5,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 
 namespace ernstfall {
@@ -30,7 +31,7 @@ class NodeFolder {
     // What was not named again has ended while nobody heard.
     if (event.kind == kinds::kContainersSame && std::exchange(listing_, false))
       std::erase_if(running_, [&](const auto& one) {
-        if (std::count(listed_.begin(), listed_.end(), one.first) > 0) return false;
+        if (contains(listed_, one.first)) return false;
         end(one.second, one.second.end, event.at);
         return true;
       });
@@ -113,8 +114,7 @@ PodRuns service_pod_runs(const History& history, const RunFacts& facts) {
       all.runs.push_back(std::move(run));
     }
   }
-  std::stable_sort(all.runs.begin(), all.runs.end(),
-                   [](const PodRun& a, const PodRun& b) { return a.begin < b.begin; });
+  std::ranges::stable_sort(all.runs, {}, &PodRun::begin);
   return all;
 }
 

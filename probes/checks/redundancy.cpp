@@ -7,7 +7,7 @@ namespace ernstfall {
 namespace {
 
 bool heard_all_the_time(const DrbdNodeTimeline& node, TimeNs from, TimeNs until) {
-  return std::all_of(node.segments.begin(), node.segments.end(), [&](const RoleSegment& segment) {
+  return std::ranges::all_of(node.segments, [&](const RoleSegment& segment) {
     const bool apart = segment.end < from || segment.begin > until;
     return apart || segment.knowledge == RoleSegment::Knowledge::own;
   });
@@ -32,12 +32,10 @@ bool redundancy_was_kept(const DrbdTimeline& timeline, const Cluster& cluster, T
                          TimeNs until) {
   if (!cluster.drbd || timeline.nodes.size() < cluster.drbd->nodes.size()) return false;
   if (from < timeline.window_begin || until > timeline.window_end) return false;
-  return std::all_of(timeline.nodes.begin(), timeline.nodes.end(),
-                     [&](const DrbdNodeTimeline& node) {
-                       return heard_all_the_time(node, from, until) &&
-                              whole_all_the_time(node.stream, from, until) &&
-                              whole_all_the_time(node.polls, from, until);
-                     });
+  return std::ranges::all_of(timeline.nodes, [&](const DrbdNodeTimeline& node) {
+    return heard_all_the_time(node, from, until) && whole_all_the_time(node.stream, from, until) &&
+           whole_all_the_time(node.polls, from, until);
+  });
 }
 
 }  // namespace ernstfall

@@ -37,9 +37,7 @@ void take(Entry& entry, const LedgerRecord& record) {
 }
 
 void sort_by_age(std::vector<LostWrite>& writes) {
-  std::stable_sort(writes.begin(), writes.end(), [](const LostWrite& a, const LostWrite& b) {
-    return a.acknowledged_at < b.acknowledged_at;
-  });
+  std::ranges::stable_sort(writes, {}, &LostWrite::acknowledged_at);
 }
 
 std::optional<TimeNs> cut_of(const RunFacts& facts, const std::vector<LostWrite>& lost) {

@@ -121,8 +121,7 @@ ProbeOutages find_outages(const std::vector<const Sample*>& samples, const Sourc
     else if (sample->outcome == Outcome::missed && (!from || sample->scheduled >= *from))
       ++result.missed;
   }
-  std::stable_sort(ordered.begin(), ordered.end(),
-                   [](const Sample* a, const Sample* b) { return a->scheduled < b->scheduled; });
+  std::ranges::stable_sort(ordered, {}, &Sample::scheduled);
   OutageWalk walk(source, from, scenario.stable,
                   slowest_good_before(ordered, from, scenario.baseline));
   const Sample* previous = nullptr;
@@ -186,10 +185,9 @@ std::optional<Candidate> deciding_candidate(const History& history, const Scenar
     }
     candidates.push_back(std::move(candidate));
   }
-  std::stable_sort(candidates.begin(), candidates.end(),
-                   [](const Candidate& a, const Candidate& b) {
-                     return service_rank(*a.source) > service_rank(*b.source);
-                   });
+  std::ranges::stable_sort(candidates, [](const Candidate& a, const Candidate& b) {
+    return service_rank(*a.source) > service_rank(*b.source);
+  });
   const Candidate* best = nullptr;
   for (const Candidate& candidate : candidates)
     if (best == nullptr || longer_away(candidate, *best)) best = &candidate;

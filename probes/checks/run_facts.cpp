@@ -26,8 +26,7 @@ void take_nature(FaultFacts& fault, const Json& json) {
 
 FaultFacts& fault_of(RunFacts& facts, const Json& json) {
   const int index = static_cast<int>(json_integer_at(json, {"index"}).value_or(0));
-  auto it = std::find_if(facts.faults.begin(), facts.faults.end(),
-                         [index](const FaultFacts& f) { return f.index == index; });
+  auto it = std::ranges::find(facts.faults, index, &FaultFacts::index);
   if (it == facts.faults.end()) {
     facts.faults.push_back({});
     it = std::prev(facts.faults.end());
@@ -47,7 +46,7 @@ FaultFacts& fault_of(RunFacts& facts, const Json& json) {
 }
 
 bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
-  if (event.kind.rfind("fault.", 0) != 0) return false;
+  if (!event.kind.starts_with("fault.")) return false;
   FaultFacts& fault = fault_of(facts, json);
   if (event.kind == kinds::kFaultIntended) {
     fault.intended_at = event.at;
@@ -178,7 +177,7 @@ void place_begins(RunFacts& facts, const History& history) {
   const auto told = [](const FaultFacts& fault) {
     return fault.begun_node_ns && fault.begun_from && fault.begun_until && !fault.begun_by_node;
   };
-  if (std::none_of(facts.faults.begin(), facts.faults.end(), told)) return;
+  if (std::ranges::none_of(facts.faults, told)) return;
   const NodeTimes times(history);
   for (FaultFacts& fault : facts.faults) {
     if (!told(fault)) continue;
@@ -203,8 +202,7 @@ TimeNs last_time(const History& history) {
 // Of a run that did not record when it stopped its probes: they went on until the reading back was
 // done, and all ended together. A run that never came to that was not done watching.
 TimeNs last_watched(const History& history, const RunFacts& facts) {
-  const auto collect = std::find_if(facts.phases.begin(), facts.phases.end(),
-                                    [](const PhaseFact& phase) { return phase.name == "collect"; });
+  const auto collect = std::ranges::find(facts.phases, "collect", &PhaseFact::name);
   if (collect == facts.phases.end() || history.samples.empty()) return facts.end;
   TimeNs last = collect->at;
   for (const Sample& sample : history.samples) last = std::max(last, sample.ended);
@@ -317,8 +315,7 @@ RunFacts read_facts(const History& history) {
     if (!take_fault(facts, event, json) && !take_operator(facts, event, json))
       take_run(facts, event, json);
   }
-  std::sort(facts.faults.begin(), facts.faults.end(),
-            [](const FaultFacts& a, const FaultFacts& b) { return a.index < b.index; });
+  std::ranges::sort(facts.faults, {}, &FaultFacts::index);
   place_begins(facts, history);
   facts.end = last_time(history);
   if (facts.watched_until == 0) facts.watched_until = last_watched(history, facts);

@@ -48,8 +48,7 @@ Msg outcome_message(Outcome outcome) {
 }  // namespace
 
 std::vector<Slot> slots_in_order(std::vector<const Sample*> samples) {
-  std::stable_sort(samples.begin(), samples.end(),
-                   [](const Sample* a, const Sample* b) { return a->scheduled < b->scheduled; });
+  std::ranges::stable_sort(samples, {}, &Sample::scheduled);
   std::vector<Slot> slots;
   slots.reserve(samples.size());
   Outcome before = Outcome::missed;

@@ -3,6 +3,7 @@
 // itself said.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "probes/checks/check.h"
@@ -109,16 +110,16 @@ TimeNs at_risk(const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
 bool settled_by_handshake(const CheckContext& context, const RunFacts& facts,
                           const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
                           const RoleSegment& blind) {
-  const bool restarted = std::any_of(facts.faults.begin(), facts.faults.end(), [&](const auto& f) {
+  const bool restarted = std::ranges::any_of(facts.faults, [&](const auto& f) {
     return f.node == node.node && f.effect_from && *f.effect_from <= blind.begin &&
            loses_memory(f.node_fate);
   });
   // Or its own cluster did it: this stretch begins where its power control last said off.
-  const bool fenced =
-      std::any_of(facts.powers_off.begin(), facts.powers_off.end(),
-                  [&](const auto& off) { return off.node == node.node && off.to == blind.begin; });
+  const bool fenced = std::ranges::any_of(facts.powers_off, [&](const auto& off) {
+    return off.node == node.node && off.to == blind.begin;
+  });
   // Or this stretch begins with a boot of its.
-  const bool booted = std::count(node.boots.begin(), node.boots.end(), blind.begin) > 0;
+  const bool booted = contains(node.boots, blind.begin);
   if ((!restarted && !fenced && !booted) || !split_brain_signs(context, facts, timeline).none())
     return false;
   for (const DrbdNodeTimeline& teller : timeline.nodes)
@@ -195,8 +196,8 @@ CheckResult judge(const CheckContext& context) {
   const RunFacts facts = read_facts(context.history);
   const DrbdTimeline timeline = fold_drbd(context.history, context.cluster, facts);
   CheckResult result;
-  const bool heard = std::any_of(timeline.nodes.begin(), timeline.nodes.end(),
-                                 [](const auto& node) { return !node.stream.empty(); });
+  const bool heard =
+      std::ranges::any_of(timeline.nodes, [](const auto& node) { return !node.stream.empty(); });
   if (!heard) {
     result.message = Msg::sp_none_heard;
     return result;

@@ -7,6 +7,7 @@
 #include <map>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
@@ -53,8 +54,8 @@ struct KernelWords {
   std::string text;  // without "drbd r0/0 drbd0: "
 
   bool gives_up() const {
-    return std::any_of(kGivenUp.begin(), kGivenUp.end(),
-                       [this](std::string_view why) { return text.find(why) != text.npos; });
+    return std::ranges::any_of(
+        kGivenUp, [this](std::string_view why) { return text.find(why) != text.npos; });
   }
   bool leaves() const {
     return text.find("-> Disconnecting )") != text.npos ||
@@ -121,9 +122,7 @@ void add_helper_calls(const CheckContext& context, std::vector<Evidence>& signs)
     if (!line || line->action != "call" || line->object != "helper") continue;
     if (line->field("name") != context.cluster.drbd->resource) continue;
     const std::string_view helper = line->field("helper");
-    if (std::find(kDivergenceHelpers.begin(), kDivergenceHelpers.end(), helper) ==
-        kDivergenceHelpers.end())
-      continue;
+    if (!contains(kDivergenceHelpers, helper)) continue;
     std::string source(kDrbdState.name);
     if (event.source < context.history.sources.size())
       source = context.history.sources[event.source].name;
@@ -132,7 +131,7 @@ void add_helper_calls(const CheckContext& context, std::vector<Evidence>& signs)
 }
 
 bool separates_on_purpose(const Argv& argv) {
-  return std::any_of(argv.begin(), argv.end(), [](const std::string& word) {
+  return std::ranges::any_of(argv, [](const std::string& word) {
     return word == "disconnect" || word == "down" || word.find("drbdadm disconnect") != word.npos ||
            word.find("drbdadm down") != word.npos;
   });
@@ -153,7 +152,7 @@ bool asked_for(const Scenario& scenario, const RunFacts& facts, TimeNs at) {
 
 // Was a fault's node told to leave its peers, and back with them when that was undone?
 bool part_of_a_fault(const RunFacts& facts, const LeftAlone& seen) {
-  return std::any_of(facts.faults.begin(), facts.faults.end(), [&](const FaultFacts& fault) {
+  return std::ranges::any_of(facts.faults, [&](const FaultFacts& fault) {
     return fault.node == seen.node && fault.traits.has(FaultTrait::stands_alone) &&
            fault.intended_at && seen.since >= *fault.intended_at &&
            seen.until <= fault.undone_at.value_or(facts.end) + kStepAftermath;
@@ -223,8 +222,7 @@ Text LeftAlone::text() const {
 }
 
 bool SplitBrainSigns::none() const {
-  return signs.empty() && std::all_of(left_alone.begin(), left_alone.end(),
-                                      [](const LeftAlone& one) { return one.heard; });
+  return signs.empty() && std::ranges::all_of(left_alone, &LeftAlone::heard);
 }
 
 SplitBrainSigns split_brain_signs(const CheckContext& context, const RunFacts& facts,
@@ -235,8 +233,7 @@ SplitBrainSigns split_brain_signs(const CheckContext& context, const RunFacts& f
   for (const KernelWords& words : kernel)
     if (words.text.find(kDetected) != std::string::npos)
       found.signs.push_back({words.at, "journal@" + words.node, words.text});
-  std::stable_sort(found.signs.begin(), found.signs.end(),
-                   [](const Evidence& a, const Evidence& b) { return a.at < b.at; });
+  std::ranges::stable_sort(found.signs, {}, &Evidence::at);
   if (!found.signs.empty()) return found;  // then what else was StandAlone is part of it
   for (const DrbdNodeTimeline& node : timeline.nodes)
     for (LeftAlone& seen : left_alone(context, facts, node)) {

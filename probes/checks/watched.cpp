@@ -16,9 +16,10 @@ Status check_service_is_watched(const Scenario& scenario) {
         place.empty() ? scenario.source.string() : place, what, kHttpGet.name));
   };
   const std::string probes = scenario.probes.empty() ? "" : scenario.probes.front().place;
-  const bool is_judged = scenario.checks.empty() ||
-                         std::any_of(scenario.checks.begin(), scenario.checks.end(),
-                                     [](const std::string& check) { return check == kRto.name; });
+  const bool is_judged =
+      scenario.checks.empty() || std::ranges::any_of(scenario.checks, [](const std::string& check) {
+        return check == kRto.name;
+      });
   if (scenario.expect.rto_max && is_judged) needs(probes, "expect.rto_max");
   if (scenario.stop_when.service_down_for) needs(probes, "stop_when.service_down_for");
   if (scenario.stop_when.service_error_rate) needs(probes, "stop_when.service_error_rate");

@@ -6,6 +6,8 @@
 #include <limits>
 #include <numeric>
 
+#include "harness/core/lists.h"
+
 namespace ernstfall {
 namespace {
 
@@ -42,7 +44,7 @@ std::vector<std::size_t> double_midranks(const std::vector<double>& values) {
   return ranks;
 }
 
-// By sum: in how many ways `count` of the scores have it.
+// For each sum, the number of ways to pick `count` scores that add up to it.
 std::vector<double> ways_by_sum(const std::vector<std::size_t>& scores, std::size_t count) {
   const std::size_t total = std::accumulate(scores.begin(), scores.end(), std::size_t{0});
   std::vector<std::vector<double>> ways(count + 1, std::vector<double>(total + 1, 0.0));
@@ -166,11 +168,7 @@ double rank_test_greater(const std::vector<double>& base, const std::vector<doub
 }
 
 double rank_test_greater(const std::vector<Bounds>& base, const std::vector<Bounds>& candidate) {
-  std::vector<double> high;
-  std::vector<double> low;
-  for (const Bounds& value : base) high.push_back(value.upper);
-  for (const Bounds& value : candidate) low.push_back(value.lower);
-  return rank_test_greater(high, low);
+  return rank_test_greater(pluck(base, &Bounds::upper), pluck(candidate, &Bounds::lower));
 }
 
 double smallest_rank_p(std::size_t base, std::size_t candidate) {
@@ -187,17 +185,21 @@ std::optional<Shift> shift_between(const std::vector<Bounds>& base,
   shift.estimate = middle_of_sorted(sorted_differences(
       base, candidate, [](const Bounds& b, const Bounds& c) { return c.middle() - b.middle(); }));
   const std::size_t k = order_of_limit(base.size(), candidate.size(), (1 - confidence) / 2);
-  if (k == 0) {
-    shift.lower = -kInfinite;
-    shift.upper = kInfinite;
-    return shift;
-  }
+  if (k == 0) return Shift{shift.estimate, -kInfinite, kInfinite};
   shift.lower = sorted_differences(
       base, candidate, [](const Bounds& b, const Bounds& c) { return c.lower - b.upper; })[k - 1];
   const auto high = sorted_differences(
       base, candidate, [](const Bounds& b, const Bounds& c) { return c.upper - b.lower; });
   shift.upper = high[high.size() - k];
   return shift;
+}
+
+std::vector<Bounds> order_statistics(std::vector<Bounds> values) {
+  std::vector<double> upper = pluck(values, &Bounds::upper);
+  std::ranges::sort(upper);
+  std::ranges::sort(values, {}, &Bounds::lower);
+  for (std::size_t i = 0; i < values.size(); ++i) values[i].upper = upper[i];
+  return values;
 }
 
 std::optional<Bounds> median_interval(const std::vector<Bounds>& values, double confidence) {
@@ -213,15 +215,8 @@ std::optional<Bounds> median_interval(const std::vector<Bounds>& values, double 
     chance *= static_cast<double>(n - left_out + 1) / static_cast<double>(left_out);
   }
   if (left_out == 0) return std::nullopt;
-  std::vector<double> lower;
-  std::vector<double> upper;
-  for (const Bounds& value : values) {
-    lower.push_back(value.lower);
-    upper.push_back(value.upper);
-  }
-  std::ranges::sort(lower);
-  std::ranges::sort(upper);
-  return Bounds{lower[left_out - 1], upper[n - left_out]};
+  const std::vector<Bounds> sorted = order_statistics(values);
+  return Bounds{sorted[left_out - 1].lower, sorted[n - left_out].upper};
 }
 
 std::optional<double> cliffs_delta(const std::vector<Bounds>& base,

@@ -29,7 +29,7 @@ constexpr std::size_t kMaxExactValues = 100;
 struct Bounds {
   double lower = 0;
   double upper = 0;
-  double middle() const;  // of an open one: infinite
+  double middle() const;  // infinite if there is no upper bound
 };
 
 std::optional<double> lower_of(const std::optional<Bounds>& bounds);
@@ -58,9 +58,10 @@ struct Shift {
 std::optional<Shift> shift_between(const std::vector<Bounds>& base,
                                    const std::vector<Bounds>& candidate, double confidence);
 
-// Between which values the median of the whole lies, with at least this confidence; from the
-// smallest lower to the largest upper bound that the rule leaves. nullopt: too few values (five are
-// enough for 0.9).
+// Element i bounds the i-th smallest true value. Its two ends may come from different values.
+std::vector<Bounds> order_statistics(std::vector<Bounds> values);
+
+// A confidence interval for the median. nullopt: too few values (five are enough for 0.9).
 std::optional<Bounds> median_interval(const std::vector<Bounds>& values, double confidence);
 
 // Share of pairs in which the candidate is certainly greater, minus those in which it is certainly

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/pages/overview_words.h"
@@ -121,8 +122,7 @@ class OutageChart {
   }
 
   std::string change_before(std::size_t i) const {
-    if (std::find(changed_.begin(), changed_.end(), runs_[i].started_utc) == changed_.end())
-      return {};
+    if (!contains(changed_, runs_[i].started_utc)) return {};
     return fmt::format(
         "<line class=\"allowed\" x1=\"{0:.2f}%\" x2=\"{0:.2f}%\" y1=\"8\" y2=\"{1}\"/>",
         static_cast<double>(i) * slot_, kFloor);

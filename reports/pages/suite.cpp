@@ -69,9 +69,7 @@ std::vector<const SuiteRunResult*> runs_by_level(const SuiteReport& report) {
   if (!report.threshold) return runs;
   const auto rank = [&report](const SuiteRunResult* run) {
     const auto& levels = report.threshold->levels;
-    return std::ranges::find_if(
-               levels, [run](const ThresholdLevel& level) { return level.text == run->level; }) -
-           levels.begin();
+    return std::ranges::find(levels, run->level, &ThresholdLevel::text) - levels.begin();
   };
   std::ranges::stable_sort(runs,
                            [&rank](const auto* a, const auto* b) { return rank(a) < rank(b); });
@@ -115,9 +113,7 @@ Cards threshold_cards(const ThresholdReport& threshold) {
 }
 
 Cards repeat_cards(const SuiteReport& report) {
-  const auto outage = std::ranges::find_if(report.measures, [](const SuiteMeasure& measure) {
-    return measure.kind == MeasureKind::outage;
-  });
+  const auto outage = std::ranges::find(report.measures, MeasureKind::outage, &SuiteMeasure::kind);
   const bool known = outage != report.measures.end() && outage->values.n > 0;
   const auto bound = [&](const std::optional<Bounds> SampleSummary::*which) {
     return known ? measure_bound(*outage, outage->values.*which) : Text(Msg::unknown);
@@ -197,9 +193,7 @@ std::string curve_json(const SuiteReport& report, Language language) {
   };
   Curve runs = Curve::array();
   for (const SuiteRunResult& run : report.runs) {
-    const auto level = std::ranges::find_if(
-        threshold.levels,
-        [&run](const ThresholdLevel& candidate) { return candidate.text == run.level; });
+    const auto level = std::ranges::find(threshold.levels, run.level, &ThresholdLevel::text);
     if (level == threshold.levels.end()) continue;
     const auto rate = run.answers.error_rate_percent();
     runs.push_back({{"x", level->value},

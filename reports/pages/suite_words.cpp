@@ -1,8 +1,7 @@
 // suite_words: sentences and numbers of a suite.
 #include "reports/pages/suite_words.h"
 
-#include <algorithm>
-
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/suite.h"
 
@@ -84,7 +83,7 @@ void add_untried(const SuiteReport& report, std::vector<Text>& remarks) {
   std::vector<std::string> said;
   for (const SuiteRunResult& run : report.runs) {
     if (run.interrupted || run.outcome != TrialOutcome::unclear || run.level.empty()) continue;
-    if (std::find(said.begin(), said.end(), run.level) != said.end()) continue;
+    if (contains(said, run.level)) continue;
     said.push_back(run.level);
     remarks.push_back({Msg::su_proved_nothing, {run.level, inner(run.why)}});
   }

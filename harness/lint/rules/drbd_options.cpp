@@ -1,6 +1,6 @@
 // drbd_options: whether DRBD is told what keeps data safe.
-#include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/drbd/members.h"
 #include "harness/lint/drbd_advice.h"
@@ -26,7 +26,7 @@ void refuse_values(const DrbdFacts& drbd, Look& look, std::string_view key,
   const DrbdOptions* options = look.need(drbd.options);
   if (options == nullptr) return;
   for (const std::string& value : options->values(key))
-    if (std::find(bad.begin(), bad.end(), value) != bad.end())
+    if (contains(bad, value))
       look.found(fmt::format("{} {}", key, value.empty() ? "\"\"" : value),
                  set_drbd_option(drbd, option));
 }

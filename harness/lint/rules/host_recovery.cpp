@@ -1,7 +1,7 @@
 // host_recovery: whether a node comes back from a crash by itself, and leaves traces that tell why.
-#include <algorithm>
 #include <map>
 
+#include "harness/core/lists.h"
 #include "harness/lint/mount_facts.h"
 #include "harness/lint/rule.h"
 
@@ -70,8 +70,7 @@ const LintRule kHostRecoveryRules[] = {
      .judge =
          [](const HostFacts& host, Look& look) {
            const auto* states = look.need(host.watchdogs);
-           if (states != nullptr && !states->empty() &&
-               std::find(states->begin(), states->end(), "active") == states->end())
+           if (states != nullptr && !states->empty() && !contains(*states, "active"))
              look.found("/dev/watchdog",
                         "mkdir -p /etc/systemd/system.conf.d && printf "
                         "'[Manager]\\nRuntimeWatchdogSec=60s\\n' > "

@@ -1,7 +1,7 @@
 // k8s_pods: whether every pod runs, and could run elsewhere.
-#include <algorithm>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/lint/rule.h"
 
 namespace ernstfall {
@@ -109,7 +109,7 @@ const LintRule kK8sPodRules[] = {
            for (const K8sDeployment& deployment : *deployments)
              for (const K8sClaim& claim : *claims)
                if (deployment.rolling && deployment.replicas > 0 && claim.one_node &&
-                   std::count(deployment.claims.begin(), deployment.claims.end(), claim.name) > 0)
+                   contains(deployment.claims, claim.name))
                  look.found(deployment.name + ": RollingUpdate, " + claim.name,
                             "kubectl patch deployment " + in_namespace(deployment.name) +
                                 " -p '{\"spec\":{\"strategy\":{\"type\":\"Recreate\","

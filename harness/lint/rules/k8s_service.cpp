@@ -1,6 +1,7 @@
 // k8s_service: of the pods that answer users: how long they stay away when their node is lost.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/lint/rule.h"
 
 namespace ernstfall {
@@ -45,7 +46,7 @@ const LintRule kK8sServiceRules[] = {
            if (look.need(k8s->pods) == nullptr) return;
            const PodSelection& selection = *facts.cluster.service->pods;
            const std::vector<K8sPod> pods = serving(*k8s, look);
-           if (std::none_of(pods.begin(), pods.end(), [](const K8sPod& pod) { return pod.ready; }))
+           if (std::ranges::none_of(pods, &K8sPod::ready))
              look.found(
                  selection.name_space + ": " + selection.selector,
                  fmt::format("kubectl get pods -n {} -l {}", shell_quote_word(selection.name_space),
@@ -86,7 +87,7 @@ const LintRule kK8sServiceRules[] = {
              for (const K8sClaim& claim : *claims)
                for (const K8sVolume& volume : *volumes)
                  if (volume.name == claim.volume && volume.nodes.size() == 1 &&
-                     std::count(pod.claims.begin(), pod.claims.end(), claim.name) > 0)
+                     contains(pod.claims, claim.name))
                    look.found({Msg::lint_k8s_pinned_what, {volume.name, volume.nodes.front()}},
                               "kubectl get -o yaml pv " + shell_quote_word(volume.name));
          }},

@@ -52,7 +52,7 @@ Result<JournalEnd> read_journal_end(const fs::path& path) {
     if (!json.contains("id") || !json["id"].is_number_integer()) continue;
     const auto id = json["id"].get<std::int64_t>();
     const std::string kind = text_of(json, "kind");
-    const auto same = std::ranges::find_if(open, [id](const OpenUndo& o) { return o.id == id; });
+    const auto same = std::ranges::find(open, id, &OpenUndo::id);
     if (kind == "undo-planned" && same == open.end())
       open.push_back(planned_undo(id, json));
     else if ((kind == "applying" || kind == "applied" || kind == "confirmed") && same != open.end())

@@ -3,9 +3,9 @@
 
 #include <fmt/core.h>
 
-#include <algorithm>
 #include <limits>
 
+#include "harness/core/lists.h"
 #include "harness/lang/named.h"
 #include "reports/analysis/recovery/steps.h"
 
@@ -58,9 +58,8 @@ std::vector<ComparedPhase> phases_in(const RunReport& report) {
   for (const PhaseSpan& span : report.phases) {
     if (span.until == &step::kBaseline) continue;
     const MeasureId id{.kind = MeasureKind::phase, .from = from, .until = span.until};
-    const auto again = [&id](const ComparedPhase& phase) { return phase.id == id; };
-    // One that comes twice means two nodes or faults: the first is compared.
-    if (std::ranges::none_of(phases, again))
+    // With two nodes or faults a phase may occur twice; the first is compared.
+    if (!contains(phases, &ComparedPhase::id, id))
       phases.push_back({id, {to_ms(span.lower_ns), to_ms(span.upper_ns)}});
     from = span.until;
   }
@@ -98,9 +97,7 @@ std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base
   std::vector<MeasureId> phases;  // in the order of the first run that has them
   for (const auto* side : {&base, &candidate})
     for (const RunReport* run : *side)
-      for (const ComparedPhase& phase : phases_in(*run))
-        if (std::find(phases.begin(), phases.end(), phase.id) == phases.end())
-          phases.push_back(phase.id);
+      for (const ComparedPhase& phase : phases_in(*run)) add_once(phases, phase.id);
   for (const MeasureId& id : phases)
     all.push_back(gather(id, base, candidate, [&id](const RunReport& run) -> std::optional<Bounds> {
       for (const ComparedPhase& phase : phases_in(run))
@@ -127,22 +124,11 @@ Text MeasureId::words() const {
 }
 
 SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t missing) {
-  SampleSummary summary;
-  summary.n = values.size();
-  summary.missing = missing;
-  if (values.empty()) return summary;
-  std::vector<double> lower;
-  std::vector<double> upper;
-  for (const Bounds& value : values) {
-    lower.push_back(value.lower);
-    upper.push_back(value.upper);
-  }
-  std::ranges::sort(lower);
-  std::ranges::sort(upper);
-  summary.min = Bounds{lower.front(), upper.front()};
-  summary.max = Bounds{lower.back(), upper.back()};
-  summary.median = Bounds{*median(lower), *median(upper)};
-  return summary;
+  if (values.empty()) return {0, missing, {}, {}, {}};
+  const std::vector<Bounds> sorted = order_statistics(values);
+  const Bounds middle{*median(pluck(values, &Bounds::lower)),
+                      *median(pluck(values, &Bounds::upper))};
+  return {values.size(), missing, sorted.front(), middle, sorted.back()};
 }
 
 }  // namespace ernstfall

@@ -86,7 +86,7 @@ std::vector<Statement> statements_of(AssessRule rule, const std::vector<const As
   }
   if (rule != AssessRule::served_again || with_operator.empty()) return alone;
   const auto all_met = [](const std::vector<Statement>& list) {
-    return !list.empty() && std::all_of(list.begin(), list.end(), [](const Statement& statement) {
+    return !list.empty() && std::ranges::all_of(list, [](const Statement& statement) {
       return statement.state == RuleState::met;
     });
   };
@@ -129,11 +129,9 @@ void judge_other_runs(RuleResult& result, const SortedRuns& sorted,
   for (const AssessedRun* run : sorted.readable) {
     const Statement statement = judge_safety(result.rule, *run, title_of(*run, needs));
     if (statement.state != RuleState::not_met) continue;
-    const bool known = std::any_of(result.statements.begin(), result.statements.end(),
-                                   [&](const Statement& other) {
-                                     return other.run && other.run->folder == run->run.folder &&
-                                            other.state == RuleState::not_met;
-                                   });
+    const bool known = std::ranges::any_of(result.statements, [&](const Statement& other) {
+      return other.run && other.run->folder == run->run.folder && other.state == RuleState::not_met;
+    });
     if (known) continue;
     result.state = RuleState::not_met;
     result.statements.push_back(statement);
@@ -151,10 +149,9 @@ RuleResult judge_rule(AssessRule rule, const Assessment& assessment, const Sorte
   for (std::size_t i = 0; i < assessment.needs.size(); ++i)
     judge_need(result, i, assessment, sorted);
   if (is_safety_rule(rule)) judge_other_runs(result, sorted, needs);
-  std::stable_sort(result.statements.begin(), result.statements.end(),
-                   [](const Statement& a, const Statement& b) {
-                     return a.state != b.state && merge(a.state, b.state) == a.state;
-                   });
+  std::ranges::stable_sort(result.statements, [](const Statement& a, const Statement& b) {
+    return a.state != b.state && merge(a.state, b.state) == a.state;
+  });
   return result;
 }
 
@@ -246,22 +243,20 @@ void decide(Assessment& assessment) {
   }
   const std::string not_met = rule_ids(assessment, RuleState::not_met, ClusterClass::ha);
   if (!not_met.empty()) assessment.why.push_back({Msg::why_not_better, {not_met}});
-  const bool blocks_untested =
-      std::any_of(assessment.rules.begin(), assessment.rules.end(), [](const RuleResult& result) {
-        return rule_entry(result.rule).breaks && result.state == RuleState::untested;
-      });
+  const bool blocks_untested = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
+    return rule_entry(result.rule).breaks && result.state == RuleState::untested;
+  });
   if (assessment.cluster_class == ClusterClass::backup_like && blocks_untested)
     assessment.why.push_back({Msg::why_unsafe_not_excluded, {}});
 }
 
 // Newest last: by time of start.
 const AssessedRun& newest_of(const std::vector<AssessedRun>& runs) {
-  return *std::max_element(runs.begin(), runs.end(),
-                           [](const AssessedRun& a, const AssessedRun& b) {
-                             const bool known = b.run.problem.empty();
-                             if (a.run.problem.empty() != known) return known;
-                             return a.run.report.started_utc < b.run.report.started_utc;
-                           });
+  return *std::ranges::max_element(runs, [](const AssessedRun& a, const AssessedRun& b) {
+    const bool known = b.run.problem.empty();
+    if (a.run.problem.empty() != known) return known;
+    return a.run.report.started_utc < b.run.report.started_utc;
+  });
 }
 
 // Versions and cluster file only: scenarios differ because they are different ones.
@@ -271,7 +266,7 @@ std::vector<EnvironmentDifference> differences_of(const std::vector<const Assess
   std::vector<EnvironmentDifference> kept;
   for (EnvironmentDifference& difference : environment_differences(environments, environments)) {
     const bool counts =
-        difference.key.rfind("version: drbd", 0) == 0 || difference.key.rfind("cluster: ", 0) == 0;
+        difference.key.starts_with("version: drbd") || difference.key.starts_with("cluster: ");
     if (counts) kept.push_back(std::move(difference));
   }
   return kept;

@@ -2,6 +2,7 @@
 // power, or by DRBD's quorum.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/drbd/options.h"
 #include "harness/faults/fault.h"
 #include "reports/analysis/assess/rules.h"
@@ -109,17 +110,15 @@ bool cuts_every_member(const AssessedRun& run, const FaultResult& fault) {
     return value ? value->text : std::string();
   };
   const auto& members = run.cluster.drbd->nodes;
-  return std::any_of(
-      run.scenario.faults.begin(), run.scenario.faults.end(), [&](const FaultStep& step) {
-        if (step.fault != fault.fault || param(step, "ports") != "any" ||
-            param(step, "direction") != "both")
-          return false;
-        const auto others = resolve_targets(param(step, "from"), run.cluster);
-        return others && std::all_of(members.begin(), members.end(), [&](const std::string& name) {
-                 return name == fault.node ||
-                        std::find(others->begin(), others->end(), name) != others->end();
-               });
-      });
+  return std::ranges::any_of(run.scenario.faults, [&](const FaultStep& step) {
+    if (step.fault != fault.fault || param(step, "ports") != "any" ||
+        param(step, "direction") != "both")
+      return false;
+    const auto others = resolve_targets(param(step, "from"), run.cluster);
+    return others && std::ranges::all_of(members, [&](const std::string& name) {
+             return name == fault.node || contains(*others, name);
+           });
+  });
 }
 
 // The fault that took a node with data away from its quorum, if one of the run's did.
@@ -142,7 +141,7 @@ Statement judge_quorum_cut(const std::vector<const AssessedRun*>& counted,
   for (const AssessedRun* run : readable) {
     const FaultResult* const fault = quorum_cut(*run, cluster);
     if (fault == nullptr) continue;
-    const bool counts = std::find(counted.begin(), counted.end(), run) != counted.end();
+    const bool counts = contains(counted, run);
     const RuleState one_primary = judge_safety(AssessRule::one_primary, *run, {}).state;
     if (one_primary == RuleState::not_met)
       return {RuleState::not_met, {}, {Msg::ev_quorum_failed, {fault->node}}, ref_of(*run)};

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "reports/analysis/assess/options.h"
 
 namespace ernstfall {
@@ -47,22 +48,20 @@ std::string key_of(const Cluster& cluster, const FaultNeed& need) {
 
 // Its power is not proven to be cut.
 bool is_open(const RuleResult& result, const Node& node) {
-  return std::any_of(
-      result.statements.begin(), result.statements.end(), [&](const Statement& statement) {
-        const Msg id = statement.text.id;
-        const bool power =
-            id == Msg::ev_no_power || id == Msg::ev_not_fenceable || id == Msg::ev_power_unproven;
-        return power && std::get<std::string>(statement.text.values.front()) == node.name;
-      });
+  return std::ranges::any_of(result.statements, [&](const Statement& statement) {
+    const Msg id = statement.text.id;
+    const bool power =
+        id == Msg::ev_no_power || id == Msg::ev_not_fenceable || id == Msg::ev_power_unproven;
+    return power && std::get<std::string>(statement.text.values.front()) == node.name;
+  });
 }
 
 // On every node with data, and with members enough: only that it holds is not shown yet.
 bool quorum_is_on(const RuleResult& fencing) {
   const auto said = [&fencing](std::initializer_list<Msg> ids) {
-    return std::any_of(fencing.statements.begin(), fencing.statements.end(),
-                       [&](const Statement& statement) {
-                         return std::find(ids.begin(), ids.end(), statement.text.id) != ids.end();
-                       });
+    return std::ranges::any_of(fencing.statements, [&](const Statement& statement) {
+      return contains(ids, statement.text.id);
+    });
   };
   return said({Msg::ev_quorum_on}) &&
          !said({Msg::ev_drbd_unknown, Msg::ev_drbd_old, Msg::ev_quorum_unrecorded,

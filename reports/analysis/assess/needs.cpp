@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "reports/analysis/assess/assessment.h"
 
 namespace ernstfall {
@@ -26,7 +27,7 @@ const NeedEntry& need_entry(NeedKind kind) {
 bool is_single(const AssessedRun& run) {
   const auto& faults = run.run.report.faults;
   return !run.run.report.soak && !faults.empty() &&
-         std::all_of(faults.begin(), faults.end(), [&](const FaultResult& fault) {
+         std::ranges::all_of(faults, [&](const FaultResult& fault) {
            return fault.fault == faults.front().fault && fault.node == faults.front().node;
          });
 }
@@ -50,7 +51,7 @@ bool hits_service(const AssessedRun& run) {
   std::string unit = text_param(run.scenario.faults.front(), "unit");
   if (unit.empty()) return true;
   if (!unit.ends_with(".service")) unit += ".service";  // as the faults take it
-  return std::find(service->units.begin(), service->units.end(), unit) != service->units.end();
+  return contains(service->units, unit);
 }
 
 // A single port, or DRBD's own connection, is the link of two replicas, and not that of users.
@@ -61,10 +62,9 @@ bool cuts_link(const AssessedRun& run, const FaultResult& fault, const std::stri
   if (fault.traits.has(FaultTrait::replication_alone) && !both_hold_data) return false;
   // DRBD told to disconnect leaves all of its peers.
   if (fault.traits.has(FaultTrait::peer_told)) return true;
-  return std::any_of(run.scenario.faults.begin(), run.scenario.faults.end(),
-                     [&](const FaultStep& step) {
-                       return step.fault == fault.fault && text_param(step, "from") == other;
-                     });
+  return std::ranges::any_of(run.scenario.faults, [&](const FaultStep& step) {
+    return step.fault == fault.fault && text_param(step, "from") == other;
+  });
 }
 
 // `first` and `second` were there at the same time.
@@ -228,7 +228,7 @@ Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster) {
     if (name != holder) needs.push_back({NeedKind::stale_takeover, holder, name});
   if (!cluster.drbd) return needs;
   for (const std::string& member : cluster.drbd->nodes)
-    if (std::find(data.begin(), data.end(), member) == data.end())
+    if (!contains(data, member))
       for (const std::string& name : data)
         if (name != holder) needs.push_back({NeedKind::quorum_pair, name, member});
   return needs;

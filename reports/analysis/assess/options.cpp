@@ -119,8 +119,8 @@ std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Clust
 
 void add_options(std::vector<GapOption>& to, const std::vector<GapOption>& more) {
   for (const GapOption& added : more) {
-    const bool known = std::any_of(
-        to.begin(), to.end(), [&](const GapOption& have) { return same(have.what, added.what); });
+    const bool known =
+        std::ranges::any_of(to, [&](const GapOption& have) { return same(have.what, added.what); });
     if (!known) to.push_back(added);
   }
 }

@@ -3,20 +3,15 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/faults/fault.h"
 #include "harness/suite/shortest_run.h"
 
 namespace ernstfall {
 namespace {
 
-bool has_tag(const Scenario& scenario) {
-  return std::find(scenario.tags.begin(), scenario.tags.end(), kAssessTag) != scenario.tags.end();
-}
-
 void add_scenario(AssessPlan& plan, const Scenario& scenario, std::size_t need) {
-  const auto known =
-      std::find_if(plan.scenarios.begin(), plan.scenarios.end(),
-                   [&](const PlannedScenario& planned) { return planned.scenario == &scenario; });
+  const auto known = std::ranges::find(plan.scenarios, &scenario, &PlannedScenario::scenario);
   if (known != plan.scenarios.end()) {
     known->needs.push_back(need);
     return;
@@ -66,11 +61,11 @@ Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const
       plan.missing.push_back(need);
       continue;
     }
-    const bool tagged =
-        std::any_of(fitting.begin(), fitting.end(), [](const Scenario* s) { return has_tag(*s); });
+    const bool tagged = std::ranges::any_of(
+        fitting, [](const Scenario* s) { return contains(s->tags, kAssessTag); });
     if (!tagged) fitting.resize(1);
     for (const Scenario* scenario : fitting)
-      if (!tagged || has_tag(*scenario)) add_scenario(plan, *scenario, need);
+      if (!tagged || contains(scenario->tags, kAssessTag)) add_scenario(plan, *scenario, need);
   }
   return plan;
 }

@@ -1,16 +1,10 @@
 // rules: the rubric as a table, and what one run shows about each rule.
 #include "reports/analysis/assess/rules.h"
 
-#include <algorithm>
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace {
-
-const CheckResult* assess_check(const RunReport& report, std::string_view name) {
-  for (const CheckResult& check : report.checks)
-    if (check.name == name) return &check;
-  return nullptr;
-}
 
 Statement statement(RuleState state, Msg id, std::vector<TextValue> values,
                     const AssessedRun& run) {
@@ -19,7 +13,7 @@ Statement statement(RuleState state, Msg id, std::vector<TextValue> values,
 
 Statement judge_check(const CheckType& type, const AssessedRun& run, const Text& title) {
   const std::string name(type.name);
-  const CheckResult* check = assess_check(run.run.report, name);
+  const CheckResult* check = find_by(run.run.report.checks, &CheckResult::name, name);
   if (check == nullptr) {
     const bool canary = type.invariant == Invariant::data;
     return statement(RuleState::untested, canary ? Msg::ev_no_canary : Msg::ev_check_missing,
@@ -105,7 +99,7 @@ Statement judge_target(const AssessedRun& run, const Text& title, const AssessSe
 
 Statement judge_redundancy(const AssessedRun& run, const Text& title) {
   const RunReport& report = run.run.report;
-  const CheckResult* check = assess_check(report, kConverged.name);
+  const CheckResult* check = find_by(report.checks, &CheckResult::name, kConverged.name);
   if (check == nullptr || check->verdict == Verdict::unknown)
     return statement(RuleState::untested, Msg::ev_redundancy_unknown, {inner(title)}, run);
   if (check->verdict == Verdict::fail)

@@ -84,9 +84,8 @@ ScenarioComparison compare_scenario(const std::string& name,
     for (const StoredRun* run : *side)
       if (!run->report.title.empty()) result.title = run->report.title;
   result.environment = environment_differences(environments_of(base), environments_of(candidate));
-  const bool other_test = std::ranges::any_of(
-      result.environment,
-      [](const EnvironmentDifference& difference) { return difference.other_test; });
+  const bool other_test =
+      std::ranges::any_of(result.environment, &EnvironmentDifference::other_test);
   if (result.environment.size() > kMaxDifferencesListed) {
     result.environment_more = result.environment.size() - kMaxDifferencesListed;
     result.environment.resize(kMaxDifferencesListed);

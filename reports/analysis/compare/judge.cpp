@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 
 namespace ernstfall {
@@ -13,12 +14,6 @@ namespace {
 // rest. Within each part by Holm.
 constexpr double kMainShare = 0.9;
 constexpr double kLimitP = (1 - kShiftConfidence) / 2;
-
-std::vector<double> middles(const std::vector<Bounds>& values) {
-  std::vector<double> all;
-  for (const Bounds& value : values) all.push_back(value.middle());
-  return all;
-}
 
 double typical_width(const std::vector<Bounds>& values) {
   std::vector<double> widths;
@@ -84,7 +79,8 @@ void say_what_is_missing(Measure& measure, const MeasureValues& values) {
   }
   // The bounds of both sides eat into what can be seen.
   const double width = (typical_width(values.base) + typical_width(values.candidate)) / 2;
-  const auto spread = spread_of({middles(values.base), middles(values.candidate)});
+  const auto spread =
+      spread_of({pluck(values.base, &Bounds::middle), pluck(values.candidate, &Bounds::middle)});
   if (!spread) return say_that_it_is_too_early(measure, width);
   if (measure.is_time() && width >= measure.rule_out) {
     measure.note = Text(Msg::cmp_too_wide, {DurationValue{width}, DurationValue{measure.rule_out}});

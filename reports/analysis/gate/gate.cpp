@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
+
 namespace ernstfall {
 namespace {
 
@@ -42,8 +44,7 @@ GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<
                    const Versions& today) {
   GatePlan plan;
   const auto wanted = [&scenarios](const RunSummary& run) {
-    return can_be_compared(run) &&
-           std::find(scenarios.begin(), scenarios.end(), run.scenario) != scenarios.end();
+    return can_be_compared(run) && contains(scenarios, run.scenario);
   };
   const auto before = std::find_if(past.rbegin(), past.rend(), [&](const RunSummary& run) {
     return wanted(run) && !versions_that_differ(versions_of_run(run), today).empty();

@@ -74,8 +74,8 @@ std::vector<EnvironmentDifference> between_versions(const RowRuns& before, const
 
 std::vector<OverviewScenario> rows_of(const std::vector<const StoredRun*>& runs) {
   const std::vector<RowRuns> versions = versions_of(runs);
-  const auto known = static_cast<std::size_t>(
-      std::ranges::count_if(versions, [](const RowRuns& r) { return r.version_known; }));
+  const auto known =
+      static_cast<std::size_t>(std::ranges::count_if(versions, &RowRuns::version_known));
   std::vector<OverviewScenario> rows;
   for (std::size_t i = 0; i < versions.size(); ++i) {
     OverviewScenario row = overview_row(versions[i].runs);

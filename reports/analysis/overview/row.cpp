@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/analysis/run/classify.h"
@@ -39,11 +40,9 @@ void take_words(OverviewScenario& row, const RunReport& report) {
 
 void take_faults_of(OverviewScenario& row, const RunReport& report) {
   for (const FaultResult& result : report.faults) {
-    auto same = std::ranges::find_if(
-        row.faults, [&](const OverviewFault& fault) { return fault.fault == result.fault; });
+    auto same = std::ranges::find(row.faults, result.fault, &OverviewFault::fault);
     if (same == row.faults.end()) same = row.faults.insert(same, {result.fault, {}});
-    if (std::find(same->nodes.begin(), same->nodes.end(), result.node) == same->nodes.end())
-      same->nodes.push_back(result.node);
+    add_once(same->nodes, result.node);
   }
 }
 
@@ -102,8 +101,7 @@ void take_checks(OverviewScenario& row, const std::vector<const StoredRun*>& run
   for (std::size_t i = 0; i < runs.size(); ++i) {
     if (!runs[i]->problem.empty()) continue;
     for (const CheckResult& result : runs[i]->report.checks) {
-      auto check = std::ranges::find_if(
-          row.checks, [&](const OverviewCheck& c) { return c.name == result.name; });
+      auto check = std::ranges::find(row.checks, result.name, &OverviewCheck::name);
       if (check == row.checks.end()) check = row.checks.insert(check, {result.name, 0, 0, 0, {}});
       ++(result.verdict == Verdict::pass   ? check->passed
          : result.verdict == Verdict::fail ? check->failed
@@ -132,7 +130,7 @@ std::vector<EnvironmentDifference> around(const std::vector<const StoredRun*>& r
     if (run->problem.empty()) environments.push_back(&run->environment);
   std::vector<EnvironmentDifference> kept;
   for (EnvironmentDifference& difference : environment_differences(environments, environments)) {
-    if (!scenario && difference.key.rfind("scenario: ", 0) == 0) continue;
+    if (!scenario && difference.key.starts_with("scenario: ")) continue;
     if (kept.size() < kMaxOverviewDifferences)
       kept.push_back(std::move(difference));
     else

@@ -1,6 +1,7 @@
 // drbd_steps: what DRBD noticed, who was promoted, when every copy was whole again.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/redundancy.h"
 #include "reports/analysis/recovery/kubernetes_steps.h"
@@ -11,8 +12,7 @@ namespace ernstfall {
 namespace {
 
 bool is_victim(const RunFacts& facts, const std::string& node) {
-  return std::any_of(facts.faults.begin(), facts.faults.end(),
-                     [&](const FaultFacts& fault) { return fault.node == node; });
+  return contains(facts.faults, &FaultFacts::node, node);
 }
 
 // The moment of a line: made after the last poll that still showed the old state was asked, before
@@ -73,13 +73,12 @@ FoundStep noticed_by_drbd(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   const TimeNs effect = search.effect;
   if (!input.cluster.drbd) return {std::nullopt, Msg::gap_no_drbd};
-  const bool heard = std::any_of(input.drbd.nodes.begin(), input.drbd.nodes.end(),
-                                 [](const DrbdNodeTimeline& node) { return !node.stream.empty(); });
+  const bool heard = std::ranges::any_of(
+      input.drbd.nodes, [](const DrbdNodeTimeline& node) { return !node.stream.empty(); });
   if (!heard) return {std::nullopt, Msg::gap_not_listened};
   if (auto first = first_notice(input, effect, false)) return {first, {}};
-  const bool takes_node =
-      std::any_of(input.facts.faults.begin(), input.facts.faults.end(),
-                  [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
+  const bool takes_node = std::ranges::any_of(
+      input.facts.faults, [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
   if (!takes_node)
     if (auto first = first_notice(input, effect, true)) return {first, {}};
   return {std::nullopt, Msg::gap_stayed_connected};

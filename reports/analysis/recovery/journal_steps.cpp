@@ -5,6 +5,7 @@
 #include <array>
 #include <span>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/kubernetes_steps.h"
@@ -20,10 +21,6 @@ constexpr std::size_t kMaxProof = 90;
 bool has(std::string_view text, std::string_view word) {
   return text.find(word) != std::string_view::npos;
 }
-bool ends_with(std::string_view text, std::string_view end) {
-  return text.size() >= end.size() && text.substr(text.size() - end.size()) == end;
-}
-
 Milestone from_line(const Placement& placed, const StepType& step, const JournalLine& line) {
   return {&step,
           placed.upper,
@@ -52,20 +49,20 @@ std::optional<Milestone> find_line(const RecoveryInput& input, TimeNs after,
 }
 
 FoundStep kubernetes_line(const StepSearch& search, const StepType& step,
-                          std::span<const std::string_view> words) {
+                          std::initializer_list<std::string_view> words) {
   const RecoveryInput& input = search.run;
   if (!runs_kubernetes(input.facts)) return {std::nullopt, Msg::gap_no_kubernetes};
   auto found =
       find_line(input, search.effect, std::nullopt, step, false, [&](const JournalLine& line) {
         return !line.kernel && line.unit.empty() &&
-               std::any_of(words.begin(), words.end(),
-                           [&](std::string_view word) { return has(line.message, word); });
+               std::ranges::any_of(words,
+                                   [&](std::string_view word) { return has(line.message, word); });
       });
   if (found) return {found, {}};
   return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_silent};
 }
 
-// A step of the runbook that does such a thing: it was done between its begin and its return.
+// The last runbook step whose command matches. Its start and end bound the time.
 template <typename Does>
 std::optional<Milestone> by_operator(const RecoveryInput& input, const StepType& type,
                                      const Does& does) {
@@ -84,12 +81,10 @@ std::optional<Milestone> by_operator(const RecoveryInput& input, const StepType&
 }
 
 bool names_any(const Argv& run, std::string_view word) {
-  return std::any_of(run.begin(), run.end(),
-                     [&](const std::string& part) { return has(part, word); });
+  return std::ranges::any_of(run, [&](const std::string& part) { return has(part, word); });
 }
 
-// The units that the run is about: those that the scenario names, else the service's; empty: nobody
-// names one.
+// The units that the scenario names, or else the service's. May be empty.
 std::vector<std::string> named_units(const Scenario& scenario, const Cluster& cluster) {
   std::vector<std::string> units;
   for (const FaultStep& fault : scenario.faults)
@@ -98,17 +93,14 @@ std::vector<std::string> named_units(const Scenario& scenario, const Cluster& cl
   if (scenario.attended)
     for (const OperatorStep& step : scenario.attended->steps)
       for (const std::string& part : step.run)
-        if (ends_with(part, ".service")) units.push_back(part);
+        if (part.ends_with(".service")) units.push_back(part);
   if (units.empty() && cluster.service) return cluster.service->units;
   return units;
 }
 
 bool may_serve(const std::string& unit) {
-  constexpr std::array<std::string_view, 6> kOthers{"systemd-", "ernstfall-", "user@",
-                                                    "session-", "modprobe@",  "getty@"};
-  return ends_with(unit, ".service") &&
-         std::none_of(kOthers.begin(), kOthers.end(),
-                      [&](std::string_view other) { return unit.rfind(other, 0) == 0; });
+  return unit.ends_with(".service") && !starts_with_any(unit, {"systemd-", "ernstfall-", "user@",
+                                                               "session-", "modprobe@", "getty@"});
 }
 
 bool mounts_replica(const JournalLine& line) {
@@ -116,10 +108,10 @@ bool mounts_replica(const JournalLine& line) {
     return has(line.message, "drbd") &&
            (has(line.message, "mounted filesystem") || has(line.message, "Ending clean mount") ||
             has(line.message, "Ending recovery"));
-  return line.id == kUnitStarted && ends_with(line.unit, ".mount");
+  return line.id == kUnitStarted && line.unit.ends_with(".mount");
 }
 
-// What starts the service follows its node's promotion, where there was one in time.
+// Mount and start come after the promotion, if there was one before the service answered.
 TimeNs after_promotion(const StepSearch& search) {
   const Milestone* const promoted = search.found(step::kPromoted);
   const auto until = search.answered_at();
@@ -130,8 +122,7 @@ TimeNs after_promotion(const StepSearch& search) {
 FoundStep noticed_by_kubernetes(const StepSearch& search) {
   if (lost_its_api(search)) return {std::nullopt, Msg::gap_no_api};
   if (auto seen = node_not_ready(search)) return {seen, {}};
-  constexpr std::array<std::string_view, 2> kWords{"NodeNotReady", "status is now: NodeNotReady"};
-  return kubernetes_line(search, step::kKubernetes, kWords);
+  return kubernetes_line(search, step::kKubernetes, {"NodeNotReady"});
 }
 
 FoundStep evicted_by_kubernetes(const StepSearch& search) {
@@ -139,10 +130,10 @@ FoundStep evicted_by_kubernetes(const StepSearch& search) {
     if (seen->proof.id == Msg::proof_pod_forced) seen->governed_by = Msg::gov_pod_forced;
     return {seen, {}};
   }
-  // The same before and since Kubernetes 1.29, whose controller also names itself when it starts.
-  constexpr std::array<std::string_view, 2> kWords{"TaintManager is deleting pod",
-                                                   R"("Deleting pod" controller="taint-eviction)"};
-  return kubernetes_line(search, step::kEvicted, kWords);
+  // Before and since Kubernetes 1.29. The controller's name alone also appears when it starts.
+  return kubernetes_line(
+      search, step::kEvicted,
+      {"TaintManager is deleting pod", R"("Deleting pod" controller="taint-eviction)"});
 }
 
 FoundStep mounted_on_node(const StepSearch& search) {
@@ -151,8 +142,8 @@ FoundStep mounted_on_node(const StepSearch& search) {
                              true, mounts_replica))
     return {found, {}};
   const auto mounts = [](const Argv& run) {
-    return std::any_of(run.begin(), run.end(), [](const std::string& part) {
-      return part == "mount" || ends_with(part, "/mount") || ends_with(part, ".mount");
+    return std::ranges::any_of(run, [](const std::string& part) {
+      return part == "mount" || part.ends_with("/mount") || part.ends_with(".mount");
     });
   };
   if (auto found = by_operator(input, step::kMounted, mounts)) return {found, {}};
@@ -166,7 +157,7 @@ FoundStep started_on_node(const StepSearch& search) {
   const std::vector<std::string> named = named_units(input.scenario, input.cluster);
   const auto starts = [&](const JournalLine& line) {
     if (line.id != kUnitStarted || !may_serve(line.unit)) return false;
-    return named.empty() || std::find(named.begin(), named.end(), line.unit) != named.end();
+    return named.empty() || contains(named, line.unit);
   };
   constexpr std::string_view kPod = "Observed pod startup";
   const auto pods = [&](const JournalLine& line) { return has(line.message, kPod); };

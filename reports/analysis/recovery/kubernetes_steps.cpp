@@ -36,9 +36,8 @@ Milestone told(const StepType& type, TimeNs at, Text proof, const std::string& n
 bool lost_its_api(const StepSearch& search) {
   const History& history = search.run.history;
   const auto& faults = search.run.facts.faults;
-  return std::any_of(history.sources.begin(), history.sources.end(), [&](const Source& source) {
-    return source.kind == "k8s.api" &&
-           std::any_of(faults.begin(), faults.end(), [&](const FaultFacts& fault) {
+  return std::ranges::any_of(history.sources, [&](const Source& source) {
+    return source.kind == "k8s.api" && std::ranges::any_of(faults, [&](const FaultFacts& fault) {
              return fault.node == source.node && loses_memory(fault.node_fate);
            });
   });

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "harness/cluster/node_names.h"
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "probes/checks/samples.h"
@@ -25,7 +26,7 @@ class Lanes {
   std::vector<TimelineMark> finish() {
     std::vector<TimelineMark> all;
     for (auto& [lane, marks] : lanes_) {
-      std::stable_sort(marks.begin(), marks.end(), by_time);
+      std::ranges::stable_sort(marks, by_time);
       if (marks.size() > kMaxMarksPerLane) {
         const std::size_t dropped = marks.size() - kMaxMarksPerLane + 1;
         marks.resize(kMaxMarksPerLane);
@@ -34,7 +35,7 @@ class Lanes {
       }
       all.insert(all.end(), marks.begin(), marks.end());
     }
-    std::stable_sort(all.begin(), all.end(), by_time);
+    std::ranges::stable_sort(all, by_time);
     return all;
   }
 
@@ -130,8 +131,7 @@ void add_drbd(const DrbdNodeTimeline& node, const std::vector<std::string>& memb
 
 // In order of asking: a question that ran into its timeout ends after later ones were answered.
 void add_node(const Source& source, std::vector<const Sample*> samples, Lanes& lanes) {
-  std::stable_sort(samples.begin(), samples.end(),
-                   [](const Sample* a, const Sample* b) { return a->scheduled < b->scheduled; });
+  std::ranges::stable_sort(samples, {}, &Sample::scheduled);
   std::optional<bool> up;  // after the first answer that counts
   for (const Sample* sample : samples) {
     if (sample->outcome == Outcome::missed) continue;
@@ -158,8 +158,7 @@ std::vector<TimelineMark> marks_of(const History& history, const RunFacts& facts
                                    const DrbdTimeline& drbd) {
   Lanes lanes;
   add_faults(facts, lanes);
-  std::vector<std::string> members;
-  for (const DrbdNodeTimeline& node : drbd.nodes) members.push_back(node.node);
+  std::vector<std::string> members = pluck(drbd.nodes, &DrbdNodeTimeline::node);
   for (const DrbdNodeTimeline& node : drbd.nodes) add_drbd(node, members, lanes);
   add_nodes(history, lanes);
   return lanes.finish();

@@ -78,8 +78,8 @@ Text hold_of(const RecoveryInput& run) {
 
 // One that was only cut off answers as soon as it is not.
 bool a_node_started(const RecoveryInput& run) {
-  return std::any_of(run.facts.faults.begin(), run.facts.faults.end(),
-                     [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
+  return std::ranges::any_of(run.facts.faults,
+                             [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
 }
 
 }  // namespace

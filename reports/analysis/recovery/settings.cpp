@@ -49,10 +49,6 @@ std::optional<double> drbd_number(const std::string& text, double unit_ms) {
                                           : *value;
 }
 
-bool has_suffix(std::string_view text, std::string_view end) {
-  return text.size() >= end.size() && text.substr(text.size() - end.size()) == end;
-}
-
 Text shown(double value, bool rate) {
   if (!rate) return {Msg::name_only, {DurationValue{value}}};
   return {Msg::name_only,
@@ -69,7 +65,7 @@ std::optional<double> go_span_ms(std::string_view text) {
     const auto value = number_at(text, rest);
     if (!value) return std::nullopt;
     if (rest.empty()) return sum + *value * 1'000;
-    const auto unit = std::find_if(kUnits.begin(), kUnits.end(), [&](const auto& known) {
+    const auto unit = std::ranges::find_if(kUnits, [&](const auto& known) {
       return rest.substr(0, known.first.size()) == known.first;
     });
     if (unit == kUnits.end()) return std::nullopt;
@@ -95,8 +91,8 @@ std::optional<double> systemd_span_ms(std::string_view text) {
     std::string_view rest;
     const auto value = number_at(part, rest);
     if (!value) return std::nullopt;
-    const auto unit = std::find_if(kUnits.begin(), kUnits.end(),
-                                   [&](const auto& known) { return known.first == rest; });
+    const auto unit =
+        std::ranges::find_if(kUnits, [&](const auto& known) { return known.first == rest; });
     if (unit == kUnits.end() && !(rest.empty() && *value == 0)) return std::nullopt;
     sum += unit == kUnits.end() ? 0 : *value * unit->second;
     any = true;
@@ -110,7 +106,7 @@ bool is_of_kubernetes(const std::string& version_of) {
   return version_of.starts_with("k3s@") || version_of.starts_with("kubernetes@");
 }
 
-// Of the first node whose version was recorded: "v1.32.1+k3s1" -> 32; 0: of none.
+// From the first recorded version: "v1.32.1+k3s1" -> 32. 0 if there is none.
 int kubernetes_minor(const std::map<std::string, std::string>& versions) {
   for (const auto& [name, version] : versions) {
     if (!is_of_kubernetes(name)) continue;
@@ -123,11 +119,11 @@ int kubernetes_minor(const std::map<std::string, std::string>& versions) {
   return 0;
 }
 
-// Without the flag `fallback`, and `why` says where that comes from.
+// `fallback` applies if the flag is not set; `why` names its source.
 SettingValue kubernetes_setting(const Settings& settings, std::string_view flag, double fallback,
                                 const Text& why) {
   for (const auto& [key, value] : settings) {
-    if (key.rfind("kubernetes: ", 0) != 0 || !has_suffix(key, " " + std::string(flag))) continue;
+    if (!key.starts_with("kubernetes: ") || !key.ends_with(" " + std::string(flag))) continue;
     if (const auto ms = go_span_ms(value))
       return {*ms,
               {flag,
@@ -140,8 +136,8 @@ SettingValue kubernetes_setting(const Settings& settings, std::string_view flag,
 }  // namespace
 
 bool runs_kubernetes(const RunFacts& facts) {
-  return std::any_of(facts.versions.begin(), facts.versions.end(),
-                     [](const auto& version) { return is_of_kubernetes(version.first); });
+  return std::ranges::any_of(facts.versions,
+                             [](const auto& version) { return is_of_kubernetes(version.first); });
 }
 
 SettingValue node_grace(const Settings& settings,
@@ -157,17 +153,16 @@ SettingValue pod_toleration(const Settings& settings) {
 }
 
 SettingValue drbd_setting(const Settings& settings, const Cluster& cluster, std::string_view name) {
-  const auto known = std::find_if(kDrbdDefaults.begin(), kDrbdDefaults.end(),
-                                  [&](const DrbdDefault& d) { return d.name == name; });
+  const auto known = std::ranges::find(kDrbdDefaults, name, &DrbdDefault::name);
   if (known == kDrbdDefaults.end()) return {};
   const bool rate = known->unit_ms == 0;
   SettingValue result{known->value, {name, shown(known->value, rate), Msg::pred_default}, true};
   bool found = false;
   bool recorded = false;
   for (const auto& [key, value] : settings) {
-    if (key.rfind("node: ", 0) != 0 || key.find(" drbd-options ") == std::string::npos) continue;
+    if (!key.starts_with("node: ") || key.find(" drbd-options ") == std::string::npos) continue;
     recorded = true;
-    if (!has_suffix(key, " " + std::string(name))) continue;
+    if (!key.ends_with(" " + std::string(name))) continue;
     const auto number = drbd_number(value, known->unit_ms);
     const std::string node = key.substr(6, key.find(' ', 6) - 6);
     if (!number || cluster.find_node(node) == nullptr || (found && *number <= result.value))

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 
 namespace ernstfall {
@@ -58,17 +59,14 @@ std::vector<Milestone> milestones_of(const StepSearch& search) {
         milestones.push_back(std::move(milestone));
   for (const Milestone& milestone : search.before)
     if (milestone.step != &step::kEffect) milestones.push_back(milestone);
-  std::stable_sort(milestones.begin(), milestones.end(),
-                   [](const Milestone& a, const Milestone& b) { return a.at < b.at; });
+  std::ranges::stable_sort(milestones, {}, &Milestone::at);
   return milestones;
 }
 
 // Only the outage counts: users no longer wait once the service answers again.
 void name_largest(Timeline& timeline) {
   const auto& phases = timeline.phases;
-  const auto answered = std::find_if(phases.begin(), phases.end(), [](const PhaseSpan& phase) {
-    return phase.until == &step::kAnswers;
-  });
+  const auto answered = std::ranges::find(phases, &step::kAnswers, &PhaseSpan::until);
   const auto end = answered == phases.end() ? phases.end() : std::next(answered);
   const auto counts = [](const PhaseSpan& phase) {
     return phase.until != &step::kBaseline && phase.until != &step::kStable;
@@ -85,9 +83,9 @@ void name_largest(Timeline& timeline) {
     }
     waits.push_back(std::move(wait));
   }
-  const auto largest = std::max_element(
-      waits.begin(), waits.end(),
-      [](const PhaseSpan& a, const PhaseSpan& b) { return a.end - a.begin < b.end - b.begin; });
+  const auto largest = std::ranges::max_element(waits, [](const PhaseSpan& a, const PhaseSpan& b) {
+    return a.end - a.begin < b.end - b.begin;
+  });
   if (largest == waits.end()) return;
   timeline.recovery.largest = largest->until;
   timeline.recovery.largest_governed_by = largest->governed_by;
@@ -112,9 +110,7 @@ void add_baseline(Timeline& timeline, const RunFacts& facts, const Milestone& ef
 }  // namespace
 
 const Milestone* StepSearch::found(const StepType& step) const {
-  for (const Milestone& milestone : before)
-    if (milestone.step == &step) return &milestone;
-  return nullptr;
+  return find_by(before, &Milestone::step, &step);
 }
 
 bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
@@ -122,7 +118,7 @@ bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
   const auto is_forced = [](const PhaseSpan& one) { return one.proof.id == Msg::proof_pod_forced; };
   if (phase.until == &step::kKubernetes && std::ranges::any_of(phases, is_forced)) return true;
   const auto comes_later = [&](const StepType& step) {
-    return std::any_of(phases.begin(), phases.end(), [&](const PhaseSpan& later) {
+    return std::ranges::any_of(phases, [&](const PhaseSpan& later) {
       return later.begin >= phase.end && later.until == &step;
     });
   };

@@ -13,14 +13,11 @@ QuorumSupport quorum_support(const std::string& drbd_version) {
 
 std::optional<std::string> quorum_option(const Environment& environment, const std::string& node) {
   const std::string prefix = "node: " + node + " drbd-options ";
-  const std::string suffix = " options quorum";
   std::optional<std::string> value;
   for (const auto& [key, text] : environment) {
-    if (key.rfind(prefix, 0) != 0) continue;
+    if (!key.starts_with(prefix)) continue;
     if (!value) value = "off";
-    if (key.size() > suffix.size() &&
-        key.compare(key.size() - suffix.size(), suffix.size(), suffix) == 0)
-      value = text;
+    if (key.ends_with(" options quorum")) value = text;
   }
   return value;
 }

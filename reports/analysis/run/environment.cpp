@@ -10,6 +10,7 @@
 
 #include "harness/core/files.h"
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
@@ -112,19 +113,19 @@ Status add_initial_state(const fs::path& path, Environment& out) {
 // in it.
 bool is_other_test(const std::string& key) {
   constexpr std::string_view kPrefix = "scenario: ";
-  if (key.rfind(kPrefix, 0) != 0) return false;
+  if (!key.starts_with(kPrefix)) return false;
   constexpr std::array<std::string_view, 11> kHarmless{
       "title",  "cause",     "effect",     "compare_with",  "tags",  "scenario",
       "expect", "stop_when", "settle_max", "node_back_max", "checks"};
   const std::string rest = key.substr(kPrefix.size());
   const std::string top = rest.substr(0, rest.find('.'));
-  return std::find(kHarmless.begin(), kHarmless.end(), top) == kHarmless.end();
+  return !contains(kHarmless, top);
 }
 
 int rank_of(const std::string& key) {
   constexpr std::array<std::string_view, 3> kOrder{"version: ", "scenario: ", "cluster: "};
   for (std::size_t i = 0; i < kOrder.size(); ++i)
-    if (key.rfind(kOrder[i], 0) == 0) return static_cast<int>(i);
+    if (key.starts_with(kOrder[i])) return static_cast<int>(i);
   return static_cast<int>(kOrder.size());
 }
 

@@ -1,6 +1,7 @@
 // explain: why it came out as it did, what would close the gap, and what was not looked at.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
@@ -44,8 +45,7 @@ bool takes_node_away(const RunReport& report) {
 }
 bool held_the_data(const RunReport& report, const Cluster& cluster) {
   const Node* const node = cluster.find_node(victim_of(report));
-  return node != nullptr &&
-         std::find(node->roles.begin(), node->roles.end(), "drbd-primary") != node->roles.end();
+  return node != nullptr && contains(node->roles, "drbd-primary");
 }
 // A promotion of the other copy would have helped.
 bool promotion_helps(const RunReport& report, const Cluster& cluster) {
@@ -63,8 +63,8 @@ bool outvoted(const RunReport& report, const Cluster& cluster) {
 
 // One that was only cut off does not start.
 bool a_node_starts(const RunReport& report) {
-  return std::any_of(report.faults.begin(), report.faults.end(),
-                     [](const FaultResult& fault) { return loses_memory(fault.node_fate); });
+  return std::ranges::any_of(
+      report.faults, [](const FaultResult& fault) { return loses_memory(fault.node_fate); });
 }
 
 Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
@@ -88,7 +88,7 @@ bool is_repair(const PhaseSpan& phase) {
 }
 
 bool has_phase_after(const RunReport& report, const PhaseSpan& phase, const StepType& step) {
-  return std::any_of(report.phases.begin(), report.phases.end(), [&](const PhaseSpan& later) {
+  return std::ranges::any_of(report.phases, [&](const PhaseSpan& later) {
     return later.begin >= phase.end && later.until == &step;
   });
 }
@@ -117,8 +117,7 @@ Text breakdown(const RunReport& report) {
     told = end;
     repaired = repaired || is_repair(phase);
     const Text name = waiting_for(phase, report);
-    const auto same = std::find_if(parts.begin(), parts.end(),
-                                   [&](const Part& part) { return part.name == name; });
+    const auto same = std::ranges::find(parts, name, &Part::name);
     if (same != parts.end())
       same->ns += ns;
     else
@@ -144,11 +143,10 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
   if (!rto.outage_observed) return Msg::why_served;
   Text story;
   const bool power = !facts.faults.empty() && facts.faults.front().node_fate == NodeFate::off;
-  const bool promoted_in_time =
-      std::any_of(report.phases.begin(), report.phases.end(), [&](const PhaseSpan& phase) {
-        return phase.until == &step::kPromoted &&
-               (!facts.undo_begin_at() || phase.end < *facts.undo_begin_at());
-      });
+  const bool promoted_in_time = std::ranges::any_of(report.phases, [&](const PhaseSpan& phase) {
+    return phase.until == &step::kPromoted &&
+           (!facts.undo_begin_at() || phase.end < *facts.undo_begin_at());
+  });
   // An outage that begins when the fault is over is not the fault's own.
   if (facts.undone_at() && rto.down_at && *rto.down_at > *facts.undone_at())
     return {Msg::why_afterwards, {duration_value(Nanos(*rto.down_at - *facts.undone_at()))}};
@@ -187,9 +185,7 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
 
 Text soak_story(const RunReport& report) {
   const auto count = [&](FaultOutcome outcome) {
-    const auto n =
-        std::count_if(report.faults.begin(), report.faults.end(),
-                      [&](const FaultResult& fault) { return fault.outcome == outcome; });
+    const auto n = std::ranges::count(report.faults, outcome, &FaultResult::outcome);
     return static_cast<std::uint64_t>(n);
   };
   Text others;
@@ -330,13 +326,13 @@ void suggest_for_area(RunReport& report) {
 }
 
 bool has_failed(const RunReport& report, const CheckType& type) {
-  return std::any_of(report.checks.begin(), report.checks.end(), [&](const CheckResult& check) {
+  return std::ranges::any_of(report.checks, [&](const CheckResult& check) {
     return check.name == type.name && check.verdict == Verdict::fail;
   });
 }
 
 bool promoted_twice(const RunReport& report) {
-  return std::any_of(report.checks.begin(), report.checks.end(), [](const CheckResult& check) {
+  return std::ranges::any_of(report.checks, [](const CheckResult& check) {
     return check.verdict == Verdict::fail && invariant_of(check.name) == Invariant::one_writer;
   });
 }

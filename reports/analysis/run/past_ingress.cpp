@@ -25,7 +25,7 @@ std::vector<Span> spans_of(const std::vector<const Sample*>& samples, const Sour
                     std::min(sample->scheduled + source.period_ns, within.end)};
     if (span.begin < span.end) spans.push_back(span);
   }
-  std::ranges::sort(spans, [](const Span& a, const Span& b) { return a.begin < b.begin; });
+  std::ranges::sort(spans, {}, &Span::begin);
   return spans;
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 
@@ -48,9 +49,7 @@ void add_protocols(std::vector<EarlyProtocol>& to, const std::vector<EarlyProtoc
       to.push_back(added);
       continue;
     }
-    for (const std::string& node : added.nodes)
-      if (std::find(known->nodes.begin(), known->nodes.end(), node) == known->nodes.end())
-        known->nodes.push_back(node);
+    for (const std::string& node : added.nodes) add_once(known->nodes, node);
   }
 }
 
@@ -59,8 +58,7 @@ bool lost_acknowledged_data(const RunReport& report) {
 }
 
 Text protocol_advice(const EarlyProtocol& early) {
-  std::vector<Text> nodes;
-  for (const std::string& node : early.nodes) nodes.push_back({Msg::name_only, {node}});
+  std::vector<Text> nodes(early.nodes.begin(), early.nodes.end());
   return {early.protocol == "A" ? Msg::next_protocol_a : Msg::next_protocol_b,
           {early.resource, std::move(nodes)}};
 }

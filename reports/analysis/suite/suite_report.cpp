@@ -20,28 +20,6 @@ namespace fs = std::filesystem;
 // A log with more runs is taken to be damaged.
 constexpr std::size_t kMaxRunsInSuite = 2000;
 
-std::string param_kind_name(ParamValue::Kind kind) {
-  switch (kind) {
-    case ParamValue::Kind::duration:
-      return "duration";
-    case ParamValue::Kind::bytes:
-      return "bytes";
-    case ParamValue::Kind::frequency:
-      return "frequency";
-    case ParamValue::Kind::percent:
-      return "percent";
-    case ParamValue::Kind::bitrate:
-      return "bitrate";
-    case ParamValue::Kind::integer:
-      return "integer";
-    case ParamValue::Kind::text:
-    case ParamValue::Kind::object:
-    case ParamValue::Kind::boolean:
-      break;
-  }
-  return "text";
-}
-
 Text load_text(const Scenario& scenario) {
   if (scenario.loads.empty()) return Msg::su_load_none;
   Text all;
@@ -154,7 +132,8 @@ Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteSt
   ThresholdReport report;
   report.vary = threshold.vary;
   report.fault = {Msg::proof_fault, {step.fault, step.on}};
-  report.kind = param_kind_name(threshold.from.kind);
+  report.kind = param_kind_title(threshold.from.kind);
+  std::erase(report.kind, ' ');  // "bitrate" in threshold.json
   report.log = threshold.log;
   report.more_is_worse = threshold.more_is_worse;
   report.resolution = threshold.resolution;
