@@ -9,7 +9,6 @@
 
 #include "probes/restraint.h"
 #include "probes/service_folder.h"
-#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {

@@ -3,8 +3,6 @@
 
 #include <algorithm>
 
-#include "harness/core/units.h"
-
 namespace ernstfall {
 namespace {
 

@@ -1,4 +1,4 @@
-ernstfall_module(reports ernstfall_lang ernstfall_cluster ernstfall_history ernstfall_suite ernstfall_faults ernstfall_probes
+ernstfall_module(reports ernstfall_lang ernstfall_cluster ernstfall_history ernstfall_faults ernstfall_probes
                  ernstfall_checks ernstfall_analysis ernstfall_lint PkgConfig::pugixml PkgConfig::sqlite3)
 add_subdirectory(analysis)
 

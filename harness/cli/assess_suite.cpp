@@ -8,7 +8,6 @@
 #include "harness/cli/none_fits.h"
 #include "harness/cli/trend.h"
 #include "harness/core/lists.h"
-#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/run/cluster_state.h"
 #include "reports/analysis/archive/proof.h"

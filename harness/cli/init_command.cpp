@@ -7,7 +7,6 @@
 #include "harness/cli/check_cluster_file.h"
 #include "harness/cli/new_file.h"
 #include "harness/cli/options.h"
-#include "harness/core/files.h"
 #include "harness/init/draft.h"
 #include "harness/inject/power.h"
 #include "harness/lint/service_facts.h"

@@ -7,7 +7,6 @@
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
 #include "harness/core/json.h"
-#include "harness/faults/fault.h"
 #include "harness/inject/journal.h"
 #include "harness/run/runner.h"
 #include "probes/checks/run_facts.h"

@@ -8,7 +8,6 @@
 
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/trend.h"
-#include "harness/core/units.h"
 #include "reports/analysis/night/plan.h"
 
 namespace ernstfall::cli {

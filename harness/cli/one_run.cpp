@@ -1,13 +1,10 @@
 // one_run: run, read back, report.
 #include "harness/cli/one_run.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "harness/cli/base/command.h"
 #include "harness/cli/base/console_progress.h"
-#include "harness/cli/base/scenario_check.h"
 #include "harness/cli/check_cluster_file.h"
 #include "harness/core/files.h"
 

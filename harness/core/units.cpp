@@ -1,12 +1,9 @@
 // units: parsing and printing of durations, sizes and rates.
 #include "harness/core/units.h"
 
-#include <algorithm>
 #include <array>
-#include <cctype>
 #include <charconv>
 #include <cmath>
-#include <limits>
 #include <utility>
 
 #include "harness/core/text.h"

@@ -1,7 +1,6 @@
 // node_state: what one node says about a DRBD resource, folded from events2 lines.
 #include <algorithm>
 #include <cmath>
-#include <cstdlib>
 
 #include "harness/core/lists.h"
 #include "harness/core/text.h"

@@ -8,7 +8,6 @@
 #include "harness/core/lists.h"
 #include "harness/drbd/events2.h"
 #include "harness/kubernetes/objects.h"
-#include "harness/lint/mount_facts.h"
 #include "harness/remote/ssh_settings.h"
 
 namespace ernstfall {

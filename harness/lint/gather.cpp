@@ -1,7 +1,6 @@
 // gather: the programs of this folder on every node.
 #include "harness/lint/gather.h"
 
-#include <algorithm>
 #include <thread>
 
 #include "embedded/lint.h"

@@ -1,7 +1,6 @@
 // host_facts: what host.sh says.
 #include <algorithm>
 #include <array>
-#include <charconv>
 #include <cmath>
 #include <cstdlib>
 

@@ -1,8 +1,6 @@
 // encode: escaping for URLs, headers and JSON.
 #include "harness/notify/encode.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 
 #include "harness/core/json.h"

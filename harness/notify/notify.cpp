@@ -1,7 +1,6 @@
 // notify: sends a call, and again while that may help.
 #include "harness/notify/notify.h"
 
-#include <algorithm>
 #include <map>
 
 #include "harness/notify/encode.h"

@@ -4,7 +4,6 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <span>
 
 #include "harness/core/lists.h"
 

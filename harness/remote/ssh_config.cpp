@@ -1,7 +1,6 @@
 // ssh_config: runs `ssh -G` and `ssh-add -L`.
 #include "harness/remote/ssh_config.h"
 
-#include <algorithm>
 #include <cstdlib>
 #include <map>
 #include <mutex>

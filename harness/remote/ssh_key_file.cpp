@@ -9,7 +9,6 @@
 #include <optional>
 
 #include "harness/core/files.h"
-#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {

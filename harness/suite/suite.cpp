@@ -2,7 +2,6 @@
 #include "harness/suite/suite.h"
 
 #include <algorithm>
-#include <set>
 
 #include "harness/core/lists.h"
 #include "harness/core/units.h"

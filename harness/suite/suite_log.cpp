@@ -5,7 +5,6 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
 
 #include "harness/core/json.h"
 #include "harness/lang/stored.h"

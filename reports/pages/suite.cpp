@@ -7,7 +7,6 @@
 #include "harness/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/run_timeline.h"
-#include "reports/pages/run_words.h"
 #include "reports/pages/suite_words.h"
 #include "reports/render.h"
 #include "reports/writers/markup.h"

@@ -3,7 +3,6 @@
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
-#include "harness/suite/suite.h"
 
 namespace ernstfall {
 namespace {

@@ -1,8 +1,6 @@
 // markdown: a document for a wiki page or a merge request.
 #include <fmt/core.h>
 
-#include <algorithm>
-
 #include "harness/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/markup.h"

@@ -1,5 +1,4 @@
 // drbd_state: whether every copy is whole now.
-#include <algorithm>
 
 #include "harness/cluster/node_names.h"
 #include "harness/core/units.h"

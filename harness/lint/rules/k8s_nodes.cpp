@@ -1,5 +1,4 @@
 // k8s_nodes: whether Kubernetes itself is in order, and whether it can bear a loss.
-#include <algorithm>
 
 #include "harness/drbd/version.h"
 #include "harness/lint/rule.h"

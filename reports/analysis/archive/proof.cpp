@@ -1,8 +1,6 @@
 // proof: by what a run recorded of itself.
 #include "reports/analysis/archive/proof.h"
 
-#include <algorithm>
-
 namespace ernstfall {
 namespace {
 

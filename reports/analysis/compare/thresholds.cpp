@@ -1,7 +1,6 @@
 // thresholds: the bounds of the shift, and what they prove.
 #include "reports/analysis/compare/thresholds.h"
 
-#include <algorithm>
 #include <cmath>
 #include <limits>
 #include <set>

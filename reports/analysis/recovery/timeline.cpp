@@ -2,7 +2,6 @@
 #include "reports/analysis/recovery/timeline.h"
 
 #include <algorithm>
-#include <array>
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"

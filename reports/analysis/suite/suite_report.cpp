@@ -4,7 +4,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/core/files.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/levels.h"

@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
-#include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
 #include "reports/analysis/archive/runs.h"
