@@ -137,7 +137,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   }
   // Outside the cluster's hours all are refused: there is nothing to assess then.
   if (!any && refused && plan.scenarios.size() == to_run.size()) return tl::unexpected(*refused);
-  // So that the next night knows them, wherever this folder is.
+  // Adds the new runs to the memory, so that the next night finds them.
   ERNSTFALL_CHECK(runs_so_far(suite, cluster));
   return made;
 }

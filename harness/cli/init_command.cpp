@@ -27,7 +27,7 @@ struct InitArguments {
   Language language = Language::english;
 };
 
-// Nodes as they were typed: what was not is as `ssh` would have it.
+// Anything not given on the command line is left to ssh's defaults.
 Result<std::vector<SshAccess>> typed_nodes(const InitArguments& arguments) {
   std::vector<SshAccess> nodes;
   for (const std::string& text : arguments.nodes) {
@@ -62,7 +62,7 @@ void find_service(Draft& draft) {
   draft.notes["service.resolve"] = "DNS does not know " + host + " here";
 }
 
-// OpenCloud, ownCloud and Nextcloud have a page that says how they are; of others the first one is asked.
+// OpenCloud, ownCloud and Nextcloud have a status page. For other services, use the front page.
 void find_health(Draft& draft) {
   if (!draft.cluster.service) return;
   const ServiceFacts facts = ask_service(*draft.cluster.service, std::chrono::seconds(5), {});

@@ -43,7 +43,7 @@ void lost_max_key(Keys& keys, std::optional<std::uint64_t>& lost_max, const std:
 }
 
 void accept_key(Keys& keys, std::vector<AcceptedOutcome>& accepted) {
-  // So that an earlier version reads what does not need it, and an entry can be put at the end.
+  // Omitted when empty, so that older versions can read the file and an entry can be appended.
   if (keys.writing() && accepted.empty()) return;
   const auto visit = [&accepted](Keys& inner, AcceptedOutcome& value) {
     accepted_keys(inner, value);

@@ -14,7 +14,7 @@ using yaml::required;
 using NotifyKind = NotifyConfig::Kind;
 using NotifyEvent = NotifyConfig::Event;
 
-// Who watches for a sign of life wants one every night; everybody else only bad news, and once.
+// Heartbeat monitors are notified every night. Other recipients only get bad news, once.
 struct NotifyKindEntry {
   const char* name;
   const char* help;
@@ -68,7 +68,7 @@ void on_key(Keys& keys, NotifyConfig& notify) {
     if (contains(words, names[i])) notify.on.push_back(static_cast<NotifyEvent>(i));
 }
 
-// What is written {like} this and means nothing is a slip of the pen; braces of JSON are not.
+// An unknown {placeholder} is a typo; JSON braces are not.
 std::string place_problem(const std::string& text, bool has_secret) {
   const std::vector<std::string> places{"event", "cluster", "night", "title",
                                         "text",  "exit",    "secret"};

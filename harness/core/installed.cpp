@@ -107,7 +107,7 @@ std::string as_usable_here(std::string_view text) {
     if (word == kProgram && is_command(text.substr(at)))
       made += called().as;
     else if (word.starts_with(kDocs)) {
-      // What follows a page's name is the sentence's: "docs/a.md."
+      // Punctuation after the name belongs to the sentence: "docs/a.md."
       const std::size_t end = word.find(".md");
       const std::size_t length = end == std::string_view::npos ? word.size() : end + 3;
       made += page_path(word.substr(0, length));

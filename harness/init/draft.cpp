@@ -76,7 +76,7 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
   }
 }
 
-// Who waits for users: with the data it serves them, without it passes them on.
+// A node that listens for users runs the service if it has the data, and is an ingress otherwise.
 void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   for (const SurveyedNode& one : surveyed) {
     Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);
@@ -96,7 +96,7 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   }
 }
 
-// Not who a program is to itself until somebody gives it a certificate, nor what Kubernetes calls its own API.
+// Rules out the names in default certificates and those of the Kubernetes API.
 bool may_be_called_by_users(const std::string& name, const std::vector<std::string>& host_names) {
   constexpr std::array<std::string_view, 6> kInside{".default",     ".svc",       ".cluster.local",
                                                     ".localdomain", ".localhost", "ingress.local"};

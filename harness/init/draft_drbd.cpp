@@ -46,7 +46,7 @@ void sort_by_files(std::vector<DrbdMember>& members, const std::vector<SurveyedN
       members, [&place](const DrbdMember& a, const DrbdMember& b) { return place(a) < place(b); });
 }
 
-// Whom the files name, and nobody has named to `init`.
+// Hosts in DRBD's configuration that were not passed to `init`.
 std::vector<std::string> not_asked(const std::vector<SurveyedNode>& nodes,
                                    const DrbdMembers& files) {
   std::vector<std::string> missing;
@@ -58,7 +58,7 @@ std::vector<std::string> not_asked(const std::vector<SurveyedNode>& nodes,
   return missing;
 }
 
-// Who has a copy can take over, or be the one that is taken over from.
+// Every node with a copy of the data is a primary or a secondary.
 void add_roles(const std::vector<DrbdMember>& members, const std::vector<SurveyedNode>& nodes,
                Draft& draft) {
   for (const DrbdMember& member : members) {

@@ -88,7 +88,7 @@ std::vector<Route> read_routes(const std::string& ingresses, const std::string& 
   return routes;
 }
 
-// Of every node, at which the others find its kubelet.
+// The addresses at which the nodes reach each other's kubelets.
 std::vector<std::string> internal_addresses(const std::string& nodes) {
   std::vector<std::string> all;
   const Json list = Json::parse(nodes, nullptr, false);
@@ -106,8 +106,8 @@ SshAccess said_by_openssh(SshAccess typed) {
   return typed;
 }
 
-// As a cluster file says it: in full, when the node is reached so as well. Then the file also holds
-// for somebody with another ssh_config, as the service that runs at night.
+// Spells out the SSH settings if they work that way too. The file then works with another
+// ssh_config, such as that of the nightly service.
 SshAccess for_cluster_file(const SshAccess& typed, const std::stop_token& stop) {
   const auto full = said_in_full(typed);
   if (!full) return said_by_openssh(typed);
@@ -142,7 +142,7 @@ const Listener* SurveyedNode::listener(std::initializer_list<int> ports) const {
 SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
   SurveyedNode node;
   node.ssh = ssh;
-  // What is missing is said; what this node does not have is not.
+  // Reports a failed query, but not a feature that this node lacks.
   const auto lines = [&](const char* section) {
     const auto said = answers.lines(section);
     if (said) return *said;

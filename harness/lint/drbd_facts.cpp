@@ -31,7 +31,7 @@ Result<DrbdOptions> parse_resource(const std::string& text) {
   return options;
 }
 
-// Of what `adjust` would do: to attach a disk or to connect is no matter of the file.
+// Of the commands `adjust` would run, attach and connect do not indicate a changed configuration.
 std::vector<std::string> only_options(const std::vector<std::string>& commands) {
   std::vector<std::string> options;
   for (const std::string& command : commands)

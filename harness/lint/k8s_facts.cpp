@@ -103,7 +103,7 @@ std::optional<double> stays_for(const Json& pod) {
   return stays;
 }
 
-// Of OpenCloud: the page behind each of these is the same whether its storage answers or hangs.
+// OpenCloud serves these pages even while its storage hangs.
 void read_probes(const Json& container, K8sPod& pod) {
   constexpr std::array<std::string_view, 4> kBlind{"/health", "/healthz", "/readyz", "/status.php"};
   const bool opencloud = json_text_at(container, {"image"}).find("opencloud") != std::string::npos;

@@ -1,7 +1,6 @@
 // known_hosts: what OpenSSH's known_hosts files say of a host, by the rules of sshd(8).
 //
-// Stricter than ssh where it has to be, never laxer: what is refused here, the ssh client may still
-// find good.
+// Sometimes stricter than ssh, never laxer: the ssh client may accept a key that is refused here.
 #pragma once
 
 #include <string>
@@ -46,7 +45,7 @@ class KnownHosts {
 // Whether the first field of a line in known_hosts means `host`, which is in small letters.
 bool names_host(std::string_view names, std::string_view host);
 
-// What a person does about a host whose key is not on file.
+// Tells the user how to add an unknown host key.
 std::string keyscan_hint(const std::string& host, int port, const std::string& known_hosts_file);
 
 }  // namespace ernstfall

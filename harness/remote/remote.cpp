@@ -18,7 +18,7 @@ namespace {
 constexpr std::size_t kQuotedBytes = 300;
 constexpr Nanos kMinKeepalive = std::chrono::seconds(2);  // libssh2 sends no more often
 
-// With what was left open filled in, and each file looked at that somebody named.
+// Fills in the defaults and checks every file that was named.
 Result<SshSettings> checked(const std::string& node_name, SshAccess access) {
   if (access.host.empty()) return fail_at(Errc::usage, node_name, "no SSH host given");
   if (access.host.front() == '-' || (!access.user.empty() && access.user.front() == '-'))

@@ -152,8 +152,8 @@ Result<bool> Ssh2Owner::step_one(std::list<Ssh2Channel>::iterator& channel) {
   return step != Ssh2Channel::Step::waiting;
 }
 
-// The node refused one more channel. Nothing ran yet, so it is asked again: when one of ours is
-// closed, or soon, because sshd counts a session for a moment longer than we do.
+// The node refused another channel. Nothing has run yet, so retry when a channel closes, or
+// shortly: sshd counts a closed session for a moment longer.
 void Ssh2Owner::back_off(std::list<Ssh2Channel>::iterator channel) {
   const auto opening = std::ranges::count_if(channels_, &Ssh2Channel::opening);
   const std::size_t open = channels_.size() - static_cast<std::size_t>(opening) + closed_.size();

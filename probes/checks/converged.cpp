@@ -18,8 +18,7 @@ bool diskless_on_purpose(const DrbdVolume& volume) {
   return volume.disk == "Diskless" && volume.client.value_or(false);
 }
 
-// What is wrong with one node's account; empty when nothing is. `complete` is cleared when a number
-// that is needed was not in it.
+// The first problem in a node's state, if any. Clears `complete` if a required number is missing.
 Text complaint(const DrbdNodeState& state, const Cluster& cluster, const std::string& node,
                bool& complete) {
   for (const auto& [number, volume] : state.volumes)
@@ -103,7 +102,7 @@ void judge_time(const CheckContext& context, const RunFacts& facts, const DrbdTi
     }
     return;
   }
-  // Since which of its faults, nobody asked.
+  // A soak has no single fault to count from.
   if (context.scenario.soak && !context.scenario.expect.redundancy_max) return;
   if (redundancy_was_kept(timeline, context.cluster, *facts.effect_at(), *facts.redundancy_at)) {
     // What was lost after that, the verdict tells.

@@ -78,8 +78,7 @@ class StreamFolder {
     continues_ = true;
   }
 
-  // What was concluded from a stream that had already gone deaf is taken back; its polls stay, as
-  // moments.
+  // Drops what was inferred from a stream after it stalled. Polls remain, as single moments.
   void drop_after(TimeNs since) {
     std::vector<DrbdObservation>& seen = out_.stream;
     const auto first =
@@ -148,8 +147,8 @@ std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalL
   return boots;
 }
 
-// From the effect until power was given back, by us or by the cluster's own fencing. What restarts
-// by itself may be back at any time, so there only the time up to the confirmation is sure.
+// From the effect until Ernstfall or the cluster's fencing restored power. A node that restarts by
+// itself is only known to be off until the fault was confirmed.
 std::vector<RoleSegment> off_segments(const DrbdNodeTimeline& node, const RunFacts& facts,
                                       TimeNs end) {
   std::vector<RoleSegment> segments;

@@ -13,7 +13,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// Of one node, in order of arrival.
+// Reads one node's events in order of arrival.
 class NodeFolder {
  public:
   explicit NodeFolder(const Source& source) : source_(source) {}
@@ -28,7 +28,7 @@ class NodeFolder {
     const Json fields = Json::parse(event.text, nullptr, false);
     if (!fields.is_object()) return;
     if (event.kind == kinds::kContainer) take_change(event.at, fields);
-    // What was not named again has ended while nobody heard.
+    // Containers missing from the new listing ended while the watch was down.
     if (event.kind == kinds::kContainersSame && std::exchange(listing_, false))
       std::erase_if(running_, [&](const auto& one) {
         if (contains(listed_, one.first)) return false;

@@ -13,7 +13,7 @@ bool heard_all_the_time(const DrbdNodeTimeline& node, TimeNs from, TimeNs until)
   });
 }
 
-// What was so at `from` is what the last line before it says.
+// The state at `from` is that of the last line before it.
 bool whole_all_the_time(const std::vector<DrbdObservation>& said, TimeNs from, TimeNs until) {
   bool known = false;
   for (const DrbdObservation& now : said) {

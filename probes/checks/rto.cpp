@@ -250,8 +250,7 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
 namespace rto_check {
 namespace {
 
-// A soak has many faults, so that there is no one moment to count from; with a limit the longest
-// outage is judged all the same.
+// A soak has no single fault to count from. If it has a limit, its longest outage is judged.
 bool applies(const Cluster& cluster, const Scenario& scenario) {
   return cluster.service.has_value() && (!scenario.soak || scenario.expect.rto_max);
 }
@@ -284,7 +283,7 @@ void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckR
   const double allowed = to_ms(scenario.expect.rto_max->count());
   const DurationValue limit = duration_value(*scenario.expect.rto_max);
   if (!rto.outage_observed && allowed > 0 && rto.period_ms > allowed) {
-    // One that is too long fits between two questions.
+    // An outage above the limit could fit between two requests.
     result.message = {Msg::rto_coarse, {rto.probe->name, DurationValue{rto.period_ms}, limit}};
   } else if (*rto.lower_ms > allowed) {
     result.verdict = Verdict::fail;

@@ -14,7 +14,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// What the fault does is recorded; of runs that are older than that, the catalogue knows it.
+// Older runs did not record a fault's traits; those come from the catalogue.
 void take_nature(FaultFacts& fault, const Json& json) {
   if (const auto fate = node_fate_from(json_text_at(json, {"node_fate"}))) fault.node_fate = *fate;
   const auto traits = json.find("traits");
@@ -103,7 +103,7 @@ bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
 // Longer without an answer is another stretch.
 constexpr TimeNs kPowerUnasked = 12 * kNsPerSecond;
 
-// What was said is true of some moment between question and answer.
+// The answer was true at some time between request and response.
 void take_power(RunFacts& facts, const Event& event, const Json& json) {
   const auto on = json.find("on");
   const auto asked = json_integer_at(json, {"asked_ns"});
@@ -199,8 +199,8 @@ TimeNs last_time(const History& history) {
   return end;
 }
 
-// Of a run that did not record when it stopped its probes: they went on until the reading back was
-// done, and all ended together. A run that never came to that was not done watching.
+// For runs that did not record when the probes stopped: they all ran until the read-back ended. A
+// run that never got that far was watched to its end.
 TimeNs last_watched(const History& history, const RunFacts& facts) {
   const auto collect = std::ranges::find(facts.phases, "collect", &PhaseFact::name);
   if (collect == facts.phases.end() || history.samples.empty()) return facts.end;

@@ -105,8 +105,8 @@ TimeNs at_risk(const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
   return longest;
 }
 
-// A node that lost its memory starts as Secondary. Had it been promoted and written while nobody
-// heard it, DRBD's handshake would have found the two apart; it Connected instead.
+// A restarted node starts as Secondary. Had it been promoted and written to unobserved, DRBD's
+// handshake would have found a split brain instead of connecting.
 bool settled_by_handshake(const CheckContext& context, const RunFacts& facts,
                           const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
                           const RoleSegment& blind) {

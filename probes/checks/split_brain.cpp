@@ -159,7 +159,7 @@ bool part_of_a_fault(const RunFacts& facts, const LeftAlone& seen) {
   });
 }
 
-// Connections of a node that stayed StandAlone without anybody of ours having asked for it.
+// Connections that stayed StandAlone although no fault or runbook step asked for it.
 std::vector<LeftAlone> left_alone(const CheckContext& context, const RunFacts& facts,
                                   const DrbdNodeTimeline& node) {
   std::vector<LeftAlone> all;
@@ -198,7 +198,7 @@ std::vector<LeftAlone> left_alone(const CheckContext& context, const RunFacts& f
   return all;
 }
 
-// The last reason before it; of the peer where the node itself only heard that it was over.
+// Takes the last reason logged before it, from the peer if the node only saw the connection close.
 void explain(LeftAlone& seen, const std::vector<KernelWords>& kernel) {
   for (const std::string& node : {seen.peer, seen.node})
     for (const KernelWords& words : kernel) {

@@ -251,7 +251,7 @@ std::optional<std::size_t> repeats_to_find(double shift, double spread, double a
   const double z = normal_quantile(1 - alpha) + normal_quantile(power);
   const double wanted = std::ceil(2 * std::pow(z * spread / shift, 2) * std::acos(-1.0) / 3);
   if (!(wanted <= static_cast<double>(kMaxRepeats)) || least > kMaxRepeats) return std::nullopt;
-  // One more where samples overlap: of few values the exact test rejects less often than alpha.
+  // One more if the samples overlap: with few values the exact test rejects less often than alpha.
   const std::size_t overlap = shift < 6 * spread ? 1 : 0;
   return std::max(least, static_cast<std::size_t>(wanted)) + overlap;
 }

@@ -12,7 +12,7 @@ std::string drbdadm(const DrbdFacts& drbd, const std::string& words) {
   return "drbdadm " + words + " " + shell_quote_word(drbd.resource);
 }
 
-// The members that are Primary; nullopt when somebody may be who is not seen.
+// The members that are Primary; nullopt if an unseen member might be one.
 std::optional<std::vector<std::string>> primaries(const LintFacts& facts, Look& look) {
   std::vector<std::string> names;
   bool all = true;

@@ -121,7 +121,7 @@ const LintRule kHostRecoveryRules[] = {
              for (const std::string& line : *fstab) {
                const auto mount = parse_mount(line);
                if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
-               // What this node cannot tell, whoever has it mounted can.
+               // If this node cannot tell, rely on the node that has it mounted.
                if (host.lies_on_drbd(*mount).value_or(places.contains(mount->place)))
                  look.found(line, "editor /etc/fstab");
              }

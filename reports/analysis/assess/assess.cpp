@@ -20,14 +20,14 @@ struct SortedRuns {
   std::vector<const AssessedRun*> readable;
 };
 
-// What a run did, where it is not one of the faults asked for.
+// Describes a run, which may not test any of the required faults.
 Text title_of(const AssessedRun& run, const std::vector<FaultNeed>& needs) {
   for (const FaultNeed& need : needs)
     if (is_run_of(run, need)) return need.title();
   return {Msg::ev_other_fault, {run.run.report.scenario}};
 }
 
-// By what it set out to do, where that can be read; else it may be a run of anything.
+// Judged by its scenario. If that is unreadable, the run could be of anything.
 bool may_be_run_of(const AssessedRun& run, const FaultNeed& need) {
   if (run.scenario.faults.empty() || run.cluster.nodes.empty()) return true;
   return is_run_of(as_run(run.scenario, run.cluster), need);
@@ -70,8 +70,8 @@ bool concerns(AssessRule rule, const FaultNeed& need) {
   return is_safety_rule(rule) || !need.is_pair();
 }
 
-// Being served again needs every unattended run, or else every attended one; being served again by
-// nobody needs the unattended ones; the rest needs all.
+// Recovery must hold in all unattended runs, or else in all attended ones. Automatic recovery looks
+// only at unattended runs, and the other rules at all runs.
 std::vector<Statement> statements_of(AssessRule rule, const std::vector<const AssessedRun*>& runs,
                                      const Text& title, const AssessSettings& settings) {
   std::vector<Statement> alone;
@@ -101,7 +101,7 @@ void judge_need(RuleResult& result, std::size_t index, const Assessment& assessm
   std::vector<Statement> statements =
       statements_of(result.rule, sorted.of_need[index], title, assessment.settings);
   const std::vector<TextValue> named{std::vector<Text>{title}};
-  // Where one ended badly, that is why there is none.
+  // A run that ended badly already explains the lack of evidence.
   if (statements.empty() && !sorted.may_hide[index] && sorted.unreadable[index].empty()) {
     const bool attended_only = !sorted.of_need[index].empty();
     statements.push_back({RuleState::untested,

@@ -84,8 +84,8 @@ bool outweighs(RuleState a, RuleState b) {
   return weight(a) > weight(b);
 }
 
-// Of all runs one answer for each node. What was recorded before the fault is known whatever became
-// of the run: those that do not count are asked when no other knows.
+// One answer per node. Settings recorded before the fault are valid however the run ended, so runs
+// that do not count serve as a fallback.
 Statement judge_node_quorum(const std::vector<const AssessedRun*>& counted,
                             const std::vector<const AssessedRun*>& readable,
                             const std::string& node) {

@@ -68,7 +68,7 @@ bool quorum_is_on(const RuleResult& fencing) {
                 Msg::ev_quorum_off, Msg::ev_quorum_voters, Msg::ev_quorum_failed});
 }
 
-// What explains a loss comes first; of copies that cannot be trusted after "stop".
+// The cause of a loss comes first, except that "stop" leads if the copies cannot be trusted.
 void add_data_options(Gap& gap, const Cluster& cluster,
                       const std::vector<EarlyProtocol>& protocols) {
   const bool of_loss = gap.rule == AssessRule::service_loss || gap.rule == AssessRule::block_loss ||

@@ -187,7 +187,7 @@ bool judge_loss_by_example(Measure& measure) {
   return true;
 }
 
-// The writers first: what the others say follows from them.
+// Single-writer checks come first, because the other failures follow from them.
 std::vector<std::string_view> invariant_checks() {
   std::vector<std::string_view> names;
   for (const Invariant invariant : {Invariant::one_writer, Invariant::data})

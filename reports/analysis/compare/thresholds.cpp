@@ -12,8 +12,8 @@ namespace {
 
 constexpr double kWithoutEnd = std::numeric_limits<double>::infinity();
 
-// How fine and how often was searched changes the width of an answer, not the test. What counts as
-// broken is no part of a run, but all of a threshold.
+// Resolution and repeats only change the precision of the answer. The definition of "broken" makes
+// it a different test.
 bool is_other_threshold(const EnvironmentDifference& difference) {
   if (difference.key.starts_with("scenario: threshold.resolution") ||
       difference.key.starts_with("scenario: threshold.repeat") ||

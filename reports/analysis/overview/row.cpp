@@ -14,7 +14,7 @@
 namespace ernstfall {
 namespace {
 
-// As bounds: of two the worse one holds, and what is not known is none.
+// Classes are upper bounds: the worse one holds, and unknown sets no bound.
 ClusterClass worse_class(ClusterClass a, ClusterClass b) {
   if (a == ClusterClass::unknown || b == ClusterClass::unknown)
     return a == ClusterClass::unknown ? b : a;

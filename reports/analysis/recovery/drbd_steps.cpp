@@ -67,8 +67,7 @@ std::optional<Milestone> first_notice(const RecoveryInput& input, TimeNs effect,
   return first;
 }
 
-// The first thing that a node other than the victim heard of the loss; of a fault that takes no
-// node away, also the victim itself.
+// When another node first noticed the loss. The victim counts too if the fault leaves it running.
 FoundStep noticed_by_drbd(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   const TimeNs effect = search.effect;

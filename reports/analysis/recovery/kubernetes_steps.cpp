@@ -14,8 +14,8 @@ namespace {
 
 using Json = nlohmann::json;
 
-// The first change after the effect that `wanted` accepts. What a watch tells when it is opened may
-// have been so for long.
+// The first change after the effect that `wanted` accepts. A newly opened watch may report old
+// state.
 template <typename Wanted>
 std::optional<std::pair<TimeNs, Json>> first_change(const StepSearch& search, std::string_view kind,
                                                     const Wanted& wanted) {

@@ -76,7 +76,7 @@ Text hold_of(const RecoveryInput& run) {
   return {Msg::gov_hold, {duration_value(run.scenario.faults.front().hold)}};
 }
 
-// One that was only cut off answers as soon as it is not.
+// A node that was only cut off answers as soon as the fault ends.
 bool a_node_started(const RecoveryInput& run) {
   return std::ranges::any_of(run.facts.faults,
                              [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });

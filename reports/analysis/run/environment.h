@@ -64,7 +64,7 @@ struct SettingChange {
   std::string before;
   std::string now;  // empty: not set, or the default
 };
-// Versions, and options of the nodes. What one of the two does not know is no change.
+// Changed versions and node options. A value that only one side recorded is not a change.
 std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now);
 
 }  // namespace ernstfall

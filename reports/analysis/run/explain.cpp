@@ -24,7 +24,7 @@ Text victim_text(const RunReport& report) {
   return report.faults.empty() ? Text(Msg::the_node) : Text(report.faults.front().node);
 }
 
-// The DRBD node that holds the other copy; a member without a disk is none, where roles say so.
+// The DRBD node with the other copy. Roles, if set, rule out diskless members.
 std::string survivor_of(const RunReport& report, const Cluster& cluster) {
   if (!cluster.drbd) return {};
   std::string other;
@@ -61,7 +61,7 @@ bool outvoted(const RunReport& report, const Cluster& cluster) {
          !waits && held_the_data(report, cluster) && !survivor_of(report, cluster).empty();
 }
 
-// One that was only cut off does not start.
+// A node that was only cut off does not restart.
 bool a_node_starts(const RunReport& report) {
   return std::ranges::any_of(
       report.faults, [](const FaultResult& fault) { return loses_memory(fault.node_fate); });
@@ -244,7 +244,7 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
   return sentences(sentences(text, blocks_story(report)), open_questions(report));
 }
 
-// Of the node that could be promoted: its quorum is what forbids the other one to write.
+// On the node that could be promoted. Quorum is what stops the other node from writing.
 enum class Quorum { unsupported, too_few, off, unrecorded, on };
 Quorum quorum_of(const RunReport& report, const Cluster& cluster, const Environment& settings,
                  const std::string& node) {
@@ -289,7 +289,7 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
       {no_power ? Msg::next_promoter_no_power : Msg::next_promoter, {survivor, victim}});
 }
 
-// Who can neither read nor write does not wait for a replica.
+// If reads fail too, the service is not just waiting for a replica.
 bool reads_failed_too(const RunReport& report) {
   const auto bad = [](const ProbeSummary& probe) {
     return static_cast<double>(probe.bad) /

@@ -14,8 +14,8 @@ struct Span {
   TimeNs end = 0;
 };
 
-// When the answers were good, or when they were not. Each answer stands for the time until the next
-// question; what could not be asked stands for nothing.
+// The spans with good, or with bad, answers. Each answer covers one period; missed slots cover
+// none.
 std::vector<Span> spans_of(const std::vector<const Sample*>& samples, const Source& source,
                            bool good, const Span& within) {
   std::vector<Span> spans;

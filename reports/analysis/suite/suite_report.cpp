@@ -117,7 +117,7 @@ void take_folder(SuiteRunResult& result, const SuiteRun& logged, const Result<Lo
   if (logged.ended) result.why = logged.why;
 }
 
-// The log with the outcomes as they are now recomputed: what the search is replayed from.
+// The log with recomputed outcomes, from which the search is replayed.
 SuiteState recomputed(SuiteState state, const std::vector<SuiteRunResult>& runs) {
   for (std::size_t i = 0; i < state.runs.size(); ++i) state.runs[i].outcome = runs[i].outcome;
   return state;
