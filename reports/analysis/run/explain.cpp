@@ -1,65 +1,16 @@
-// explain: why it came out as it did, what would close the gap, and what was not looked at.
+// explain: why a run came out as it did, and what it did not measure.
 #include <algorithm>
 
-#include "harness/core/lists.h"
-#include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/analysis/recovery/timeline.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/classify.h"
-#include "reports/analysis/run/drbd_quorum.h"
-#include "reports/analysis/run/protocol_advice.h"
 #include "reports/analysis/run/storage_trouble.h"
 
 namespace ernstfall {
 namespace {
-
-std::string victim_of(const RunReport& report) {
-  return report.faults.empty() ? "the node" : report.faults.front().node;
-}
-
-// The same in a sentence.
-Text victim_text(const RunReport& report) {
-  return report.faults.empty() ? Text(Msg::the_node) : Text(report.faults.front().node);
-}
-
-// The DRBD node with the other copy. Roles, if set, rule out diskless members.
-std::string survivor_of(const RunReport& report, const Cluster& cluster) {
-  if (!cluster.drbd) return {};
-  std::string other;
-  for (const std::string& name : cluster.drbd->nodes) {
-    if (name == victim_of(report)) continue;
-    const Node* const node = cluster.find_node(name);
-    if (node != nullptr && (node->has_role("drbd-primary") || node->has_role("drbd-secondary")))
-      return name;
-    if (other.empty()) other = name;
-  }
-  return other;
-}
-
-// Whether the fault took a node away as a whole, and with it what runs there; else the node is
-// still there, and promoting another one is no answer.
-bool takes_node_away(const RunReport& report) {
-  return !report.faults.empty() && report.faults.front().node_fate != NodeFate::stays;
-}
-bool held_the_data(const RunReport& report, const Cluster& cluster) {
-  const Node* const node = cluster.find_node(victim_of(report));
-  return node != nullptr && contains(node->roles, "drbd-primary");
-}
-// A promotion of the other copy would have helped.
-bool promotion_helps(const RunReport& report, const Cluster& cluster) {
-  return takes_node_away(report) && held_the_data(report, cluster) &&
-         !survivor_of(report, cluster).empty();
-}
-// The same of a node that is there, and whose writes DRBD refuses: the others have the quorum. One
-// whose writes wait (on-no-quorum suspend-io) goes on by itself, and not when another was promoted.
-bool outvoted(const RunReport& report, const Cluster& cluster) {
-  const bool waits =
-      report.storage.refusing.empty() && report.rto.recovered_by == RecoveredBy::undo;
-  return !report.faults.empty() && report.faults.front().traits.has(FaultTrait::quorum_lost) &&
-         !waits && held_the_data(report, cluster) && !survivor_of(report, cluster).empty();
-}
 
 // A node that was only cut off does not restart.
 bool a_node_starts(const RunReport& report) {
@@ -199,7 +150,7 @@ Text soak_story(const RunReport& report) {
       {plain_number(report.faults.size()), plain_number(count(FaultOutcome::held)), inner(others)}};
 }
 
-// Whom the losses accuse.
+// Whether the losses point at DRBD or at the service.
 Text blocks_story(const RunReport& report) {
   if (!report.blocks) return {};
   const BlockResult& blocks = *report.blocks;
@@ -242,146 +193,6 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
                             : check.name == kStaleReads.name && !check.evidence.empty())
       text = sentences(text, {Msg::why_lost, {inner(check.message)}});
   return sentences(sentences(text, blocks_story(report)), open_questions(report));
-}
-
-// On the node that could be promoted. Quorum is what stops the other node from writing.
-enum class Quorum { unsupported, too_few, off, unrecorded, on };
-Quorum quorum_of(const RunReport& report, const Cluster& cluster, const Environment& settings,
-                 const std::string& node) {
-  const auto version = report.versions.find("drbd@" + node);
-  if (version != report.versions.end() && quorum_support(version->second) == QuorumSupport::none)
-    return Quorum::unsupported;
-  if (cluster.drbd->nodes.size() < kQuorumMembers) return Quorum::too_few;
-  const auto option = quorum_option(settings, node);
-  if (!option) return Quorum::unrecorded;
-  return is_drbd_quorum(*option, cluster.drbd->nodes.size()) ? Quorum::on : Quorum::off;
-}
-
-Text quorum_advice(Quorum quorum, const std::string& survivor, const TextValue& victim,
-                   std::size_t members) {
-  if (quorum == Quorum::unsupported) return {Msg::next_drbd_nine, {survivor, victim}};
-  if (quorum == Quorum::too_few) return {Msg::next_quorum, {survivor, victim}};
-  return {quorum == Quorum::off ? Msg::next_quorum_on : Msg::next_quorum_check,
-          {survivor, victim, plain_number(members)}};
-}
-
-void suggest_recovery(RunReport& report, const Cluster& cluster, const Environment& settings) {
-  const std::string survivor = survivor_of(report, cluster);
-  if (survivor.empty()) return;
-  const TextValue victim = inner(victim_text(report));
-  const bool attended_known =
-      report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
-  if (report.rto.recovered_by == RecoveredBy::undo ||
-      report.rto.recovered_by == RecoveredBy::nobody)
-    report.next_steps.push_back(
-        attended_known
-            ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
-            : Text(Msg::next_write_runbook, {survivor}));
-  const Quorum quorum = quorum_of(report, cluster, settings, survivor);
-  if (quorum == Quorum::on) {
-    report.next_steps.push_back({Msg::next_promoter_quorum, {survivor, victim}});
-    return;
-  }
-  report.next_steps.push_back(quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()));
-  const Node* const away = cluster.find_node(victim_of(report));
-  const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
-  report.next_steps.push_back(
-      {no_power ? Msg::next_promoter_no_power : Msg::next_promoter, {survivor, victim}});
-}
-
-// If reads fail too, the service is not just waiting for a replica.
-bool reads_failed_too(const RunReport& report) {
-  const auto bad = [](const ProbeSummary& probe) {
-    return static_cast<double>(probe.bad) /
-           static_cast<double>(std::max<std::uint64_t>(probe.good + probe.bad, 1));
-  };
-  double writes = 0;
-  std::optional<double> reads;
-  for (const ProbeSummary& probe : report.probes) {
-    if (!probe.node.empty()) continue;
-    if (probe.name == report.rto.probe)
-      writes = bad(probe);
-    else
-      reads = std::min(reads.value_or(1), bad(probe));
-  }
-  return reads && *reads > 0 && *reads >= writes / 2;
-}
-
-// What an owner can do about a fault that leaves the node there.
-void suggest_for_area(RunReport& report) {
-  const FaultResult& fault = report.faults.front();
-  const std::string area = fault.fault.substr(0, fault.fault.find('.'));
-  if (report.past_ingress)
-    report.next_steps.push_back(Msg::next_way);
-  else if (fault.traits.has(FaultTrait::volume_full))
-    report.next_steps.push_back(Msg::next_full);
-  else if (area == "disk")
-    report.next_steps.push_back(Msg::next_disk);
-  else if (area == "net")
-    report.next_steps.push_back(reads_failed_too(report) ? Msg::next_way : Msg::next_net);
-  else if (area == "unit" && report.rto.recovered_by == RecoveredBy::undo)
-    report.next_steps.push_back(Msg::next_unit);
-  else if (area == "resource")
-    report.next_steps.push_back(Msg::next_resource);
-}
-
-bool has_failed(const RunReport& report, const CheckType& type) {
-  return std::ranges::any_of(report.checks, [&](const CheckResult& check) {
-    return check.name == type.name && check.verdict == Verdict::fail;
-  });
-}
-
-bool promoted_twice(const RunReport& report) {
-  return std::ranges::any_of(report.checks, [](const CheckResult& check) {
-    return check.verdict == Verdict::fail && invariant_of(check.name) == Invariant::one_writer;
-  });
-}
-
-// The setting that explains a loss, where one was recorded that does; true: it was.
-bool suggest_protocol(RunReport& report, const Environment& settings) {
-  if (!lost_acknowledged_data(report)) return false;
-  const std::vector<EarlyProtocol> early = early_protocols(settings);
-  for (const EarlyProtocol& one : early) report.next_steps.push_back(protocol_advice(one));
-  return !early.empty();
-}
-
-void suggest(RunReport& report, const Cluster& cluster, const Environment& settings) {
-  if (has_failed(report, kSinglePod)) {
-    report.next_steps.push_back(Msg::next_two_pods);
-    report.next_steps.push_back(Msg::next_fence_node);
-    return;
-  }
-  if (report.cluster_class == ClusterClass::unsafe) {
-    report.next_steps.push_back(Msg::next_stop);
-    if (!suggest_protocol(report, settings) || promoted_twice(report))
-      report.next_steps.push_back(Msg::next_find_promoter);
-    return;
-  }
-  const bool protocol = suggest_protocol(report, settings);
-  if (report.cluster_class == ClusterClass::unknown) {
-    for (const ClassReason& reason : report.class_reasons)
-      if (!reason.known)
-        report.next_steps.push_back(
-            {Msg::next_evidence, {inner(reason.rule), inner(reason.evidence)}});
-    return;
-  }
-  const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
-                             report.blocks->lost == 0 && report.blocks->unaudited == 0;
-  if (report.rpo.lost > 0)
-    report.next_steps.push_back(drbd_kept_all ? Msg::next_flush
-                                : protocol    ? Msg::next_lost_again
-                                              : Msg::next_lost);
-  if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
-    if (promotion_helps(report, cluster) || outvoted(report, cluster))
-      suggest_recovery(report, cluster, settings);
-    else
-      suggest_for_area(report);
-  }
-  if (outvoted(report, cluster) && !report.storage.refusing.empty())
-    report.next_steps.push_back({Msg::next_suspend, {inner(victim_text(report))}});
-  for (const CheckResult& check : report.checks)
-    if (check.name == kConverged.name && check.verdict == Verdict::fail)
-      report.next_steps.push_back({Msg::next_redundancy, {inner(check.message)}});
 }
 
 void state_limits(RunReport& report, const RunFacts& facts, const Cluster& cluster,

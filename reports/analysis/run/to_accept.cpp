@@ -21,7 +21,7 @@ Nanos with_room(double ms) {
 std::string half_a_year_after(const std::string& day) {
   using std::chrono::year_month_day;
   const auto number = [&day](std::size_t at, std::size_t size) {
-    return std::atoi(day.substr(at, size).c_str());
+    return parse_number<int>(day.substr(at, size)).value_or(0);
   };
   year_month_day date{std::chrono::year(number(0, 4)),
                       std::chrono::month(static_cast<unsigned>(number(5, 2))),

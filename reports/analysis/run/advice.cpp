@@ -1,0 +1,197 @@
+// advice: picks the next steps from the class, the fault and the recorded settings.
+#include "reports/analysis/run/advice.h"
+
+#include <algorithm>
+
+#include "harness/drbd/options.h"
+#include "harness/lang/messages.h"
+#include "reports/analysis/run/drbd_quorum.h"
+#include "reports/analysis/run/protocol_advice.h"
+
+namespace ernstfall {
+namespace {
+
+std::string victim_of(const RunReport& report) {
+  return report.faults.empty() ? "the node" : report.faults.front().node;
+}
+
+bool held_the_data(const RunReport& report, const Cluster& cluster) {
+  const Node* const node = cluster.find_node(victim_of(report));
+  return node != nullptr && node->has_role("drbd-primary");
+}
+// The node is up, but has lost quorum and DRBD fails its writes. If they only wait instead
+// (on-no-quorum suspend-io), it continues by itself and a promotion does not help.
+bool outvoted(const RunReport& report, const Cluster& cluster) {
+  const bool waits =
+      report.storage.refusing.empty() && report.rto.recovered_by == RecoveredBy::undo;
+  return !report.faults.empty() && report.faults.front().traits.has(FaultTrait::quorum_lost) &&
+         !waits && held_the_data(report, cluster) && !survivor_of(report, cluster).empty();
+}
+
+// On the node that could be promoted. Quorum is what stops the other node from writing.
+enum class Quorum { unsupported, too_few, off, unrecorded, on };
+Quorum quorum_of(const RunReport& report, const Cluster& cluster, const Environment& settings,
+                 const std::string& node) {
+  const auto version = report.versions.find("drbd@" + node);
+  if (version != report.versions.end() && quorum_support(version->second) == QuorumSupport::none)
+    return Quorum::unsupported;
+  if (cluster.drbd->nodes.size() < kQuorumMembers) return Quorum::too_few;
+  const auto option = quorum_option(settings, node);
+  if (!option) return Quorum::unrecorded;
+  return is_drbd_quorum(*option, cluster.drbd->nodes.size()) ? Quorum::on : Quorum::off;
+}
+
+Text quorum_advice(Quorum quorum, const std::string& survivor, const TextValue& victim,
+                   std::size_t members) {
+  if (quorum == Quorum::unsupported) return {Msg::next_drbd_nine, {survivor, victim}};
+  if (quorum == Quorum::too_few) return {Msg::next_quorum, {survivor, victim}};
+  return {quorum == Quorum::off ? Msg::next_quorum_on : Msg::next_quorum_check,
+          {survivor, victim, plain_number(members)}};
+}
+
+void suggest_recovery(RunReport& report, const Cluster& cluster, const Environment& settings) {
+  const std::string survivor = survivor_of(report, cluster);
+  if (survivor.empty()) return;
+  const TextValue victim = inner(victim_text(report));
+  const bool attended_known =
+      report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
+  if (report.rto.recovered_by == RecoveredBy::undo ||
+      report.rto.recovered_by == RecoveredBy::nobody)
+    report.next_steps.push_back(
+        attended_known
+            ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
+            : Text(Msg::next_write_runbook, {survivor}));
+  const Quorum quorum = quorum_of(report, cluster, settings, survivor);
+  if (quorum == Quorum::on) {
+    report.next_steps.push_back({Msg::next_promoter_quorum, {survivor, victim}});
+    return;
+  }
+  report.next_steps.push_back(quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()));
+  const Node* const away = cluster.find_node(victim_of(report));
+  const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
+  report.next_steps.push_back(
+      {no_power ? Msg::next_promoter_no_power : Msg::next_promoter, {survivor, victim}});
+}
+
+// If reads fail too, the service is not just waiting for a replica.
+bool reads_failed_too(const RunReport& report) {
+  const auto bad = [](const ProbeSummary& probe) {
+    return static_cast<double>(probe.bad) /
+           static_cast<double>(std::max<std::uint64_t>(probe.good + probe.bad, 1));
+  };
+  double writes = 0;
+  std::optional<double> reads;
+  for (const ProbeSummary& probe : report.probes) {
+    if (!probe.node.empty()) continue;
+    if (probe.name == report.rto.probe)
+      writes = bad(probe);
+    else
+      reads = std::min(reads.value_or(1), bad(probe));
+  }
+  return reads && *reads > 0 && *reads >= writes / 2;
+}
+
+// What an owner can do about a fault that leaves the node there.
+void suggest_for_area(RunReport& report) {
+  const FaultResult& fault = report.faults.front();
+  const std::string area = fault.fault.substr(0, fault.fault.find('.'));
+  if (report.past_ingress)
+    report.next_steps.push_back(Msg::next_way);
+  else if (fault.traits.has(FaultTrait::volume_full))
+    report.next_steps.push_back(Msg::next_full);
+  else if (area == "disk")
+    report.next_steps.push_back(Msg::next_disk);
+  else if (area == "net")
+    report.next_steps.push_back(reads_failed_too(report) ? Msg::next_way : Msg::next_net);
+  else if (area == "unit" && report.rto.recovered_by == RecoveredBy::undo)
+    report.next_steps.push_back(Msg::next_unit);
+  else if (area == "resource")
+    report.next_steps.push_back(Msg::next_resource);
+}
+
+bool has_failed(const RunReport& report, const CheckType& type) {
+  return std::ranges::any_of(report.checks, [&](const CheckResult& check) {
+    return check.name == type.name && check.verdict == Verdict::fail;
+  });
+}
+
+bool promoted_twice(const RunReport& report) {
+  return std::ranges::any_of(report.checks, [](const CheckResult& check) {
+    return check.verdict == Verdict::fail && invariant_of(check.name) == Invariant::one_writer;
+  });
+}
+
+// Returns whether a recorded DRBD protocol explains the loss.
+bool suggest_protocol(RunReport& report, const Environment& settings) {
+  if (!lost_acknowledged_data(report)) return false;
+  const std::vector<EarlyProtocol> early = early_protocols(settings);
+  for (const EarlyProtocol& one : early) report.next_steps.push_back(protocol_advice(one));
+  return !early.empty();
+}
+
+}  // namespace
+
+Text victim_text(const RunReport& report) {
+  return report.faults.empty() ? Text(Msg::the_node) : Text(report.faults.front().node);
+}
+
+std::string survivor_of(const RunReport& report, const Cluster& cluster) {
+  if (!cluster.drbd) return {};
+  std::string other;
+  for (const std::string& name : cluster.drbd->nodes) {
+    if (name == victim_of(report)) continue;
+    const Node* const node = cluster.find_node(name);
+    if (node != nullptr && (node->has_role("drbd-primary") || node->has_role("drbd-secondary")))
+      return name;
+    if (other.empty()) other = name;
+  }
+  return other;
+}
+
+bool takes_node_away(const RunReport& report) {
+  return !report.faults.empty() && report.faults.front().node_fate != NodeFate::stays;
+}
+bool promotion_helps(const RunReport& report, const Cluster& cluster) {
+  return takes_node_away(report) && held_the_data(report, cluster) &&
+         !survivor_of(report, cluster).empty();
+}
+void suggest(RunReport& report, const Cluster& cluster, const Environment& settings) {
+  if (has_failed(report, kSinglePod)) {
+    report.next_steps.push_back(Msg::next_two_pods);
+    report.next_steps.push_back(Msg::next_fence_node);
+    return;
+  }
+  if (report.cluster_class == ClusterClass::unsafe) {
+    report.next_steps.push_back(Msg::next_stop);
+    if (!suggest_protocol(report, settings) || promoted_twice(report))
+      report.next_steps.push_back(Msg::next_find_promoter);
+    return;
+  }
+  const bool protocol = suggest_protocol(report, settings);
+  if (report.cluster_class == ClusterClass::unknown) {
+    for (const ClassReason& reason : report.class_reasons)
+      if (!reason.known)
+        report.next_steps.push_back(
+            {Msg::next_evidence, {inner(reason.rule), inner(reason.evidence)}});
+    return;
+  }
+  const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
+                             report.blocks->lost == 0 && report.blocks->unaudited == 0;
+  if (report.rpo.lost > 0)
+    report.next_steps.push_back(drbd_kept_all ? Msg::next_flush
+                                : protocol    ? Msg::next_lost_again
+                                              : Msg::next_lost);
+  if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
+    if (promotion_helps(report, cluster) || outvoted(report, cluster))
+      suggest_recovery(report, cluster, settings);
+    else
+      suggest_for_area(report);
+  }
+  if (outvoted(report, cluster) && !report.storage.refusing.empty())
+    report.next_steps.push_back({Msg::next_suspend, {inner(victim_text(report))}});
+  for (const CheckResult& check : report.checks)
+    if (check.name == kConverged.name && check.verdict == Verdict::fail)
+      report.next_steps.push_back({Msg::next_redundancy, {inner(check.message)}});
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,19 @@
+// advice: what would improve a run's result, and which nodes that concerns.
+#pragma once
+
+#include "reports/analysis/run/run_report.h"
+
+namespace ernstfall {
+
+Text victim_text(const RunReport& report);
+// The DRBD node with the other copy. Roles, if set, rule out diskless members.
+std::string survivor_of(const RunReport& report, const Cluster& cluster);
+// If the node keeps running, promoting another one does not help.
+bool takes_node_away(const RunReport& report);
+// A promotion of the other copy would have helped.
+bool promotion_helps(const RunReport& report, const Cluster& cluster);
+
+// Fills next_steps.
+void suggest(RunReport& report, const Cluster& cluster, const Environment& settings);
+
+}  // namespace ernstfall
