@@ -169,7 +169,7 @@ TEST_P(EveryHttpPower, AnUnknownStateIsAnErrorAndNotOff) {
 }
 
 TEST_P(EveryHttpPower, AChangingStateIsNeitherOnNorOff) {
-  server_->with([this](FakeMachine& m) {
+  server_->with([](FakeMachine& m) {
     m.told_state = GetParam().kind == Kind::redfish  ? "PoweringOn"
                    : GetParam().kind == Kind::netcup ? "SHUTDOWN"
                                                      : "10";
@@ -193,7 +193,7 @@ TEST_P(EveryHttpPower, ARefusalThatPassesIsTriedAgain) {
 TEST_P(EveryHttpPower, NoErrorHoldsASecretThatIsSentBack) {
   ASSERT_TRUE(power()->is_on(patience(), {}));
   for (const int status : {200, 302, 400, 401, 403, 404, 500, 503}) {
-    server_->plant([status, this](const HttpServer::Received& r) {
+    server_->plant([status](const HttpServer::Received& r) {
       // Netcup's access tokens are given as ever: what is repeated then is the bearer.
       std::string all = FakePowerServer::kSecret + (" " + r.body);
       for (const std::string& header : r.headers)
