@@ -105,13 +105,21 @@ class OutageBounds : public ProbeBench {
   HttpServer::Moment back_;
 
  private:
-  // Waits until each probe was good over `length` from `begin` on.
+  // Waits until each probe has been good for `length` after `begin`. A stall of this machine
+  // restarts the count, as it does for the check.
   bool good_for(TimeNs begin, Nanos length) {
     return history_.wait_for([&](const std::vector<Sample>& samples) {
       bool reached[2] = {false, false};
-      for (const Sample& sample : samples)
-        if (is_available(sample.outcome) && sample.started > begin + length.count())
-          reached[sample.source] = true;
+      TimeNs since[2] = {0, 0};
+      TimeNs last[2] = {0, 0};
+      for (const Sample& sample : samples) {
+        if (!is_available(sample.outcome) || sample.started < begin) continue;
+        const SourceId id = sample.source;
+        if (since[id] == 0 || sample.scheduled - last[id] > kStable.count() / 2)
+          since[id] = sample.ended;
+        last[id] = std::max(last[id], sample.scheduled);
+        reached[id] = reached[id] || sample.scheduled - since[id] > length.count();
+      }
       return reached[0] && reached[1];
     });
   }

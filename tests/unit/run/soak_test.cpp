@@ -181,19 +181,23 @@ TEST_F(SoakRun, EveryFaultOfTheScheduleHasAnOutcome) {
 TEST_F(SoakRun, WhatAGuardRefusesIsSkippedWithItsReason) {
   sim_.cluster.disposable = false;
   scenario_.soak->at_once = 2;
-  // Long enough that the lanes' faults meet, whatever delays one of them.
-  scenario_.soak->lasts = 6s;
-  scenario_.soak->between = {300ms, 600ms};
-  scenario_.soak->hold = {1200ms, 1200ms};
-  sim::SimInjection injection(sim_);
-  EXPECT_THAT(injection.run(scenario_, 5), IsEmpty()) << "a refusal ends nothing";
-  const RunFacts facts = read_facts(injection.history());
   int refused = 0;
-  for (const FaultFacts& fault : facts.faults)
-    if (fault.skipped && fault.problem.english().find("max-nodes") != std::string::npos) ++refused;
+  // Long enough that the lanes' faults meet, whatever delays one of them.
+  testing_support::with_enough_time(6s, [&](Nanos time) {
+    scenario_.soak->lasts = time;
+    scenario_.soak->between = {300ms, 600ms};
+    scenario_.soak->hold = {time / 5, time / 5};
+    sim::SimInjection injection(sim_);
+    EXPECT_THAT(injection.run(scenario_, 5), IsEmpty()) << "a refusal ends nothing";
+    const RunFacts facts = read_facts(injection.history());
+    for (const FaultFacts& fault : facts.faults)
+      if (fault.skipped && fault.problem.english().find("max-nodes") != std::string::npos)
+        ++refused;
+    EXPECT_TRUE(facts.all_confirmed()) << "what was skipped does not count against the rest";
+    EXPECT_TRUE(facts.undone_at());
+    return refused > 0;
+  });
   EXPECT_GE(refused, 1);
-  EXPECT_TRUE(facts.all_confirmed()) << "what was skipped does not count against the rest";
-  EXPECT_TRUE(facts.undone_at());
 }
 
 // Planted defect: the fault never shows on prod.
