@@ -2,6 +2,7 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
+#include <fstream>
 
 #include "embedded/faults.h"
 #include "harness/process/process.h"
@@ -12,6 +13,7 @@ namespace {
 TEST(RefusedWrite, LeavesTheFolderAsItWas) {
   char pattern[] = "/tmp/ernstfall-volume.XXXXXX";
   const std::filesystem::path folder = ::mkdtemp(pattern);
+  std::ofstream(folder / ".ernstfall-write-1") << "its writer was killed";
   const auto long_ago = std::filesystem::last_write_time(folder) - std::chrono::hours(24);
   std::filesystem::last_write_time(folder, long_ago);
   ProcessSpec spec;
