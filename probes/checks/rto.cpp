@@ -275,6 +275,13 @@ void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckR
     between = {Msg::rto_cut_off, {DurationValue{*rto.lower_ms}, DurationValue{*rto.upper_ms}}};
   else if (*rto.upper_ms > 0)
     between = {Msg::rto_none_room, {DurationValue{*rto.upper_ms}}};
+  // A rehearsal allows no outage at all, but an answer that was only slow is none.
+  if (scenario.rehearses() && !rto.outage_observed &&
+      *rto.upper_ms <= to_ms(rto.probe->timeout_ns)) {
+    result.verdict = Verdict::pass;
+    result.message = with_note(between, rto.probe->name);
+    return;
+  }
   if (!scenario.expect.rto_max) {
     result.verdict = Verdict::pass;
     result.message = {Msg::rto_no_limit, {inner(between), rto.probe->name}};

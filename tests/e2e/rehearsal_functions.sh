@@ -30,7 +30,7 @@ rehearse() { # EXIT-CODE [PARAMETERS]
   say "$(jq -r .why "$result")"
   [ $status = "$1" ] || { cat "$work/log"; jq -c '.checks[] | select(.verdict != "pass")' "$result"; } >&3
   check "exit code $1" test $status = "$1"
-  check "users had no outage" json_has "$result" '.rto.upper_ms == 0' .rto
+  check "users had no outage" json_has "$result" '.rto.outage_observed == false and any(.checks[]; .name == "rto" and .verdict == "pass")' .rto
   check "mirror is a standby again, and nothing is left" is_standby_again
 }
 says() { check "it says: $1" json_has "$result" "${2:-.why} | test(\"$1\")" "${2:-.why}"; }

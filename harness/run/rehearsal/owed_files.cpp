@@ -36,7 +36,7 @@ OwedFiles::OwedFiles(const History& history, const Scenario& scenario, TimeNs un
     }
     Overwritten& file = overwritten_[source.id];
     file.sha256[record.seq] = sha256_hex(body);
-    if (owed) file.acknowledged = std::max(file.acknowledged, record.seq);
+    if (owed) file.acknowledged.insert(record.seq);
   }
 }
 
@@ -52,8 +52,8 @@ Text OwedFiles::old_version() const {
     std::optional<std::uint64_t> newest;
     for (const auto& [version, sha256] : file.sha256)
       if (found_.contains(sha256)) newest = version;
-    if (newest && *newest < file.acknowledged)
-      return {Msg::reh_old_version, {CountValue{*newest}, CountValue{file.acknowledged}}};
+    if (newest && file.acknowledged.contains(*newest) && *newest < *file.acknowledged.rbegin())
+      return {Msg::reh_old_version, {CountValue{*newest}, CountValue{*file.acknowledged.rbegin()}}};
   }
   return {};
 }

@@ -29,7 +29,7 @@ class OwedFiles {
 
  private:
   struct Overwritten {
-    std::uint64_t acknowledged = 0;
+    std::set<std::uint64_t> acknowledged;         // any other version may have landed late
     std::map<std::uint64_t, std::string> sha256;  // by version
   };
   Text old_version() const;

@@ -54,6 +54,7 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
   own["process"] =
       only_members(json_at(real, {"process"}),
                    {"user", "args", "env", "cwd", "rlimits", "capabilities", "noNewPrivileges"});
+  if (json& env = own["process"]["env"]; env.is_array()) env.push_back(kWithoutIngress);
   json& kernel = own["linux"];
   kernel = only_members(json_at(real, {"linux"}), {"maskedPaths", "readonlyPaths", "seccomp"});
   kernel["cgroupsPath"] = fmt::format("/{}-{}", mark, number);

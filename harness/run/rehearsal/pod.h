@@ -6,6 +6,10 @@
 
 namespace ernstfall {
 
+// OpenCloud fetches a file from itself by way of the ingress, which a private network does not have.
+// With this variable it asks its storage directly; other services ignore it.
+inline constexpr const char* kWithoutIngress = "STORAGE_USERS_EXPOSE_DATA_SERVER=true";
+
 // Holds the pod's secrets, so it is never recorded.
 struct ConfinedContainer {
   std::string image;

@@ -196,7 +196,8 @@ Status Rehearsal::prepare_service() const {
   const std::string& mount = run_.cluster.drbd->mount;
   ERNSTFALL_CHECK(containers_);
   if (containers_->empty())
-    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh, {"prepare_units", mount},
+    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
+                            {"prepare_units", mount, kWithoutIngress},
                             run_.cluster.service->units));
   int number = 0;
   for (const auto& [image, config, sources, secrets] : *containers_)

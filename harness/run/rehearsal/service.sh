@@ -58,10 +58,10 @@ write_unit() { # NAME AFTER; its own settings come from stdin
   } >"/run/systemd/system/$1"
   say "$1" >>"$room/units"
 }
-prepare_units() { # MOUNT UNIT...
+prepare_units() { # MOUNT VARIABLE=VALUE UNIT...
   make_sandbox "$1"
-  shift
-  name=
+  variable=$2 name=''
+  shift 2
   for unit; do
     unit=${unit%.service}.service before=$name name=$mark-service-$unit
     known=$(systemctl show "$unit")
@@ -71,6 +71,7 @@ prepare_units() { # MOUNT UNIT...
     {
       own_settings "$unit"
       own_folders "$known"
+      say "Environment=$variable"
       printf '%s\n' "RootDirectory=$root" "NetworkNamespacePath=$room/net" "CapabilityBoundingSet=$capabilities" MountAPIVFS=yes \
         PrivateDevices=yes PrivateIPC=yes ProtectKernelTunables=yes ProtectControlGroups=yes TemporaryFileSystem=/dev/shm:mode=1777
       if say "$known" | grep -q '^AmbientCapabilities=.*net_bind'; then say AmbientCapabilities=CAP_NET_BIND_SERVICE; fi

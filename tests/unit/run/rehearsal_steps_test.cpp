@@ -83,6 +83,7 @@ std::string copy_with(std::initializer_list<unsigned> files, unsigned version) {
     for (const Source& source : history.sources)
       history.ledger.push_back({source.id, seq, LedgerStep::acknowledged, seq, 201, ""});
   history.ledger.push_back({0, 4, LedgerStep::indeterminate, 1, 0, ""});
+  history.ledger.push_back({1, 0, LedgerStep::indeterminate, 1, 0, ""});
   Scenario scenario;
   scenario.loads.emplace_back().size_bytes = 512;
   OwedFiles owed(history, scenario, 2);
@@ -97,6 +98,7 @@ TEST(CopyOfLedger, OwesWhatWasAcknowledgedBeforeTheFlush) {
   EXPECT_THAT(copy_with({1, 2, 3}, 3), StartsWith("pass: all 2 test files"));
   EXPECT_THAT(copy_with({1, 3}, 2), StartsWith("fail: 1 of 2 acknowledged files is missing"));
   EXPECT_THAT(copy_with({1, 2}, 1), StartsWith("fail: the overwritten file is at version 1"));
+  EXPECT_THAT(copy_with({1, 2}, 0), StartsWith("pass")) << "a write that timed out may land late";
   EXPECT_THAT(outcome(OwedFiles({}, {}, 0).judge(0)), StartsWith("unknown"));
 }
 
