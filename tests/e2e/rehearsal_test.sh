@@ -79,6 +79,13 @@ missing_configuration() {
   plant mirror 'mv /root/ports.conf /etc/apache2'
 }
 
+night_without_standby() {
+  plant mirror 'rm /etc/apache2/ports.conf'
+  "$program" night --lab "$lab" --runs "$work/nights" --json >"$result" 2>"$work/log"
+  check "the night is bad" test $? = 1
+  check "and injects no fault" json_has "$result" '[.runs[].scenario] == ["rehearsal"] and any(.passed_over[]; .reason == "no-standby")'
+}
+
 unknown_user() {
   plant mirror ': >/etc/apache2/cloud.htpasswd'
   rehearse 1 'start_max: 10s'

@@ -146,6 +146,23 @@ TEST(Rto, MissedSlotsWidenTheInterval) {
   EXPECT_NEAR(*rto.upper_ms, 4104, 10);  // 9.4 .. 13.5 and its answer
 }
 
+TEST(Rto, ARehearsalAllowsSlowAnswersButNoOutageAndNoLongSilence) {
+  Scenario scenario = scenario_with(5, 0);
+  scenario.faults.front().fault = kRehearsalFault;
+  const auto verdict = [&](Outcome outcome, int slots) {
+    HistoryBuilder out;
+    const SourceId id = out.source("http.get", "", 10, 2);
+    for (int i = 0; i < 250; ++i)
+      out.sample(id, seconds_ns(i * 0.1), seconds_ns(0.004),
+                 i >= 100 && i < 100 + slots ? outcome : Outcome::ok);
+    add_fault(out, 9, 15);
+    return run_check(kRto, {out.finish(), mocks::two_node_cluster(), scenario}).verdict;
+  };
+  EXPECT_EQ(verdict(Outcome::held_back, 15), Verdict::pass);
+  EXPECT_EQ(verdict(Outcome::held_back, 40), Verdict::unknown);
+  EXPECT_EQ(verdict(Outcome::failed, 3), Verdict::fail);
+}
+
 // Nobody asked, so nobody knows whether the service was back; and it was not for want of time.
 TEST(Rto, WhatWasHeldBackProvesNothing) {
   HistoryBuilder out;
