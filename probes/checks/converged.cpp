@@ -160,7 +160,8 @@ CheckResult judge_nodes(const CheckContext& context, const RunFacts& facts) {
   } else {
     result.verdict = Verdict::pass;
     result.message = {Msg::conv_all_ready, {plain_number(ready.nodes.size())}};
-    if (ready.kept) result.message = clauses(result.message, Msg::conv_kept);
+    if (ready.kept && !context.cluster.drbd)
+      result.message = clauses(result.message, Msg::conv_kept);
     if (ready.back && !context.scenario.soak)
       took(context.scenario, Nanos(ready.back->at - *facts.effect_at()), result);
   }
