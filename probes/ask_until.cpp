@@ -12,7 +12,7 @@ namespace {
 constexpr Nanos kStartMax = std::chrono::seconds(15);
 constexpr Nanos kStartRequest = std::chrono::seconds(5);
 constexpr Nanos kRefusedMax = std::chrono::seconds(75);
-// Less and less often: these questions must not be what keeps a service from getting well.
+// Back off, so the retries do not keep the service from recovering.
 constexpr Nanos kFirstPause = std::chrono::milliseconds(250);
 constexpr Nanos kLongestPause = std::chrono::seconds(2);
 
@@ -31,7 +31,7 @@ std::string source_of_credentials(const ServiceConfig& service) {
   return user + ", without a password";
 }
 
-// The last answer, and since when it is the same.
+// The last answer, and when it last changed.
 class Answers {
  public:
   void add(const HttpResponse& response, const Judgement& judgement) {
@@ -88,7 +88,7 @@ Status ask_until_good(HttpEngine& http, const Question& question, const Patience
     ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(one), stop));
     const Judgement judgement = question.judge(response);
     if (judgement.outcome == Outcome::ok) return {};
-    // The last one may have only what is left of the time: its silence is no news.
+    // The last try may get only the remaining time, so its timeout means nothing.
     const bool cut_short = !patience.request && deadline().expired();
     if (!response.completed() && cut_short && answers.any()) break;
     answers.add(response, judgement);

@@ -1,5 +1,5 @@
-// ask_until: asks the service again until the answer is good: before anything is measured, and when
-// the run's files are removed. Never while a probe measures.
+// ask_until: retries a request until the answer is good: before anything is measured, and when the
+// run's files are removed. Never while a probe measures.
 #pragma once
 
 #include <functional>
@@ -15,11 +15,11 @@
 namespace ernstfall {
 
 struct Patience {
-  Deadline deadline;  // no question begins later
+  Deadline deadline;  // no request starts later
   // Time for one answer, even past the deadline. None: the time remaining.
   std::optional<Nanos> request = {};
-  // While credentials are refused, where that may last longer: a service that has just started does
-  // not know its users for up to a minute.
+  // A longer deadline while credentials are refused: a freshly started service may not know its
+  // users for up to a minute.
   std::optional<Deadline> refused = {};
 };
 // For the first request of a probe or load whose later requests get `timeout`. Scaled for slow
@@ -33,9 +33,9 @@ struct Question {
   std::string_view what;  // "storing a file"
 };
 
-// A service that starts refuses good credentials at first, so 401 is asked again like everything
-// else; `say` hears of it at once. Errc::unreachable with the last answer, how often it came, and,
-// when credentials were refused, where they are from.
+// A starting service refuses valid credentials at first, so 401 is retried like any failure, and
+// reported to `say` at once. Errc::unreachable with the last response, its count and, if
+// credentials were refused, their source.
 Status ask_until_good(HttpEngine& http, const Question& question, const Patience& patience,
                       const std::stop_token& stop, const Say& say = {});
 

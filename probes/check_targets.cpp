@@ -1,4 +1,4 @@
-// check_targets: tries the targets of every probe on paper, before any node is reached.
+// check_targets: checks every probe's targets before any node is contacted.
 #include <algorithm>
 
 #include "probes/probe.h"

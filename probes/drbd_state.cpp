@@ -1,5 +1,5 @@
-// drbd_state: follows a node's DRBD through its event stream, and polls beside it to know that the
-// stream is not deaf.
+// drbd_state: follows a node's DRBD through its event stream, and also polls to detect a stalled
+// stream.
 #include <algorithm>
 #include <condition_variable>
 #include <mutex>
@@ -135,7 +135,7 @@ class DrbdStateProbe final : public Probe {
     return std::move(*stream);
   }
 
-  // A node that stays away says so once, not twice a second.
+  // Record an absent node once, not twice a second.
   std::nullptr_t not_open(const Error& error) {
     if (error.code == Errc::cancelled) return nullptr;
     const std::lock_guard lock(mutex_);
@@ -268,8 +268,8 @@ class DrbdStateProbe final : public Probe {
   StreamMonitor monitor_;
   std::optional<TimeNs> slot_;  // the poll that is asked, or about to be
   TimeNs asked_ = 0;            // the slot of the last one
-  bool calm_ = false;    // it found all data everywhere, and the stream has said nothing since
-  std::string trouble_;  // why the stream could not be opened, when that was recorded
+  bool calm_ = false;           // it found full redundancy, and the stream has been quiet since
+  std::string trouble_;         // why the stream could not be opened, when that was recorded
   std::jthread reader_;
   std::jthread poller_;
 };

@@ -1,5 +1,5 @@
-// http_direct: the same page as http.get, at the node that serves it and past the ingress: what one
-// has and the other has not tells a service that is down from a way to it that is cut.
+// http_direct: fetches http.get's page directly from the serving node, bypassing the ingress.
+// Comparing the two distinguishes a service that is down from a broken path to it.
 #include "probes/http_direct.h"
 
 #include <algorithm>
@@ -37,7 +37,7 @@ std::vector<ProbeSpec> with_direct_pages(std::vector<ProbeSpec> specs, const Clu
   direct.probe = kHttpDirect.name;
   direct.id.clear();
   direct.on = "*";
-  // It comes on top of what the service was found to carry.
+  // This adds to the load the service was found to sustain.
   direct.rate_hz = std::min(page->rate_hz > 0 ? page->rate_hz / 2 : kHttpDirect.default_rate_hz,
                             kHttpDirect.default_rate_hz);
   specs.push_back(std::move(direct));

@@ -1,4 +1,4 @@
-// http_direct: the probe that asks the service past the ingress.
+// http_direct: probes the service, bypassing the ingress.
 #pragma once
 
 #include <vector>
@@ -7,8 +7,8 @@
 
 namespace ernstfall {
 
-// `specs`, and for the first http.get among them the same question past the ingress, at every node
-// with a direct URL; unless the scenario asks there already.
+// `specs`, plus a copy of the first http.get that bypasses the ingress for each node with a direct
+// URL, unless the scenario already probes there.
 std::vector<ProbeSpec> with_direct_pages(std::vector<ProbeSpec> specs, const Cluster& cluster);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// http_judgement: what an answer over HTTP says about the service. Pure: no I/O, no clock.
+// http_judgement: what an HTTP response says about the service. Pure: no I/O, no clock.
 //
 //   completed   the status and the body decide, by the contract of each probe below
 //   no answer   our own fault: missed. Not in time: timeout. Anything else: failed
@@ -18,14 +18,13 @@ struct Judgement {
   std::string detail;  // empty when there is nothing to say beyond the status
 };
 
-// A known file that takes longer than this is available, but not as it should be.
+// A known file that takes longer than this is available, but degraded.
 constexpr Nanos kSlowRead = std::chrono::seconds(2);
 
 // For an incomplete exchange that cannot have stored anything.
 Judgement judge_no_answer(const HttpResponse& response);
-// GET of a page: 200, the text is in it, and it is a JSON object with all members of `json`. A text
-// that is members of a JSON object itself, such as "installed":true, is also found where the page
-// writes them with other white space.
+// GET of a page: 200, the text is in it, and it is a JSON object with all members of `json`. Text
+// that consists of JSON members, such as "installed":true, matches regardless of white space.
 Judgement judge_page(const HttpResponse& response, std::string_view contains,
                      std::string_view json = "{}");
 // GET of a file that we wrote: 200 and the same bytes; 425 and slow are degraded.
@@ -35,7 +34,7 @@ Judgement judge_stored(const HttpResponse& response);
 
 // For Sample::code.
 std::int32_t code_of(const HttpResponse& response);
-// What is worth saying about a status that should not be there: "no space left" for 507.
+// Explains an unexpected status: "no space left" for 507.
 std::string status_words(int status);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// http_page: over a connection of its own each time, as a new user comes.
+// http_page: uses a new connection each time, like a new user.
 #include "probes/http_page.h"
 
 #include "probes/http_probe.h"

@@ -1,5 +1,5 @@
-// http_page: a page of the service, asked for again and again: through the ingress by http.get, and
-// past it by http.direct.
+// http_page: polls a page of the service: through the ingress for http.get, bypassing it for
+// http.direct.
 #pragma once
 
 #include <array>
@@ -17,8 +17,8 @@ inline constexpr std::array kPageParams{
     ParamSpec{"login", ParamValue::Kind::boolean, "false", false,
               "ask as the user of the cluster file"}};
 
-// Asks `service` where its `url` says. With a `node` the samples are about that node, and none of
-// those that say whether users are served.
+// Probes `service` at its `url`. With a `node`, the samples describe that node and do not count
+// towards whether users are served.
 Result<std::unique_ptr<Probe>> make_page_probe(const ProbeContext& context, const ProbeSpec& spec,
                                                const ServiceConfig& service, const Node* node);
 

@@ -1,5 +1,4 @@
-// http_probe: slots in flight, counted in a state that an answer which comes late can still write
-// to.
+// http_probe: slots in flight, counted in state that late responses can still write to.
 #include "probes/http_probe.h"
 
 #include <algorithm>
@@ -16,7 +15,7 @@ namespace {
 using std::chrono::seconds;
 
 constexpr Nanos kDrainMargin = seconds(2);
-// For a request whose turn comes when the time is over: it ends at once, as late as it is.
+// For a request that starts after the deadline: it times out at once.
 constexpr Nanos kShortestTimeout = std::chrono::milliseconds(1);
 constexpr std::size_t kMinBodyBytes = 64;
 constexpr std::size_t kMaxBodyBytes = 1U << 20U;
@@ -44,7 +43,7 @@ struct HttpProbe::State {
   std::size_t in_flight = 0;
 };
 
-// The requests of one slot. Lives as long as one of them is on its way.
+// The requests of one slot. Lives as long as one of them is in flight.
 struct HttpProbe::Slot {
   const std::shared_ptr<State> state;
   HttpEngine& http;

@@ -1,5 +1,5 @@
-// http_probe: what the probes over HTTP share: a sample for every slot, and a bound on what a service
-// that does not answer is asked.
+// http_probe: shared by the HTTP probes: one sample per slot, and a limit on requests to an
+// unresponsive service.
 #pragma once
 
 #include <functional>
@@ -17,19 +17,19 @@ namespace ernstfall {
 class HttpProbe : public Probe {
  public:
   using Judge = std::function<Judgement(const HttpResponse&)>;  // on the engine's thread
-  // What an answer leads to: the next request of the same slot, or what the slot is worth.
+  // What follows a response: the slot's next request, or its judgement.
   using Next = std::function<std::variant<HttpRequest, Judgement>(const HttpResponse&)>;
 
   HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec);
 
   SourceId source() const override { return source_; }
-  // Waits until nothing is in flight; not longer than the timeout and a little.
+  // Waits until nothing is in flight; at most slightly over the timeout.
   void stop() override;
 
  protected:
   // `request` gets the probe's timeout.
   void ask(TimeNs scheduled, HttpRequest request, Judge judge);
-  // Several requests, one after the other, that share the timeout. `next` hears every answer.
+  // Sequential requests that share the timeout. `next` receives every response.
   void ask_in_turn(TimeNs scheduled, HttpRequest first, Next next);
 
   // For start(): these try again until the service cooperates.
@@ -41,7 +41,7 @@ class HttpProbe : public Probe {
   const ServiceConfig& service_;
 
  private:
-  struct State;  // outlives this when an answer does
+  struct State;  // late responses keep it alive
   struct Slot;
 
   const SourceId source_;

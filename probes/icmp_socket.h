@@ -36,7 +36,7 @@ struct IcmpAnswer {
 
 class IcmpSocket {
  public:
-  // nullopt: this process may not, or there is no such address family here.
+  // nullopt: not permitted, or the address family is unavailable.
   static std::optional<IcmpSocket> open(int family);
 
   int fd() const { return fd_.get(); }
@@ -57,7 +57,7 @@ class IcmpSocket {
   Fd fd_;
   int family_;
   bool raw_;
-  std::uint16_t id_ = 0;  // a ping socket's is the kernel's business
+  std::uint16_t id_ = 0;  // set by the kernel for a ping socket
   std::uint64_t cookie_ = 0;
 };
 

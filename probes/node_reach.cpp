@@ -102,7 +102,7 @@ Result<std::unique_ptr<Probe>> make_node_reach(const ProbeContext& context, cons
   const std::string& host = node->address.empty() ? node->ssh.host : node->address;
   if (host.empty())
     return fail(Errc::usage, "{} has neither an address nor an SSH host to ask", node->name);
-  // Now and not with each question: a name server may be what fails in this run.
+  // Resolve once, not per request: the name server may be what fails in this run.
   auto literal = resolve_to_literal(host);
   if (!literal)
     return fail(Errc::usage, "{}: {}; give the node an `address`", node->name,

@@ -5,10 +5,10 @@
 //                                                    v
 //                                            HistoryWriter::append(Sample)
 //
-// Open loop: a slow answer never delays the next question. A slot that could not be asked (too many
-// in flight, or we were late by more than a period) is recorded as missed; one that was spared a
-// service which does not answer, as held back. Latency counts from the scheduled time. Adding a
-// probe: one file with `const ProbeType kX{...}` and its name in catalog.h.
+// Open loop: a slow answer never delays the next request. A slot that could not be used (too many
+// in flight, or we were late by more than a period) is recorded as missed; one skipped to spare an
+// unresponsive service, as held back. Latency counts from the scheduled time. Adding a probe: one
+// file with `const ProbeType kX{...}` and its name in catalog.h.
 #pragma once
 
 #include <functional>
@@ -48,11 +48,11 @@ class Probe {
  public:
   virtual ~Probe() = default;
   virtual SourceId source() const = 0;
-  // Asks once; returns at once. Called by the schedule thread, in order of slots.
+  // Sends one request without blocking. Called by the schedule thread in slot order.
   virtual void fire(TimeNs scheduled) = 0;
   // Starts anything that runs outside the schedule, such as event streams.
   virtual Status start() { return {}; }
-  // Called after the last fire(); returns when nothing of it is running any more.
+  // Called after the last fire(); returns once the probe has fully stopped.
   virtual void stop() {}
 };
 
@@ -66,14 +66,13 @@ struct ProbeType {
   // `spec` comes with id (the name of the source), rate and timeout filled in.
   Result<std::unique_ptr<Probe>> (*make)(const ProbeContext&, const ProbeSpec&, const Node* node);
   bool needs_node = false;
-  // Whether it makes sense on that node: "*" and "role:" pass over the others. nullptr: on every
-  // one.
+  // Whether it makes sense on that node: "*" and "role:" skip the others. nullptr: on every one.
   bool (*applies)(const Cluster&, const Node&) = nullptr;
-  // It asks the service as its users do. Of two that saw the same outage the higher one is
-  // believed. 0: it is about something else.
+  // Nonzero if it probes the service as users do. When two probes saw the same outage, the higher
+  // rank wins.
   int service_rank = 0;
-  // With the parameter `direct`, a node, it is this probe on that node: as files of earlier releases
-  // say it.
+  // The probe to run instead on the node named by the parameter `direct`, the syntax of earlier
+  // releases.
   const ProbeType* direct = nullptr;
 };
 
@@ -87,8 +86,8 @@ const ProbeType* find_probe(std::string_view name);
 // The rank of the probe that a source belongs to; 0 also for other sources.
 int service_rank(const Source& source);
 
-// Whether every probe of a node finds something to watch on its targets, without reaching one.
-// Targets must be resolvable. All problems at once, each with its place.
+// Whether every node probe has something to watch on its targets; contacts no node. Targets must be
+// resolvable. Reports all problems at once, with locations.
 Status check_probe_targets(const Scenario& scenario, const Cluster& cluster);
 // Whether any of its probes asks the service as its users do.
 bool watches_service(const Scenario& scenario);

@@ -155,8 +155,8 @@ class Engine final : public ReachEngine {
       if (ending) break;
       int wait_ms =
           deadlines_.empty() ? -1 : Deadline::at(deadlines_.begin()->first).remaining_ms();
-      // Every answer that is here before any deadline: after a stall of this machine, what came in
-      // time must not be called late.
+      // Handle all pending answers before deadlines: after a local stall, answers that came in time
+      // must not count as late.
       std::size_t count = events.size();
       for (; count == events.size(); wait_ms = 0) {
         const int ready =

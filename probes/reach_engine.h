@@ -32,7 +32,7 @@ struct ReachResponse {
   // local ARP failure is an error instead.
   bool refused = false;
   bool timed_out = false;
-  bool own_fault = false;  // this machine could not ask: says nothing about the other one
+  bool own_fault = false;  // local failure: says nothing about the target
   int error_number = 0;    // errno; 0 when there was none
   std::string detail;      // in words
 };

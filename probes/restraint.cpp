@@ -29,7 +29,7 @@ std::size_t most_in_flight(Nanos timeout, double rate_hz, std::size_t at_most) {
 bool Restraint::may_ask(TimeNs slot) {
   const std::lock_guard lock(mutex_);
   const Nanos work = work_.value_or(kWorkUnknown);
-  // A service that keeps up has a question for so long.
+  // Normal request time if the service keeps up.
   const Nanos usual = std::max(period_, 2 * work);
   const Nanos owed_for = owed_.empty() ? Nanos() : Nanos(slot - *owed_.begin()) - usual;
   const Nanos pause = std::min(pause_after(owed_for, work), timeout_);
@@ -41,10 +41,10 @@ bool Restraint::may_ask(TimeNs slot) {
 
 void Restraint::take(TimeNs slot, const HttpResponse& last) {
   if (last.our_fault) return forget(slot);
-  // Nobody waits for the answer any more, neither we nor an ingress, and the service does not know.
+  // The probe or an ingress has given up on the answer, but the service does not know.
   if ((last.timed_out && last.connected) || last.status == kGatewayTimeout) return;
   const std::lock_guard lock(mutex_);
-  // An answer also settles all earlier questions: the service took them in turn, or lost them all.
+  // An answer also settles all earlier requests: the service took them in turn, or lost them all.
   owed_.erase(owed_.begin(), owed_.upper_bound(slot));
   // An error may be the ingress's own, which takes no time.
   if (!last.completed() || last.status >= kFirstError) return;

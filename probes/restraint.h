@@ -1,4 +1,4 @@
-// restraint: a service that does not keep up is asked less and less often.
+// restraint: backs off from a service that does not keep up.
 //
 // Requests queue up while the service hangs, and users wait for that backlog afterwards: at full
 // rates, the probes stretched a 32 s outage to 43 s. So the pause between requests grows with the
@@ -15,8 +15,8 @@
 
 namespace ernstfall {
 
-// How many questions of one probe or load can wait for an answer, in each slot one. One ends a little
-// after its timeout, and a slot is fired a little late: a few more than `at_most` for that.
+// How many requests of one probe or load can be in flight, at one per slot. Allows a few more than
+// `at_most`, because timeouts and slots both fire slightly late.
 std::size_t most_in_flight(Nanos timeout, double rate_hz, std::size_t at_most);
 
 // For one probe or load that sends a request every `period`. Thread-safe.
@@ -24,19 +24,19 @@ class Restraint {
  public:
   Restraint(Nanos period, Nanos timeout) : period_(period), timeout_(timeout) {}
 
-  // False: this slot passes without a question.
+  // False: send no request in this slot.
   bool may_ask(TimeNs slot);
-  // How the question of that slot ended.
+  // Records that slot's result.
   void take(TimeNs slot, const HttpResponse& last);
   // It was never sent.
   void forget(TimeNs slot);
 
  private:
   const Nanos period_;
-  const Nanos timeout_;  // never a longer pause than this
+  const Nanos timeout_;  // maximum pause
   std::mutex mutex_;
   std::optional<TimeNs> asked_;  // last
-  std::set<TimeNs> owed_;        // slots whose question the service may still have to work off
+  std::set<TimeNs> owed_;        // slots whose request the service may still have queued
   std::optional<Nanos> work_;    // shortest time to an answer
 };
 

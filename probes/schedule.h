@@ -2,7 +2,7 @@
 //
 // Open loop: the time of a slot never depends on how an earlier one went. A slot that comes up more
 // than a period late is handed to `missed` instead of being fired, so that a stall of this machine
-// is never followed by a burst of questions, and never looks like an outage.
+// is never followed by a burst of requests, and never looks like an outage.
 #pragma once
 
 #include <condition_variable>

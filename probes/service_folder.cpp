@@ -38,7 +38,7 @@ Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
                              const std::stop_token& stop, const Say& say) {
   ERNSTFALL_TRY(Question question, about_folder(service, "DELETE", run_id, {200, 204, 404}));
   question.request.headers.push_back("X-NC-Skip-Trashbin: true");  // Nextcloud, since January 2025
-  // Thousands of files take their time, and to begin again takes it again: all of it for one.
+  // Deleting thousands of files is slow and a retry starts over, so one try gets all the time.
   ERNSTFALL_CHECK(ask_until_good(http, question, {deadline}, stop, say));
   return purge_from_trash(http, service, run_folder(run_id), {deadline}, stop, say);
 }

@@ -1,4 +1,4 @@
-// service_folder: the folder at the service that holds everything that a run writes there.
+// service_folder: the folder on the service that holds all of a run's writes.
 #pragma once
 
 #include <stop_token>
@@ -15,8 +15,8 @@ namespace ernstfall {
 Status make_service_folder(HttpEngine& http, const ServiceConfig& service,
                            const std::string& run_id, const Patience& patience,
                            const std::stop_token& stop, const Say& say = {});
-// With everything in it: DELETE on a collection is recursive (RFC 4918, 9.6.1). Also out of the trash
-// of services that have one.
+// Includes its contents: DELETE on a collection is recursive (RFC 4918, 9.6.1). Also purges it from
+// the trash, if there is one.
 Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
                              const std::string& run_id, Deadline deadline,
                              const std::stop_token& stop, const Say& say = {});

@@ -46,8 +46,8 @@ std::optional<std::string> percent_decode(std::string_view text) {
   return out;
 }
 
-// "/remote.php/dav/trash-bin/admin/4c51%20b/" -> "4c51 b". Nothing that could be the trash itself,
-// of which a DELETE would take everything.
+// "/remote.php/dav/trash-bin/admin/4c51%20b/" -> "4c51 b". Never a key for the trash itself, where
+// a DELETE would remove everything.
 std::string key_of(std::string_view href) {
   while (href.ends_with('/')) href.remove_suffix(1);
   const std::size_t slash = href.rfind('/');
@@ -56,7 +56,7 @@ std::string key_of(std::string_view href) {
   return key == "." || key == ".." || key.find('/') != std::string::npos ? std::string() : key;
 }
 
-// Only trouble is worth another try: whoever has no trash there says so with one of many words.
+// Retry only on trouble: services without a trash there answer with various statuses.
 Judgement judge_any_answer(const HttpResponse& response) {
   if (!response.completed()) return judge_no_answer(response);
   const bool later = response.status == 429 || response.status >= 500;

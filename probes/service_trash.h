@@ -18,12 +18,11 @@ namespace ernstfall {
 // path matches no known service.
 std::vector<std::string> trash_paths(const ServiceConfig& service);
 
-// Which items of a trash were called `name` in the place that they come from: the last parts of their
-// paths, decoded. `multistatus` is the answer to a PROPFIND (RFC 4918, 13); nothing is found in one
-// that cannot be read.
+// The trash items originally called `name`, as decoded last path segments. `multistatus` is a
+// PROPFIND response (RFC 4918, 13); an unparsable one yields nothing.
 std::vector<std::string> find_in_trash(std::string_view multistatus, std::string_view name);
 
-// Takes every item called `name`, and nothing else, out of the trash. Asks again until the service
+// Purges every item called `name`, and nothing else, from the trash. Retries until the service
 // answers.
 Status purge_from_trash(HttpEngine& http, const ServiceConfig& service, std::string_view name,
                         const Patience& patience, const std::stop_token& stop, const Say& say);

@@ -9,7 +9,7 @@ namespace {
 constexpr std::size_t kMaxShown = 512;
 constexpr std::size_t kMaxDoubts = 64;
 // A poll is put together from several answers of the kernel: in the middle of a change it can show
-// a state that never was. A stream that goes on talking is only deaf when this happens repeatedly.
+// a state that never existed. An active stream counts as stalled only if this happens repeatedly.
 constexpr int kMaxDisagreements = 3;
 // A slow node takes its time for the first dump.
 constexpr TimeNs kDumpPatience = 15 * kNsPerSecond;

@@ -1,9 +1,8 @@
-// stream_monitor: decides from polls whether an events2 stream still says everything.
+// stream_monitor: decides from polls whether an events2 stream is still complete.
 //
-// A stream that hangs looks like a cluster where nothing happens. So each poll's state must be one
-// that the stream was in at some time since the poll was asked, or gets into within a grace: a
-// change may reach us through the poll first. Otherwise the stream is deaf. Pure: no thread, no
-// clock.
+// A hung stream looks like an idle cluster. So each poll's state must match one the stream showed
+// since the poll was sent, or shows within a grace period: the poll may see a change first.
+// Otherwise the stream has stalled. Pure: no thread, no clock.
 #pragma once
 
 #include <deque>
@@ -28,16 +27,16 @@ class StreamMonitor {
 
   void opened(TimeNs at);
   void closed();
-  // A line that arrived. A stall when it says itself that some were dropped.
+  // Handles a line. Returns a stall if it reports dropped lines.
   std::optional<StreamStall> line(TimeNs at, std::string_view text);
-  // What a poll saw that was asked and answered at these times.
+  // Records a poll's result, with its send and reply times.
   void polled(TimeNs asked, TimeNs answered, const DrbdNodeState& state);
-  // To be asked again and again: a stall once a grace has passed in silence.
+  // Call repeatedly: returns a stall once a grace period passes in silence.
   std::optional<StreamStall> overdue(TimeNs now);
 
   // The stream is open, and no poll disagrees with it.
   bool is_confirmed() const { return open_ && dump_complete_ && doubts_.empty(); }
-  // When overdue() may next have something to say about a poll that disagreed.
+  // When overdue() may next report on a poll that disagreed.
   std::optional<TimeNs> unsettled_until() const;
 
  private:

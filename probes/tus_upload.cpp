@@ -50,7 +50,7 @@ class Turn {
 
   std::variant<HttpRequest, Judgement> operator()(const HttpResponse& response) {
     const bool last = !url_.empty() && sent_ == upload_->content.size();
-    // Only the last piece makes a file of it: what is missing one is certainly not stored.
+    // Only the last piece creates the file: an incomplete upload is certainly not stored.
     if (!response.completed()) return last ? judge_stored(response) : judge_no_answer(response);
     if (response.status != (url_.empty() ? 201 : 204))
       return Judgement{Outcome::failed, status_words(response.status)};

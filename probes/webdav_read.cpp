@@ -15,7 +15,7 @@ namespace {
 constexpr ParamSpec kParams[] = {
     {"size", ParamValue::Kind::bytes, "4KiB", false, "size of the file that is read"},
 };
-// So that one that grew is seen as differing and not as an endless answer.
+// So a file that grew counts as different, not as an endless response.
 constexpr std::size_t kRoomForMore = 64U << 10U;
 
 class WebdavReadProbe final : public HttpProbe {
@@ -57,7 +57,7 @@ class WebdavReadProbe final : public HttpProbe {
     return put;
   }
 
-  // The folder first: it may be as young as the file. What comes of it the next samples show.
+  // The folder first: it may be as new as the file. The next samples show the result.
   void store_again() {
     HttpRequest folder = get_;
     folder.method = "MKCOL";
@@ -72,7 +72,7 @@ class WebdavReadProbe final : public HttpProbe {
   const HttpRequest get_;
   const std::string body_;
   const std::string sha256_;
-  // Set on the engine's thread; an answer may come later than this probe lives.
+  // Set on the engine's thread; a response may outlive this probe.
   const std::shared_ptr<std::atomic<bool>> lost_ = std::make_shared<std::atomic<bool>>(false);
 };
 

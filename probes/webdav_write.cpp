@@ -1,5 +1,5 @@
-// webdav_write: stores a small new file in every slot; no name is ever used twice, so that nothing
-// that is there already can make a write look good.
+// webdav_write: stores a small new file in every slot; no name is ever used twice, so that no
+// existing file can make a write look good.
 #include "probes/http_probe.h"
 #include "probes/service_request.h"
 

@@ -29,8 +29,8 @@ struct Link {
 struct Cell {
   Text text;
   Tone tone = Tone::none;
-  Text mark = {};                // before the text, and not to be overlooked
-  std::vector<Link> links = {};  // behind it
+  Text mark = {};                // highlighted, before the text
+  std::vector<Link> links = {};  // after it
   std::vector<Text> notes = {};  // below it, in small print
   bool is_command = false;       // meant to be pasted, so never wrapped
 
@@ -52,7 +52,7 @@ enum class Weight { usual, lead, small, alarm };
 struct Paragraph {
   Text text;
   Weight weight = Weight::usual;
-  std::optional<Link> link = {};  // behind it; only in HTML
+  std::optional<Link> link = {};  // after it; only in HTML
 };
 
 struct Items {
@@ -78,11 +78,11 @@ struct Table {
   std::vector<std::vector<Cell>> rows = {};
   Text caption = {};
   bool folded = false;   // rarely needed: collapsed until opened
-  bool is_main = false;  // a row is a thing of its own: on a narrow page a card
+  bool is_main = false;  // each row stands alone: a card on a narrow page
   bool is_grid = false;  // narrow enough to keep its columns on the console
 };
 
-// Numbers to be read from afar.
+// Headline numbers.
 struct Cards {
   struct Card {
     Text label;

@@ -1,4 +1,4 @@
-// accept_key: `accept` of a cluster file: outcomes of scenarios that the owner lives with, for now.
+// accept_key: `accept` in a cluster file: scenario outcomes the owner accepts for now.
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/lists.h"
 

@@ -27,7 +27,7 @@ struct SecretRef {
 Result<std::string> read_secret(const SecretRef& secret);
 
 // How a node's power is switched. Each kind confirms the state that it set. A field is the key of
-// the same name in the cluster file; which ones there are follows from the kind.
+// the same name in the cluster file; the kind determines which apply.
 struct PowerConfig {
   enum class Kind { none, lab, command, libvirt, netcup, amt, redfish, ipmi };
   Kind kind = Kind::none;
@@ -36,14 +36,14 @@ struct PowerConfig {
   Argv on;
   Argv off;
   Argv status;
-  std::string uri;        // libvirt: of the connection
+  std::string uri;        // libvirt: connection URI
   std::string domain;     // libvirt
-  std::string url;        // netcup, amt, redfish: without the path of the API
-  std::string server;     // netcup: number of the server
+  std::string url;        // netcup, amt, redfish: without the API path
+  std::string server;     // netcup: server number
   std::string system;     // redfish: id of the system at its controller
-  std::string host;       // ipmi: of the controller
+  std::string host;       // ipmi: controller address
   int port = 623;         // ipmi
-  int cipher_suite = -1;  // ipmi; -1: ipmitool asks the controller which it knows
+  int cipher_suite = -1;  // ipmi; -1: ipmitool negotiates it
   std::string user;       // amt, redfish, ipmi
   SecretRef secret;       // "password" (amt, redfish, ipmi) or "refresh_token" (netcup)
   // For https: a CA to trust instead of the system's, or a single pinned certificate, whatever its
@@ -59,7 +59,7 @@ std::vector<std::string> power_kind_names();  // all of them, in the order of th
 struct Node {
   std::string name;
   std::string address;                      // for probes (ping, TCP)
-  std::vector<std::string> more_addresses;  // others that it has: of a storage network, IPv6 ...
+  std::vector<std::string> more_addresses;  // additional: storage network, IPv6 ...
   std::vector<std::string>
       roles;  // e.g. drbd-primary, drbd-secondary, ingress, service, monitoring
   std::map<std::string, std::string> labels;
@@ -76,12 +76,12 @@ struct DrbdConfig {
   std::string resource;              // "r0"
   std::vector<std::string> nodes;    // every node that runs the resource, diskless ones included
   std::string mount = "/srv/cloud";  // where the Primary mounts the volume
-  std::string disk = "/dev/mapper/data";  // what lies below DRBD on each node with data
+  std::string disk = "/dev/mapper/data";  // DRBD's backing device on each data node
 };
 
-// How the service says that it is well: a page, and what must be in it.
+// The service's health check: a page, and what it must contain.
 struct HealthRequest {
-  std::string path = "/status.php";            // as OpenCloud, ownCloud and Nextcloud have it
+  std::string path = "/status.php";            // as in OpenCloud, ownCloud and Nextcloud
   std::string json = R"({"installed":true})";  // members that the answer must have; "{}": none
   std::string contains = {};                   // text that must be in it
 };
@@ -93,14 +93,14 @@ struct PodSelection {
 };
 
 struct ServiceConfig {
-  std::string url;              // what users call: https://cloud.example/
+  std::string url;              // user-facing URL: https://cloud.example/
   std::string resolve_address;  // connect there instead of asking DNS; empty: DNS
   std::string ca_file;          // pinned CA; empty: the system's
   std::string place = {};       // "file:line:col"; empty when it comes from no file
   std::string user;
   SecretRef password;
-  // Where the user's files are by WebDAV, percent-encoded: "/dav/spaces/ID"; empty: in the place that
-  // OpenCloud, ownCloud and Nextcloud share.
+  // WebDAV path of the user's files, percent-encoded: "/dav/spaces/ID"; empty: the default shared
+  // by OpenCloud, ownCloud and Nextcloud.
   std::string files_path = {};
   // The same service without the ingress: node name -> base URL. Optional.
   std::map<std::string, std::string> direct_urls;
@@ -111,7 +111,7 @@ struct ServiceConfig {
   HealthRequest health = {};
 };
 
-// Whom the stop condition `metric` asks.
+// Used by the stop condition `metric`.
 struct PrometheusConfig {
   std::string url;         // without /api/v1: http://10.77.0.14:9090
   std::string place = {};  // "file:line:col"; empty when it comes from no file
@@ -120,28 +120,28 @@ struct PrometheusConfig {
   std::string api_url(std::string_view what) const;
 };
 
-// Where alarms can be seen to arrive: a run measures how long that takes.
+// Where alarms show up; a run measures how long they take.
 struct AlarmConfig {
-  std::string url;                             // answers with all that there are
-  std::string marker = R"("state":"firing")";  // each has it once in that answer
+  std::string url;                             // returns all alarms
+  std::string marker = R"("state":"firing")";  // appears once per alarm
   std::string place = {};                      // "file:line:col"; empty when it comes from no file
 };
 
-// What `check` finds and the owner has decided to live with, for now.
+// A `check` finding that the owner has accepted for now.
 struct IgnoredFinding {
   std::string rule;  // "drbd.verify"
   std::string node;  // empty: any
-  std::string what;  // part of what is found; empty: whatever it is
+  std::string what;  // part of the finding's text; empty: any
   std::string reason;
-  std::string until;       // "2027-03-01": the first day on which it is found again
+  std::string until;       // "2027-03-01": the first day it is reported again
   std::string place = {};  // "file:line:col"; empty when it comes from no file
 };
 
-// What a scenario comes to and the owner has decided to live with, for now: these limits in place of
-// the scenario's own. They never change a run's verdict, only whether it is news.
+// A scenario outcome that the owner has accepted for now: these limits replace the scenario's. They
+// never change a run's verdict, only whether it is reported as news.
 struct AcceptedOutcome {
   std::string scenario = {};
-  std::optional<Nanos> rto_max = {};           // none: as the scenario has it
+  std::optional<Nanos> rto_max = {};           // none: the scenario's limit
   std::optional<std::uint64_t> lost_max = {};  // the same
   std::optional<Nanos> redundancy_max = {};    // the same
   std::string reason = {};
@@ -167,9 +167,9 @@ struct NotifyConfig {
   };
   enum class Event { start, run, good, bad, changed, dirty };
   Kind kind = Kind::url;
-  std::vector<Event> on;  // what it wants to hear
-  bool repeat = false;    // also bad news that it knows since an earlier night
-  std::string url;        // may hold {secret}, as the headers and the body
+  std::vector<Event> on;  // subscribed events
+  bool repeat = false;    // also resend bad news from an earlier night
+  std::string url;        // may hold {secret}, like headers and body
   std::string method = "POST";
   std::map<std::string, std::string> headers;
   std::string body;
@@ -180,7 +180,7 @@ struct NotifyConfig {
   std::map<std::string, std::string>
       match;  // silence: label -> regular expression; empty: the cluster's nodes
   SecretRef secret;
-  Nanos timeout = std::chrono::seconds(10);  // of one try
+  Nanos timeout = std::chrono::seconds(10);  // per try
   std::string place = {};                    // "file:line:col"; empty when it comes from no file
 };
 // As in the cluster file: "uptime-kuma", "changed" ...
@@ -225,7 +225,7 @@ struct Cluster {
   std::optional<PrometheusConfig> prometheus;
   std::optional<AlarmConfig> alarm;
   std::vector<IgnoredFinding> ignored;
-  std::vector<AcceptedOutcome> accepted;  // one of a scenario
+  std::vector<AcceptedOutcome> accepted;  // one per scenario
   std::vector<NotifyConfig> notify;
   std::optional<NightsConfig> nights;
   std::optional<TwinOf> twin;
@@ -251,10 +251,10 @@ struct Cluster {
 // name. Several problems are joined with newlines, one per line, each starting with its place.
 Result<Cluster> load_cluster(const std::filesystem::path& path);
 Result<Cluster> parse_cluster(std::string_view text, const std::filesystem::path& path);
-// What keeps a run from starting although the file can be read: keys, known hosts, secrets (mode
-// 0600) and CA that are not there or not as they must be; two nodes that are one machine. Looks at
-// this machine only. Not part of load_cluster(): a run folder must stay readable for heal and
-// recheck. Errors as those of load_cluster().
+// Finds problems that block a run although the file parses: missing or invalid keys, known hosts,
+// secrets (mode 0600) or CA; two nodes that are the same machine. Checks this machine only. Not
+// part of load_cluster(): a run folder must stay readable for heal and recheck. Errors as for
+// load_cluster().
 Status check_cluster(const Cluster& cluster);
 // YAML that load_cluster() reads back to the same value. Secrets stay references.
 std::string dump_cluster(const Cluster& cluster);

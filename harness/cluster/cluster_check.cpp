@@ -1,5 +1,5 @@
-// cluster_check: what keeps a run from starting although the cluster file can be read: files of
-// this machine that it names, and nodes that are one machine.
+// cluster_check: problems that block a run although the cluster file parses: local files it names,
+// and nodes that are the same machine.
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -33,7 +33,7 @@ void check_power(const Node& node, const Cluster& cluster, std::vector<std::stri
       if (const auto program = find_program(argv->front()); !program)
         problems.push_back(fmt::format("{}: power of node {}: {}: {}", place_or(place, cluster),
                                        node.name, key, to_string(program.error())));
-  // A variable may be set later, by whoever runs it; a file is there or is not.
+  // A variable may be set later by the caller; a file can be checked now.
   if (power.secret.kind == SecretRef::Kind::file)
     if (const auto secret = read_secret(power.secret); !secret)
       problems.push_back(to_string(secret.error()));
@@ -89,7 +89,7 @@ Status check_cluster(const Cluster& cluster) {
     if (!service.ca_file.empty() && ::access(service.ca_file.c_str(), R_OK) != 0)
       problems.push_back(fmt::format("{}: ca: {}: cannot be read", place_or(service.place, cluster),
                                      service.ca_file));
-    // A variable may be set later, by whoever runs it; a file is there or is not.
+    // A variable may be set later by the caller; a file can be checked now.
     if (service.password.kind == SecretRef::Kind::file)
       if (const auto secret = read_secret(service.password); !secret)
         problems.push_back(to_string(secret.error()));

@@ -40,8 +40,8 @@ void nights_keys(Keys& keys, NightsConfig& nights) {
               "how often the other scenarios run: `nightly`, `weekly`, `monthly` or `never`");
 }
 
-// What a key meant in files of earlier releases it means still: there `openssh` had the user root,
-// and took port 22 for the one that ssh_config says.
+// Keys keep their meaning from earlier releases, where `openssh` used the user root and port 22
+// meant the port in ssh_config.
 void keep_meaning(Keys& keys, SshAccess& ssh) {
   if (ssh.transport != Transport::openssh) return;
   if (keys.reading() && !keys.given("user")) ssh.user = "root";

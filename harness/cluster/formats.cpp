@@ -4,7 +4,7 @@
 namespace ernstfall {
 namespace {
 
-// What stands before an "@" may be a password: such a text is never repeated.
+// Text before an "@" may be a password, so such a URL is never echoed.
 std::string url_problem(std::string_view, const std::string& url) {
   const std::size_t scheme = url.starts_with("https://") ? 8 : url.starts_with("http://") ? 7 : 0;
   const std::string host = url.substr(scheme, url.find_first_of("/?#", scheme) - scheme);

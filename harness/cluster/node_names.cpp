@@ -1,4 +1,4 @@
-// node_names: compares names label by label, without case: Kubernetes writes them in small letters.
+// node_names: compares names label by label, ignoring case: Kubernetes writes them in lowercase.
 #include "harness/cluster/node_names.h"
 
 #include "harness/core/lists.h"

@@ -1,5 +1,5 @@
-// node_names: which node of a cluster file another system means. DRBD calls a node as `uname -n` does, Kubernetes as
-// well or by any other name; a cluster file may have it in short: "kube2" is "kube2.home.example". Pure.
+// node_names: maps other systems' node names to the cluster file's. DRBD uses `uname -n`,
+// Kubernetes that or any name; the file may shorten "kube2.home.example" to "kube2". Pure.
 #pragma once
 
 #include <string>
@@ -8,8 +8,8 @@
 
 namespace ernstfall {
 
-// The one of `names` that `called` means: the same, or one of the two begins with the other, up to a dot.
-// Empty: none, or it could be several.
+// The entry of `names` matching `called`: equal, or one is a prefix of the other up to a dot.
+// Empty: no match, or ambiguous.
 std::string own_name(const std::vector<std::string>& names, std::string_view called);
 
 // The DRBD member at the other end of a connection from `node`. DRBD 8.4 does not name its peer.

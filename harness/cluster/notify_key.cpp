@@ -1,4 +1,4 @@
-// notify_key: `notify` of a cluster file: who is told how a night went.
+// notify_key: `notify` in a cluster file: recipients of night results.
 #include <algorithm>
 #include <array>
 
@@ -157,7 +157,7 @@ void keys_of_notify_kind(Keys& keys, NotifyConfig& notify) {
 }
 
 void notify_keys(Keys& keys, NotifyConfig& notify) {
-  if (notify.kind != NotifyKind::silence) {  // is asked for before each run, and for nothing else
+  if (notify.kind != NotifyKind::silence) {  // requested only before each run
     on_key(keys, notify);
     keys.boolean("repeat", notify.repeat, "resend known bad news");
   }
@@ -176,7 +176,7 @@ void take_defaults(NotifyConfig& notify) {
 
 void notify_key(Keys& keys, std::vector<NotifyConfig>& notify) {
   const About about{"where to report each night's outcome", "none"};
-  if (keys.writing()) return;  // no run folder needs it, and many a URL is a secret
+  if (keys.writing()) return;  // no run folder needs it, and URLs may be secrets
   if (keys.describing()) {
     yaml::Json kinds = yaml::Json::array();
     for (const NotifyKindEntry& entry : notify_kinds()) {

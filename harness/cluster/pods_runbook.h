@@ -10,9 +10,9 @@ namespace ernstfall {
 std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string& control,
                                      int replicas);
 
-// The volume, from the standby to the Primary: unmounted there and promoted here.
+// Moves the volume back: unmounts on the standby, promotes the Primary.
 std::vector<OperatorStep> give_volume_back();
-// For a cluster whose volume is a mount unit of systemd.
+// For a cluster whose volume is a systemd mount unit.
 Runbook pods_runbook(const PodSelection& pods);
 
 }  // namespace ernstfall

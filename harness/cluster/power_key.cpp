@@ -32,7 +32,7 @@ yaml::Format id(const std::string& pattern, const std::string& complaint) {
   return format;
 }
 
-// Of the kinds that speak HTTP.
+// For the HTTP-based kinds.
 void certificate_keys(Keys& keys, PowerConfig& power) {
   keys.path("ca", power.ca_file, {"CA certificate file", "the system's"});
   keys.path("pinned_certificate", power.pinned_certificate_file,
@@ -45,7 +45,7 @@ void certificate_keys(Keys& keys, PowerConfig& power) {
       keys.refuse(key, fmt::format("{}: nothing is verified with a url of http://", key));
 }
 
-// Which keys there are follows from the kind.
+// The kind determines the keys.
 void keys_of_kind(Keys& keys, PowerConfig& power) {
   const About user = required("account on the controller");
   const About password = required("the user's password");

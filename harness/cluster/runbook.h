@@ -25,10 +25,10 @@ struct Runbook {
   std::vector<OperatorStep> restore;  // after redundancy is back: return to the starting state
 };
 
-// What `drbd.mount` is to systemd: "/srv/cloud" -> "srv-cloud.mount".
+// Unit name for `drbd.mount`: "/srv/cloud" -> "srv-cloud.mount".
 std::string mount_unit(std::string_view path);
 
-// For a cluster whose volume is a mount unit of systemd: the runbook of the lab, which also holds for
+// For a cluster whose volume is a systemd mount unit: the lab's runbook, also the default for
 // cluster files without one.
 Runbook usual_runbook();
 

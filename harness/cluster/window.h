@@ -11,17 +11,17 @@
 namespace ernstfall {
 
 struct Window {
-  std::array<bool, 7> days{};  // of its begin; 0 is Sunday, as in std::tm
+  std::array<bool, 7> days{};  // start days; 0 is Sunday, as in std::tm
   int begin_minute = 0;        // of the day
-  int end_minute = 0;          // not in it; at or before begin: on the next day
+  int end_minute = 0;          // exclusive; at or before begin: on the next day
 };
 
 // "02:00-05:00", "Mon-Fri 01:00-04:00", "Sat,Sun 22:00-06:00". Errc::usage.
 Result<Window> parse_window(const std::string& text);
 bool contains(const Window& window, const std::tm& local);
 
-// Until when it is allowed without a break from `now` on, at most two weeks ahead; `now` itself: it
-// is not. One window may follow upon another.
+// The end of the unbroken allowed period from `now`, at most two weeks ahead; `now` if not allowed.
+// Windows may be adjacent.
 std::time_t open_until(const std::vector<Window>& windows, std::time_t now);
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// catalog: the tables of faults, each in the file of its name.
+// catalog: the fault tables, each in the file of the same name.
 #pragma once
 
 #include "harness/faults/fault.h"

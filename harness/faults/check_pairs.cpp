@@ -1,5 +1,5 @@
-// check_pairs: finds faults that cannot hold at the same time, on paper. Only what is certain is
-// refused: how long a fault takes to begin and to be undone shows when it does.
+// check_pairs: statically finds faults that cannot hold at the same time. Only certain conflicts
+// are refused: apply and undo times are known only at run time.
 #include <algorithm>
 
 #include "harness/faults/fault.h"
@@ -7,7 +7,7 @@
 namespace ernstfall {
 namespace {
 
-// For a step that waits for the one before it: what that may take beside its hold.
+// For sequential steps: how long the previous one may take beyond its hold.
 constexpr Nanos kStepTakes = std::chrono::seconds(30);
 // One that ends by itself holds for this long at least.
 constexpr Nanos kShortest = std::chrono::seconds(1);
@@ -22,7 +22,7 @@ struct PlannedFault {
   const FaultStep* step;
   std::vector<FaultPlan> plans;  // of the nodes that are known to be its targets
   std::vector<Span> spans;       // one for each time
-  bool found_later = false;      // which of the nodes it is shows when the time comes
+  bool found_later = false;      // the node is known only at run time
 };
 
 // `now` is where the sequence stands: the step's begin, and afterwards the next one's.
@@ -85,7 +85,7 @@ std::string place_of(const FaultStep& step) {
   return step.place.empty() ? "" : " (" + step.place + ")";
 }
 
-// Why `later` cannot be made while `earlier` holds; empty: it can.
+// Why `later` cannot be run while `earlier` holds; empty: it can.
 std::string trouble(const PlannedFault& later, const PlannedFault& earlier) {
   if (!on_known_nodes(later, earlier)) return {};
   const std::string& other = earlier.step->fault;

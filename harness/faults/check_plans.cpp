@@ -1,12 +1,12 @@
-// check_plans: tries every fault of a scenario on paper, so that a refusal comes before any node is
-// reached.
+// check_plans: plans every fault of a scenario offline, so refusals come before any node is
+// contacted.
 #include "harness/faults/fault.h"
 
 namespace ernstfall {
 namespace {
 
-// A soak skips what is refused when its time comes; what is written wrongly never becomes right. A
-// typed confirmation is for one fault that someone watches, not for a draw.
+// A soak skips faults refused at run time, but an invalid pick never becomes valid. A typed
+// confirmation covers one supervised fault, not a random draw.
 void check_picks(const Soak& soak, const Cluster& cluster, std::vector<std::string>& lines,
                  bool& only_refused) {
   for (const SoakPick& pick : soak.picks) {
@@ -60,7 +60,7 @@ Status check_fault_plans(const Scenario& scenario, const Cluster& cluster) {
       auto plan = plan_fault({*cluster.find_node(target), "unknown", &cluster}, step);
       if (!plan) wrong.push_back(std::move(plan.error()));
     }
-    // Which node it is shows when the time comes, and it may be one for which the fault is right.
+    // The node is known only at run time, and the fault may be valid for it.
     if (selector.asks_nodes() && wrong.size() < selector.candidates.size()) continue;
     for (const Error& error : wrong) {
       const std::string place = error.code == Errc::refused ? step.on_place : step.place;

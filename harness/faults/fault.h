@@ -39,9 +39,9 @@ struct FaultRequest : FaultTarget {
 // Eight random hex digits.
 std::string make_token();
 
-// What is out of reach while a fault holds: for the guards.
+// What is unavailable during a fault; used by the guards.
 enum class Takes {
-  nothing,  // of the data
+  nothing,  // no data
   copy,     // the node's copy of the replicated data: gone, stale, or cut off from the others
   node,     // the whole node
 };
@@ -49,7 +49,7 @@ enum class Takes {
 struct FaultType {
   std::string_view name;     // area.verb
   std::string_view summary;  // one line
-  // Of the few that people ask for first: in their words, for `ernstfall scenario new`.
+  // For the few most requested faults: a plain description for `ernstfall scenario new`.
   std::string_view in_plain_words = {};
   std::vector<ParamSpec> params = {};
   std::string_view precondition;  // in words, for the reference page
@@ -58,10 +58,10 @@ struct FaultType {
   // Pure. Errc::refused when the target does not allow it.
   Result<FaultPlan> (*plan)(const FaultRequest&);
   bool needs_power_control = false;  // refused where the power cannot be switched back on
-  // Refused in a container: its clock, memory, processors and disks are those of the machine below.
+  // Refused in a container: its clock, memory, processors and disks belong to the host.
   bool needs_own_kernel = false;
   Takes takes = Takes::nothing;
-  bool only_by_name = false;  // no pattern of a soak means it
+  bool only_by_name = false;  // never matched by a soak pattern
   bool destructive = false;  // may destroy data: disposable clusters only, or by typed confirmation
   NodeFate node_fate = NodeFate::stays;
   FaultTraits traits = {};
@@ -69,7 +69,7 @@ struct FaultType {
 
 std::span<const FaultType* const> all_faults();
 const FaultType* find_fault(std::string_view name);
-// The names of those that have one of these traits.
+// The names of faults with any of these traits.
 std::vector<std::string> faults_with(const FaultTraits& any);
 
 // find_fault + the guards that hold for every fault (protected node, power control) + plan.
@@ -77,10 +77,10 @@ Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step);
 
 // Whether every fault of the scenario could be planned on its targets, without reaching a node:
 // power control, parameters, guards, pairs. Targets must be resolvable. All problems at once, each
-// with its place.
+// with its location.
 Status check_fault_plans(const Scenario& scenario, const Cluster& cluster);
 
-// The same for what two faults do that hold at the same time, as far as that is certain.
+// The same for pairs of concurrent faults, as far as it is certain.
 Status check_fault_pairs(const Scenario& scenario, const Cluster& cluster);
 
 // A parameter's value, or its default when the step does not give it.

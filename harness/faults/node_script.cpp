@@ -9,7 +9,7 @@ namespace {
 
 constexpr std::array<std::string_view, 5> kSteps{"ready", "apply", "confirm", "undo", "undone"};
 
-// The program without the steps that are not called: an undo has nothing in it of what applies the
+// The program without the steps that are not called: an undo contains no code that applies the
 // fault. A function ends with the first line that is a brace, unless that is in a here-document.
 std::string without_other_steps(std::string_view program, const std::string& calls) {
   std::string text;

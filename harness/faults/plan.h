@@ -44,12 +44,12 @@ struct ReviveAction {
 };
 
 // Runs one of our own scripts on a node. The script's text is fixed; whatever differs from one use
-// to the next travels in `args`, so that no text of a user's is ever read by a shell.
-// harness/faults/node.sh says what a script finds around it.
+// to the next travels in `args`, so that no user text is ever read by a shell.
+// harness/faults/node.sh describes a script's environment.
 struct ScriptAction {
   std::string name;  // in words: "drop the packets"
   std::string node;
-  std::string token;  // our mark on the node: eight hex digits, of this fault alone
+  std::string token;  // our mark on the node: eight hex digits, unique per fault
   std::string script;
   Argv args;
   Nanos timeout = std::chrono::seconds(60);
@@ -77,12 +77,12 @@ struct NodeWentDown {  // the node does not answer, or answers with another boot
 struct NodeIsBack {  // answers over SSH with another boot id, and its start-up has finished
   std::string node;
   std::string boot_id_before;  // empty: any boot id will do
-  // The fault was never confirmed, so that the node may never have been down: the old boot id will
-  // do when it stays. Not part of the plan: whoever undoes sets it.
+  // The fault was never confirmed, so the node may never have been down: accept the old boot id if
+  // it persists. Not part of the plan: set by the caller of undo.
   bool accept_unchanged = false;
 };
-// A read-only script of ours says yes (exit 0, stdout says how it was seen) or no (stderr says what
-// is there instead).
+// A read-only script says yes (exit 0, stdout says how it was seen) or no (stderr says what was
+// found instead).
 struct ScriptSees {
   std::string what;  // in words, after "that": "packets to mirror are dropped"
   std::string node;
@@ -92,20 +92,20 @@ struct ScriptSees {
 };
 using Observation = std::variant<PowerIsOff, NodeWentDown, NodeIsBack, ScriptSees>;
 
-// Undoes a fault on its node without us, by a systemd timer there. Armed and proven before anything
-// is applied, and put off by heartbeat while we are in control.
+// Undoes a fault without the harness, by a systemd timer on its node. Armed and proven before
+// anything is applied, and postponed by heartbeats while we are in control.
 struct NodeDeadMan {
   std::string node;
   std::string token;
-  std::string undo;  // scripts: the undo, and the proof without which it is tried again
+  std::string undo;  // scripts: the undo and its proof; retried until proven
   std::string undone;
   Argv args;
-  bool survives_reboot = false;  // the fault does, so the undo must as well: it runs at boot
+  bool survives_reboot = false;  // if the fault does, so must the undo: it runs at boot
   std::string boot_id = {};      // of the node, when the fault was planned
 };
 
-// Something on the node that one fault at a time can have. Two claims meet when they are about the
-// same in every word; "*" is any word, and 7789-7799 any number from one to the other.
+// A node resource that only one fault can hold at a time. Two claims conflict if all their words
+// match; "*" matches any word, and 7789-7799 any number in that range.
 struct Claim {
   std::string what;  // in words: "apache2.service"
   std::vector<std::string> words;
@@ -120,7 +120,7 @@ struct FaultPlan {
   NodeFate node_fate = NodeFate::stays;  // the fault's own
   FaultTraits traits = {};               // the fault's own
   std::vector<Claim> claims;
-  std::vector<Observation> preconditions;  // asked in preflight, and again before apply
+  std::vector<Observation> preconditions;  // checked in preflight and again before apply
   std::optional<NodeDeadMan> dead_man;     // none: the local keeper alone (power faults)
   std::vector<Action> apply;
   std::vector<Observation> confirm;
@@ -132,10 +132,10 @@ struct FaultPlan {
   std::vector<Observation> disarmed;
 };
 
-// The first claim of `a` that meets one of `b` on the same node; nullptr: they can hold together.
+// The first claim of `a` that conflicts with one of `b` on the same node; nullptr: no conflict.
 const Claim* shared_claim(const FaultPlan& a, const FaultPlan& b);
 
-// For an undo of a fault that nobody saw take effect.
+// For undoing a fault that was never confirmed.
 std::vector<Observation> accepting_unchanged(std::vector<Observation> observations);
 
 std::string describe(const Action& action);

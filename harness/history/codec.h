@@ -21,7 +21,7 @@ std::string encode(const Sample& sample);
 std::string encode(const Event& event);
 std::string encode(const LedgerRecord& record);
 
-// Adds one record to `history`; false when the body is not one. Unknown kinds are not one: a newer
+// Adds one record to `history`; false if the body is invalid. Unknown kinds are invalid: a newer
 // format has a newer version number in its header.
 bool decode_into(History& history, std::string_view body);
 

@@ -1,4 +1,4 @@
-// fault_traits: what a fault does, in the terms of those who judge a run. Each fault says it in its
+// fault_traits: what a fault does, in the terms used to judge a run. Each fault declares it in its
 // own file, the history records it, and the checks, the predictions and the assessment read it:
 // none of them goes by a fault's name.
 #pragma once
@@ -13,22 +13,22 @@ namespace ernstfall {
 
 enum class FaultTrait : std::uint8_t {
   // What fails: `assess` asks for these.
-  node_dies,      // without power or kernel, until somebody helps
+  node_dies,      // no power or kernel; needs intervention
   node_restarts,  // it starts again by itself
-  node_isolated,  // it runs, and nobody reaches it
+  node_isolated,  // running but unreachable
   node_hangs,     // its kernel answers, and nothing else does
-  link_cut,       // two nodes do not hear each other, or not all that they say
+  link_cut,       // two nodes lose some or all traffic between them
   disk_fails,
   volume_full,
   process_dies,
-  pods_deleted,  // pods are told to end, as a part of it
+  pods_deleted,  // the fault includes terminating pods
   process_hangs,
   // What others notice.
-  peer_silent,        // DRBD's peers hear nothing more from it, not even a goodbye
-  peer_told,          // DRBD's peers are told that it goes
+  peer_silent,        // it goes silent without notifying its DRBD peers
+  peer_told,          // it notifies its DRBD peers
   quorum_lost,        // it reaches no other member of DRBD's quorum
-  replication_alone,  // a cut link carries what replicas say to each other, and nothing of users
-  stands_alone,       // DRBD on it was told to leave its peers: StandAlone until the undo
+  replication_alone,  // the cut link carries only replication, no user traffic
+  stands_alone,       // its DRBD was told to disconnect: StandAlone until the undo
   // How it ends and what it proves.
   power_cut,       // by the node's power control, which is then known to work
   unit_killed,     // systemd's settings say when the unit starts again
@@ -57,7 +57,7 @@ class FaultTraits {
       if (has(static_cast<FaultTrait>(i))) names.push_back(kFaultTraitNames[i]);
     return names;
   }
-  // A name that this version does not know is passed over.
+  // Ignores names unknown to this version.
   void add(std::string_view name) {
     for (std::size_t i = 0; i < kFaultTraitNames.size(); ++i)
       if (kFaultTraitNames[i] == name) add(static_cast<FaultTrait>(i));

@@ -23,7 +23,7 @@ namespace ernstfall {
 
 using SourceId = std::uint32_t;
 
-// Who speaks: a probe, a load, a node's stream, or the run itself.
+// A producer: a probe, a load, a node's stream, or the run itself.
 struct Source {
   SourceId id = 0;
   std::string name;      // unique: "webdav.write", "node.reach@prod", "drbd.state@mirror", "run"
@@ -38,21 +38,21 @@ enum class Outcome : std::uint8_t {
   degraded,       // answered, but not as it should (slow, 425)
   failed,         // answered wrongly, or refused
   timeout,        // no answer within the timeout
-  missed,         // the slot came, and we could not ask (our own fault): not evidence of anything
+  missed,         // the harness missed the slot: not evidence of anything
   indeterminate,  // a write that may or may not have happened
-  held_back,      // not asked: the service had not answered earlier questions (probes/restraint.h)
+  held_back,      // not sent: earlier requests were still unanswered (probes/restraint.h)
 };
 std::string_view outcome_name(Outcome outcome);
 // ok and degraded count as available; missed counts as nothing.
 constexpr bool is_available(Outcome o) {
   return o == Outcome::ok || o == Outcome::degraded;
 }
-// Whether there was a question, and with it something that the other side did or did not do.
+// Whether a request was sent, so the outcome says something about the other side.
 constexpr bool was_asked(Outcome o) {
   return o != Outcome::missed && o != Outcome::held_back;
 }
 
-// What the detail of a sample may take; longer text is elided.
+// Size limit of a sample's detail; longer text is elided.
 constexpr std::size_t kMaxDetailBytes = 200;
 
 struct Sample {
@@ -80,9 +80,9 @@ enum class LedgerStep : std::uint8_t {
   refused,        // surely not stored (connection refused before sending, 4xx)
   indeterminate,  // timeout, reset, 5xx: may be stored
   // audit at the end:
-  found,       // body equals
+  found,       // body matches
   lost,        // 404
-  unreadable,  // 5xx again and again
+  unreadable,  // repeated 5xx
   stuck,       // 425 until the audit's deadline
   wrong,       // body differs (hash)
 };

@@ -19,7 +19,7 @@ class SegmentedWriter final : public HistoryWriter {
   const RunClock& clock() const override { return clock_; }
 
   // All or nothing: when the disk is full, the old segment stays, and the next append tries again.
-  // Nothing here waits for the disk: whoever appends is a probe. sync() flushes full segments.
+  // Nothing here waits for the disk: the caller is a probe. sync() flushes full segments.
   Status begin_segment() {
     const std::filesystem::path path = folder_ / fmt::format("{:06}.efh", number_ + 1);
     ERNSTFALL_TRY(auto next, Segment::create(path));
@@ -114,7 +114,7 @@ class SegmentedWriter final : public HistoryWriter {
   std::mutex sync_mutex_;  // taken first
   std::mutex mutex_;
   std::shared_ptr<Segment> segment_;
-  std::deque<std::shared_ptr<Segment>> full_;  // not yet flushed; nobody appends to them
+  std::deque<std::shared_ptr<Segment>> full_;  // not yet flushed; no more appends
   int number_ = 0;
   bool closed_ = false;
   std::vector<Source> sources_;

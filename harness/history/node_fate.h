@@ -1,5 +1,5 @@
-// node_fate: what a fault makes of its node as a whole. Said by the fault, recorded in the history,
-// read by the checks and the reports, which go by no fault's name.
+// node_fate: a fault's effect on its node as a whole. Declared by the fault, recorded in the
+// history, and read by checks and reports, which never rely on fault names.
 #pragma once
 
 #include <array>
@@ -9,8 +9,8 @@
 namespace ernstfall {
 
 enum class NodeFate {
-  stays,     // it goes on working, and nothing but the fault's target is hit
-  away,      // what runs there serves nobody meanwhile; its memory lives on
+  stays,     // it keeps working; only the fault's target is affected
+  away,      // it serves nothing meanwhile; its memory is preserved
   restarts,  // its memory is gone, and it starts again without the undo
   off,       // its memory is gone, and it has no power until the fault is undone
 };

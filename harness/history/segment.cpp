@@ -15,7 +15,7 @@ namespace ernstfall {
 namespace {
 
 constexpr std::size_t kPageBytes = 4096;
-// One call for 16 pages costs far less than 16 page faults, and holds nobody up for long.
+// One call for 16 pages costs far less than 16 page faults, and blocks only briefly.
 constexpr std::size_t kPopulateBytes = 16 * kPageBytes;
 
 }  // namespace
@@ -82,7 +82,7 @@ Status Segment::sync_to(std::size_t bytes) {
   const std::size_t begin = synced / kPageBytes * kPageBytes;
   if (::msync(map_ + begin, bytes - begin, MS_SYNC) != 0)
     return tl::unexpected(errno_error(path_, "cannot flush the history"));
-  // Two that flush at once may set it back, and what is flushed twice does no harm.
+  // Concurrent flushes may move it back; flushing twice is harmless.
   synced_ = bytes;
   return {};
 }

@@ -29,13 +29,13 @@ class Segment {
   bool has_room_for(std::size_t body_bytes) const {
     return used_ + kFrameBytes + body_bytes <= kMaxBytes;
   }
-  // The caller asked has_room_for(). Errc::io when the disk is full: nothing is written then.
+  // Call has_room_for() first. Errc::io when the disk is full: nothing is written then.
   Status append(std::string_view body);
   std::size_t used() const { return used_; }
-  // The first `bytes`, which must have been appended, to the disk. The only function that may run
-  // while another thread appends.
+  // Flushes the first `bytes`, which must have been appended. The only function that may run while
+  // another thread appends.
   Status sync_to(std::size_t bytes);
-  Status close();  // everything to the disk, and the file cut to what is used
+  Status close();  // flushes, and truncates the file to its used size
 
  private:
   Segment(std::filesystem::path path, Fd fd, char* map)

@@ -1,4 +1,4 @@
-// cluster_lock: who is asked, and the heartbeat.
+// cluster_lock: node queries and the heartbeat.
 #include "harness/inject/cluster_lock.h"
 
 #include <unistd.h>
@@ -49,7 +49,7 @@ std::map<std::string, Status> ClusterLock::ask_all(const std::string& what,
 }
 
 Status ClusterLock::acquire(const std::stop_token& stop) {
-  // Of two harnesses at the same moment one gets the first node that answers, and with it the rest.
+  // If two harnesses race, the one that locks the first responding node gets the rest.
   std::span<const Node> rest(nodes_.cluster().nodes);
   Status first = fail(Errc::unreachable, "no node could be asked for the lock of the cluster");
   const SteadyTime asked_at = std::chrono::steady_clock::now();
@@ -109,7 +109,7 @@ std::string ClusterLock::release() {
       const Status& answer = answers.at(node.name);
       left.erase(node.name);
       if (!answer) left[node.name] = to_string(answer.error());
-      // Who is silent would be so again, for as long.
+      // A silent node would only time out again.
       return answer || answer.error().code == Errc::timeout;
     });
     if (locked.empty() || deadline.expired()) break;

@@ -13,7 +13,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// How long one power command may take, and one question to a node; both are scaled.
+// How long one power command may take, and one query to a node; both are scaled.
 constexpr Nanos kPowerTimeout = seconds(60);
 constexpr Nanos kAskTimeout = seconds(10);  // a script may take three times as long
 constexpr Nanos kStaysUp = seconds(3);
@@ -23,7 +23,7 @@ bool means_node_is_away(const Error& error) {
   return error.code == Errc::unreachable || error.code == Errc::timeout;
 }
 
-// The last look before something is done: whatever was asked meanwhile may have taken long.
+// A last check before acting: the preceding queries may have taken a long time.
 Status still_wanted(const Action& action, const std::stop_token& stop) {
   if (!stop.stop_requested()) return {};
   return fail(Errc::cancelled, "stopped before this was begun: {}", describe(action));
@@ -128,7 +128,7 @@ Status Executor::run_remote(const RemoteAction& action, const std::stop_token& s
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", action.node);
   const std::string where = action.node + ": " + action.name;
   for (int attempt = 1;; ++attempt) {
-    // What takes the node down with it answers with silence: waiting longer would prove nothing.
+    // A command that takes the node down never answers: waiting longer would prove nothing.
     const Deadline deadline = Deadline::after(
         action.connection_dies ? action.timeout : nodes_.cluster().scaled(action.timeout));
     const auto result = remote->exec({action.argv, {}, 1U << 16U}, deadline, stop);
@@ -179,7 +179,7 @@ Result<std::string> Executor::boot_id(const std::string& node, Deadline deadline
   return id;
 }
 
-// "running", "starting", "stopping" ...; what it exits with says no more.
+// "running", "starting", "stopping" ...; the exit code adds nothing.
 Result<std::string> Executor::system_state(const std::string& node, Deadline deadline,
                                            const std::stop_token& stop) {
   ERNSTFALL_TRY(
@@ -214,7 +214,7 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
     if (power == nullptr) return fail_at(Errc::unsupported, o.node, "no power control to ask");
     ERNSTFALL_TRY(const bool on, power->is_on(deadline, stop));
     if (on) return fail_at(Errc::protocol, o.node, "the power control says on");
-    // The second witness: a power control can be wrong, or speak of another machine.
+    // Cross-check: a power control can be wrong, or refer to another machine.
     const auto id = boot_id(o.node, deadline.at_most(seconds(2)), stop);
     if (id) return fail_at(Errc::protocol, o.node, "the node still answers over SSH");
     if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
@@ -226,7 +226,7 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
       return fail_at(Errc::protocol, o.node, "the node answers, with the boot id of before");
     if (id) return Text(Msg::rec_boot_id, {*id});
     if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
-    // One lost question is not a dead node.
+    // One lost query is not a dead node.
     if (!sleep_until(deadline.at_most(kPollPeriod), stop))
       return fail_at(Errc::cancelled, o.node, "stopped while watching the node");
     const auto again = boot_id(o.node, Deadline::after(seconds(3)), stop);

@@ -36,13 +36,13 @@ class Executor {
  public:
   explicit Executor(const NodeSet& nodes) : nodes_(nodes) {}
 
-  // What a script said on stdout (its first line), empty for everything else.
+  // A script's first line of stdout; empty for other actions.
   Result<std::string> perform(const Action& action, const std::stop_token& stop);
-  // The apply script of a fault. With `at_ns`, its effect begins when the node's wall clock says
-  // so: the script is there by then and waits, so that the time to start it is no part of a skew.
+  // Runs a fault's apply script. With `at_ns`, the effect begins at that time on the node's wall
+  // clock: the script starts early and waits, so its start-up time adds no skew.
   struct Begun {
     std::string said;
-    std::optional<std::int64_t> begun_ns;  // by the node's wall clock; none: it did not say
+    std::optional<std::int64_t> begun_ns;  // by the node's wall clock; none: not reported
   };
   Result<Begun> begin(const ScriptAction& action, std::optional<std::int64_t> at_ns,
                       const std::stop_token& stop);
@@ -50,7 +50,7 @@ class Executor {
   // instead.
   Result<Text> observe(const Observation& observation, Deadline deadline,
                        const std::stop_token& stop);
-  // The same question once, without waiting for a yes.
+  // The same check once, without waiting for success.
   Result<Text> look(const Observation& observation, Deadline deadline, const std::stop_token& stop);
   Result<std::string> boot_id(const std::string& node, Deadline deadline,
                               const std::stop_token& stop);

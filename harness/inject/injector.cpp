@@ -49,8 +49,8 @@ UndoEntry undo_of(int id, const FaultPlan& plan) {
 constexpr Nanos kAskNodeAgain = std::chrono::seconds(1);
 constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);
 
-// A node may be away because its cluster cut its power for what we made of it: a script's undo
-// waits until it is back.
+// The cluster may have powered the node off in response to the fault: a script's undo waits until
+// it is back.
 Result<std::string> perform_undo(Executor& executor, const Action& action, Deadline undone_by,
                                  const std::stop_token& stop) {
   while (true) {
@@ -120,8 +120,8 @@ InjectOutcome Injector::prepare(int id, const FaultPlan& plan, const std::stop_t
   return outcome;
 }
 
-// The node's own word is believed only as far as it fits ours: what began before the command was
-// sent, or after it came back, was said by a clock that was set meanwhile.
+// Trust the node's timestamp only if it fits ours: a start before the command was sent, or after it
+// returned, means the clock was set meanwhile.
 Result<Injector::Began> Injector::carry_out(const FaultPlan& plan, const StartSignal& start,
                                             const std::stop_token& stop) {
   const RunClock& clock = history_.clock();
@@ -171,7 +171,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
                         {"begun_from_ns", began.from},
                         {"begun_until_ns", began.until},
                         {"begun_by", began.by_node ? "node" : "harness"}};
-    // One target is not asked for its clock beforehand: the run's readings of it place this later.
+    // A single target's clock is not read beforehand: the run's readings place this later.
     if (began.node_ns) applied_fields["begun_node_ns"] = *began.node_ns;
     event(kinds::kFaultApplied, plan, id, applied_fields);
     ERNSTFALL_CHECK(journal_.record("applied", {{"id", id}}));
@@ -202,8 +202,8 @@ void Injector::not_confirmed(int id, const FaultPlan& plan, const Error& error,
   event(kinds::kFaultNotConfirmed, plan, id, put_message("why", outcome.problem, {}));
 }
 
-// Its cluster fences it for what we made of it, or a watchdog does. That is what the fault led to,
-// and no reason to doubt that it was there until then.
+// The cluster or a watchdog may fence the node. That is a result of the fault, and no reason to
+// doubt that it held until then.
 bool Injector::was_restarted(const NodeDeadMan& dead_man, const std::stop_token& stop) {
   const auto now = executor_.boot_id(dead_man.node, Deadline::after(kAskBootIdMax), stop);
   return now && !dead_man.boot_id.empty() && *now != dead_man.boot_id;

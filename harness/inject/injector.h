@@ -2,8 +2,8 @@
 //
 //   journal the undo -> arm and prove the dead-man -> apply -> confirm -> (hold) -> undo -> prove
 //
-// Nothing is touched when journal or dead-man fail. Once apply was attempted, undo is owed whatever
-// happens, also when apply itself failed: it may have worked in part.
+// Nothing is touched if the journal or dead-man fails. Once apply was attempted, undo is always
+// required, even if apply failed: it may have partly worked.
 #pragma once
 
 #include <functional>
@@ -24,7 +24,7 @@
 namespace ernstfall {
 
 struct InjectOutcome {
-  bool touched = false;  // something of ours may be on the node: a dead-man, or the fault
+  bool touched = false;  // a dead-man or the fault may be on the node
   bool begun = false;    // apply was attempted: the fault may be there, whole or in part
   bool confirmed = false;
   Text problem;  // why it was not applied or not confirmed
@@ -33,7 +33,7 @@ struct InjectOutcome {
 // When the targets of one step begin together, and what is known about this target's clock.
 struct StartSignal {
   int step = 0;                    // counts the steps of the run
-  std::optional<SteadyTime> at;    // none: as soon as it can be done
+  std::optional<SteadyTime> at;    // none: as soon as possible
   std::optional<NodeClock> clock;  // of the node, measured just before
 };
 
@@ -51,34 +51,33 @@ class Injector {
   // Up to the moment before the fault: undo journalled, dead-man armed and proven. `problem` is
   // empty when all of it is done.
   InjectOutcome prepare(int id, const FaultPlan& plan, const std::stop_token& stop);
-  // After prepare(): the fault itself, and the look at its effect.
+  // After prepare(): applies the fault and checks its effect.
   void apply(int id, const FaultPlan& plan, InjectOutcome& outcome, const StartSignal& start,
              Deadline confirm_by, const std::stop_token& stop);
   // Whether the fault could have stayed in effect until now: its dead-man was neither fired nor
-  // removed, but for a restart of the node, which ends it as well. To be asked when the hold ends.
+  // removed, except by a node restart, which also ends the fault. Call when the hold ends.
   Status still_held(int id, const FaultPlan& plan, const std::stop_token& stop);
-  // For a fault that was prepared and will not be applied: takes away what arming left. Where that
-  // is nothing, nothing is asked of the node. `why` is recorded; empty: prepare() has recorded it.
+  // For a fault that was prepared and will not be applied: removes what arming left. If it left
+  // nothing, the node is not contacted. `why` is recorded; empty: prepare() has recorded it.
   Status withdraw(int id, const FaultPlan& plan, const Text& why, Deadline undone_by);
   // Not stoppable by the user: a stopped run still has to be undone. Failure = dirty, and is
-  // recorded.
-  // `confirmed` as apply() said: an effect that was seen must also be seen to go away.
+  // recorded. `confirmed` is from apply(): an effect that was seen must also be seen to go away.
   Status undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
 
-  // Journals a way back that is not a fault's (the runbook's restore steps).
+  // Journals an undo unrelated to a fault (the runbook's restore steps).
   Status plan_undo(const UndoEntry& entry);
   Status mark_clean(int id);
   Status mark_dirty(int id, const std::string& why);
-  // A fault of the plan that was not made, and why.
+  // Records a skipped fault and the reason.
   void skipped(int id, const std::string& fault, const std::string& nodes, const std::string& why);
 
  private:
-  // When the effect began, on the axis of the run.
+  // When the effect began, on the run's axis.
   struct Began {
     TimeNs from = 0;
     TimeNs until = 0;
-    bool by_node = false;  // the node said it; else: between our command and its return
-    std::optional<std::int64_t> node_ns = {};  // by the node's clock, as it said
+    bool by_node = false;  // reported by the node; else bounded by command and return
+    std::optional<std::int64_t> node_ns = {};  // as reported by the node's clock
   };
   Result<Began> carry_out(const FaultPlan& plan, const StartSignal& start,
                           const std::stop_token& stop);
@@ -95,8 +94,8 @@ class Injector {
   NodeDeadMen& dead_men_;
 };
 
-// Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. Returns what
-// was seen, or the first error, after which nothing more is tried. `done` hears each step.
+// Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. Returns
+// what was seen, or the first error, after which nothing more is tried. `done` gets each step.
 Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
                             const std::stop_token& stop, const Say& done);
 

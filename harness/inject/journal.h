@@ -22,7 +22,7 @@ namespace ernstfall {
 
 class Journal {
  public:
-  // Creates the file, or opens it for more records.
+  // Creates the file, or opens it for appending.
   static Result<Journal> open(const std::filesystem::path& run_folder);
   // Adds "at" (UTC) and "kind", writes one line, flushes it to disk.
   Status record(std::string_view kind, const nlohmann::json& fields);
@@ -35,7 +35,7 @@ class Journal {
 
 // One undo as the journal knows it.
 struct UndoEntry {
-  // fault: undone at once. restore: the way back from a runbook; only after redundancy is restored.
+  // fault: undone at once. restore: a runbook's rollback; only after redundancy is restored.
   // residue: the cluster differs from its state before the run; clean when it no longer does.
   enum class Stage { fault, restore, residue };
   int id = 0;
@@ -46,7 +46,7 @@ struct UndoEntry {
   std::vector<Observation> undone;
   std::vector<Action> disarm;
   std::vector<Observation> disarmed;
-  std::string last_kind;   // how far it came
+  std::string last_kind;   // how far it got
   bool confirmed = false;  // its effect was seen
   bool clean = false;
   std::string problem;  // of the last `dirty` record
@@ -58,8 +58,8 @@ struct JournalState {
   std::vector<UndoEntry> undos;
   std::string initial_state;    // comparison key of the cluster's state before the first fault
   bool ended = false;           // run-end seen
-  std::string lock_owner;       // the cluster's lock is still held in this name; empty: given back
-  bool reboots_locked = false;  // and kured's in the same name
+  std::string lock_owner;       // the cluster's lock is still held in this name; empty: released
+  bool reboots_locked = false;  // kured's lock too, same name
   bool files_left = false;      // the run wrote files into the service and did not remove them
   // And a block canary's folder below each of these mounts.
   std::vector<std::string> canary_paths;

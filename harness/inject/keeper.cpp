@@ -21,8 +21,8 @@ namespace fs = std::filesystem;
 
 constexpr Nanos kHeartbeatPeriod = std::chrono::seconds(1);
 constexpr Nanos kHeartbeatLook = std::chrono::milliseconds(250);
-// Without a heartbeat for this long the harness may have ended. Before, its journal is not read:
-// that of a long run is long.
+// Without a heartbeat for this long the harness may have ended. Until then, skip reading its
+// journal, which can be large.
 constexpr Nanos kHeartbeatMissed = 3 * kHeartbeatPeriod;
 
 fs::path armed_path(const fs::path& run) {
@@ -80,7 +80,7 @@ class LocalKeeper final : public Keeper {
         return fail(Errc::timeout, "the local dead-man (pid {}) does not stop", armed_.pid);
       sleep_until(deadline.at_most(std::chrono::milliseconds(20)), {});
     }
-    // Ours to collect: a search of many runs must not keep a dead child for each.
+    // Reap it: a search with many runs must not leave a zombie for each.
     (void)::waitpid(armed_.pid, nullptr, WNOHANG);
     return {};
   }
@@ -132,7 +132,7 @@ Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Statu
   ERNSTFALL_TRY(const std::uint64_t ticks, process_start_ticks(::getpid()));
   ERNSTFALL_CHECK(write_file_atomic(
       armed_path(run_folder), json{{"pid", ::getpid()}, {"start_ticks", ticks}}.dump() + "\n"));
-  // A heartbeat that cannot be read counts from when it could last be.
+  // An unreadable heartbeat counts from the last successful read.
   SteadyTime last_seen = std::chrono::steady_clock::now();
   while (true) {
     std::error_code ec;

@@ -1,7 +1,7 @@
 // keeper: the local dead-man. Undoes a run's faults when the harness that made them is gone.
 //
-// A power cut leaves nothing running on the node that could undo it, so this dead-man lives beside
-// the harness, as a process of its own that SIGKILL of the harness does not reach:
+// A power cut leaves nothing running on the node that could undo it, so this dead-man lives next to
+// the harness, in a separate process that survives SIGKILL of the harness:
 //
 //   harness --starts--> keeper (own session)  --writes--> RUN/keeper.json   = armed
 //   harness --1 Hz----> RUN/heartbeat (monotonic time)
@@ -29,11 +29,11 @@ class Keeper {
   virtual Status disarm(Deadline deadline) = 0;
 };
 
-// Starts `program keeper RUN --timeout ...` and returns when it has said that it is armed.
+// Starts `program keeper RUN --timeout ...` and returns once it reports that it is armed.
 Result<std::unique_ptr<Keeper>> arm_keeper(const std::filesystem::path& program,
                                            const std::filesystem::path& run_folder, Nanos timeout);
 
-// The keeper's side: returns when there is nothing left to keep. `heal` is called at most once.
+// The keeper's side: returns when there is nothing left to guard. `heal` is called at most once.
 Status keep(const std::filesystem::path& run_folder, Nanos timeout,
             const std::function<Status()>& heal);
 

@@ -1,5 +1,5 @@
-// node_clock: a shell that says the time for each line that it gets, between two readings of our
-// own clock.
+// node_clock: a shell that prints the time for each input line, between two readings of our own
+// clock.
 #include "harness/inject/node_clock.h"
 
 #include <algorithm>
@@ -10,7 +10,7 @@
 namespace ernstfall {
 namespace {
 
-// bash leaves out what is below a microsecond: up to this much later than it says.
+// bash truncates to microseconds: the true time is up to this much later.
 constexpr Nanos kTruncated = std::chrono::microseconds(1);
 
 // Errors after which a command would fare no better.
@@ -23,7 +23,7 @@ bool parse_whole(std::string_view digits, std::int64_t& value) {
   return parse_number(digits, value) && value >= 0;
 }
 
-// "1795403525.123456", with up to nine digits behind the point.
+// "1795403525.123456", with up to nine digits after the point.
 Result<std::int64_t> parse_time(std::string_view text, const Remote& remote) {
   constexpr std::size_t kDigits = 9;
   const std::size_t point = text.find('.');

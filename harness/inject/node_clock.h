@@ -1,9 +1,9 @@
-// node_clock: what a node's wall clock says, against our steady clock, as bounds that cannot be
-// wrong: an answer was made after its question was sent and before it came.
+// node_clock: guaranteed bounds on a node's wall clock relative to the local steady clock: each
+// reading is taken between sending the query and receiving the reply.
 //
-// A command needs a process, which takes an emulated machine a tenth of a second: most of what is
-// not known. So a shell on the node stays, and answers line by line; a question then costs the way
-// there and back.
+// Starting a process takes a tenth of a second on an emulated machine, which is most of the
+// uncertainty. So a persistent shell on the node answers line by line, and a query costs one round
+// trip.
 #pragma once
 
 #include <cstdint>
@@ -16,7 +16,7 @@
 
 namespace ernstfall {
 
-// One question and its answer.
+// One query and its reply.
 struct ClockReading {
   SteadyTime asked;
   SteadyTime answered;
@@ -25,16 +25,16 @@ struct ClockReading {
   Nanos round_trip() const { return answered - asked; }
 };
 
-// Asks one node again and again. Not for two threads at once.
+// Queries one node repeatedly. Not thread-safe.
 class NodeClockReader {
  public:
   explicit NodeClockReader(Remote& remote) : remote_(remote) {}
 
-  // The answer to one question; the first one starts the shell. A shell that was lost since
-  // (a restart of the node) is started again. Where nothing can be kept open, by a command of its
-  // own each time. Errc::protocol when an answer is no time; else as Remote.
+  // Takes one reading; the first starts the shell. A lost shell (node restart) is started again. If
+  // no shell can be kept open, runs one command per reading. Errc::protocol if the reply is not a
+  // time; else as Remote.
   Result<ClockReading> ask(Deadline deadline, const std::stop_token& stop);
-  // The one of `questions` with the shortest way; as many as come until the deadline, at least one.
+  // The shortest round trip of up to `questions` readings before the deadline; takes at least one.
   Result<ClockReading> ask_best(int questions, Deadline deadline, const std::stop_token& stop);
 
  private:
@@ -44,7 +44,7 @@ class NodeClockReader {
 
   Remote& remote_;
   std::unique_ptr<LineStream> shell_;
-  bool by_command_ = false;  // it does not keep anything open
+  bool by_command_ = false;  // no persistent shell
   std::uint64_t number_ = 0;
 };
 
@@ -52,14 +52,14 @@ struct NodeClock {
   // The node's wall clock minus our steady clock.
   std::int64_t ahead_min_ns = 0;
   std::int64_t ahead_max_ns = 0;
-  Nanos command_time{};  // from a command of ours to its first answer
+  Nanos command_time{};  // from sending a command to its first reply
 
   std::int64_t ahead_ns() const { return ahead_min_ns + (ahead_max_ns - ahead_min_ns) / 2; }
   std::int64_t uncertainty_ns() const { return (ahead_max_ns - ahead_min_ns) / 2; }
 };
 
-// Asks `questions` times; each answer makes the bounds narrower. Errc::protocol when an answer is
-// no time, or when the clock was set between two of them.
+// Takes `questions` readings, each narrowing the bounds. Errc::protocol if a reply is not a time,
+// or the clock was set between two readings.
 Result<NodeClock> measure_node_clock(Remote& remote, int questions, Deadline deadline,
                                      const std::stop_token& stop);
 

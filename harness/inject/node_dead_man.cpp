@@ -55,8 +55,7 @@ Status NodeDeadMen::ask(const NodeDeadMan& dead_man, const std::string& calls, A
 Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop) {
   const Deadline deadline = Deadline::after(3 * nodes_.cluster().scaled(kArmAskMax));
   const Files files = files_of(dead_man);
-  // One script, with the files in it: a step that is asked for by itself costs a slow node a
-  // second.
+  // One script with the files embedded: each separate command costs a slow node a second.
   const std::string calls = "prepare\n" + write_line("undo", files.undo) +
                             write_line("undone", files.undone) + write_line("fire", files.fire) +
                             "arm \"$1\" \"$2\"\nprove \"$3\" \"$4\" \"$5\"";

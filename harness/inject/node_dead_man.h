@@ -1,4 +1,4 @@
-// node_dead_man: the timers on the nodes that undo a fault without us.
+// node_dead_man: node timers that undo a fault without the harness.
 //
 //   arm      writes $keep/undo, $keep/undone and $keep/fire on the node, then starts a systemd
 //            timer that runs "fire" after `fires_after`; for a fault that survives a reboot also a
@@ -27,7 +27,7 @@ class NodeDeadMen {
  public:
   // fires_after: without a heartbeat; at least 4 s.
   NodeDeadMen(NodeSet& nodes, Nanos fires_after) : nodes_(nodes), fires_after_(fires_after) {}
-  ~NodeDeadMen() = default;  // does not disarm: what is armed fires
+  ~NodeDeadMen() = default;  // does not disarm: armed timers fire
   NodeDeadMen(const NodeDeadMen&) = delete;
   NodeDeadMen& operator=(const NodeDeadMen&) = delete;
 
@@ -35,7 +35,7 @@ class NodeDeadMen {
   Status arm(const NodeDeadMan& dead_man, const std::stop_token& stop);
   // Still armed, and never found fired or removed by a heartbeat.
   Status prove(const std::string& token, const std::stop_token& stop);
-  // No more heartbeats for it: before its undo.
+  // Stops its heartbeats; call before its undo.
   void release(const std::string& token);
 
  private:

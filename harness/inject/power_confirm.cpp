@@ -1,5 +1,5 @@
-// power_confirm: makes a Power of what can only ask and order: orders what is not so already, and
-// asks again until it is.
+// power_confirm: builds a Power from a PowerSwitch: switches only if needed, then polls until the
+// state is reached.
 #include <algorithm>
 #include <optional>
 #include <utility>
@@ -9,9 +9,9 @@
 namespace ernstfall {
 namespace {
 
-// One question or order; a connection that hangs must leave time for another try.
+// One query or command; a connection that hangs must leave time for another try.
 constexpr Nanos kOneTry = std::chrono::seconds(15);
-// Between two questions: soon at first, and then no burden on an interface of a provider.
+// Pause between polls: short at first, then longer to spare a provider's API.
 constexpr Nanos kFirstPause = std::chrono::milliseconds(100);
 constexpr Nanos kLongestPause = std::chrono::seconds(2);
 
@@ -56,7 +56,7 @@ class ConfirmedPower final : public Power {
     return tl::unexpected<Error>(std::move(error));
   }
 
-  // A try that only the end of the time ended says less than the one before.
+  // A try cut off by the deadline says less than the previous one.
   static bool was_cut_short(const Error& error, Deadline deadline) {
     return error.code == Errc::timeout && deadline.expired();
   }
@@ -77,10 +77,10 @@ class ConfirmedPower final : public Power {
       if (!state) {
         trouble = state.error();
       } else if (!ordered) {
-        // The question before may have taken long.
+        // The previous query may have been slow.
         if (stop.stop_requested())
           return fail_at(Errc::cancelled, where(), "stopped before the power was switched");
-        // Again when it failed: the first one may have arrived, and both ask for the same.
+        // Retry on failure: safe even if the first arrived, as both request the same.
         if (const auto status = switch_->order(want_on, deadline.at_most(kOneTry), stop))
           ordered = true;
         else

@@ -19,8 +19,8 @@ constexpr std::uint64_t kMaxCertificateBytes = 64U << 10U;
 constexpr std::size_t kMaxQuoteBytes = 160;
 constexpr int kMaxRedirects = 3;
 
-// Of the key and not of the whole certificate: that is what libcurl compares, and only who has the
-// key can speak for the certificate.
+// Pins the key, not the whole certificate: that is what libcurl compares, and only the key's holder
+// can use the certificate.
 Result<std::string> key_of_certificate(const std::string& file) {
   const auto pem = read_file(file, kMaxCertificateBytes);
   if (!pem) return fail(Errc::usage, "pinned_certificate: {}: {}", file, pem.error().what);
@@ -41,8 +41,8 @@ Result<std::string> key_of_certificate(const std::string& file) {
   return "sha256//" + base64(std::string(digest.data(), digest.data() + digest_size));
 }
 
-// Where `response` sends the same request: another path of the same host, which alone gets our
-// credentials. Empty: nowhere. Many controllers only know a path with the slash at its end.
+// The redirect target, if it is on the same host: no other host gets the credentials. Otherwise
+// empty. Many controllers require a trailing slash.
 std::string moved_to(const std::string& url, const HttpResponse& response) {
   switch (response.status) {
     case 301:
@@ -76,7 +76,7 @@ Status PowerHttp::sign(HttpRequest& request, HttpRequest::Auth auth) {
   request.auth = auth;
   const std::string pair = request.user + ":" + request.password;
   hide("password", request.password);
-  // As it travels with basic authentication: an error page may repeat the request.
+  // As sent in basic authentication: an error page may echo the request.
   hide("basic", base64(pair));
   return {};
 }

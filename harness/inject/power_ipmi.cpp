@@ -41,8 +41,8 @@ class IpmiSwitch final : public PowerSwitch {
         "-U",       config_.user};
     if (config_.cipher_suite >= 0)
       argv.insert(argv.end(), {"-C", std::to_string(config_.cipher_suite)});
-    // Without -v it says the same of a wrong password as of silence, and each further try may lock
-    // the account.
+    // Without -v a wrong password looks the same as no response, and each further try may lock the
+    // account.
     argv.insert(argv.end(), {"-E", "-v", "chassis", "power", command});
     // Of the two, ipmitool prefers the first, and the user's own may be that of another controller.
     ERNSTFALL_TRY(ProcessResult result,

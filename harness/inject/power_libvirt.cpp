@@ -1,5 +1,5 @@
-// power_libvirt: switches a virtual machine of libvirt: off is "destroy", the nearest that it has to a
-// pulled plug.
+// power_libvirt: switches a libvirt virtual machine: off is "destroy", its closest match to pulling
+// the plug.
 #include "harness/inject/power.h"
 #include "harness/process/virsh.h"
 

@@ -1,5 +1,5 @@
-// power_netcup: switches a server of netcup through the REST API of its Server Control Panel. An
-// offline refresh token (of the device flow of its Keycloak) gives access tokens of five minutes.
+// power_netcup: switches a netcup server through the REST API of its Server Control Panel. An
+// offline refresh token (from its Keycloak device flow) gives five-minute access tokens.
 #include <algorithm>
 #include <mutex>
 #include <optional>
@@ -39,14 +39,14 @@ class NetcupSwitch final : public PowerSwitch {
     if (id == server.end() || !id->is_number_integer() || id->dump() != http_.config().server)
       return fail(Errc::protocol, "answered with another server than {}: {}", http_.config().server,
                   id == server.end() ? "none" : http_.quote(id->dump()));
-    // The whole of it is null when the host of the server does not tell.
+    // The whole object is null if the server's host does not report.
     if (server.contains("serverLiveInfo") && server["serverLiveInfo"].is_null())
       return PowerState::changing;
     const std::string state = json_text_at(server, {"serverLiveInfo", "state"});
     for (const char* running : {"RUNNING", "BLOCKED", "PAUSED", "PMSUSPENDED", "CRASHED"})
       if (state == running) return PowerState::on;
     if (state == "SHUTOFF") return PowerState::off;
-    // A snapshot is taken of running servers and of others.
+    // A snapshot does not show if the server is running.
     for (const char* neither : {"SHUTDOWN", "DISK_SNAPSHOT", "NOSTATE"})
       if (state == neither) return PowerState::changing;
     return fail(Errc::protocol, "the state of the server is \"{}\"; expected RUNNING or SHUTOFF",
@@ -141,8 +141,8 @@ class NetcupSwitch final : public PowerSwitch {
     return token_;
   }
 
-  // An order is a task there. One that failed will never change the state, and says why; whatever
-  // else there is to know of it, the state decides.
+  // Each command becomes a task. A failed task never changes the state, and says why; in all other
+  // cases the power state decides.
   Status await_task(const std::string& id, Deadline deadline, const std::stop_token& stop) {
     // Time must be left to read the state.
     const Deadline patience = deadline.at_most(deadline.remaining() / 2);

@@ -12,7 +12,7 @@ using Json = nlohmann::json;
 constexpr const char* kRedfishSystems = "/redfish/v1/Systems";
 constexpr std::size_t kMaxNamedSystems = 16;
 
-// Our credentials go where such a path points to: to no other host.
+// Credentials are sent to this path, so it must stay on the host.
 bool is_path(const std::string& text) {
   return text.size() >= 2 && text[0] == '/' && text[1] != '/';
 }

@@ -52,7 +52,7 @@ std::optional<Kured> find_kured(const json& daemon_sets, const std::string& now_
           json_text_at(set, {"metadata", "annotations", kured.annotation.c_str()});
       if (text.empty()) return kured;
       json value = json::parse(text, nullptr, false);
-      if (!value.is_object()) value = {{"nodeID", text}};  // written by hand: somebody means it
+      if (!value.is_object()) value = {{"nodeID", text}};  // written by hand, so deliberate
       for (const json& hold : value.contains("locks") ? value["locks"] : json::array({value}))
         if (!has_run_out(hold, now_utc)) kured.holds.push_back(hold);
       return kured;

@@ -8,7 +8,7 @@
 namespace ernstfall {
 
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
-// connections), and a slow service one more until enough was written to see a loss.
+// connections), and a slow service longer still to write enough to detect a loss.
 bool hold_baseline(RunContext& run) {
   if (!watches_service(run.scenario)) return !run.stopped();
   run.phase("baseline",

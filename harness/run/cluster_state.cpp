@@ -16,7 +16,7 @@ namespace {
 
 using nlohmann::json;
 
-// StandAlone never ends by itself; somebody's automation may still be at it.
+// StandAlone never ends by itself; automation may still be fixing it.
 constexpr Nanos kStandAloneMax = std::chrono::seconds(30);  // scaled
 constexpr Nanos kAskAgainMin = std::chrono::milliseconds(500);
 constexpr Nanos kAskAgainMax = std::chrono::seconds(3);
@@ -29,12 +29,12 @@ NodeState parse_sections(const std::string& out, const std::optional<DrbdConfig>
   state.drbd_version = trim(state.sections["drbd-version"]);
   state.sections.erase("kernel");
   state.sections.erase("drbd-version");
-  // Watched in the same run: there before it ends, and no residue of a fault.
+  // Belongs to the current run, so it is not residue of a fault.
   state.canaries = trim(state.sections["canaries"]);
   state.sections.erase("canaries");
   state.lock_owner = trim(state.sections["lock"]);
   state.sections.erase("lock");
-  // Versions are told, and no residue.
+  // Versions are not residue.
   for (const char* name : {"os", "drbd-utils", "k3s", "kubernetes-version", "virtualization"}) {
     const auto told = state.sections.find(name);
     if (told == state.sections.end()) continue;
@@ -155,7 +155,7 @@ std::string stand_alone(const ClusterState& state, const Cluster& cluster) {
   std::string alone;
   for (const std::string& name : cluster.drbd->nodes) {
     const auto node = state.nodes.find(name);
-    // Who is not seen may be about to come back.
+    // An unseen node may be about to come back.
     if (node == state.nodes.end() || !node->second.drbd) return {};
     for (const auto& [peer, connection] : node->second.drbd->connections)
       if (connection.connection == "StandAlone") {

@@ -45,7 +45,7 @@ struct RunContext {
   Executor executor{nodes};
   NodeDeadMen dead_men{nodes, options.dead_man};
   std::optional<Injector> injector = {};
-  Scenario fitted = scenario;  // with the rates that the service carries
+  Scenario fitted = scenario;  // with rates the service can sustain
   std::unique_ptr<Traffic> traffic = {};
   std::optional<ClockWatch> clocks = {};
   std::unique_ptr<MetricWatch> metric = {};
@@ -65,12 +65,12 @@ struct RunContext {
   std::string id() const { return folder.filename().string(); }
   bool stopped() const { return stop.stop_requested(); }
   Deadline within(Nanos unscaled) const { return Deadline::after(cluster.scaled(unscaled)); }
-  // True as well when no probe watches the service: then there is nothing to wait for.
+  // Also true if no probe watches the service: there is nothing to wait for.
   bool service_stable() const;
   bool wait_until_stable(Deadline deadline, const std::stop_token& end) const;
 
   void event(std::string_view kind, const nlohmann::json& fields = nlohmann::json::object());
-  // These tell the user and the history.
+  // These report to the user and the history.
   void phase(std::string_view name, const std::string& text);
   void abort(const Text& why);
   void report_residue(const StateDifference& difference);
@@ -78,7 +78,7 @@ struct RunContext {
 
 // How often a waiting phase looks at the board.
 inline constexpr Nanos kLookPeriod = std::chrono::milliseconds(100);
-// Journal ids. Those of faults count up from 0 and never get here.
+// Journal ids. Fault ids count up from 0 and never reach these.
 inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
 inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
 

@@ -14,8 +14,8 @@ constexpr Nanos kAskCopiesMax = std::chrono::seconds(20);  // scaled
 constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
 constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
 constexpr int kClockQuestions = 10;
-// From the last target that is prepared to the moment at which all begin: every script has to be
-// there and wait by then. Never longer than a script is willing to wait (node_script).
+// Lead time from preparing the last target to the common start: every script must be waiting by
+// then. Never longer than a script will wait (node_script).
 constexpr Nanos kLeadMin = std::chrono::milliseconds(200);
 constexpr Nanos kLeadMax = std::chrono::seconds(5);
 
@@ -35,7 +35,7 @@ Text guard_trouble(const RunContext& run) {
   return stop_condition(run.scenario.stop_when, *run.board, run.clock.now());
 }
 
-// A fault that was not seen proves nothing more. A soak goes on: it has many.
+// An unconfirmed fault proves nothing. A soak continues: it has many.
 void not_seen(RunContext& run, const Text& why) {
   if (run.scenario.soak)
     run.progress.warn(why.english());
@@ -43,7 +43,7 @@ void not_seen(RunContext& run, const Text& why) {
     run.abort(why);
 }
 
-// None when it cannot be asked: the skew is then known only between our command and its return.
+// None if the query fails: the skew is then bounded only by the command and its return.
 std::optional<NodeClock> clock_of(RunContext& run, const std::string& node,
                                   const std::stop_token& stop) {
   Remote* remote = run.nodes.remote(node);
@@ -55,8 +55,8 @@ std::optional<NodeClock> clock_of(RunContext& run, const std::string& node,
   return std::nullopt;
 }
 
-// The first step meets the service as it was in the baseline, or does not begin. Preparing asks a lot
-// of the nodes, and on slow ones that alone can disturb the service.
+// The first step begins only if the service is still as in the baseline. Preparing asks a lot of
+// the nodes, and on slow ones that alone can disturb the service.
 Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
   if (!watches_service(run.scenario) || run.scenario.soak) return {};
   const TimeNs now = run.clock.now();
@@ -70,9 +70,9 @@ Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop
   return check_copies_now(run, planned, stop);
 }
 
-// Journal and dead-man of every target, before the first is touched. Then what may have changed
-// since the step was planned: a slow cluster takes minutes from there to here. Errc::cancelled when
-// the run has to end, by the user or by a guard; any error means that nothing may be applied.
+// Journals and arms every target before touching any. Then rechecks what may have changed since
+// planning, which can be minutes ago on a slow cluster. Errc::cancelled if the user or a guard ends
+// the run; after any error nothing may be applied.
 Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector<Target>& targets,
                         int step, const std::stop_token& stop) {
   in_parallel(targets, [&](Target& target) {
@@ -162,7 +162,7 @@ Status check_copies_now(RunContext& run, const PlannedStep& planned, const std::
   if (!takes_a_copy(planned, run.cluster)) return {};
   const Deadline deadline = run.within(kAskCopiesMax);
   const ClusterState seen = observe_cluster(run.nodes, StateDepth::replicas, deadline, stop);
-  // A look that was broken off has seen some nodes and not others.
+  // An interrupted query has seen only some of the nodes.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the replicas were asked");
   return check_last_copy(planned, seen, run.cluster);
 }

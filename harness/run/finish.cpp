@@ -57,7 +57,7 @@ void settle(RunContext& run) {
   else
     run.abort(Text(Msg::rec_redundancy_late, {trouble}));
   VolumeWatch volumes(run.nodes);
-  // A stopped run does not wait for long; but what comes back in a moment did come back.
+  // A stopped run waits only briefly, but a quick recovery still counts.
   const Deadline patience = deadline.at_most(run.cluster.scaled(kStableAfterStopMax));
   while (!run.service_stable() || (!seen.expired() && !run.stopped())) {
     if (deadline.expired()) return run.abort(Text(Msg::rec_not_stable_again));
@@ -72,7 +72,7 @@ void settle(RunContext& run) {
 bool restore(RunContext& run) {
   if (!run.runbook_begun) return true;
   run.phase("restore", "the runbook's way back");
-  // For good: what is written on the way back would only be in its way.
+  // Never resumed: writes would only interfere with the rollback.
   run.traffic->pause_canary();
   if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
     run.progress.warn("audit of the block canary: " + to_string(audit.error()));
@@ -120,7 +120,7 @@ void collect(RunContext& run) {
   run.progress.watch(nullptr);
   const std::jthread logs(
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
-  // A volume that takes no writes gives no file back: one try, and the rest is heal's.
+  // Files cannot be removed from a dead volume: try once, leave the rest to heal.
   const Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;
   const auto removed = run.traffic->cleanup(run.within(cleanup_max));
   if (removed)

@@ -20,15 +20,15 @@
 
 namespace ernstfall {
 
-// Errc::refused, with the name of the rule. `planned` are all steps of the scenario: what two lanes
-// may do at the same time counts as done at the same time.
+// Errc::refused, with the rule's name. `planned` holds all steps of the scenario: steps in two
+// lanes that may overlap count as concurrent.
 Status check_blast_radius(const std::vector<PlannedStep>& planned, const Cluster& cluster);
-// Errc::refused: both would have the same thing on a node, as the queue of the same packets.
+// Errc::refused: both need the same resource on a node, e.g. a queue for the same packets.
 Status check_beside(const PlannedStep& step, const PlannedStep& held);
 Status check_window(const Cluster& cluster, const std::tm& local);
 // Whether check_last_copy() has anything to look at.
 bool takes_a_copy(const PlannedStep& step, const Cluster& cluster);
-// For a step that is about to begin, by the state of now.
+// Checks a step that is about to begin against the current state.
 Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster);
 
 // Why a run in progress must end its fault; empty: it may go on.

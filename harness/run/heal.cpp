@@ -26,7 +26,7 @@ constexpr Nanos kNodeBackMax = minutes(5);
 constexpr Nanos kRedundancyMax = minutes(10);
 constexpr Nanos kSameStateMax = minutes(3);
 constexpr Nanos kSweepMax = minutes(2);
-constexpr Nanos kFilesRemovalMax = std::chrono::seconds(30);  // of each place
+constexpr Nanos kFilesRemovalMax = std::chrono::seconds(30);  // per location
 
 class Healer {
  public:
@@ -63,8 +63,8 @@ class Healer {
     return status.has_value();
   }
 
-  // What the run wrote onto volumes and into the service: no fault, but ours. Each has its own
-  // time, and is tried whatever became of the others.
+  // Removes what the run wrote to volumes and the service. Each removal has its own deadline, and
+  // is tried even if the others fail.
   void remove_files(const JournalState& state, Journal& journal) {
     const auto& service = nodes_.cluster().service;
     if (!service && state.canary_paths.empty()) return;
@@ -146,8 +146,8 @@ class Healer {
   HealReport report;
 };
 
-// Once every node answers and none has a mark, the faults of an older run are proven undone. What else
-// it owes only `heal RUN` can prove.
+// Once every node answers and none has a mark, the faults of an older run are proven undone. Only
+// `heal RUN` can prove its other undos.
 Status close_faults(const std::filesystem::path& run, HealReport& report) {
   ERNSTFALL_TRY(const auto lock, FileLock::try_lock(run_lock_path(run)));
   if (!lock) return fail(Errc::refused, "somebody is at work on this run");
@@ -211,7 +211,7 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
   for (const UndoEntry& entry : state.undos)
     if (!entry.clean && entry.stage == UndoEntry::Stage::fault && healer.undo(entry, journal))
       healer.mark_clean(entry, journal);
-  // The way back of a runbook moves the data's home: only with every replica there.
+  // A runbook's rollback moves the data, so it needs every replica present.
   if (state.has_open_undo() && healer.report.clean() && healer.wait_for_redundancy()) {
     bool restored = false;
     for (const UndoEntry& entry : state.undos)
@@ -258,7 +258,7 @@ Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& optio
                                                Deadline::after(cluster.scaled(kNodeBackMax)), stop);
     if (!back) healer.problem(to_string(back.error()));
   }
-  // Marks of a harness that is alive are its own.
+  // Leave a live harness's marks alone.
   ClusterLock lock(*nodes, lock_owner("heal"));
   if (const auto taken = lock.acquire(stop); !taken && taken.error().code != Errc::unreachable)
     return tl::unexpected(taken.error());

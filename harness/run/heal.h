@@ -24,26 +24,26 @@ struct HealReport {
 
 struct HealOptions {
   std::string by = "heal";  // or "keeper"
-  // A keeper heals also when a harness that hangs still holds the run's lock.
+  // A keeper heals even if a hung harness still holds the run's lock.
   bool ignore_lock = false;
-  // Of heal_cluster(): where older runs of the cluster may lie that still owe an undo, and so
-  // refuse the next one. Empty: nowhere.
+  // For heal_cluster(): where to look for older runs of the cluster whose pending undo blocks the
+  // next run. Empty: nowhere.
   std::filesystem::path runs_root = {};
   Deadline lock_deadline = Deadline::after(std::chrono::minutes(15));
   Say say = [](std::string_view) {};
-  // Tests give simulated nodes.
+  // Tests pass simulated nodes.
   std::function<Result<std::unique_ptr<NodeSet>>(const Cluster&)> open_nodes = NodeSet::open;
 };
 
 // Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
-// then the runbook's way back; then compares the cluster with its state before the run.
+// then the runbook's rollback; then compares the cluster with its state before the run.
 // Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop);
 
 // Without a journal: powers on every node that is off, undoes every fault whose marks are found on
 // a node, and waits for redundancy. That proves the undo of every fault of the older runs below
-// `runs_root`, and closes it in their journals. It proves neither a runbook's way back nor that the
+// `runs_root`, and closes it in their journals. It proves neither a runbook's rollback nor that the
 // cluster is as it was before a run: those stay open, and are problems.
 Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
                                 const std::stop_token& stop);

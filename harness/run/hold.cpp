@@ -33,7 +33,7 @@ void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline unti
 // `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
 void run_operator(RunContext& run, const std::stop_token& stop) {
   run.phase("operator", "the runbook");
-  // Journalled before the first step, so that `heal` knows the way back.
+  // Journalled before the first step, so that `heal` knows the rollback.
   UndoEntry undo;
   undo.id = kRunbookUndoId;
   undo.stage = UndoEntry::Stage::restore;

@@ -1,4 +1,4 @@
-// in_progress: reads who has a lock, and says it.
+// in_progress: reports who holds a lock.
 #include "harness/run/in_progress.h"
 
 #include <unistd.h>
@@ -12,7 +12,7 @@ namespace {
 
 constexpr std::uint64_t kMaxNoteBytes = 64U << 10U;
 
-// ", since 17:20:03 UTC": a run's name begins with the moment, as in 20261224T172003Z-kill-prod.
+// ", since 17:20:03 UTC": a run's name begins with its time, as in 20261224T172003Z-kill-prod.
 std::string since(std::string_view run_id) {
   constexpr std::string_view kStamp = "00000000T000000Z-";
   const auto fits = [](char wanted, char c) {
@@ -36,7 +36,7 @@ Status check_nobody_runs(const Cluster& cluster) {
   ERNSTFALL_TRY(const auto lock, FileLock::try_lock(path));
   if (lock) return {};
   const std::vector<std::string> note = split(read_file(path, kMaxNoteBytes).value_or(""), '\n');
-  // One that has just begun has not said yet which it is.
+  // A run that just started has not written its note yet.
   if (note.size() < 2) return fail(Errc::busy, "{} on cluster {}", kAnotherRun, cluster.name);
   const std::filesystem::path folder = note[1];
   const std::string run = folder.filename().string();

@@ -1,4 +1,4 @@
-// in_progress: what whoever comes second is told about the run that is going on.
+// in_progress: tells a second caller about the run in progress.
 #pragma once
 
 #include <string>
@@ -11,12 +11,12 @@ namespace ernstfall {
 
 inline constexpr std::string_view kAnotherRun = "another run is in progress";
 
-// In the lock that keeps this machine's harnesses apart: which run has it.
+// Records which run holds the lock between this machine's harnesses.
 Status note_run(const FileLock& cluster_lock, const std::filesystem::path& run_folder);
-// Errc::busy: another harness of this machine and user is at work on the cluster. Says which
-// run, since when, and how it is watched and ended.
+// Errc::busy: another harness of this user on this machine is using the cluster. Says which run,
+// since when, and how to watch or stop it.
 Status check_nobody_runs(const Cluster& cluster);
-// The same of a run from elsewhere, which the nodes know: `owner` as lock_owner() made it.
+// The same for a remote run, as reported by the nodes. `owner` is from lock_owner().
 Error run_from_elsewhere(const std::string& cluster, const std::string& owner);
 
 }  // namespace ernstfall

@@ -56,12 +56,12 @@ void skip(RunContext& run, const SoakEntry& entry, const std::string& why) {
   run.injector->skipped(run.next_fault_id++, entry.step.fault, entry.step.on, why);
 }
 
-// Planned, and allowed beside what the other lanes hold now.
+// Planned, and compatible with the other lanes' active faults.
 Result<PlannedStep> reserve(RunContext& run, Holding& holding, const FaultStep& step,
                             const std::stop_token& stop) {
   ERNSTFALL_TRY(PlannedStep planned, plan_step(run.nodes, step, run.options.seed, stop));
   const std::lock_guard lock(holding.mutex);
-  // `at` says "beside the others" to the guard; here it also tells the lanes' steps apart.
+  // `at` means "concurrent" to the guard; here it also tells the lanes' steps apart.
   planned.step.at = Nanos(++holding.reservations);
   for (const PlannedStep& held : holding.steps) ERNSTFALL_CHECK(check_beside(planned, held));
   std::vector<PlannedStep> all = holding.steps;

@@ -23,7 +23,7 @@ Status LiveBoard::append(const Sample& sample) {
     const std::lock_guard lock(mutex_);
     SourceView& view = views_[sample.source];
     if (sample.outcome == Outcome::missed) ++view.missed;
-    // Like the question before it.
+    // Like the previous request.
     if (sample.outcome == Outcome::held_back && view.is_service())
       keep_answer({sample.ended, !view.bad_since});
     if (was_asked(sample.outcome)) {
@@ -135,7 +135,7 @@ Status LiveBoard::append(const Event& event) {
   if (event.kind == kinds::kDrbdLine) {
     const std::lock_guard lock(mutex_);
     drbd_changes_ = drbd_changes_.value_or(0);
-    // What was there from the beginning is listed as "exists"; the rest is news.
+    // Initial state is listed as "exists"; everything else is a change.
     if (event.text.find(" exists ") == std::string::npos) ++*drbd_changes_;
   }
   if (event.kind == kinds::kDrbdLine && event.text.find("call helper") != std::string::npos &&

@@ -23,14 +23,14 @@ struct SourceView {
   std::uint64_t missed = 0;
   std::optional<TimeNs>
       good_since;                   // scheduled time of the first good sample of the present streak
-  std::optional<TimeNs> bad_since;  // of the present bad streak
-  TimeNs good_from = 0;             // when the first answer of that streak had come
-  TimeNs good_until = 0;            // when the last one had
+  std::optional<TimeNs> bad_since;  // start of the current bad streak
+  TimeNs good_from = 0;             // arrival of the good streak's first answer
+  TimeNs good_until = 0;            // arrival of its last
   TimeNs last_ended = 0;
   TimeNs last_latency_ns = 0;
   std::string last_detail;
 
-  // Asked as users ask: not about one node.
+  // Probes as a user would, not one node.
   bool is_service() const { return service_rank(source) > 0; }
 };
 
@@ -47,26 +47,26 @@ class LiveBoard final : public HistoryWriter {
   Status close() override { return inner_.close(); }
 
   std::vector<SourceView> views() const;
-  // Every service source has given good answers for so long without a break, as the report counts it,
-  // and is still being asked.
+  // Every service source has answered well for `stable_ns` without a break, as the report counts
+  // it, and is still being probed.
   bool service_stable(TimeNs now, TimeNs stable_ns) const;
   // Stable again: one of them was bad after `moment`, or still was.
   bool service_recovered(TimeNs moment, TimeNs now, TimeNs stable_ns) const;
   // The first service source that is not stable, in words; empty when all are.
   Text service_trouble(TimeNs now, TimeNs stable_ns) const;
   std::uint64_t acknowledged_writes() const;
-  // Since when every service source is bad without a break; nullopt: one is not, or there is none.
+  // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
-  // Since when every question to the service was answered well; none: it is not so now.
+  // Since when all service requests have succeeded; nullopt: not the case now.
   std::optional<TimeNs> service_good_since() const;
-  // Keeps the answers of the service probes for so long: what service_error_percent() counts.
+  // Keeps service probe results for `window`, for service_error_percent().
   void keep_answers(Nanos window);
-  // The bad ones among the answers of the last `window`, in percent; nullopt: there was none, or
-  // the first answer of the run is younger than the window.
+  // Percentage of bad answers in the last `window`; nullopt: no answers, or the run's first answer
+  // is less than `window` old.
   std::optional<double> service_error_percent(TimeNs now, Nanos window) const;
-  // How often DRBD's state changed, as its event streams said; nullopt: nobody listens to one.
+  // Number of state changes in DRBD's event streams; nullopt: no stream is being read.
   std::optional<std::uint64_t> drbd_changes() const;
-  // DRBD's own line that says so; empty: none yet.
+  // The DRBD line reporting it; empty: none yet.
   std::string split_brain() const;
 
  private:
@@ -78,7 +78,7 @@ class LiveBoard final : public HistoryWriter {
     bool good;
   };
   void keep_answer(const Answer& answer);
-  // The last of that moment among the service sources; nullopt: one of them has none.
+  // The latest `moment` across service sources; nullopt: one of them has none.
   std::optional<TimeNs> all_since(std::optional<TimeNs> SourceView::*moment) const;
   static constexpr std::size_t kMaxAnswers = 1'000'000;
   Nanos keep_{};

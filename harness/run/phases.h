@@ -5,7 +5,7 @@
 
 namespace ernstfall {
 
-// setup.cpp. After an error no fault was made.
+// setup.cpp. On error, no fault was injected.
 Status open_run(RunContext& run);                     // folder, journal and history
 Status prepare_run(RunContext& run);                  // locks, dead-man, watchers, probes and load
 void abandon_run(RunContext& run, const Error& why);  // after prepare_run() failed
@@ -16,7 +16,7 @@ bool hold_baseline(RunContext& run);
 // injection.cpp. Returns when every applied fault has been undone or found dirty.
 void inject_faults(RunContext& run);
 
-// fault_step.cpp. Prepares, applies, holds and undoes one step. `held` means for its whole time, and
+// fault_step.cpp. Prepares, applies, holds and undoes one step. `held` means held in full, then
 // undone; the others are worse, `dirty` worst of all.
 enum class StepEnd { held, not_seen, stopped, dirty };
 StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
@@ -27,13 +27,13 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
 
 // hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
 void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
-// Records each step as an event of `kind`. False when one failed; the rest is then left out.
+// Records each step as an event of `kind`. False when one failed; the rest are skipped.
 bool follow_runbook(RunContext& run, const std::vector<RemoteAction>& steps, std::string_view kind,
                     const std::stop_token& stop);
 
 // finish.cpp
 void settle(RunContext& run);
-bool restore(RunContext& run);  // false: the runbook's way back failed
+bool restore(RunContext& run);  // false: the runbook's rollback failed
 void verify(RunContext& run);
 void collect(RunContext& run);
 Status close_run(RunContext& run);

@@ -42,8 +42,8 @@ Status check_free_space(const std::filesystem::path& runs_root) {
   return {};
 }
 
-// Until it has started it changes the node: settings of the kernel, rules, mounts. Later nobody could tell them from a
-// fault's. Empty: none is starting.
+// While starting, Kubernetes changes kernel settings, rules and mounts, which would later look like
+// a fault's changes. Empty: none is starting.
 std::string starting_kubernetes(const NodeState& node) {
   const auto units = node.sections.find("units");
   if (units == node.sections.end()) return {};
@@ -152,8 +152,8 @@ Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::
 
 namespace {
 
-// The schedule, and each of its faults planned once. What is refused now is no reason not to begin:
-// it is asked again when its time comes.
+// The schedule, and each of its faults planned once. A refusal now does not block the run: the
+// fault is checked again when it is due.
 Status plan_soak(const NodeSet& nodes, const Soak& soak, PreflightResult& result,
                  const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();

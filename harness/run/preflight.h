@@ -1,4 +1,4 @@
-// preflight: everything that is read and refused before anything is touched.
+// preflight: all reads and checks that happen before anything is touched.
 #pragma once
 
 #include <filesystem>
@@ -37,7 +37,7 @@ struct PlannedEntry {
 };
 
 struct PreflightResult {
-  std::vector<PlannedStep> faults;  // of a soak: each fault and target of the schedule once
+  std::vector<PlannedStep> faults;  // soak only: each scheduled fault and target once
   std::vector<PlannedEntry> soak;
   std::uint64_t seed = 0;
   std::vector<RemoteAction> operator_steps;
@@ -46,23 +46,23 @@ struct PreflightResult {
   ClusterState state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...
 
-  // Those of which there is a version of `what`.
+  // The nodes that report a version of `what`.
   std::set<std::string> nodes_with(std::string_view what) const;
 };
 
-// Reads the targets as they are now and plans the step for each; asks the preconditions. Errors as
-// those of preflight(). The seed decides which node "one" and "majority" mean.
+// Reads the targets' current state, plans the step for each and checks preconditions. Errors as for
+// preflight(). The seed decides which nodes "one" and "majority" select.
 Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::uint64_t seed,
                               const std::stop_token& stop);
 
-// Asks targets and preconditions again, just before a step begins. Its plans stay, unless a target has
+// Rechecks targets and preconditions just before a step begins. Its plans stay, unless a target has
 // moved or restarted, or is reached by another path.
 Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t seed,
                    const std::stop_token& stop);
 
-// Errc::refused or usage for what the files ask for and must not; Errc::unreachable for a cluster
-// that is not fit for a test now (a node away, a replica behind, a mark of an earlier run left, no
-// room here).
+// Errc::refused or usage if the files request something forbidden; Errc::unreachable if the cluster
+// is unfit for a test now (node down, replica behind, leftover mark from an earlier run, no local
+// space).
 Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario,
                                   const std::filesystem::path& runs_root, std::uint64_t seed,
                                   const std::stop_token& stop);

@@ -1,4 +1,4 @@
-// progress: what a run tells the person who watches it. Goes to stderr, never into the result.
+// progress: a run's progress messages for the user. Goes to stderr, never into the result.
 #pragma once
 
 #include <string_view>
@@ -15,7 +15,7 @@ class Progress {
   virtual void phase(std::string_view name, std::string_view text) = 0;  // a new part of the run
   virtual void note(std::string_view text) = 0;
   virtual void warn(std::string_view text) = 0;
-  // From now on there is something to watch; nullptr: no more.
+  // Sets the board to display; nullptr stops displaying it.
   virtual void watch(const LiveBoard* board) = 0;
 };
 

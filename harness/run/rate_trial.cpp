@@ -30,7 +30,7 @@ constexpr Nanos kRemoveMax = seconds(5);  // scaled
 // The shortest baseline, in probe periods: ten answers prove a steady state, and a few are in flight.
 constexpr int kBaselinePeriods = 14;
 
-// Keeps no sample: only what is on its way, and what went wrong.
+// Keeps no samples: only requests in flight, and problems.
 class TrialHistory final : public HistoryWriter {
  public:
   explicit TrialHistory(const RunClock& clock) : clock_(clock) {}
@@ -50,7 +50,7 @@ class TrialHistory final : public HistoryWriter {
   Status append(const Sample& sample) override {
     const std::lock_guard lock(mutex_);
     on_their_way_.erase({sample.scheduled, sample.source});
-    // A question that this machine could not ask says nothing about the service.
+    // A request this machine could not send says nothing about the service.
     if (was_asked(sample.outcome)) {
       last_ = sample;
       const Nanos took(sample.ended - sample.scheduled);
@@ -75,7 +75,7 @@ class TrialHistory final : public HistoryWriter {
     seen_.quickest.resize(sources_.size());
     last_.reset();
   }
-  // False: nothing is to be asked any more.
+  // False: send no more requests.
   bool sent(SourceId source, TimeNs scheduled) {
     const std::lock_guard lock(mutex_);
     if (seen_.trouble != TogetherAnswers::Trouble::none) return false;
@@ -104,7 +104,7 @@ class TrialHistory final : public HistoryWriter {
       });
     }
   }
-  // Until every question has its answer: each has a timeout.
+  // Waits for all requests; each has a timeout.
   void wait_until_quiet(const std::stop_token& stop) {
     std::unique_lock lock(mutex_);
     changed_.wait(lock, stop, [this] { return on_their_way_.empty(); });
@@ -146,7 +146,7 @@ class TrialHistory final : public HistoryWriter {
   std::optional<Sample> last_;
 };
 
-// What a ledger does to the service, without its book.
+// A ledger's load on the service, without the records.
 class LedgerQuestion final : public HttpProbe {
  public:
   static Result<std::unique_ptr<Probe>> make(const ProbeContext& context, const LoadSpec& load,

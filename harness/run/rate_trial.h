@@ -1,5 +1,5 @@
-// rate_trial: asks the service what the scenario's own probes and loads ask, for a few seconds, and
-// fits the scenario to what it carries.
+// rate_trial: sends the scenario's own probe and load requests for a few seconds, and fits the
+// scenario to the service's capacity.
 #pragma once
 
 #include <stop_token>
@@ -14,13 +14,13 @@
 
 namespace ernstfall {
 
-// Every probe and load of the scenario that asks the service, at its full rate.
+// Every probe and load of the scenario that uses the service, at its full rate.
 std::vector<ServiceQuestion> service_questions(const Scenario& scenario);
 
-// The scenario with a rate for everything that asks the service, and with a baseline that is long
-// enough for it; `history` gets kinds::kRates from `run`. Writes into the folder of the run at the
-// service, and leaves it there for the run's own end; on an error it is removed. Errc::refused: the
-// service cannot carry the rates that are fixed. Others are those of a probe's start.
+// Returns the scenario with a rate for every service probe and load, and a long enough baseline;
+// `history` gets kinds::kRates from `run`. Writes to the run's folder on the service, which stays
+// until the run ends, or is removed on error. Errc::refused: the service cannot sustain the fixed
+// rates. Other errors come from starting a probe.
 Result<Scenario> fit_rates(const Cluster& cluster, const Scenario& scenario,
                            const std::string& run_id, HistoryWriter& history, SourceId run,
                            const std::stop_token& stop, const Say& say = {});

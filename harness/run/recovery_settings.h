@@ -1,6 +1,6 @@
-// recovery_settings: reads from the nodes what decides how long a recovery takes: start and restart limits
-// of the scenario's units, and Kubernetes' timeouts. DRBD's options are in the initial state of the
-// nodes already.
+// recovery_settings: reads the node settings that determine recovery time: start and restart limits
+// of the scenario's units, and Kubernetes' timeouts. DRBD's options are already in the nodes'
+// initial state.
 #pragma once
 
 #include <map>
@@ -20,8 +20,8 @@ std::map<std::string, std::set<std::string>> units_of(const Cluster& cluster,
 // Lines "unit NAME KEY=VALUE" and "kubernetes FLAG=VALUE" as keys of kinds::kSettings.
 void take_settings(const std::string& node, const std::string& out,
                    std::map<std::string, std::string>& settings);
-// One question to each node that has something to tell, before anything is watched; best effort:
-// what is not told counts with its default, and is named so.
+// Queries each relevant node once, before watching starts. Best effort: an unreported setting takes
+// its default and is labelled as such.
 std::map<std::string, std::string> read_settings(const NodeSet& nodes, const Scenario& scenario,
                                                  const std::set<std::string>& kubernetes,
                                                  Deadline deadline, const std::stop_token& stop);

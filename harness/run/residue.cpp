@@ -1,4 +1,4 @@
-// residue: brings the sections of a node's state into a form that only a change of ours changes.
+// residue: normalizes a node's state sections so that only Ernstfall's changes show.
 #include "harness/run/residue.h"
 
 #include <algorithm>
@@ -58,7 +58,7 @@ bool is_managed_unit(std::string_view name) {
                                 "var-lib-docker-", "var-lib-containers-"}) ||
          is_of_a_pod(name, "-pods-", "-volume", "-plugins-kubernetes.io-");
 }
-// Runs while somebody is logged in, asks for it, or a timer wants it.
+// Runs only during a login, on demand, or from a timer.
 bool comes_and_goes(std::string_view name) {
   return starts_with_any(
       name, {"user@", "user-runtime-dir@", "ssh@", "sshd@", "dbus.", "dbus-broker.", "polkit.",
@@ -102,13 +102,13 @@ Lines nft_lines(std::string_view text) {
       skip_table = is_managed_table(title.substr(title.rfind(' ') + 1));
     } else if (raw.rfind("\t\t", 0) != 0) {
       block = title;
-      // What is in a set or map of others comes and goes: addresses that were banned for a while.
+      // Entries in other software's sets and maps come and go, e.g. temporary address bans.
       skip_block = block.starts_with("chain ") ? is_managed_chain(block.substr(6))
                                                : table.find("ernstfall_") == std::string::npos;
     } else {
       const bool calls_managed = is_managed_chain(word_after(line, "jump ")) ||
                                  is_managed_chain(word_after(line, "goto "));
-      // A chain that lets everything pass, with nothing in it, changes nothing.
+      // An empty chain that accepts everything has no effect.
       const bool hook = line.starts_with("type ") && line.find("policy accept") != line.npos;
       if (!skip_table && !skip_block && !calls_managed && !hook)
         lines.push_back(table + ", " + block + ": " + line);
@@ -136,7 +136,7 @@ std::optional<std::string> comparable_line(std::string_view section, const std::
   return line;
 }
 
-// Those of `lines` that `others` has not, or not as often; both sorted.
+// The multiset difference `lines` - `others`; both sorted.
 std::string lines_only_in(const Lines& lines, const Lines& others) {
   constexpr std::size_t kMostLines = 3;
   Lines only;
@@ -153,8 +153,8 @@ bool is_starting(const std::string& line) {
   return line.ends_with(" " + std::string(kStartingUnit));
 }
 
-// A unit that was still starting when the run began does not tell how it would have been, and one that is starting now and was
-// not there is a timer's.
+// A unit still starting when the run began has no known final state, and a new one that is starting
+// now was triggered by a timer.
 void leave_out_starting(Lines& was, Lines& is) {
   std::set<std::string> began;
   std::set<std::string> known;
@@ -168,7 +168,7 @@ void leave_out_starting(Lines& was, Lines& is) {
   });
 }
 
-// Sections that say only what is wrong: a line that is gone is no residue.
+// Sections that list only problems: a removed line is not residue.
 bool says_only_trouble(std::string_view section) {
   return section == kinds::kRefusedWrites || section == "ext4-errors" ||
          section == "failed-units" || section == "kubernetes";
@@ -184,7 +184,7 @@ std::string StateDifference::text() const {
 bool StateDifference::may_pass() const {
   const auto has = [this](std::string_view text) { return is.find(text) != std::string::npos; };
   if (section == kinds::kRefusedWrites) return has("was not finished");  // slow, perhaps
-  // What ext4 adds to the options of a volume that it gave up, until somebody mounts it again.
+  // Options that ext4 adds to a failed volume until it is remounted.
   if (section == "mounts") return !has(",shutdown") && !has(",emergency_ro");
   return section != "ext4-errors";
 }

@@ -24,11 +24,11 @@ Result<std::filesystem::path> create_run_folder(const std::filesystem::path& run
                                                 const Cluster& cluster, const Scenario& scenario,
                                                 std::uint64_t seed, const RunClock& clock);
 
-// A lock that a dead process does not hold (flock). nullopt: someone else has it.
+// A lock released on process death (flock). nullopt: it is already held.
 class FileLock {
  public:
   static Result<std::optional<FileLock>> try_lock(const std::filesystem::path& path);
-  // What whoever does not get it can read in the file.
+  // Leaves a note in the file for other contenders.
   Status note(std::string_view text) const;
 
  private:
@@ -37,12 +37,12 @@ class FileLock {
 };
 // Held by whoever works on this run: the harness, heal, or the keeper when it heals.
 std::filesystem::path run_lock_path(const std::filesystem::path& run_folder);
-// Held by whoever injects faults into the cluster from this machine. Two clusters may have one name
-// ("cluster.yaml" in two folders): the nodes' addresses tell them apart. `what`: a lock besides that.
+// Held by whoever injects faults into the cluster from this machine. Two clusters may share a name
+// ("cluster.yaml" in two folders): the nodes' addresses tell them apart. `what`: an extra lock.
 Result<std::filesystem::path> cluster_lock_path(const Cluster& cluster, std::string_view what = {});
 
-// The older runs of this cluster under runs_root, or in a suite there, that still owe an undo. When
-// runs_root is itself a suite, all that is beside it counts as well.
+// This cluster's older runs under runs_root, or in a suite there, with a pending undo. If runs_root
+// is itself a suite, its siblings count too.
 std::vector<std::filesystem::path> unhealed_runs(const std::filesystem::path& runs_root,
                                                  const std::string& cluster);
 // The first of them; empty when there is none.

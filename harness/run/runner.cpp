@@ -40,7 +40,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
   auto plan = preflight(*nodes, resolved, options.runs_root, options.seed, stop);
-  // A preflight that was broken off says nothing about the cluster.
+  // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());
   if (const auto& metric = resolved.stop_when.metric)

@@ -28,12 +28,12 @@ inline constexpr Nanos kDeadManMax = std::chrono::minutes(10);
 struct RunOptions {
   std::uint64_t seed = 0;
   std::filesystem::path runs_root = "runs";
-  std::filesystem::path program;  // ourselves, for the keeper
-  // Without a heartbeat for this long the dead-men, here and on the nodes, undo what was made.
+  std::filesystem::path program;  // this binary, for the keeper
+  // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
-  // How often somebody has asked to undo at once what holds, and to go on with the scenario. What
-  // is asked while nothing holds is not remembered. Not there: nobody can ask.
+  // Number of requests to undo the active faults now and continue the scenario. Requests made while
+  // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};
 };
 

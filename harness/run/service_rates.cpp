@@ -20,7 +20,7 @@ constexpr double kFirstWork = 0.5;
 constexpr double kMuchWork = 0.8;
 constexpr double kStep = 1.7;
 constexpr int kStepsDown = 2;
-// Of what was carried: the rest is for the users, and for the moments in which it is slower.
+// Share of the measured capacity; the rest is headroom for users and slow moments.
 constexpr double kUsedShare = 0.75;
 constexpr Nanos kShortestStep = milliseconds(1500);
 constexpr Nanos kLongestStep = seconds(10);
@@ -28,7 +28,7 @@ constexpr Nanos kLongestStep = seconds(10);
 constexpr Nanos kHiccup = milliseconds(250);
 constexpr Nanos kNoWait = milliseconds(50);
 
-// Of one worker that does one after the other: 1 is all of its time.
+// Utilization of one serial worker: 1 is fully busy.
 double work_of(double rate_hz, Nanos alone) {
   return rate_hz * std::chrono::duration<double>(alone).count();
 }
@@ -41,7 +41,7 @@ double work_of(const std::vector<ServiceQuestion>& questions, const std::vector<
   return work;
 }
 
-// Down to two digits: 1.2345 Hz is no rate that anybody would write.
+// Rounds down to two digits: no one would write 1.2345 Hz.
 double rounded_down(double hz) {
   const double unit = std::pow(10, std::floor(std::log10(hz)) - 1);
   return std::floor(hz / unit + 1e-6) * unit;
@@ -77,7 +77,7 @@ class Ramp {
   }
 
  private:
-  // False: one of them is never answered well.
+  // False: one request never succeeds.
   Result<bool> ask_each_alone() {
     found_.alone.assign(questions_.size(), Nanos::max());
     for (int round = 0; round < kAloneRounds; ++round)
@@ -101,7 +101,7 @@ class Ramp {
     return true;
   }
 
-  // The greatest share that was carried on the way up; 0: not even the first.
+  // The highest share sustained while ramping up; 0: not even the first.
   Result<double> climb(double share) {
     double carried = 0;
     while (true) {
@@ -113,9 +113,9 @@ class Ramp {
     }
   }
 
-  // Late answers at rates that leave one worker idle are those of a busy moment, or of a busy
-  // machine. Before they refuse a scenario, the fixed rates are asked for longer, and only a queue
-  // that grows counts. Returns the share that is carried.
+  // Late answers at rates that leave one worker idle come from a busy moment or machine. Before
+  // refusing a scenario, try the fixed rates for longer and count only a growing queue. Returns the
+  // sustained share.
   Result<double> carries_fixed(double carried) {
     const double fixed = work_of(questions_, found_.alone, true);
     const double share = std::min(1.0, fixed / work_);
@@ -129,8 +129,8 @@ class Ramp {
 
   Result<bool> carries_share(double share) {
     constexpr int kTries = 2;
-    // One worker that is short of little time takes long to be late. Below the full rates there is
-    // room for that.
+    // A slightly overloaded worker takes a long time to fall behind. Below the full rates there is
+    // headroom for that.
     const Nanos lasts = share >= 1 && work_ > kMuchWork ? 2 * lasts_ : lasts_;
     for (int i = 0; i < kTries; ++i) {
       ERNSTFALL_TRY(TogetherAnswers answers, trial_.ask_together(share, lasts, latest_, stop_));
@@ -143,8 +143,8 @@ class Ramp {
     return false;
   }
 
-  // A service that keeps up has done everything now and then, and the next question is answered as
-  // if it were alone. Where all of them wait, the queue grows, however slowly.
+  // A service that keeps up drains its queue now and then, and answers the next request without
+  // delay. If every request waits, the queue is growing, however slowly.
   void note_queue(TogetherAnswers& answers) const {
     for (std::size_t i = 0; i < answers.quickest.size(); ++i) {
       if (!answers.quickest[i]) continue;

@@ -1,10 +1,10 @@
-// service_rates: how often the service can be asked, found out before the baseline: questions that
-// are more than it can carry would be measured as an outage of the service.
+// service_rates: measures the request rate the service can sustain, before the baseline:
+// overloading it would be measured as an outage.
 //
 //   each question alone -> all together, from a small share of their rates upwards -> rates
 //
-// A rate that the scenario leaves out is fitted, and never above its default. One that is written
-// is fixed: where the service cannot carry it, the run does not begin.
+// A rate the scenario omits is fitted, never above its default. An explicit rate is fixed: if the
+// service cannot sustain it, the run does not start.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -18,7 +18,7 @@
 
 namespace ernstfall {
 
-// One probe or load that asks the service.
+// One probe or load that uses the service.
 struct ServiceQuestion {
   std::string source;  // name in the run: "webdav.write"
   double rate_hz = 0;  // as written, or the default
@@ -29,42 +29,42 @@ struct ServiceQuestion {
 struct AloneAnswer {
   bool good = false;
   Nanos took{};
-  std::string said = {};  // of a bad one
+  std::string said = {};  // failure detail
 };
 
-// What was seen when all were asked together.
+// The result of sending all requests together.
 struct TogetherAnswers {
   enum class Trouble { none, late, failing };
   Trouble trouble = Trouble::none;
-  // Of the first trouble:
+  // The first problem:
   std::size_t question = 0;
-  Nanos took{};           // of a late answer, at least
-  std::string said = {};  // of a bad one
-  // Of each question the shortest answer in the second half of the time; none: nullopt.
+  Nanos took{};           // if late: a lower bound
+  std::string said = {};  // failure detail
+  // Each request's fastest response in the second half of the trial; nullopt if none.
   std::vector<std::optional<Nanos>> quickest = {};
 };
 
-// What find_capacity() asks through. Errors: Errc::cancelled when stopped; nothing is asked then.
+// The interface find_capacity() uses. Errc::cancelled when stopped; nothing is sent then.
 class ServiceTrial {
  public:
   virtual ~ServiceTrial() = default;
-  // One question, while nothing else is on its way.
+  // One request, with no other in flight.
   virtual Result<AloneAnswer> ask_alone(std::size_t question, const std::stop_token& stop) = 0;
-  // Every question at `share` of its rate, for `lasts` or until one is answered badly, or not
-  // within `latest`. Returns when nothing is on its way any more.
+  // Sends every request at `share` of its rate, for `lasts` or until one fails or exceeds `latest`.
+  // Returns once nothing is in flight.
   virtual Result<TogetherAnswers> ask_together(double share, Nanos lasts, Nanos latest,
                                                const std::stop_token& stop) = 0;
 };
 
 struct ServiceCapacity {
   enum class Finding {
-    all,     // it carries every rate
+    all,     // sustains every rate
     less,    // only `carried` of them
-    unknown  // it answers badly at the lowest rate, too: that is no matter of rates
+    unknown  // fails even at the lowest rate, so rates are not the cause
   };
   Finding finding = Finding::unknown;
   double carried = 1;           // share of the rates; unknown: the lowest one that was tried
-  std::vector<Nanos> alone;     // how long each question takes when it is the only one
+  std::vector<Nanos> alone;     // latency of each request on its own
   TogetherAnswers beyond = {};  // what was seen above that share; unknown: at it
 };
 Result<ServiceCapacity> find_capacity(const std::vector<ServiceQuestion>& questions,
@@ -72,12 +72,12 @@ Result<ServiceCapacity> find_capacity(const std::vector<ServiceQuestion>& questi
 
 inline constexpr double kLowestFittedHz = 0.2;
 
-// The rate of each question. Errc::refused, with the rates that would do, when the service cannot
-// carry those that are fixed.
+// The rate of each request. Errc::refused, suggesting workable rates, if the service cannot sustain
+// the fixed ones.
 Result<std::vector<double>> rates_within(const std::vector<ServiceQuestion>& questions,
                                          const ServiceCapacity& capacity);
 
-// What was seen beyond what it carries, in words.
+// Describes what happened above the service's capacity.
 std::string describe_limit(const std::vector<ServiceQuestion>& questions,
                            const ServiceCapacity& capacity);
 // For the history: kinds::kRates.

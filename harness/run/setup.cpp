@@ -15,7 +15,7 @@ namespace {
 
 using std::chrono::seconds;
 
-// With `restarts`, kured is kept from restarting nodes too.
+// With `restarts`, also blocks kured's node restarts.
 Status lock_nodes(RunContext& run, bool restarts) {
   const std::string owner = lock_owner(run.id());
   ERNSTFALL_CHECK(run.journal->record("lock-planned", {{"owner", owner}, {"reboots", restarts}}));

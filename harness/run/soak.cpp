@@ -24,7 +24,7 @@ class Draw {
  public:
   explicit Draw(std::uint64_t seed) : random_(seed) {}
   std::size_t below(std::size_t count) { return static_cast<std::size_t>(random_() % count); }
-  // In steps of 100 ms, so that a printed plan says all of it.
+  // In steps of 100 ms, so that a printed plan is exact.
   Nanos within(const NanosRange& range) {
     constexpr Nanos kGrain = std::chrono::milliseconds(100);
     const auto steps = static_cast<std::size_t>((range.max - range.min) / kGrain);

@@ -47,7 +47,7 @@ void add_kubernetes(Sections& sections, const std::vector<std::string>& words) {
     add(sections, "kubernetes-version", *version);
 }
 
-// "2: eth0: <UP> mtu 1500 qlen 1000": its number and the length of its queue are nobody's setting.
+// "2: eth0: <UP> mtu 1500 qlen 1000": the index and queue length are not settings.
 std::string link(std::string_view line) {
   const std::size_t name = line.find(": ");
   if (name != std::string_view::npos) line.remove_prefix(name + 2);
@@ -85,7 +85,7 @@ void add_line(Sections& sections, const std::string& section, const std::string&
   if (section == "unit-list") {
     add_unit(sections, words);
   } else if (section == "marks" && line.find("/.ernstfall-canary-") != std::string::npos) {
-    // Watched in the same run: there before it ends, and no residue of a fault.
+    // Belongs to the current run, so it is not residue of a fault.
     add(sections, "canaries", line);
   } else if (section == "nft-tables" || section == "nft") {
     if (is_own_table(words)) add(sections, "marks", words[0] + " " + words[1] + " " + words[2]);
@@ -127,7 +127,7 @@ std::map<std::string, std::string> state_sections(const std::string& answer) {
   for (const std::string& line : split(answer, '\n')) {
     if (line.starts_with("== ")) {
       section = line.substr(3);
-      // One that is there and empty is compared, one that was not asked for is not.
+      // An empty section is compared; one that was not requested is not.
       if (!is_raw(section)) sections[section];
     } else if (!section.empty() && !line.empty()) {
       add_line(sections, section, line);

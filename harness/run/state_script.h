@@ -1,4 +1,4 @@
-// state_script: what state.sh says of a node.
+// state_script: state.sh's output for a node.
 #pragma once
 
 #include <map>
@@ -8,7 +8,7 @@
 
 namespace ernstfall {
 
-// What stands behind a unit in section "units" that is not active yet, in place of its state.
+// Replaces the state of a unit that is not active yet in section "units".
 constexpr std::string_view kStartingUnit = "starting";
 
 std::string_view depth_name(StateDepth depth);

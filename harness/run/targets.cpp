@@ -29,7 +29,7 @@ Result<std::vector<std::string>> drbd_primary(const NodeSet& nodes, const std::s
               cluster.drbd->resource);
 }
 
-// As the API says on the first control node that answers: pods that are Ready and stay.
+// Ready, non-terminating pods, per the API on the first control node that answers.
 Result<std::vector<std::string>> pod_nodes(const NodeSet& nodes, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   const PodSelection& pods = *cluster.service->pods;

@@ -13,7 +13,7 @@
 namespace ernstfall {
 namespace {
 
-// What a start that failed may spend on removing what it wrote already; scaled.
+// Time allowed for cleanup after a failed start; scaled.
 constexpr Nanos kGiveUpCleanup = std::chrono::seconds(5);
 
 }  // namespace
@@ -75,7 +75,7 @@ Status Traffic::audit_canary(Deadline deadline, const std::stop_token& stop) {
   return {};
 }
 
-// Side by side: one that waits for its slowest file leaves the others the same time.
+// In parallel, so one ledger's slowest file does not use up the others' time.
 Status Traffic::audit(Deadline deadline, const std::stop_token& stop, const Say& say) {
   auto canaries = std::async(std::launch::async, [&] { return audit_canary(deadline, stop); });
   ERNSTFALL_CHECK(

@@ -21,7 +21,7 @@ namespace ernstfall {
 // Every node on which the replicated volume of a canary may be mounted.
 std::vector<CanaryNode> canary_nodes(const NodeSet& nodes);
 
-// Where the canaries of a scenario write, each path once: what `heal` has to know to remove it.
+// The distinct paths a scenario's canaries write to; `heal` needs them for cleanup.
 std::vector<std::string> canary_paths(const Scenario& scenario);
 
 // The source of the scenario's load number `index`: "ledger.webdav", "ledger.webdav-2".
@@ -34,18 +34,18 @@ class Traffic {
                                                 const std::string& run_id, LiveBoard& board,
                                                 const std::stop_token& stop, const Say& say = {});
   void stop_load();
-  // The block canaries write nothing from here to resume_canary(): somebody moves the volume.
+  // Suspends block canary writes until resume_canary(), while the volume is moved.
   void pause_canary();
   void resume_canary();
-  // Reads the canaries' blocks where the volume is now; while they are paused. The audit does so
-  // again: this one sees the replica that took over before it gives the volume back.
+  // Reads the paused canaries' blocks at the volume's current location. Unlike the final audit,
+  // this sees the replica that took over, before it hands the volume back.
   Status audit_canary(Deadline deadline, const std::stop_token& stop);
-  // Reads every recorded write back. Probes go on meanwhile. `say` hears what it waits for, from
-  // several threads.
+  // Reads every recorded write back. Probes keep running. Waits are reported to `say` from several
+  // threads.
   Status audit(Deadline deadline, const std::stop_token& stop, const Say& say = {});
   void stop_probes();
   // Removes what the run wrote into the service and onto the volume; best effort. Not stoppable:
-  // what is left stays with the users, and refuses the next run.
+  // leftovers would stay with the users and block the next run.
   Status cleanup(Deadline deadline);
 
  private:

@@ -1,4 +1,4 @@
-// volumes: asks every node at once, and compares with volumes that all took their write.
+// volumes: queries all nodes at once, and compares with all volumes being writable.
 #include "harness/run/volumes.h"
 
 #include <nlohmann/json.hpp>
@@ -10,7 +10,7 @@ namespace {
 
 constexpr Nanos kAskVolumesMax = std::chrono::seconds(30);  // scaled
 constexpr Nanos kBetweenLooks = std::chrono::seconds(2);
-// Somebody's automation may be at it: a unit that checks and mounts.
+// Automation may be fixing it: a unit that checks and mounts.
 constexpr Nanos kDeadMax = std::chrono::seconds(30);      // scaled
 constexpr Nanos kLookForDead = std::chrono::seconds(10);  // scaled
 

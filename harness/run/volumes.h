@@ -1,5 +1,5 @@
-// volumes: whether the volumes of the cluster take writes, which only a write can tell: a file
-// system that has given up is still mounted "rw".
+// volumes: whether the cluster's volumes are writable. Only a write can tell: a failed file system
+// is still mounted "rw".
 #pragma once
 
 #include <future>
@@ -14,22 +14,22 @@
 
 namespace ernstfall {
 
-// Before a run, which would be blamed for a volume that was dead already. Errc::unreachable names
-// every one that refuses, and what helps.
+// Called before a run, so it is not blamed for an already dead volume. Errc::unreachable names each
+// unwritable volume and the remedy.
 Status check_volumes(const NodeSet& nodes, const std::stop_token& stop);
 
-// Those that refuse writes now, although check_volumes() was content.
+// Volumes that passed check_volumes() but reject writes now.
 std::vector<StateDifference> dead_volumes(const NodeSet& nodes, const std::stop_token& stop);
 
-// Asked again and again while a service does not come back.
+// Polled while a service stays down.
 class VolumeWatch {
  public:
   explicit VolumeWatch(const NodeSet& nodes);
   VolumeWatch(const VolumeWatch&) = delete;
   VolumeWatch& operator=(const VolumeWatch&) = delete;
   ~VolumeWatch() { stop_.request_stop(); }
-  // What has refused writes for half a minute (scaled): it goes on until somebody mounts it again.
-  // Else empty. Looks now and then only, and never waits for a node.
+  // Volumes that have rejected writes for half a minute (scaled), and will until remounted; else
+  // empty. Checks only occasionally, and never waits for a node.
   std::string given_up();
 
  private:
@@ -37,7 +37,7 @@ class VolumeWatch {
   std::stop_source stop_;
   std::future<std::vector<StateDifference>> look_;
   Deadline next_look_;
-  std::optional<Deadline> patience_;  // while all looks found one
+  std::optional<Deadline> patience_;  // while every check finds one
 };
 
 }  // namespace ernstfall

@@ -18,7 +18,7 @@ struct Word {
   bool needs_primary = false;  // right only while DRBD's roles are those of the cluster file
 };
 
-// Cluster files from before these words may have no roles: there the shipped scenarios named nodes.
+// Cluster files older than placeholders may have no roles: shipped scenarios named nodes then.
 Found node_for(const Cluster& cluster, std::string_view role, std::string_view earlier_name) {
   for (const Node& node : cluster.nodes)
     if (node.has_role(role)) return node.name;

@@ -30,7 +30,7 @@ struct ParamValue {
 };
 using Params = std::map<std::string, ParamValue>;
 
-// Declared by every catalogue entry: from it follow decoding, schema, docs and completion.
+// Declared by every catalogue entry: drives decoding, schema, docs and completion.
 struct ParamSpec {
   std::string_view name;
   ParamValue::Kind kind;
@@ -61,12 +61,12 @@ struct FaultStep {
   std::string on;     // see resolve_targets(); several nodes begin together
   Params params;
   Nanos hold{};  // how long it stays in effect before undo
-  // Sooner, when users were cut off by it and are served again.
+  // End early once users cut off by the fault are served again.
   bool end_when_recovered = false;
-  // Beside the other steps, this long after the first one began; none: after the step before it.
+  // Runs in parallel, this long after the first step began; none: after the previous step.
   std::optional<Nanos> at = {};
-  int repeat = 1;    // so many times
-  Nanos pause = {};  // between two of them
+  int repeat = 1;    // repeat count
+  Nanos pause = {};  // between repeats
   // "file:line:col" of the step and of its `on`; empty when it comes from no file.
   std::string place = {};
   std::string on_place = {};
@@ -86,10 +86,10 @@ struct ProbeSpec {
 struct LoadSpec {
   std::string load = "ledger.webdav";
   double rate_hz = 5;
-  bool rate_fixed = false;  // written; else what asks the service is fitted to it, downwards
+  bool rate_fixed = false;  // explicit; else a service load may be slowed to fit
   std::uint64_t size_bytes = 4096;
   Nanos timeout = std::chrono::seconds(10);
-  Params params = {};      // of the load's own
+  Params params = {};      // load-specific
   bool on_volume = false;  // writes to the replicated volume, and not to the service
   std::string place = {};
 };
@@ -97,19 +97,19 @@ struct LoadSpec {
 // The attended recovery: what a person does, after the time it takes them to react.
 struct Operator : Runbook {
   Nanos reaction{};                // from confirmed fault to the first step
-  std::vector<OperatorStep> then;  // after `steps`, whoever names those
+  std::vector<OperatorStep> then;  // after `steps`, wherever defined
 };
 
 struct Expectations {
   std::optional<Nanos> rto_max;           // users cut off for at most this
   std::optional<std::uint64_t> lost_max;  // acknowledged writes lost, at most
   std::optional<Nanos> redundancy_max;    // redundancy restored within
-  std::optional<Nanos> latency_max;       // 99 of 100 good answers within this
+  std::optional<Nanos> latency_max;       // p99 limit for good answers
 };
 
-// A value that Prometheus knows, on the wrong side of a limit for so long without a break.
+// A Prometheus value that stays past a limit for a given time.
 struct MetricCondition {
-  std::string query;  // PromQL; of several series one is enough
+  std::string query;  // PromQL; any one series is enough
   bool above = true;  // false: below
   double limit = 0;
   Nanos lasts{};           // key `for`
@@ -124,7 +124,7 @@ struct ErrorRateCondition {
 
 // What ends a fault at once, undoes it and makes the run inconclusive: `stop_when`.
 struct StopConditions {
-  std::optional<Nanos> service_down_for;  // every service probe bad for so long without a break
+  std::optional<Nanos> service_down_for;  // every service probe bad this long without a break
   std::optional<ErrorRateCondition> service_error_rate;
   std::optional<MetricCondition> metric;
   bool split_brain = true;  // DRBD calls its split-brain helper
@@ -132,8 +132,8 @@ struct StopConditions {
 
 // A part of the catalogue that a soak draws from.
 struct SoakPick {
-  std::string fault;       // a name, or a pattern with "*": all faults that it fits
-  std::string on = "one";  // as of a step; "one" and "majority" are drawn anew each time
+  std::string fault;       // a name, or a pattern with "*": all faults it matches
+  std::string on = "one";  // as in a step; "one" and "majority" are drawn anew each time
   Params params = {};      // not with a pattern
   std::string place = {};  // "file:line:col" of the pick and of its `on`
   std::string on_place = {};
@@ -150,15 +150,15 @@ struct NanosRange {
 struct Soak {
   Nanos lasts{};  // key `for`: nothing begins later than this
   std::vector<SoakPick> picks;
-  NanosRange between{std::chrono::seconds(20), std::chrono::seconds(60)};  // undone to next begin
+  NanosRange between{std::chrono::seconds(20), std::chrono::seconds(60)};  // undo to next start
   NanosRange hold{std::chrono::seconds(5), std::chrono::seconds(20)};
-  int at_once = 1;  // so many lanes, each with a sequence of its own
+  int at_once = 1;  // number of lanes, each with its own sequence
 };
 
 // How often a scenario runs, `repeat: 10` or `repeat: 5..20`; see harness/suite/repeats.h.
 struct Repeat {
   int at_least = 1;
-  int at_most = 1;  // more than at_least: ends in between when the answer is clear
+  int at_most = 1;  // if above at_least: stops early once the answer is clear
 
   bool early_end() const { return at_least < at_most; }
 };
@@ -179,7 +179,7 @@ struct Threshold {
   bool more_is_worse = true;  // key `worse`
   int repeat = 3;             // trials of each of the two levels that bound the result
   Nanos settle = std::chrono::seconds(10);  // between two trials
-  // Broken is what violates the scenario's expectations and checks, and beyond them:
+  // Broken means violating the scenario's expectations or checks, or these limits:
   std::optional<double> error_rate_percent;  // more than this share of bad answers, see trial.h
   std::optional<Nanos> latency;              // p99 of good answers longer than this
   std::string place = {};                    // "file:line:col"
@@ -193,7 +193,7 @@ struct Scenario {
   std::string effect;        // what is expected, in words
   std::string compare_with;  // name of the attended (or unattended) sibling; may be empty
   std::vector<std::string> tags;
-  // Of one that names nodes by what they are: who has to be the DRBD Primary for that to be right.
+  // For a scenario that names nodes by role: the node that must be the DRBD Primary.
   std::string primary = {};
 
   Nanos baseline = std::chrono::seconds(10);      // steady state that must hold before the fault
@@ -215,7 +215,7 @@ struct Scenario {
 
   bool is_attended() const { return attended.has_value(); }
   bool touches_anything() const { return soak || !faults.empty(); }
-  // What is acknowledged to users can be lost.
+  // Acknowledged user writes can be lost.
   bool writes_to_service() const {
     return std::any_of(loads.begin(), loads.end(),
                        [](const LoadSpec& load) { return !load.on_volume; });
@@ -225,13 +225,13 @@ struct Scenario {
   }
   bool is_suite() const { return threshold || repeat.at_most > 1; }
 };
-// One run of a suite: the same scenario, to be run once; of a threshold with the varied parameter
-// at `level`, and called NAME-at-LEVEL.
+// One run of a suite: the same scenario, to be run once; for a threshold, with the varied parameter
+// at `level` and named NAME-at-LEVEL.
 Scenario scenario_once(const Scenario& scenario);
 Scenario scenario_at(const Scenario& scenario, const ParamValue& level);
 
-// Whether a pick's pattern means a fault: "*" stands for any text, and it means only what can be
-// made without parameters and destroys no data.
+// Whether a pick's pattern matches a fault: "*" matches any text, but only faults that need no
+// parameters and destroy no data.
 bool pattern_fits(std::string_view pattern, std::string_view fault,
                   std::span<const ParamSpec> params, bool destructive);
 
@@ -242,7 +242,7 @@ struct CatalogueEntry {
   std::string_view summary;
   std::vector<ParamSpec> params;
   bool needs_node = false;       // `on:` is required
-  bool destructive = false;      // no pattern of a soak means it
+  bool destructive = false;      // never matches a soak pattern
   bool needs_drbd = false;       // a load: writes to the replicated volume, and not to the service
   std::string_view direct = {};  // a probe: see ProbeType::direct
 };
@@ -268,23 +268,23 @@ struct Selector {
   Pick pick = Pick::all;
   std::vector<std::string> candidates;  // in file order; with Pick::all these are the nodes
 
-  // Who it is, only the nodes know, when the step begins.
+  // Resolved by querying the nodes when the step begins.
   bool asks_nodes() const { return pick == Pick::drbd_primary || pick == Pick::service_node; }
 };
 // Errc::usage with the nearest name.
 Result<Selector> parse_selector(const std::string& on, const Cluster& cluster);
 // The candidates: every node that `on` may mean.
 Result<std::vector<std::string>> resolve_targets(const std::string& on, const Cluster& cluster);
-// Every `on` of the scenario names something in the cluster, no fault aims at a protected node, and
-// there is a service for what asks one. All problems at once, as in load_cluster(); Errc::refused
-// when a protected node is the only one.
+// Checks that every `on` names something in the cluster, no fault targets a protected node, and a
+// service exists if one is needed. Reports all problems at once, like load_cluster(); Errc::refused
+// if a protected node is the only problem.
 Status check_scenario_against_cluster(const Scenario& scenario, const Cluster& cluster);
 
-// Words in braces stand for parts of the cluster, so that one scenario fits any: "{primary} loses power"
-// is "atlas loses power". The scenario with the cluster's own names in their place, and with its runbook
-// where it names no steps of its own. Errc::usage for every word of which this cluster has no such part.
+// Placeholders in braces let one scenario fit any cluster: "{primary} loses power" becomes "atlas
+// loses power". Returns the scenario with the cluster's names filled in, and with the cluster's
+// runbook if it has no steps of its own. Errc::usage for each placeholder this cluster cannot fill.
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster);
-// A cluster with every part that a word may stand for, where a scenario is judged without one.
+// A cluster that fills every placeholder, for checking a scenario without a real one.
 Cluster usual_cluster();
 // The same text for people who have no cluster at hand: "the DRBD Primary loses power".
 std::string in_general(std::string text);

@@ -151,7 +151,7 @@ void load_keys(Keys& keys, LoadSpec& load, const Catalogue& catalogue) {
     load.on_volume = entry != nullptr && entry->needs_drbd;
     load.rate_fixed = keys.given("rate");
   }
-  // Left out it stays left out: it is fitted then.
+  // If omitted it stays omitted, and gets fitted.
   if (!keys.writing() || load.rate_fixed || load.rate_hz != LoadSpec().rate_hz)
     keys.frequency("rate", load.rate_hz,
                    {"write rate", fmt::format("fitted, at most `{}Hz`", load.rate_hz)});

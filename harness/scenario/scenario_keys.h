@@ -7,7 +7,7 @@
 namespace ernstfall {
 
 yaml::Json param_schema(ParamValue::Kind kind);
-// Of a list of the catalogue. `kind` is what one entry is: "fault".
+// For a catalogue list. `kind` names the entry type: "fault".
 yaml::Format entry_format(const std::vector<CatalogueEntry>& entries, const std::string& kind);
 const CatalogueEntry* find_entry(const std::vector<CatalogueEntry>& entries,
                                  const std::string& name);  // nullptr: there is none
@@ -15,8 +15,8 @@ const CatalogueEntry* find_entry(const std::vector<CatalogueEntry>& entries,
 // threshold gives.
 void param_keys(yaml::Keys& keys, const CatalogueEntry* entry, Params& params,
                 const std::string& varied = {});
-// For editors: which parameters there are follows from the entry's name, the value of `key`; and,
-// unless it is always needed, whether there is an `on`.
+// For editors: the entry's name (the value of `key`) determines its parameters, and whether it has
+// an `on` unless that is always required.
 void entry_schema(yaml::Keys& keys, const std::string& key,
                   const std::vector<CatalogueEntry>& entries, bool always_on);
 

@@ -28,7 +28,7 @@ void broken_when_keys(Keys& keys, Threshold& threshold) {
                 "limit on the p99 latency of good answers");
 }
 
-// The declared parameter; nullptr when there is none, and then it was said.
+// The declared parameter; nullptr if none, which has been reported.
 const ParamSpec* varied_spec(Keys& keys, const Threshold& threshold, const std::string& fault,
                              const Catalogue& catalogue) {
   const CatalogueEntry* entry = find_entry(catalogue.faults, fault);

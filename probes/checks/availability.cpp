@@ -14,8 +14,7 @@ namespace availability_check {
 namespace {
 
 constexpr double kMinBaselineShare = 0.99;  // good answers among answers, before the fault
-constexpr double kMaxMissedShare =
-    0.05;  // slots that we did not ask in, before the fault and after
+constexpr double kMaxMissedShare = 0.05;    // missed slots, before and after the fault
 
 struct Tally {
   std::size_t good = 0;
@@ -111,7 +110,7 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
   if (too_long || stays_down)
     judged.verdict = Verdict::fail;
   else if (!worst->ended_by)
-    judged.verdict = Verdict::unknown;  // how long it would have been, nobody saw
+    judged.verdict = Verdict::unknown;  // its full length was not observed
   if (too_long)
     judged.text = {Msg::check_with_allowed, {inner(judged.text), duration_value(*limit)}};
   return judged;

@@ -1,5 +1,5 @@
-// block_loss: no block that the replicated volume acknowledged is missing, torn or other than it
-// was written. There is nothing to allow here: DRBD promised it.
+// block_loss: no block that the replicated volume acknowledged is missing, torn or altered. No loss
+// is tolerated: DRBD promised it.
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/canary.h"

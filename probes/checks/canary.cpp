@@ -1,4 +1,4 @@
-// canary: folds acknowledgements and looks at the volume into what is lost, and in which order.
+// canary: folds acknowledgements and volume audits into what is lost, and in which order.
 #include "probes/checks/canary.h"
 
 #include <algorithm>
@@ -32,7 +32,7 @@ struct StretchRuns {
   std::vector<Run> runs;
 };
 
-// One look at one node, and what it found of every file.
+// One audit of one node, with results per file.
 struct Look {
   std::string node;
   TimeNs asked = 0;

@@ -1,4 +1,4 @@
-// canary: what became of the blocks that a block canary was told are on the disk.
+// canary: what happened to a block canary's acknowledged blocks.
 //
 // A block is acknowledged once the harness has received its acknowledgement. It is lost if a later
 // read of the volume does not return it as written. It is lost out of order if a block issued after
@@ -33,7 +33,7 @@ struct LostCanaryBlock {
 struct OrderViolation {
   LostCanaryBlock lost;
   std::uint64_t present = 0;   // the next block that survived
-  bool other_stretch = false;  // it was written by another writer, after a new begin
+  bool other_stretch = false;  // written by another writer, after a restart
 };
 
 struct CanaryMeasurement {
@@ -41,20 +41,20 @@ struct CanaryMeasurement {
   std::uint64_t acknowledged = 0;
   std::uint64_t acknowledged_before_effect = 0;
   std::uint64_t torn = 0;                    // of the lost ones
-  std::uint64_t indeterminate = 0;           // there, without an acknowledgement that reached us
-  std::uint64_t unaudited = 0;               // acknowledged, and no look has a word on it
+  std::uint64_t indeterminate = 0;           // present, but no acknowledgement was received
+  std::uint64_t unaudited = 0;               // acknowledged, but not covered by any audit
   std::vector<LostCanaryBlock> lost;         // by number
   std::vector<OrderViolation> out_of_order;  // by number of the lost block
   std::optional<TimeNs> last_before_effect;  // arrival of the last acknowledgement before it
   double longest_write_ms = 0;
   bool cached = false;             // some file could not be read past the cache
-  std::vector<std::string> nodes;  // that were looked at
-  std::string unread_why;          // of the last look that failed
+  std::vector<std::string> nodes;  // the audited nodes
+  std::string unread_why;          // from the last failed audit
   std::uint64_t unreadable_events = 0;
 };
 
 CanaryMeasurement measure_canary(const History& history, const RunFacts& facts);
-// Why nothing can be said, for both checks alike; empty: enough is known.
+// Why there is no verdict, for both checks; empty: enough is known.
 Text canary_unknown(const CanaryMeasurement& canary, const RunFacts& facts);
 
 }  // namespace ernstfall

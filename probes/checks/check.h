@@ -27,7 +27,7 @@ constexpr Verdict merge(Verdict a, Verdict b) {
 
 struct Evidence {
   TimeNs at = 0;
-  Text source;  // name of the history source, or who knows it
+  Text source;  // history source name, or other origin
   Text text;
 };
 
@@ -56,7 +56,7 @@ enum class Invariant {
 struct CheckType {
   std::string_view name;
   std::string_view summary;
-  // What it takes to apply: a cluster without DRBD has no DRBD checks, and they are left out, not
+  // Whether it applies: a cluster without DRBD has no DRBD checks, and they are left out, not
   // passed.
   bool (*applies)(const Cluster&, const Scenario&);
   CheckResult (*judge)(const CheckContext&);
@@ -67,9 +67,9 @@ struct CheckType {
 
 std::span<const CheckType* const> all_checks();
 const CheckType* find_check(std::string_view name);
-Invariant invariant_of(std::string_view check);  // none: also of a name that there is not
-// Whether the scenario watches the service where what it expects or writes cannot do without. All
-// problems at once, each with its place.
+Invariant invariant_of(std::string_view check);  // none for unknown names too
+// Whether the scenario probes the service if its expectations or writes require that. Reports all
+// problems at once, with locations.
 Status check_service_is_watched(const Scenario& scenario);
 // Runs one check; an exception becomes unknown with the exception's text.
 CheckResult run_check(const CheckType& check, const CheckContext& context);

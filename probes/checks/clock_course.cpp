@@ -1,6 +1,6 @@
-// clock_course: what a clock did, told in as few words as the readings allow. A clock that runs at
-// another rate contradicts every reading before it: what looks like many steps is one rate where a
-// single straight line keeps all bounds.
+// clock_course: the shortest account of a clock that fits the readings. A clock running at another
+// rate contradicts every earlier reading: what looks like many steps is one rate if a single
+// straight line fits all bounds.
 #include <algorithm>
 #include <functional>
 #include <limits>
@@ -12,7 +12,7 @@ namespace ernstfall {
 namespace {
 
 constexpr double kPerMillion = 1e6;
-// So many bounds tell a rate well enough; each is compared with each.
+// Enough bounds to estimate a rate; they are compared pairwise.
 constexpr std::size_t kMaxBounds = 4000;
 // Two steps in one direction that a line explains are a rate; one is a step.
 constexpr std::size_t kFewestParts = 3;
@@ -23,10 +23,10 @@ struct Bound {
   std::int64_t offset = 0;
 };
 
-// Bounds that one straight line keeps, and the slopes that such a line may have.
+// Bounds that one straight line fits, and the slopes that such a line may have.
 class Line {
  public:
-  // False, and nothing is taken: no line keeps these as well.
+  // Returns false and adds nothing if no line fits these too.
   bool take(const std::vector<Bound>& lows, const std::vector<Bound>& highs) {
     Line with = *this;
     for (const Bound& low : lows)
@@ -64,7 +64,7 @@ class Line {
   }
 
  private:
-  // A line of slope s keeps all bounds exactly when each pair of them allows s.
+  // A line of slope s fits all bounds exactly when each pair of them allows s.
   bool add(const Bound& bound, bool is_low) {
     for (const Bound& other : is_low ? highs_ : lows_) {
       const Bound& low = is_low ? bound : other;
@@ -176,7 +176,7 @@ ClockCourse course_of(const std::vector<Part>& parts) {
     const auto is = now.rate ? now.rate->between(from, until) : first.offset_at(until);
     if (!was || !is) continue;
     const ClockBounds by{is->lower_ns - was->upper_ns, is->upper_ns - was->lower_ns};
-    // Where a rate began or ended the clock went on from what it said.
+    // The clock is continuous where a rate begins or ends.
     if ((now.rate || before.rate) && by.lower_ns <= 0 && by.upper_ns >= 0) continue;
     course.steps.push_back({last.end, until, by});
   }
@@ -188,7 +188,7 @@ ClockCourse course_of(const std::vector<Part>& parts) {
 ClockCourse ClockModel::course() const {
   std::size_t bounds = 0;
   for (const Segment& segment : segments_) bounds += segment.lows.size() + segment.highs.size();
-  // Dropping one widens, and never errs.
+  // Dropping one only widens the result.
   const std::size_t every = bounds / kMaxBounds + 1;
   std::size_t count = 0;
   std::vector<Part> parts;

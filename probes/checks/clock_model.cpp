@@ -109,7 +109,7 @@ std::optional<ClockBounds> ClockModel::offset_at(TimeNs at) const {
   std::optional<ClockBounds> hull;
   for (std::size_t i = 0; i < segments_.size(); ++i) {
     const Segment& segment = segments_[i];
-    // Between two stretches the clock was being set: it said something between the two.
+    // Between two stretches the clock was being set: it read something between the two.
     if (i > 0 && at <= segments_[i - 1].end) continue;
     if (i + 1 < segments_.size() && at >= segments_[i + 1].begin) continue;
     const auto offset = segment.offset_at(at);
@@ -194,7 +194,7 @@ std::optional<ClockModel::Drift> ClockModel::drift() const {
                           std::min(segment.highs.front().at, segment.lows.front().at);
     if (length < longest) continue;
     Drift drift{-1e9, 1e9};
-    // A straight line that keeps all bounds exists exactly for the slopes that every pair allows.
+    // A straight line that fits all bounds exists exactly for the slopes that every pair allows.
     for (const Point& low : segment.lows)
       for (const Point& high : segment.highs) {
         if (low.at == high.at) continue;

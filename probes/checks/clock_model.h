@@ -1,4 +1,4 @@
-// clock_model: what a node's clock says against our axis, as bounds that every reading keeps. Pure.
+// clock_model: bounds on a node's clock against the run's axis, consistent with all readings. Pure.
 //
 // A reading is a node's timestamp T that was made after we asked (S) and before it arrived (R).
 // With o(t) = node's clock minus our axis that gives, whatever the network did,
@@ -10,10 +10,10 @@
 //   max_i (low_i - d|t - R_i|)  <=  o(t)  <=  min_i (high_i + d|t - S_i|)
 //
 // Readings that cannot both be true under that rate mean that the clock was set between them: a
-// step (or a rate beyond kMaxDriftPpm, which looks like several, and is told as a rate: course()).
-// While it happened the clock said something between what it said before and after. A step smaller
-// than the uncertainty of the readings around it cannot be seen, and moves nothing by more than
-// that uncertainty.
+// step (or a rate beyond kMaxDriftPpm, which looks like several, and is shown as a rate: course()).
+// During a step the clock read something between its values before and after. A step smaller than
+// the uncertainty of the readings around it cannot be seen, and moves nothing by more than that
+// uncertainty.
 #pragma once
 
 #include <cstdint>
@@ -39,7 +39,7 @@ struct ClockBounds {
 struct Placement {
   TimeNs lower = 0;
   TimeNs upper = 0;
-  bool ambiguous = false;  // the clock said this more than once: it was set back between
+  bool ambiguous = false;  // the clock was set back and showed this time repeatedly
 };
 
 struct ClockStep {
@@ -48,7 +48,7 @@ struct ClockStep {
   ClockBounds by;  // by how much the clock went forward; negative: back
 };
 
-// The clock ran too fast by so much all this time, or too slow: more than any correction makes it.
+// A period in which the clock ran fast or slow by more than any correction would cause.
 struct ClockRate {
   TimeNs from = 0;
   TimeNs until = 0;
@@ -56,7 +56,7 @@ struct ClockRate {
   double upper_ppm = 0;
 };
 
-// What a clock did, in as few words as the readings allow.
+// The shortest account of a clock that fits the readings.
 struct ClockCourse {
   std::vector<ClockRate> rates;
   std::vector<ClockStep> steps;
@@ -73,14 +73,14 @@ class ClockModel {
 
   // The node's clock minus the run's axis; nullopt if it was never polled.
   std::optional<ClockBounds> offset_at(TimeNs at) const;
-  // When the node's clock said `node_ns`. Bounds narrow it, and tell apart what a clock that was
-  // set back said twice. nullopt: never between them, or nothing is known.
+  // When the node's clock read `node_ns`. The bounds narrow the result, and disambiguate times
+  // repeated by a clock set back. nullopt: not within the bounds, or unknown.
   std::optional<Placement> place(std::int64_t node_ns, TimeNs not_before, TimeNs not_after) const;
 
   std::vector<ClockStep> steps() const;
-  // For people: a clock at another rate contradicts every reading before it, and would be told as
-  // many steps. Three segments or more of which one straight line keeps all bounds are one rate.
-  // Nothing is placed by it.
+  // For display: a clock at another rate contradicts every earlier reading and would appear as many
+  // steps. Three or more segments whose bounds all fit one straight line count as one rate. Not
+  // used for placement.
   ClockCourse course() const;
   // Parts per million that the clock runs too fast, over the longest stretch without a step.
   struct Drift {
@@ -100,7 +100,7 @@ class ClockModel {
   struct Segment {
     TimeNs begin = 0;
     TimeNs end = 0;
-    std::vector<Point> lows;  // of each kThin the strongest
+    std::vector<Point> lows;  // the tightest per kThin
     std::vector<Point> highs;
     std::optional<std::int64_t> low_at(TimeNs at) const;
     std::optional<std::int64_t> high_at(TimeNs at) const;

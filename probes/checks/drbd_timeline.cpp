@@ -132,7 +132,7 @@ std::vector<RoleSegment> seen_off_segments(const std::string& node, const RunFac
   return segments;
 }
 
-// A line of a node's journal says how long before it the node's boot began.
+// A journal line records how long ago its node booted.
 std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalLine>& lines) {
   std::map<std::string, TimeNs> begun;
   for (const JournalLine& line : lines) {

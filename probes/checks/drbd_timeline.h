@@ -21,7 +21,7 @@
 
 namespace ernstfall {
 
-// One thing heard from a node, with the whole state after it.
+// One report from a node, with the whole state after it.
 struct DrbdObservation {
   TimeNs at = 0;
   bool poll = false;
@@ -49,7 +49,7 @@ struct DrbdNodeTimeline {
   std::vector<DrbdObservation> polls;   // as read, in order
   std::vector<RoleSegment> segments;    // contiguous from window_begin to window_end, in order
   std::vector<std::pair<TimeNs, std::string>> stalls;  // since when, and why
-  // When each of its boots had begun, at the latest. Whatever role it had before, it lost.
+  // The latest possible start of each boot. A boot clears any earlier role.
   std::vector<TimeNs> boots;
 };
 

@@ -12,12 +12,12 @@
 namespace ernstfall {
 namespace {
 
-// Our questions are never sent to the nanosecond.
+// Requests are never sent exactly on time.
 constexpr TimeNs kOnTime = kNsPerMs;
 constexpr std::size_t kFewestToProveSlow = 3;
 
-// When this machine was late with a question: whatever was under way then may have waited for us.
-// In order, and without overlaps.
+// Periods when this machine sent a request late, which may have delayed anything in flight. Sorted,
+// without overlaps.
 std::vector<RunPart> own_delays(const std::vector<const Sample*>& samples) {
   std::vector<RunPart> late;
   for (const Sample* sample : samples)

@@ -17,7 +17,7 @@
 
 namespace ernstfall {
 
-// The value that `share` of them do not exceed. There is at least one; their order changes.
+// The value that `share` of them do not exceed. Needs at least one; reorders them.
 double quantile_ms(std::vector<TimeNs>& latencies, double share);
 
 // The slowest of some good answers.
@@ -36,8 +36,8 @@ struct Latency {
   std::uint64_t answers = 0;
   std::optional<Value> p50;  // none: too few answers, and `problem` says so
   std::optional<Value> p99;
-  // Half of the answers took at least this. Of few answers too: they can prove a service slow, and
-  // never fast.
+  // Half of the answers took at least this. Set even for few answers: they can prove a service
+  // slow, but not fast.
   std::optional<double> half_took_ms;
   std::optional<SlowestAnswer> slowest;
   Text problem;
@@ -60,9 +60,9 @@ struct JudgedLatency {
   Text text;  // "webdav.write p99 31 ms; http.get good answers: 4, needed: 10"
   std::vector<Evidence> evidence;
 };
-// The 99th percentiles against a limit: of the check `latency`, and of a threshold. `part`:
-// &ProbeLatency::limited, or `during` of a threshold. A probe with too few answers makes it unknown only when every
-// other one has too few as well: how often each asks is fitted to the service.
+// Compares the 99th percentiles to a limit, for the `latency` check and thresholds. `part`:
+// &ProbeLatency::limited, or `during` for a threshold. A probe with too few answers makes it
+// unknown only if all others have too few as well: probe rates are fitted to the service.
 JudgedLatency judge_latency(const std::vector<ProbeLatency>& probes, Latency ProbeLatency::*part,
                             Nanos limit);
 

@@ -1,5 +1,5 @@
-// no-split-brain: DRBD never found that two nodes had written apart. A handshake has two ends, so
-// it is enough that one of the two was being listened to whenever it could have happened.
+// no-split-brain: DRBD never found that two nodes had diverged. A handshake has two ends, so it is
+// enough that one of the two was monitored whenever it could have happened.
 #include <algorithm>
 
 #include "harness/lang/messages.h"

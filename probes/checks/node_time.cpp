@@ -120,8 +120,8 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
   add_journal(history);
 }
 
-// The clock that counts since boot is known through the wall clock where that one is clear, and
-// then says the rest.
+// The time since boot is calibrated by the wall clock where that is unambiguous, then covers the
+// rest.
 void NodeTimes::add_journal(const History& history) {
   for (const JournalLine& line : journal_lines(history)) {
     if (line.boot.empty()) continue;

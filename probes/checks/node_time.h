@@ -2,8 +2,8 @@
 // axis.
 //
 // Readings come from what the history holds anyway: answers of the clock watch, DRBD's polls (their
-// lines carry the node's time, between our question and its answer), and as lower bounds every line
-// of a stream. Nothing here trusts NTP, and a clock that is set moves nothing.
+// lines carry the node's time, between request and reply), and as lower bounds every line of a
+// stream. Nothing here trusts NTP, and setting a clock moves nothing.
 #pragma once
 
 #include <map>
@@ -39,7 +39,7 @@ struct NodeClockSummary {
   std::string node;
   std::size_t round_trips = 0;
   std::size_t one_way = 0;
-  std::size_t silent = 0;             // the clock watch asked and got no answer
+  std::size_t silent = 0;             // unanswered clock watch queries
   std::optional<ClockBounds> offset;  // best estimate of node clock minus local clock
   TimeNs offset_at = 0;
   std::int64_t uncertainty_max_ns = 0;  // over the readings' time
@@ -52,14 +52,14 @@ class NodeTimes {
  public:
   explicit NodeTimes(const History& history);
 
-  // When the node's clock said `unix_ns`; it was between the two. nullopt: not known, or the stamp
+  // When the node's clock read `unix_ns`, within the two bounds. nullopt: unknown, or the stamp
   // contradicts them.
   std::optional<Placement> place(std::string_view node, std::int64_t unix_ns, TimeNs not_before,
                                  TimeNs not_after) const;
   // Uses both its wall clock and its time since boot, which cannot be set.
   std::optional<Placement> place(const JournalLine& line, TimeNs not_before) const;
   std::optional<ClockBounds> offset_at(std::string_view node, TimeNs at) const;
-  // When the poll whose dump arrived with `event` was asked.
+  // When the poll whose dump arrived with `event` was sent.
   std::optional<TimeNs> poll_asked(const Event& event) const;
 
   std::vector<NodeClockSummary> summaries() const;

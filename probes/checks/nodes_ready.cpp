@@ -13,7 +13,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-// How long the API may take to tell a change that it has written.
+// How long the API may take to report a stored change.
 constexpr TimeNs kToldWithin = kNsPerSecond;
 
 class NodesFolder {
@@ -37,7 +37,7 @@ class NodesFolder {
     const bool silent = was_silent_ || silent_since_;
     ready_.kept = !ready_.nodes.empty() && !lost_ && !silent;
     if (!ready_.missing.empty()) ready_.back.reset();
-    // The API tells all that there are when it is heard again: who is not among them may be gone.
+    // After a reconnect the API lists all nodes: any not listed may be gone.
     if (silent_since_ && tells_since_) ready_.heard_at_end = false;
     return std::move(ready_);
   }
@@ -45,7 +45,7 @@ class NodesFolder {
  private:
   void take_node(const Json& change, TimeNs at) {
     const std::string node = change.value("node", "");
-    const std::string since = change.value("since", "");  // runs of earlier releases do not say
+    const std::string since = change.value("since", "");  // absent in older runs
     const std::string before = std::exchange(since_[node], since);
     tells_since_ = tells_since_ || !since.empty();
     ready_.nodes.insert(node);
@@ -54,7 +54,7 @@ class NodesFolder {
     else if (silent_since_ && since != before)
       miss(node, at);  // whatever it is now
     if (change.value("gone", false) && at < effect_) {
-      // Somebody took it out of the cluster, which is whole without it.
+      // It was removed from the cluster, which is complete without it.
       ready_.nodes.erase(node);
       ready_.missing.erase(node);
       since_.erase(node);

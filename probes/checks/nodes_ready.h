@@ -11,11 +11,11 @@
 namespace ernstfall {
 
 struct NodesReady {
-  std::set<std::string> nodes;    // that the API told of
-  std::set<std::string> missing;  // not Ready when it was last heard
+  std::set<std::string> nodes;    // reported by the API
+  std::set<std::string> missing;  // not Ready when last reported
   bool heard_at_end = false;
-  bool kept = false;  // none was missing after the fault, and the API was heard all the time
-  // When the last one that was missing after the fault was Ready again: between these.
+  bool kept = false;  // none was missing after the fault, and the API stream had no gaps
+  // Bounds on when the last node missing after the fault was Ready again.
   struct Back {
     std::string node;
     TimeNs lower = 0;

@@ -77,7 +77,7 @@ class NodeFolder {
   std::vector<PodRun> ended_;
 };
 
-// Without power nothing runs, whoever is not heard.
+// Nothing runs without power, reported or not.
 void end_with_power(PodRun& run, const RunFacts& facts) {
   const auto off_at = [&](const std::string& node, TimeNs at) {
     if (node == run.node && at >= run.begin) run.ended_by = std::min(run.ended_by, at);

@@ -17,15 +17,15 @@ struct PodRun {
   std::string uid;
   std::string node;
   std::string source;
-  TimeNs begin = 0;          // heard from then on
-  TimeNs end = 0;            // heard until then
-  TimeNs ended_by = 0;       // it had surely ended; `end` where the node said so itself
+  TimeNs begin = 0;          // first observed
+  TimeNs end = 0;            // last observed
+  TimeNs ended_by = 0;       // latest possible end; `end` if the node reported it
   std::int64_t node_ns = 0;  // the node's clock when it was first seen, since 1970
 };
 
 struct PodRuns {
-  std::vector<PodRun> runs;  // in order of their begin
-  std::size_t nodes = 0;     // that said what they run
+  std::vector<PodRun> runs;  // sorted by start
+  std::size_t nodes = 0;     // nodes that reported
 };
 
 PodRuns service_pod_runs(const History& history, const RunFacts& facts);

@@ -73,7 +73,7 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
     ++result.acknowledged;
     if (facts.effect_at() && *entry.acknowledged_at <= *facts.effect_at())
       ++result.acknowledged_before_effect;
-    // A file system that gave up still answers from memory.
+    // A failed file system still answers from memory.
     const bool from_disk = facts.refusing_volumes.empty();
     if (!entry.audit || (*entry.audit == LedgerStep::found && !from_disk))
       ++result.unaudited;

@@ -11,7 +11,7 @@
 
 namespace ernstfall {
 
-// One acknowledged write that is not there, or not as it was written.
+// An acknowledged write that is missing or altered.
 struct LostWrite {
   SourceId source = 0;
   std::uint64_t seq = 0;
@@ -28,12 +28,12 @@ struct RpoMeasurement {
   std::uint64_t unaudited = 0;          // acknowledged, never read back
   std::vector<LostWrite> lost;          // by time of acknowledgement
   std::vector<LostWrite> stuck_writes;  // likewise; not lost yet, and no user can read them
-  // When the fault took effect; of several the one nearest to the last lost write.
+  // When the fault took effect; if several, the one nearest the last lost write.
   std::optional<TimeNs> cut_at;
   // cut_at minus acknowledgement of the oldest lost write, never negative; 0 when nothing is lost and
   // everything was audited; nullopt when that is not known.
   std::optional<double> seconds;
-  double rate_hz = 0;  // how often all writers together wrote
+  double rate_hz = 0;  // combined rate of all writers
 };
 
 RpoMeasurement measure_rpo(const History& history, const RunFacts& facts);

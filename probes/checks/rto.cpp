@@ -16,8 +16,8 @@ namespace {
 constexpr TimeNs kForever = std::numeric_limits<TimeNs>::max() / 4;
 
 // The slowest request that the working service answered in the baseline: how long a request may be
-// on its way without telling us anything. Before the baseline counts only when it is all there is:
-// the very first connections are slow for reasons of their own.
+// in flight without telling us anything. Earlier samples count only if there are no others: the
+// very first connections are slow for reasons of their own.
 TimeNs slowest_good_before(const std::vector<const Sample*>& ordered, std::optional<TimeNs> from,
                            Nanos baseline) {
   TimeNs slowest = -1;
@@ -275,7 +275,7 @@ void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckR
     between = {Msg::rto_cut_off, {DurationValue{*rto.lower_ms}, DurationValue{*rto.upper_ms}}};
   else if (*rto.upper_ms > 0)
     between = {Msg::rto_none_room, {DurationValue{*rto.upper_ms}}};
-  // A rehearsal allows no outage at all, but an answer that was only slow is none.
+  // A rehearsal allows no outage at all, but a merely slow answer is not one.
   if (scenario.rehearses() && !rto.outage_observed &&
       *rto.upper_ms <= to_ms(rto.probe->timeout_ns)) {
     result.verdict = Verdict::pass;

@@ -24,7 +24,7 @@ struct Outage {
   const Sample* last_good = nullptr;  // before the failure; nullptr: there was none
   const Sample* first_bad = nullptr;
   const Sample* last_bad = nullptr;
-  const Sample* first_good = nullptr;  // the lastingly good one; nullptr: not recovered
+  const Sample* first_good = nullptr;  // start of stable recovery; nullptr: not recovered
   std::size_t bad_samples = 0;
 
   TimeNs lower_ns() const { return ended_after > began_by ? ended_after - began_by : 0; }

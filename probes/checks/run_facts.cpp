@@ -100,7 +100,7 @@ bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
   return true;
 }
 
-// Longer without an answer is another stretch.
+// A longer gap starts a new stretch.
 constexpr TimeNs kPowerUnasked = 12 * kNsPerSecond;
 
 // The answer was true at some time between request and response.
@@ -171,8 +171,8 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
   }
 }
 
-// A script that looks around before it begins has no effect yet: the moment that the node itself
-// named, where its clock is known, is later than our command.
+// A script has no effect during its initial checks: the start time the node reports, if its clock
+// is known, is later than the command.
 void place_begins(RunFacts& facts, const History& history) {
   const auto told = [](const FaultFacts& fault) {
     return fault.begun_node_ns && fault.begun_from && fault.begun_until && !fault.begun_by_node;

@@ -26,7 +26,7 @@ struct FaultFacts {
   std::optional<TimeNs> effect_from;  // earliest time of effect; only with confirmed_at
   std::optional<TimeNs> undo_begin_at;
   std::optional<TimeNs> undone_at;
-  // Which targets were meant to begin together, and between when this one's effect began.
+  // Which targets were meant to begin together, and bounds on this one's start.
   std::optional<int> step;
   std::optional<TimeNs> begun_from;
   std::optional<TimeNs> begun_until;
@@ -36,11 +36,11 @@ struct FaultFacts {
   Text confirmed_by;
   Text undone_by;
   bool not_confirmed = false;
-  bool skipped = false;  // never made; `problem` says why
+  bool skipped = false;  // skipped; `problem` says why
   bool dirty = false;
   Text problem;
 
-  // Seen to take effect, and not found ended before its time.
+  // Seen to take effect, and not found to have ended early.
   bool held() const { return confirmed_at.has_value() && !not_confirmed; }
 };
 
@@ -50,7 +50,7 @@ struct StartSkew {
   std::string fault;
   std::vector<std::string> nodes;  // those that began
   TimeNs skew_ns = 0;              // latest minus earliest
-  TimeNs uncertainty_ns = 0;       // the true one is at most this far from it
+  TimeNs uncertainty_ns = 0;       // maximum error of the skew
   bool by_nodes = false;           // all by the nodes' own clocks
 };
 
@@ -69,22 +69,22 @@ struct PhaseFact {
   TimeNs at = 0;
 };
 
-// The power control of a silent node said off at both ends and, asked again and again, never on
-// between: no time for a machine to start and to end again.
+// A silent node's power control reported off at both ends and at every poll between, leaving no
+// time for the machine to start and stop again.
 struct PowerOffFact {
   std::string node;
   TimeNs from = 0;
   TimeNs to = 0;
-  bool ended = false;  // it said on since
+  bool ended = false;  // later seen on
 };
 
-// A volume that takes no writes after the run, and did before.
+// A volume that was writable before the run, but not after.
 struct RefusingVolume {
   std::string node;
   std::string what;  // "/srv/cloud: Input/output error", as the node said
 };
 
-// How often the service was asked, fitted to what it carried before the baseline.
+// Request rates, fitted to the service's capacity before the baseline.
 struct RateFacts {
   struct Rate {
     std::string source;
@@ -94,13 +94,13 @@ struct RateFacts {
   };
   std::vector<Rate> rates;
   bool known = false;  // false: it answered badly at the lowest rate, too
-  // What was seen at more than these rates; none: it carried all that was wanted.
+  // What happened above these rates; none: it sustained all requested rates.
   struct Limit {
     std::string source;
-    bool late = false;  // else it failed, and said so:
+    bool late = false;  // otherwise it failed
     std::string said;
     TimeNs took_ns = 0;   // late: at least
-    TimeNs alone_ns = 0;  // when nothing else was asked
+    TimeNs alone_ns = 0;  // with no other requests
   };
   std::optional<Limit> limit;
 
@@ -111,11 +111,11 @@ struct RateFacts {
   }
 };
 
-// How many alarms there were, from `at` on; they had changed since `since`.
+// The alarm count from `at` on; it changed after `since`.
 struct AlarmFact {
   TimeNs at = 0;
   TimeNs since = 0;
-  std::optional<std::int64_t> alarms;  // none: nobody said, and why
+  std::optional<std::int64_t> alarms;  // none: no answer, see `why`
   std::string why;
 };
 
@@ -127,15 +127,15 @@ struct RunFacts {
   std::vector<RefusingVolume> refusing_volumes;
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
-  std::optional<RateFacts> rates;               // none: nothing asked the service, or an older run
+  std::optional<RateFacts> rates;               // none: no service requests, or an older run
   std::optional<bool> baseline_ok;
-  std::optional<TimeNs> baseline_since;  // of the last one; not known of older runs
+  std::optional<TimeNs> baseline_since;  // the last one's; unknown for older runs
   std::optional<TimeNs> baseline_until;
   Text baseline_why;
   std::optional<TimeNs> redundancy_at;
   std::optional<Text> aborted;
-  std::vector<AlarmFact> alarms;  // the last one says until when they were watched
-  // The stop condition "metric" had no value: so often, and why the last time.
+  std::vector<AlarmFact> alarms;  // the last one marks the end of watching
+  // How often the stop condition "metric" had no value, and the last reason.
   int metric_unknown = 0;
   std::string metric_unknown_why;
   TimeNs end = 0;  // time of the last thing recorded
@@ -147,9 +147,9 @@ struct RunFacts {
   // When the first fault took effect; before a confirmation, the moment it was intended. nullopt:
   // nothing was injected.
   std::optional<TimeNs> effect_at() const;
-  // At least one fault, and each was seen to take effect and not found ended before its time.
+  // At least one fault, and each was seen to take effect and not found to have ended early.
   bool all_confirmed() const;
-  // The first moment at which we began to take a fault away.
+  // When the first undo began.
   std::optional<TimeNs> undo_begin_at() const;
   std::optional<TimeNs> undone_at() const;  // all of them; nullopt: not all
   std::optional<TimeNs> first_operator_step_at() const;

@@ -1,4 +1,4 @@
-// run_parts: the baseline, and the time in which each fault was there.
+// run_parts: the baseline, and the time in which each fault held.
 #include "probes/checks/run_parts.h"
 
 #include <algorithm>

@@ -17,15 +17,14 @@ struct RunPart {
   bool has(TimeNs at) const { return at >= from && at <= until; }
 };
 
-// The steady state, for a probe that asks every `period_ns`. What came before it had to hold (first
-// connections, a cluster still settling) is not in it, nor is the time after it, in which nodes are
-// busy with the making of the fault.
+// The steady state, for a probe with period `period_ns`. Excludes the warm-up (first connections, a
+// cluster still settling) and the time afterwards, when nodes are busy setting up the fault.
 RunPart baseline_part(const RunFacts& facts, Nanos baseline, TimeNs period_ns);
 // For each confirmed fault: from its confirmation to the start of its undo. On a busy node the undo
 // can outlast the hold, with the fault already gone for most of that time.
 std::vector<RunPart> fault_parts(const RunFacts& facts);
-// Until when the service answered its users: then come the owner's way back, or our looks at every
-// node, which keep them busy.
+// End of the period of normal service: after it, the runbook's rollback or the final inspection
+// keeps the nodes busy.
 TimeNs recovery_until(const RunFacts& facts);
 
 }  // namespace ernstfall

@@ -12,7 +12,7 @@ namespace ernstfall {
 // Index = source id; ids without samples give an empty list.
 std::vector<std::vector<const Sample*>> samples_by_source(const History& history);
 
-// What a slot says about the service. One that was held back says what the question before it said.
+// What a slot says about the service. A held-back slot inherits the previous request's result.
 struct Slot {
   const Sample* sample = nullptr;
   Outcome outcome = Outcome::missed;
@@ -20,7 +20,7 @@ struct Slot {
 // The slots of one source, sorted by time.
 std::vector<Slot> slots_in_order(std::vector<const Sample*> samples);
 
-// Its end is missing: what it says last is not how the run ended.
+// Truncated: its last record is not how the run ended.
 bool is_cut(const History& history);
 
 // "timeout after 2.0 s", "failed (HTTP 503) after 12 ms: upstream away"

@@ -10,9 +10,9 @@ namespace ernstfall {
 namespace single_pod_check {
 namespace {
 
-// How late one node may be heard compared with another.
+// Maximum arrival skew between two nodes' reports.
 constexpr TimeNs kArrivalMax = kNsPerSecond;
-// So long a node may be silent about a pod while another one runs.
+// How long a pod may go unreported while another one runs.
 constexpr TimeNs kBlindMax = 15 * kNsPerSecond;
 
 TextValue span(TimeNs begin, TimeNs end) {

@@ -118,7 +118,7 @@ bool settled_by_handshake(const CheckContext& context, const RunFacts& facts,
   const bool fenced = std::ranges::any_of(facts.powers_off, [&](const auto& off) {
     return off.node == node.node && off.to == blind.begin;
   });
-  // Or this stretch begins with a boot of its.
+  // Or this stretch begins with a boot.
   const bool booted = contains(node.boots, blind.begin);
   if ((!restarted && !fenced && !booted) || !split_brain_signs(context, facts, timeline).none())
     return false;

@@ -1,5 +1,5 @@
-// split_brain: reads events2 and the kernel's journal. DRBD calls its helpers only where they are switched on
-// (usermode_helper), and the kernel always has its say.
+// split_brain: reads events2 and the kernel's journal. DRBD calls its helpers only where they are
+// switched on (usermode_helper), but the kernel always logs.
 #include "probes/checks/split_brain.h"
 
 #include <algorithm>
@@ -23,13 +23,13 @@ constexpr std::string_view kDetected = "Split-Brain detected";
 // A connection is StandAlone for a moment whenever it is made or taken down.
 constexpr TimeNs kStandAloneMax = 5 * kNsPerSecond;
 constexpr TimeNs kStepAftermath = 5 * kNsPerSecond;
-// How long before and after a connection was seen to be given up the kernel's line about it may reach us.
+// How long before or after a connection drop was seen the kernel's message about it may arrive.
 constexpr TimeNs kSaidBefore = 30 * kNsPerSecond;
 constexpr TimeNs kSaidAfter = 10 * kNsPerSecond;
 constexpr TimeNs kUnknownClock =
-    60 * kNsPerSecond;  // how far off the clock of a node may be that nobody asked
+    60 * kNsPerSecond;  // maximum offset of a node clock that was never read
 
-// By which the receivers of DRBD 8.4 and 9 say why they give a connection up.
+// Messages in which the DRBD 8.4 and 9 receivers explain a dropped connection.
 constexpr std::array<std::string_view, 16> kGivenUp{"incompatible ",
                                                     "Authentication of peer failed",
                                                     "Unrelated data",
@@ -47,7 +47,7 @@ constexpr std::array<std::string_view, 16> kGivenUp{"incompatible ",
                                                     "peer data-integrity-alg",
                                                     "Different csums-alg"};
 
-// What a kernel said of the resource.
+// A kernel message on the resource.
 struct KernelWords {
   std::string node;
   TimeNs at = 0;

@@ -1,6 +1,6 @@
-// split_brain: whether DRBD said that two nodes wrote apart from each other, and why it gave up other connections. A
-// connection that stays StandAlone is no split brain by itself: nodes whose settings differ end so, and a Primary that had
-// lost its quorum does so by design.
+// split_brain: whether DRBD reported that two nodes diverged, and why it dropped other connections.
+// Staying StandAlone does not by itself mean split brain: mismatched settings cause it too, and a
+// Primary that lost quorum does it by design.
 #pragma once
 
 #include <string>
@@ -20,8 +20,8 @@ struct LeftAlone {
   TimeNs since = 0;
   TimeNs until = 0;
   bool at_end = false;      // the two never reconnected
-  bool heard = false;       // the kernel of one of the two told how it came to that:
-  std::string reason = {};  // "incompatible after-sb-0pri settings"; empty: it was told to
+  bool heard = false;       // one of the two kernels logged the cause:
+  std::string reason = {};  // "incompatible after-sb-0pri settings"; empty: on request
 
   Text text() const;  // one sentence
 };
@@ -32,7 +32,7 @@ struct SplitBrainSigns {
   std::vector<Evidence> signs;
   std::vector<LeftAlone> left_alone;
 
-  // DRBD did not call it a split brain, and would have been heard.
+  // DRBD reported no split brain, and no report could be missed.
   bool none() const;
 };
 SplitBrainSigns split_brain_signs(const CheckContext& context, const RunFacts& facts,

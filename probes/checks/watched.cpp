@@ -1,4 +1,4 @@
-// watched: what a scenario expects has to be watched by somebody, which is told before anything begins.
+// watched: checks up front that a probe watches what a scenario expects.
 #include <algorithm>
 
 #include "probes/checks/check.h"

@@ -1,5 +1,5 @@
-// write_order: when blocks are lost, they are the last ones. A block that is gone while one is
-// there that was issued after its acknowledgement means that the replica is no state that ever was.
+// write_order: only the last blocks may be lost. If a block is missing while one issued after its
+// acknowledgement is present, the replica is in a state that never existed.
 #include "harness/lang/messages.h"
 #include "probes/checks/canary.h"
 #include "probes/checks/check.h"

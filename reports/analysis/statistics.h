@@ -25,7 +25,7 @@ namespace ernstfall {
 // correction for ties and continuity.
 constexpr std::size_t kMaxExactValues = 100;
 
-// A value that is only known to lie between two.
+// A value known only within bounds.
 struct Bounds {
   double lower = 0;
   double upper = 0;
@@ -48,7 +48,7 @@ double smallest_rank_p(std::size_t base, std::size_t candidate);
 
 // Candidate minus base. `lower` and `upper` hold with at least the confidence for any true values
 // within the bounds, since every difference, and so every order statistic of them, grows with the
-// candidate's values and falls with the base's. Infinite: so few values carry no such statement.
+// candidate's values and falls with the base's. Infinite: too few values for that confidence.
 struct Shift {
   double estimate = 0;
   double lower = 0;
@@ -73,8 +73,8 @@ std::optional<double> cliffs_delta(const std::vector<Bounds>& base,
 // of finite values within the samples.
 std::optional<double> spread_of(const std::vector<std::vector<double>>& samples);
 
-// So many values per sample find a shift with the given power in a one-sided rank test at `alpha`,
-// for about normal values of that spread; and no fewer than the test needs to reject at all.
+// Sample size needed to detect a shift with the given power in a one-sided rank test at `alpha`,
+// for near-normal values of that spread; and no fewer than the test needs to reject at all.
 // nullopt: more than kMaxRepeats.
 constexpr std::size_t kMaxRepeats = 1000;
 std::optional<std::size_t> repeats_to_find(double shift, double spread, double alpha, double power);

@@ -1,4 +1,4 @@
-// gate: an upgrade as JSON, schema version 1; docs/how-to/upgrade.md says what stands where.
+// gate: an upgrade as JSON, schema version 1; docs/how-to/upgrade.md describes the fields.
 #include "reports/analysis/gate/gate.h"
 
 #include "reports/json/parts.h"

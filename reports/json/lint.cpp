@@ -1,4 +1,4 @@
-// lint: the findings of `check` as JSON; docs/reference/json.md says what stands where.
+// lint: the findings of `check` as JSON; docs/reference/json.md describes the fields.
 
 #include "harness/lint/lint.h"
 

@@ -1,4 +1,4 @@
-// night_metrics: what Prometheus learns of the nights, as a text file of the node exporter.
+// night_metrics: night metrics for Prometheus, as a node exporter text file.
 #include <fmt/core.h>
 
 #include <map>

@@ -1,5 +1,5 @@
-// memory: every run, night and threshold of a folder of runs, in one SQLite file beside them. What
-// is there is read once, and what was deleted since is still known. The file can be deleted at any
+// memory: every run, night and threshold of a folder of runs, in one SQLite file beside them. Each
+// result is read once, and kept even after its folder is deleted. The file can be deleted at any
 // time: it is rebuilt from the remaining folders.
 #pragma once
 
@@ -16,18 +16,18 @@ inline constexpr const char* kMemoryFile = "memory.sqlite";
 
 // One cluster's results, oldest first.
 struct Remembered {
-  std::vector<RunSummary> runs;  // without the trials of a search for a threshold
+  std::vector<RunSummary> runs;  // excludes threshold search trials
   std::vector<NightReport> nights;
   std::vector<PastThreshold> thresholds;
 };
 
 class Memory {
  public:
-  // Takes up what is new in `runs`. A damaged file is put aside, and where none can be written the
-  // folders that are there have to do: problem() says so.
+  // Imports new results from `runs`. A damaged file is set aside; if none can be written, only the
+  // existing folders are used, and problem() says so.
   static Result<Memory> open(const std::filesystem::path& runs);
 
-  // Takes up a cluster's results in another folder, too: from then on they are as those of this one.
+  // Also imports a cluster's results from another folder, and treats them like this folder's.
   Status also(const std::filesystem::path& folder, const std::string& cluster);
 
   const std::string& problem() const { return problem_; }

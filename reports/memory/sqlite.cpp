@@ -1,4 +1,4 @@
-// sqlite: the C API of SQLite, called here and nowhere else.
+// sqlite: the SQLite C API, called here and nowhere else.
 #include "reports/memory/sqlite.h"
 
 #include <sqlite3.h>

@@ -1,4 +1,4 @@
-// sqlite: one file of SQLite, by statements and rows of values.
+// sqlite: an SQLite file, accessed by statements and rows.
 #pragma once
 
 #include <cstdint>
@@ -23,7 +23,7 @@ class SqlRow {
  public:
   explicit SqlRow(std::vector<SqlValue> values) : values_(std::move(values)) {}
 
-  // By the column's place. Of another type, or NULL: nullopt, 0 or "".
+  // By column index. Wrong type or NULL: nullopt, 0 or "".
   std::optional<double> number(std::size_t column) const;
   std::int64_t integer(std::size_t column) const;
   std::string text(std::size_t column) const;
@@ -38,11 +38,11 @@ inline SqlValue sql_value(const std::optional<double>& value) {
 
 class SqliteFile {
  public:
-  // Made when it is not there. ":memory:": none, gone with the object.
+  // Created if missing. ":memory:": no file, lost with the object.
   static Result<SqliteFile> open(const std::filesystem::path& path);
 
-  // One statement, `values` for its question marks. Errc::corrupt: the file is damaged, or none of
-  // SQLite's. Another process that writes is waited for.
+  // Runs one statement, binding `values`. Errc::corrupt: the file is damaged or not SQLite. Waits
+  // if another process is writing.
   Result<std::vector<SqlRow>> run(std::string_view statement, std::vector<SqlValue> values = {});
 
  private:

@@ -1,4 +1,4 @@
-// take_up: finds results by their files, and stores those whose file is not the one that is known.
+// take_up: finds results by their files, and stores those whose file is new or changed.
 #include "reports/memory/take_up.h"
 
 #include <map>

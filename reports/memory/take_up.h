@@ -1,4 +1,4 @@
-// take_up: from the folders of runs into the file that remembers them.
+// take_up: imports run folders into the memory database.
 #pragma once
 
 #include <filesystem>
@@ -7,10 +7,10 @@
 
 namespace ernstfall {
 
-// Makes the tables where they are missing. Errc::unsupported: a later version has written the file.
+// Creates missing tables. Errc::unsupported: a later version has written the file.
 Status make_tables(SqliteFile& file);
-// Reads what is new or has changed in `folder`, and forgets nothing. Each result is known by its
-// place as seen from `runs`, which is the same folder or another one. `cluster` empty: of all.
+// Imports new or changed results from `folder`; deletes nothing. Each is keyed by its path relative
+// to `runs`, which may be the same folder. Empty `cluster`: all clusters.
 Status take_up(SqliteFile& file, const std::filesystem::path& runs,
                const std::filesystem::path& folder, const std::string& cluster = {});
 

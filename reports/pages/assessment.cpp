@@ -1,5 +1,4 @@
-// assessment: what the page of an assessment says: the class, what it rests on, and what would be
-// better.
+// assessment: an assessment's page: the class, what it rests on, and what would be better.
 
 #include "reports/analysis/assess/assessment.h"
 
@@ -38,7 +37,7 @@ Text target_text(const Assessment& assessment) {
 // shortest to longest
 Text cut_off_text(const NeedResult& result) {
   if (result.outcome == NeedOutcome::untested) return {};
-  // Nothing, where every question was answered; else what the slots without an answer leave room for.
+  // Nothing if every request was answered; else the outage that unanswered slots could hide.
   if (result.outcome == NeedOutcome::served && result.worst.upper_ms) {
     if (*result.worst.upper_ms <= 0) return {};
     return {Msg::ov_up_to, {DurationValue{*result.worst.upper_ms}}};

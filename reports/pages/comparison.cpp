@@ -1,4 +1,4 @@
-// comparison: what the page of a comparison says, scenario by scenario.
+// comparison: a comparison's page, scenario by scenario.
 #include "reports/analysis/compare/comparison.h"
 
 #include <fmt/core.h>

@@ -47,7 +47,7 @@ Document page_of(const GateReport& gate, const View& view) {
   page.title = {Msg::ga_title, {gate.cluster}};
   page.finding = gate_finding(gate);
   if (gate.check.verdict() == LintOutcome::State::passed) page.sections.clear();
-  // No node could say what it has: there is nothing to tell of runs.
+  // No node reported its versions, so there are no runs to show.
   if (gate.plan.scenarios.empty()) return page;
   page.sections.push_back({Msg::ga_upgraded, {upgraded(gate.plan)}});
   if (!gate.plan.upgraded()) page.sections.back().parts = {Paragraph{Msg::ga_nothing_upgraded}};

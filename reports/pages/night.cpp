@@ -1,4 +1,4 @@
-// night: what the page of a night says: what is new first, then what ran, then what did not.
+// night: a night's page: what is new first, then what ran, then what did not.
 #include "harness/lang/messages.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/run_words.h"

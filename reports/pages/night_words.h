@@ -14,13 +14,13 @@ Text night_name(const NightReport& night);
 Text night_outcome_text(NightOutcome outcome);  // "GOOD", "NOT TESTED" ...
 Tone tone_of(NightOutcome outcome);
 Text night_headline(const NightReport& night);
-// Why it ended before its time, or never began; empty: it did neither.
+// Why it ended early, or never began; empty: it did neither.
 Text night_ended_text(const NightReport& night);
 Text change_text(const SettingChange& change);  // "drbd@prod: 9.2.10 became 9.2.11"
 // "kill-prod: accepted until ..."; empty if nothing was accepted, or it is among the news.
 Text standing_acceptance(const NightRun& run);
 std::vector<Text> night_news_texts(const NightReport& night);
-// Why a run has no answer, or not the whole one; empty: it has.
+// Why a run's result is missing or partial; else empty.
 Text no_answer_text(const RunSummary& run);
 
 std::vector<Text> recorded_lines(const std::string& text);

@@ -1,4 +1,4 @@
-// overview: what the page of many runs says: the matrix first, then a chapter for each scenario.
+// overview: the page for many runs: the matrix first, then a chapter for each scenario.
 #include <filesystem>
 
 #include "harness/lang/messages.h"

@@ -8,8 +8,8 @@
 
 namespace ernstfall {
 
-// `runs`: at least one, the oldest first; `changed`: starts of those before which outages changed for
-// good. A bar has a sign and a shape beside its colour, and a title.
+// `runs`: at least one, oldest first; `changed`: start times of runs that follow a lasting change
+// in outages. A bar has a symbol, shape and title as well as a colour.
 Picture outage_chart(std::span<const RunSummary> runs, Language language,
                      const std::vector<std::string>& changed = {});
 

@@ -1,4 +1,4 @@
-// run: what the page of one run says: answers first, then the evidence, then what was not looked at.
+// run: a run's page: answers first, then the evidence, then what was not looked at.
 #include <algorithm>
 
 #include "harness/lang/messages.h"
@@ -20,7 +20,7 @@ Text allowed(const std::optional<double>& allowed_ms) {
   return allowed_ms ? Text(Msg::rr_allowed, {DurationValue{*allowed_ms}}) : Text();
 }
 
-// Bounds that lie on both sides of what is allowed say neither.
+// Bounds that straddle the limit are inconclusive.
 Tone within(const RtoResult& rto, const std::optional<double>& allowed_ms) {
   if (!allowed_ms) return Tone::none;
   if (!rto.lower_ms) return Tone::unclear;

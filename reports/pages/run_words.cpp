@@ -1,4 +1,4 @@
-// run_words: the sentences and numbers that every renderer says alike.
+// run_words: sentences and numbers shared by all renderers.
 #include "reports/pages/run_words.h"
 
 #include <fmt/core.h>

@@ -1,4 +1,4 @@
-// run_words: the sentences and numbers that every renderer says alike.
+// run_words: sentences and numbers shared by all renderers.
 #pragma once
 
 #include <string>
@@ -53,7 +53,7 @@ Text inputs_text(const Prediction& prediction);
 Text clock_text(const NodeClockSummary& clock);
 // "prod redfish, dash lab; none: mirror"
 Text power_text(const RunReport& report);
-// How often the service was asked, and why not more often; empty: not known.
+// The request rates, and what limited them; empty: unknown.
 Text rates_text(const RunReport& report);
 
 // "accepted until 2027-03-01: no fencing yet"; empty: nothing was accepted.

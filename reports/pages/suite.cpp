@@ -1,4 +1,4 @@
-// suite: what the page of repeats or of a search for a threshold says.
+// suite: the page for repeats or a threshold search.
 #include <algorithm>
 #include <cmath>
 

@@ -41,7 +41,7 @@ Text level_count(const ThresholdLevel& level) {
 
 void add_noise(const ThresholdReport& threshold, std::vector<Text>& remarks) {
   const SearchResult& result = threshold.result;
-  // One by one: the levels have commas of their own, and their list is one of commas.
+  // One by one: levels contain commas, so a comma-separated list would be unclear.
   Text mixed;
   for (const std::size_t level : result.mixed) {
     if (!mixed.empty()) mixed += ", ";

@@ -1,4 +1,4 @@
-// suite_words: what the renderers of a suite say alike.
+// suite_words: wording shared by a suite's renderers.
 #pragma once
 
 #include <vector>

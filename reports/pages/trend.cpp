@@ -66,7 +66,7 @@ Cell proof_cell(const TrendScenario& row) {
   return cell;
 }
 
-// "3 days", and the versions that the cluster has since then.
+// "3 days", and version changes since then.
 Cell proof_age_cell(const TrendScenario& row) {
   if (!row.proof_age_days) return Text();
   const auto days = static_cast<std::uint64_t>(*row.proof_age_days);
@@ -277,7 +277,7 @@ Table run_table(const TrendScenario& row) {
   return table;
 }
 
-// One below the other, so that days stand below days; the first one says how to read them.
+// Stacked so that the days line up; the first one explains how to read them.
 Section charts(const TrendReport& trend, Language language) {
   Section section{Msg::ov_chart};
   for (const TrendScenario& row : trend.scenarios) {

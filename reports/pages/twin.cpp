@@ -1,4 +1,4 @@
-// twin: first what the copy has not at all, then the versions that differ.
+// twin: first what the copy lacks, then the versions that differ.
 #include "reports/pages/twin.h"
 
 #include "harness/lang/messages.h"

@@ -1,4 +1,4 @@
-// twin: how a lab differs from the cluster that it is a copy of.
+// twin: how a lab differs from the cluster it copies.
 #pragma once
 
 #include <map>

@@ -35,7 +35,7 @@ ToneLook look_of(Tone tone) {
   return {"?", "unknown", "inconclusive"};
 }
 
-// A word is a badge; of a sentence only the colour and the sign say how it turned out.
+// A word becomes a badge; a sentence shows its outcome only by colour and symbol.
 constexpr std::size_t kMaxBadgeBytes = 48;
 
 class DocumentHtml {
@@ -217,7 +217,7 @@ class DocumentHtml {
         titled ? "<thead><tr>" + head + "</tr></thead>" : "", rows);
   }
 
-  // The margin behind a time is small print.
+  // The margin after a time is small print.
   std::string card_of(const Cards::Card& card) const {
     std::string value = word(card.value);
     std::string unit = word(card.unit);

@@ -78,9 +78,9 @@ Result<FaultPlan> plan_slow(const FaultRequest& fault) {
 // disk.thin-full: an LVM thin pool has no block left: every volume in it that needs a new one gets
 // an error, or waits.
 //
-// A thin volume of ours takes all free blocks. It outlives a reboot, so that the undo does too.
-// Filling the pool must not fill its metadata: a pool whose metadata is full becomes read-only and
-// has to be repaired off-line. What is free there is counted first.
+// A new thin volume takes all free blocks. It outlives a reboot, so the undo does too. Filling the
+// pool must not fill its metadata: a pool whose metadata is full becomes read-only and has to be
+// repaired off-line. Free metadata is checked first.
 Result<FaultPlan> plan_thin_full(const FaultRequest& fault) {
   const ParamValue& pool = fault.param("pool");
   const ParamValue& max = fault.param("max");

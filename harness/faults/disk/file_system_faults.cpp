@@ -26,14 +26,14 @@ Result<FaultPlan> plan_fill(const FaultRequest& fault) {
   return plan;
 }
 
-// disk.freeze: a file system takes no write, and says nothing: its writers wait.
+// disk.freeze: a file system blocks writes without an error: its writers wait.
 Result<FaultPlan> plan_freeze(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string mount, mount_of(fault));
   return plan_scripts(fault, {embedded::disk_freeze_sh}, {mount}, "freeze " + mount,
                       "writes to " + mount + " wait");
 }
 
-// disk.inodes: empty files use up what a file system has of inodes.
+// disk.inodes: empty files use up a file system's inodes.
 Result<FaultPlan> plan_inodes(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string mount, mount_of(fault));
   const ParamValue& leave = fault.param("leave");

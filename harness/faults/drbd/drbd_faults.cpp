@@ -11,7 +11,7 @@ namespace {
 constexpr ParamSpec kResource{"resource", Kind::text, "", false,
                               "DRBD resource; defaults to the cluster file's"};
 
-// What FaultType says of drbd.split-brain and drbd.force-primary.
+// FaultType texts for drbd.split-brain and drbd.force-primary.
 constexpr std::string_view kSecondPrimaryNeeds =
     "a disposable cluster; the node is Secondary, its peer Primary, and both are UpToDate";
 constexpr std::string_view kSecondPrimaryConfirmedBy =
@@ -38,9 +38,9 @@ Result<std::string> resource_of(const FaultRequest& fault) {
   return resource;
 }
 
-// A Secondary is cut off and promoted while its peer is Primary: from then on
-// there are two histories. The way back throws away that of the node which is named, and no other.
-// With `force` its data is outdated first.
+// A Secondary is cut off and promoted while its peer is Primary: from then on there are two
+// histories. The undo discards only the named node's history. With `force` its data is outdated
+// first.
 Result<FaultPlan> plan_second_primary(const FaultRequest& fault, bool force) {
   ERNSTFALL_TRY(const std::string res, resource_of(fault));
   const auto& drbd = fault.cluster->drbd;
@@ -72,7 +72,7 @@ Result<FaultPlan> plan_corrupt(const FaultRequest& fault) {
       "blocks below " + res + " are corrupted");
 }
 
-// drbd.detach: a node loses its disk below DRBD and goes on with that of its peer.
+// drbd.detach: a node loses its backing disk and continues on its peer's.
 Result<FaultPlan> plan_detach(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string res, resource_of(fault));
   return plan_scripts(fault, {embedded::drbd_detach_sh}, {res},
@@ -80,8 +80,8 @@ Result<FaultPlan> plan_detach(const FaultRequest& fault) {
                       res + " has no disk here");
 }
 
-// drbd.disconnect: replication stops by command, as after a failed authentication or by a slip of
-// the hand.
+// drbd.disconnect: replication stops by command, as after a failed authentication or an operator
+// error.
 Result<FaultPlan> plan_disconnect(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string res, resource_of(fault));
   return plan_scripts(fault, {embedded::drbd_disconnect_sh}, {res},
@@ -110,7 +110,7 @@ Result<FaultPlan> plan_outdate(const FaultRequest& fault) {
                       res + " refuses to become Primary");
 }
 
-// drbd.pause-sync: no resync runs: what a replica missed it goes on missing.
+// drbd.pause-sync: no resync runs: a replica that is behind stays behind.
 Result<FaultPlan> plan_pause_sync(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string res, resource_of(fault));
   return plan_scripts(fault, {embedded::drbd_pause_sync_sh}, {res},

@@ -1,6 +1,5 @@
-// control: a fault of Kubernetes is aimed at a node of the cluster file, and carried out by kubectl
-// on a control node, with the key that lies there for root. Undo and dead-man run there as well:
-// they need the API, and nobody else.
+// control: a Kubernetes fault targets a node in the cluster file and is applied by kubectl on a
+// control node, with root's key there. Undo and dead-man run there too: they need only the API.
 #pragma once
 
 #include "harness/faults/catalog.h"
@@ -12,8 +11,8 @@ inline constexpr ParamSpec kControl{
     "control", Kind::text, "role:control", false,
     "the node on which kubectl runs: the first of these nodes or of this role"};
 
-// plan_scripts() on the control node. Name and addresses of the node aimed at are the first two
-// arguments; the fault's own begin at $3. Errc::usage for a `control` that is no node.
+// plan_scripts() on the control node. The target's name and addresses are the first two arguments;
+// the fault's own begin at $3. Errc::usage for a `control` that is not a node.
 Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,
                                   std::string intended, std::string effect);
 

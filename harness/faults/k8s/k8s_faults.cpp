@@ -21,16 +21,16 @@ Result<FaultPlan> plan_api_unreachable(const FaultRequest& fault) {
   return net::plan_filter(fault, scope, filter);
 }
 
-// k8s.cordon: no new pod is put on a node; those that are there stay.
+// k8s.cordon: no new pods are scheduled on a node; existing ones stay.
 Result<FaultPlan> plan_cordon(const FaultRequest& fault) {
-  // What the API keeps outlives a reboot.
+  // API state survives a reboot.
   return plan_on_control(fault, {embedded::k8s_cordon_sh, true}, {}, "cordon " + fault.node.name,
                          "no new pod is put on " + fault.node.name);
 }
 
-// k8s.drain: every pod leaves a node, in good order, and none is put there.
+// k8s.drain: all pods leave a node gracefully, and none is scheduled there.
 Result<FaultPlan> plan_drain(const FaultRequest& fault) {
-  constexpr std::chrono::seconds kApiTakes{60};  // what is asked before and after
+  constexpr std::chrono::seconds kApiTakes{60};  // queries before and after
   const ParamValue& within = fault.param("within");
   const ParamValue& emptydir = fault.param("emptydir");
   const auto wait = std::chrono::duration_cast<std::chrono::seconds>(within.duration());

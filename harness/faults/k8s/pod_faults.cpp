@@ -22,7 +22,7 @@ constexpr ParamSpec kAnywhere{"anywhere", Kind::boolean, "false", false,
 
 constexpr std::array kPodsParams{kNamespace, kSelector, kCount, kAnywhere, kControl};
 
-// What FaultType says of each of them.
+// FaultType texts for these faults.
 constexpr std::string_view kPodsNeed =
     "kubectl (or K3s) with root's kubeconfig on a control node; enough Ready pods, each with a "
     "controller that replaces it";
@@ -73,7 +73,7 @@ Result<FaultPlan> plan_pod_delete(const FaultRequest& fault) {
   return plan_pods(fault, false);
 }
 
-// k8s.pod-kill: pods end at once, without the time that they have to tidy up.
+// k8s.pod-kill: pods end at once, without a grace period.
 Result<FaultPlan> plan_pod_kill(const FaultRequest& fault) {
   return plan_pods(fault, true);
 }

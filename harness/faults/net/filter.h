@@ -1,5 +1,5 @@
-// filter: the faults that make packets vanish, as rules in an nft table of their own, or as
-// filters of tc on a node whose nft cannot do it.
+// filter: faults that drop packets, using rules in their own nft table, or tc filters where the
+// node's nft cannot do it.
 #pragma once
 
 #include "harness/faults/net/scope.h"
@@ -12,14 +12,14 @@ struct Filter {
   bool loopback = false;  // also packets of the node to itself (a local DNS resolver)
   Nanos down{};  // flapping: dropped for `down`, then let through for `up`; 0: all the time
   Nanos up{};
-  bool answers = false;  // refused unless everyone asked answers on the ports before
+  bool answers = false;  // refused unless all queried hosts answer on the ports first
 };
 
-// What FaultType says of each of them.
+// FaultType texts shared by these faults.
 inline constexpr std::string_view kFilterNeeds =
     "iputils-ping and nftables on the node; if nft cannot filter, iproute2, and no existing tc "
     "filters";
-// Of those that can also answer the sender.
+// For faults that can also reject packets.
 inline constexpr std::string_view kRejectNeeds =
     "iputils-ping, bash and nftables on the node; if nft cannot filter, iproute2, no existing tc "
     "filters, and mode drop";

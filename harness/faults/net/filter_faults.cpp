@@ -6,14 +6,14 @@ namespace ernstfall::faults {
 namespace net {
 namespace {
 
-// net.black-hole: long packets vanish without a word, as behind a path whose MTU nobody tells.
+// net.black-hole: large packets are silently dropped, as on a path with an unreported MTU.
 Result<FaultPlan> plan_black_hole(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
   const ParamValue& longest = fault.param("longer_than");
   return plan_filter(fault, scope, {.longer_than = static_cast<int>(longest.number)});
 }
 
-// net.dns-failure: no name can be resolved: port 53 is silent, of resolvers on the node as well.
+// net.dns-failure: no name can be resolved: port 53 is silent, even for local resolvers.
 Result<FaultPlan> plan_dns_failure(const FaultRequest& fault) {
   ERNSTFALL_TRY(Scope scope, scope_of(fault));
   Filter filter;
@@ -33,7 +33,7 @@ Result<FaultPlan> plan_flap(const FaultRequest& fault) {
   Filter filter;
   filter.down = down.duration();
   filter.up = up.duration();
-  // Putting the rules there and away takes a while itself.
+  // Adding and removing the rules takes time too.
   if (filter.down < kShortest || filter.up < kShortest)
     return fail(Errc::usage, "net.flap: down and up are at least {}", format_duration(kShortest));
   return plan_filter(fault, scope, filter);
@@ -54,7 +54,7 @@ Result<FaultPlan> plan_one_way(const FaultRequest& fault) {
   return plan_filter(fault, scope, {});
 }
 
-// net.partition: no packet passes between a node and others, of established connections neither.
+// net.partition: no packet passes between a node and others, even on established connections.
 Result<FaultPlan> plan_partition(const FaultRequest& fault) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
   return plan_filter(fault, scope, {.reject = fault.param("mode").text == "reject"});

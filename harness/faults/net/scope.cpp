@@ -58,8 +58,8 @@ Result<std::string> decode_peers(const std::string& text, const FaultRequest& fa
                     "from: the cluster file knows {} as \"{}\"; packets have numeric addresses: "
                     "give it one, or name all under \"addresses\"",
                     name, address);
-      // A bridge of containers, or a floating address, that the file gives to both: it leads to the
-      // node itself, which would lose its own DNS and containers.
+      // A container bridge or floating address listed for both nodes points to the node itself,
+      // which would lose its own DNS and containers.
       if (std::find(own.begin(), own.end(), address) != own.end()) continue;
       scope.peers += (scope.peers.empty() ? "" : " ") + address;
       has_its_own = true;

@@ -1,8 +1,7 @@
-// scope: which packets a network fault is about: between which nodes, on which ports, which
-// way.
+// scope: which packets a network fault affects: between which nodes, on which ports, which way.
 //
-// Every network fault takes the same three parameters, and its own behind them.
-// Our own SSH connection is exempt from all of them: it is the first rule that they write.
+// Every network fault takes the same three parameters, followed by its own. Our own SSH connection
+// is exempt from all of them: it is the first rule that they write.
 #pragma once
 
 #include <array>
@@ -32,8 +31,8 @@ inline constexpr ParamSpec kPorts{
 inline constexpr ParamSpec kDirection{"direction", Kind::text, "both", false,
                                       "in, out or both, as seen from the node"};
 
-// Errc::usage for words that mean nothing; for a node that is its own peer; for an address of the
-// cluster file that is a name (packets have numbers).
+// Errc::usage for unknown words, a node that is its own peer, or a host name as address in the
+// cluster file (packets carry numeric addresses).
 Result<Scope> scope_of(const FaultRequest& fault);
 
 }  // namespace ernstfall::faults::net

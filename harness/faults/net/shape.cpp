@@ -10,7 +10,7 @@ namespace ernstfall::faults::net {
 
 namespace {
 
-// One queue takes a packet.
+// One queue per packet.
 std::vector<Claim> claims_of(const Scope& scope) {
   const auto words_of = [](const std::string& list, char separator) {
     return list == "any" ? std::vector<std::string>{"*"} : split(list, separator);
@@ -35,7 +35,7 @@ Result<FaultPlan> plan_shape(const FaultRequest& fault, const Shape& shape) {
   ERNSTFALL_TRY(const Scope scope, scope_of(fault));
   std::string effects;
   for (const Effect& effect : shape.effects) {
-    // Nobody can be asked to send them.
+    // No peer can be made to send them.
     if (effect.measure.reads_packets && scope.ports != "any" && scope.direction == "in")
       return fail(Errc::usage,
                   "{}: what comes in from some ports cannot be seen; direction out or both, or all "

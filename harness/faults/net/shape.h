@@ -1,8 +1,8 @@
-// shape: the faults that make packets late, rare, double, slow, overtaken or damaged, by leading
-// them through a device of our own (shape.sh). No queue that a node already has is touched.
+// shape: faults that delay, drop, duplicate, throttle, reorder or corrupt packets by routing them
+// through a dedicated device (shape.sh). The node's existing queues are untouched.
 //
-// A fault says as data what its queue does, and what of that is measured. Its packets are led
-// through one queue at a time: a second fault of this kind on the same ones is refused.
+// A fault declares what its queue does and what is measured. Packets pass through one queue at a
+// time: a second such fault on the same packets is refused.
 #pragma once
 
 #include "harness/faults/net/scope.h"
@@ -12,54 +12,54 @@ namespace ernstfall::faults::net {
 // A function of measure.sh, and what it counts.
 struct Measure {
   std::string_view function;
-  bool reads_packets = false;  // one by one, behind the queue
+  bool reads_packets = false;  // one by one, after the queue
 };
-inline constexpr Measure kLater{"later"};  // microseconds, the shortest of some round trips
+inline constexpr Measure kLater{"later"};  // microseconds, the shortest of several round trips
 inline constexpr Measure kLaterOnAverage{"later_on_average"};
-inline constexpr Measure kHeldBack{"held_back"};  // packets of many at once that had to wait
+inline constexpr Measure kHeldBack{"held_back"};  // packets in a burst that had to wait
 inline constexpr Measure kLost{"lost"};
 inline constexpr Measure kDoubled{"doubled"};
 inline constexpr Measure kOvertaken{"overtaken", true};
 inline constexpr Measure kDamaged{"damaged", true};
 
-// So many that a share of them, in percent, shows with near certainty.
+// Packets needed to detect `share` percent with near certainty.
 int packets_to_show(double share);
 
-// What shows that the queue does it.
+// Evidence that the queue works.
 struct Effect {
   Measure measure;
-  double at_least = 1;  // and from how much on; of times, each way
-  int packets = 20;     // that are sent for it
+  double at_least = 1;  // threshold; for times, each way
+  int packets = 20;     // how many to send
   int patience_s = 2;   // how long the last of them may take
 };
 
 struct Shape {
-  std::string queue;             // words of `tc qdisc`: "netem limit 20000 delay 100000us"
+  std::string queue;             // `tc qdisc` syntax: "netem limit 20000 delay 100000us"
   std::string words;             // "delay by 100ms", before "packets ..."
   std::vector<Effect> effects;   // each has to be seen
-  std::string inner_queue = {};  // behind the first one, in its words
+  std::string inner_queue = {};  // after the first one; same syntax
 };
 
-// What one queue does beside other things.
+// One of several effects of a queue.
 struct ShapePart {
   std::string queue;  // "delay 100000us"
   std::string words;  // "delay by 100ms"
   Effect effect;
 };
-// Of these parameters. With `lost_percent` some of the packets that show it do not come back.
+// Built from these parameters. With `lost_percent`, some test packets do not come back.
 Result<ShapePart> lateness(const FaultRequest& fault, const ParamValue& delay,
                            const ParamValue& jitter, double lost_percent = 0);
-// A queue of its own: packets that would wait for longer than `queue` vanish.
+// A separate queue: drops packets that would wait longer than `queue`.
 Result<ShapePart> slowness(const FaultRequest& fault, const ParamValue& rate,
                            const ParamValue& queue);
 
-// A queue that holds more packets than any delay here piles up on the networks that this is for.
+// A queue large enough for the backlog of any delay here on the intended networks.
 inline constexpr std::string_view kNetem = "netem limit 20000";
 
-// What FaultType says of each of them.
+// FaultType texts shared by these faults.
 inline constexpr std::string_view kShapeNeeds =
     "iproute2, iputils-ping and kmod on the node; ifb and netem or tbf in its kernel";
-// Of those whose measure reads packets.
+// For faults whose measure reads packets.
 inline constexpr std::string_view kCaptureNeeds =
     "iproute2, iputils-ping, kmod and perl-base on the node; ifb and netem in its kernel; peers "
     "that answer a ping, unless the direction is out";

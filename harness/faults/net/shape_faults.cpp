@@ -25,16 +25,16 @@ Result<FaultPlan> plan_burst_loss(const FaultRequest& fault) {
 
 // net.corrupt: some packets arrive with a bit flipped.
 Result<FaultPlan> plan_corrupt(const FaultRequest& fault) {
-  // With more, so few answers come back that what comes in could not be seen.
+  // Above this, too few replies return to observe incoming packets.
   constexpr double kMostPercent = 90;
-  constexpr double kLeastPercent = 1;  // less could not be told from nothing
+  constexpr double kLeastPercent = 1;  // less would be undetectable
   ERNSTFALL_TRY(const double share, share_of(fault, kMostPercent, kLeastPercent));
   return plan_shape(fault, {.queue = fmt::format("{} corrupt {:g}%", kNetem, share),
                             .words = fmt::format("flip a bit in {:g}% of the", share),
                             .effects = {{.measure = kDamaged, .packets = packets_to_show(share)}}});
 }
 
-// net.delay: packets arrive later, each way that is named.
+// net.delay: packets arrive later, in the given directions.
 Result<FaultPlan> plan_delay(const FaultRequest& fault) {
   const ParamValue& delay = fault.param("delay");
   const ParamValue& jitter = fault.param("jitter");
@@ -52,7 +52,7 @@ Result<FaultPlan> plan_duplicate(const FaultRequest& fault) {
                             .effects = {{.measure = kDoubled, .packets = packets_to_show(share)}}});
 }
 
-// net.link: a bad link: packets are late, some get lost, and few pass at a time, all at once.
+// net.link: a bad link: delay, loss and limited bandwidth at once.
 Result<FaultPlan> plan_link(const FaultRequest& fault) {
   // With more, so few packets come back that nothing else could be seen.
   constexpr double kMostLost = 50;
@@ -114,7 +114,7 @@ Result<FaultPlan> plan_loss(const FaultRequest& fault) {
 // net.reorder: some packets overtake others.
 Result<FaultPlan> plan_reorder(const FaultRequest& fault) {
   constexpr double kMostPercent = 99;
-  constexpr double kLeastPercent = 1;  // less could not be told from nothing
+  constexpr double kLeastPercent = 1;  // less would be undetectable
   ERNSTFALL_TRY(const double share, share_of(fault, kMostPercent, kLeastPercent));
   const ParamValue& delay = fault.param("delay");
   const double delay_us = delay.number / 1e3;

@@ -11,7 +11,7 @@ namespace ernstfall::faults {
 namespace node {
 namespace {
 
-// node.clock-drift: a node's clock runs too fast or too slow, as a bad quartz without a time
+// node.clock-drift: a node's clock runs too fast or too slow, like a bad crystal with no time
 // service.
 Result<FaultPlan> plan_clock_drift(const FaultRequest& fault) {
   const ParamValue& rate = fault.param("rate");
@@ -82,7 +82,7 @@ Result<FaultPlan> plan_freeze(const FaultRequest& fault) {
                       "services and users of " + fault.node.name + " stand still");
 }
 
-// node.power-cycle: cuts a node's power and gives it back at once; the node returns by itself.
+// node.power-cycle: cuts a node's power and restores it at once; the node returns by itself.
 Result<FaultPlan> plan_power_cycle(const FaultRequest& fault) {
   const std::string& node = fault.node.name;
   const ParamValue& off_for = fault.param("off_for");
@@ -91,7 +91,7 @@ Result<FaultPlan> plan_power_cycle(const FaultRequest& fault) {
   plan.intended = Text(Msg::rec_cut_power_for, {node, off_for.text});
   plan.apply = {SwitchPower{node, SwitchPower::Operation::cycle, off_for.duration()}};
   plan.confirm = {NodeWentDown{node, fault.boot_id}};
-  // Right also when the harness died between off and on.
+  // Correct even if the harness died between off and on.
   plan.undo = {SwitchPower{node, SwitchPower::Operation::on, {}}};
   plan.undone = {NodeIsBack{node, fault.boot_id, false}};
   return plan;
@@ -109,9 +109,9 @@ Result<FaultPlan> plan_power_off(const FaultRequest& fault) {
   return plan;
 }
 
-// node.reboot: a node restarts, in good order as after an update, or at once.
+// node.reboot: a node restarts, cleanly as after an update, or at once.
 Result<FaultPlan> plan_reboot(const FaultRequest& fault) {
-  // A stop in good order takes its time, and so does a start: power comes into it only much later.
+  // A clean shutdown and boot take time: power control is used only much later.
   constexpr Nanos kGrace = std::chrono::minutes(2);
   const Node& node = fault.node;
   const ParamValue& force = fault.param("force");

@@ -64,14 +64,14 @@ Result<FaultPlan> plan_out_of_memory(const FaultRequest& fault) {
       plan_scripts(fault, {embedded::resource_oom_node_sh}, {}, "let memory run out on " + node,
                    "the kernel killed a process for want of memory");
   std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(3);
-  // What was killed may be started again by whoever looks after it.
+  // A supervisor may restart the killed process.
   plan.ends_by_itself = true;
   return plan;
 }
 
 // resource.memory: a process takes memory until a level is reached, and follows it; or until the
-// kernel's OOM killer kills. Who that is is decided by where memory runs out: in the control group
-// of one service, whose limit is lowered below what it uses, or in the whole node.
+// kernel's OOM killer kills. The victim depends on where memory runs out: in the control group of
+// one service, whose limit is lowered below what it uses, or in the whole node.
 Result<FaultPlan> plan_memory(const FaultRequest& fault) {
   const ParamValue& until = fault.param("until");
   if (until.text == "oom") return plan_out_of_memory(fault);
@@ -85,9 +85,9 @@ Result<FaultPlan> plan_memory(const FaultRequest& fault) {
 
 // resource.processes: the node can start only a few more processes or threads.
 //
-// The kernel's limit of tasks is lowered to what runs now and a few more, which ends as a full
-// table of processes does (EAGAIN), and takes no memory. A guard puts it back by itself when its
-// time is over, without starting anything: it works even when nothing can be started any more.
+// The kernel's task limit is lowered to just above the current count, which acts like a full
+// process table (EAGAIN) and uses no memory. A guard restores it on timeout without starting a
+// process, so it works even when nothing can be started.
 Result<FaultPlan> plan_processes(const FaultRequest& fault) {
   constexpr std::chrono::minutes kGuardWaits{10};  // beyond the hold
   const ParamValue& leave = fault.param("leave");

@@ -1,4 +1,4 @@
-// service: which units a fault may be about.
+// service: which units a fault may target.
 #include "harness/faults/unit/service.h"
 
 #include <algorithm>

@@ -26,7 +26,7 @@ Result<FaultPlan> plan_kill(const FaultRequest& fault) {
   return plan;
 }
 
-// unit.pause: a service stands still without being dead: connections stay open and nobody answers.
+// unit.pause: a service hangs without dying: connections stay open but get no answer.
 Result<FaultPlan> plan_pause(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string unit, unit_of(fault));
   return plan_unit(fault, unit, {embedded::unit_pause_sh}, {},
@@ -93,7 +93,7 @@ std::vector<FaultType> unit_faults() {
        .plan = plan_pause,
        .traits = {FaultTrait::process_hangs}},
 
-      // unit.stop: a service is stopped in good order, as by a person, and started again.
+      // unit.stop: a service is stopped cleanly, as by a person, and started again.
       {.name = "unit.stop",
        .summary = "stop a service gracefully",
        .params = {kUnit},

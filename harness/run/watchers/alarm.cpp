@@ -1,4 +1,4 @@
-// alarm: counts a text in the answer, which every service that keeps alarms can be asked for.
+// alarm: counts a marker in the response, which works with any service that keeps alarms.
 #include "harness/run/watchers/alarm.h"
 
 #include <nlohmann/json.hpp>
@@ -37,7 +37,7 @@ void watch_alarms(HttpEngine& http, const AlarmConfig& alarm, HistoryWriter& his
                                 : nlohmann::json{{"why", to_string(alarms.error())}});
   };
   std::optional<Result<int>> known;
-  TimeNs told_at = history.clock().now();  // asked when somebody said last how many there are
+  TimeNs told_at = history.clock().now();  // when the last answered query was sent
   do {
     const TimeNs asked = history.clock().now();
     const Result<int> now = count_alarms(http, alarm, longest, stop);

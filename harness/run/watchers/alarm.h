@@ -1,5 +1,5 @@
-// alarm: asks once a second how many alarms there are, so that a report can say how long after the
-// fault somebody was told.
+// alarm: polls the alarm count once a second, so a report can say how long after the fault an alarm
+// was raised.
 #pragma once
 
 #include <string>

@@ -10,7 +10,7 @@ namespace ernstfall {
 namespace {
 
 constexpr Nanos kClockAskMax = std::chrono::seconds(20);  // scaled
-// The shortest of them is kept: one that had to wait knows less.
+// The fastest is kept: a delayed reading is less precise.
 constexpr int kQuestions = 5;
 
 }  // namespace
@@ -40,7 +40,7 @@ void ClockWatch::ask_soon(const std::string& why) {
 void ClockWatch::ask(const std::string& node, Asked& asked, const std::string& why,
                      Deadline deadline, const std::stop_token& stop) {
   const std::unique_lock<std::timed_mutex> lock(asked.mutex, deadline.time());
-  if (!lock.owns_lock()) return;  // whoever asks it now says that it is silent
+  if (!lock.owns_lock()) return;  // the query in progress records the silence
   const RunClock& clock = history_.clock();
   nlohmann::json text{{"node", node}, {"why", why}};
   const TimeNs began = clock.now();

@@ -1,9 +1,9 @@
-// clock: asks every node for its clock during the whole run, so that what nodes stamp can be
-// placed on our axis whatever their clocks do.
+// clock: samples every node's clock throughout the run, so node timestamps can be placed on the
+// run's axis whatever their clocks do.
 //
-// A shell on the node that stays and answers line by line (inject/node_clock.h), so that asking
-// costs it next to nothing: the service is measured meanwhile. Asked when the run begins, when a
-// fault took effect, at the end, and between them every kClockPeriod.
+// A persistent shell on the node answers line by line (inject/node_clock.h), so a query costs
+// almost nothing while the service is being measured. Sampled at the start, when a fault takes
+// effect, at the end, and every kClockPeriod in between.
 #pragma once
 
 #include <condition_variable>
@@ -24,18 +24,18 @@ constexpr Nanos kClockPeriod = std::chrono::seconds(10);
 
 class ClockWatch {
  public:
-  // Each question appends kinds::kClockAnswer or kClockSilent.
+  // Each query appends kinds::kClockAnswer or kClockSilent.
   ClockWatch(const NodeSet& nodes, HistoryWriter& history, SourceId source,
              Nanos period = kClockPeriod);
 
-  // Every node, side by side; returns when each has answered or the deadline is over.
+  // Queries all nodes in parallel; returns when all have answered or at the deadline.
   void ask_all(const std::string& why, Deadline deadline, const std::stop_token& stop);
   // The same in the background; a node that is being asked now is not asked twice.
   void ask_soon(const std::string& why);
 
  private:
   struct Asked {
-    std::timed_mutex mutex;  // one question at a time
+    std::timed_mutex mutex;  // one query at a time
     std::unique_ptr<NodeClockReader> reader;
   };
   void watch(const std::string& node, Asked& asked, const std::stop_token& stop);
@@ -51,7 +51,7 @@ class ClockWatch {
   std::uint64_t round_ = 0;  // of ask_soon()
   std::string why_;
   std::map<std::string, Asked> asked_;  // fixed from the start
-  Threads threads_;                     // last: they end before what they use
+  Threads threads_;                     // last, so destroyed first
 };
 
 }  // namespace ernstfall

@@ -34,7 +34,7 @@ void keep_reading(HistoryWriter& history, SourceId source, Remote& remote, const
     (void)history.record(source, kind, text);
   };
   bool again = false;
-  std::string trouble;  // a node that stays away says so once
+  std::string trouble;  // record an absent node only once
   Nanos backoff = kFirstBackoff;
   while (!stop.stop_requested()) {
     auto stream = remote.stream(what.command(again), Deadline::after(open_max), stop);

@@ -1,5 +1,5 @@
-// follow: reads what a command on a node prints, line by line, for as long as a run lasts, and
-// starts it again when the connection was lost. When it could be heard is in the history.
+// follow: reads a node command's output line by line throughout a run, and restarts it after a lost
+// connection. The history records when the stream was open.
 #pragma once
 
 #include <functional>
@@ -14,17 +14,17 @@
 namespace ernstfall {
 
 struct Followed {
-  std::string_view opened;  // kinds of events: heard from here on, and no longer: {"why":..}
+  std::string_view opened;  // event kinds for stream opened and stream closed: {"why":..}
   std::string_view closed;
-  // `again`: it was heard before, and something may have been missed.
+  // `again`: this is a reconnect, so something may have been missed.
   std::function<RemoteCommand(bool again)> command = {};
   // Kind and text of the event to record for a line, if any.
   std::function<std::optional<Event>(const std::string& line)> take = {};
-  std::function<std::string()> enough = [] { return std::string(); };  // why to end; empty: go on
+  std::function<std::string()> enough = [] { return std::string(); };  // stop reason; empty: none
 };
 
-// Defines `source` and follows the command on its node in a new thread, which ends early when the node
-// cannot run the command or has said enough.
+// Defines `source` and follows the command on its node in a new thread, which ends early when the
+// node cannot run the command or `enough` says so.
 Status follow(Threads& threads, const NodeSet& nodes, HistoryWriter& history, const Source& source,
               Followed what);
 

@@ -26,7 +26,7 @@ bool contains_any(const std::string& text, std::span<const std::string_view> wor
                      [&](std::string_view word) { return text.find(word) != std::string::npos; });
 }
 
-// What a recovery is made of; everything else stays on the node.
+// Selects lines about a recovery; the rest stays on the node.
 bool tells(const std::string& message, const std::string& unit, bool kernel) {
   static constexpr std::array<std::string_view, 6> kKernel{
       "drbd", "EXT4-fs", "XFS", "BTRFS", "Aborting journal", "Out of memory"};
@@ -43,7 +43,7 @@ bool tells(const std::string& message, const std::string& unit, bool kernel) {
 
 std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& scenario) {
   std::set<std::string> wanted;
-  // Whom a word means that only the running cluster can resolve is among the others.
+  // Targets that only the running cluster can resolve are already included.
   const auto add = [&](const std::string& on) {
     if (const auto names = resolve_targets(on, cluster))
       wanted.insert(names->begin(), names->end());
@@ -97,7 +97,7 @@ std::optional<std::string> take_journal_line(std::string_view line) {
 Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
                      const std::string& node, bool kubernetes) {
   struct Position {
-    // By boot, the clock of the last line: what is said again after a lost stream is not news.
+    // Time of the last line per boot, to skip lines replayed after a lost stream.
     std::map<std::string, std::int64_t> heard;
     std::map<std::string, std::int64_t> before;  // as it was when this stream began
     std::size_t lines = 0;

@@ -1,9 +1,9 @@
 // journal: follows what systemd and the kernel of a node say about units, mounts and DRBD,
 // for the moments that only the node knows: mounted, started, evicted.
 //
-// One `journalctl -f` per node for the whole run, with the lowest priority; nothing is asked again
-// and again. Only the nodes that serve, replicate or are operated on. A line says when by the
-// node's two clocks; node_time places it on our axis.
+// One `journalctl -f` per node for the whole run, with the lowest priority; nothing is polled. Only
+// the nodes that serve, replicate or are operated on. A line is stamped by the node's two clocks;
+// node_time places it on our axis.
 #pragma once
 
 #include <optional>
@@ -20,7 +20,7 @@ namespace ernstfall {
 
 // Where recovery happens: DRBD's nodes, service and control nodes, those of faults and steps.
 std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& scenario);
-// After a lost stream: the lines that this boot said meanwhile come first.
+// After a lost stream, this boot's missed lines come first.
 Argv journal_command(bool kubernetes, bool again);
 // A line of `journalctl -o json` as kinds::kJournalLine; nullopt: not about a unit, a mount, DRBD
 // or a pod, and not recorded.

@@ -1,4 +1,4 @@
-// kubernetes: keeps of each object only what a recovery is made of, and only when that changes.
+// kubernetes: records only each object's recovery-related fields, and only on change.
 #include "harness/run/watchers/kubernetes.h"
 
 #include <algorithm>
@@ -21,7 +21,7 @@ RemoteCommand script(std::string_view text, const Argv& args = {}) {
   return command;
 }
 
-// Since when a node is Ready, or is not: by this one can tell whether anything was missed.
+// When a node's Ready status last changed; shows whether anything was missed.
 std::string ready_since(const json& node) {
   for (const json& condition : json_at(node, {"status", "conditions"}))
     if (json_text_at(condition, {"type"}) == "Ready")
@@ -45,7 +45,7 @@ std::optional<std::string> take_node_change(std::string_view line, const Cluster
   json taints = json::array();
   for (const json& taint : json_at(node, {"spec", "taints"}))
     taints.push_back(json_text_at(taint, {"key"}));
-  // Its owner's: those of Kubernetes itself are many, and are not what a pod follows.
+  // Only the owner's labels: Kubernetes' own are many, and pods do not follow them.
   json labels = json::object();
   for (const auto& [label, value] : json_at(node, {"metadata", "labels"}).items())
     if (label.find("kubernetes.io/") == std::string::npos &&

@@ -1,8 +1,8 @@
-// kubernetes: two witnesses of what Kubernetes does: its API server, which says what it believes of
-// nodes and pods, and each node, which knows what runs there. They differ while a node is cut off.
+// kubernetes: two views of Kubernetes: the API server's idea of nodes and pods, and what actually
+// runs on each node. They differ while a node is cut off.
 //
 // One `kubectl get --raw ...?watch` for the nodes and one for the pods on a control node, and one
-// small script on every node, for the whole run. While the control plane is away the API's view is
+// small script on every node, for the whole run. While the control plane is down the API's view is
 // missing, and the history says so.
 #pragma once
 
@@ -22,19 +22,19 @@ namespace ernstfall {
 // An event of the API's watch as kinds::kKubernetesNode or kKubernetesPod; nullopt: none of those.
 std::optional<std::string> take_node_change(std::string_view line, const Cluster& cluster);
 std::optional<std::string> take_pod_change(std::string_view line, const Cluster& cluster);
-// Of what the API tells the news. A watch that the API server has ended, as it does with each after an hour, begins
-// anew with all that there are: of a node then also that nothing has changed.
+// Filters API events down to changes. The API server ends each watch after an hour, and the new one
+// lists all objects again; nodes are then reported even if unchanged.
 class ApiNews {
  public:
   void begin() { told_.clear(); }
-  // `change` is of one of the two above; what is to be kept of it.
+  // `change` comes from a function above; returns what to record.
   std::optional<std::string> take(const std::string& change);
 
  private:
-  std::map<std::string, std::string> known_;  // by what an object is called
+  std::map<std::string, std::string> known_;  // keyed by object name
   std::set<std::string> told_;                // since the watch began
 };
-// A line of containers.sh as an event of source 0; nullopt: none of ours.
+// A line of containers.sh as an event of source 0; nullopt: unrecognized.
 std::optional<Event> take_container_line(std::string_view line);
 
 // `kubernetes`: the nodes where it runs.

@@ -1,8 +1,7 @@
 // metric: asks Prometheus once a second whether a value is on the wrong side of a limit.
 //
-// Only answers count: when Prometheus does not answer, or has no data, the run goes on and it is
-// said, in the progress and in the history; a time without answers is a break in "for so long
-// without a break".
+// Only answers count: when Prometheus does not answer, or has no data, the run continues and notes
+// it in the progress and the history; a gap in the answers restarts the condition's timer.
 #pragma once
 
 #include <memory>
@@ -22,14 +21,14 @@ namespace ernstfall {
 // How long Prometheus may take for one answer; scaled by the cluster.
 constexpr Nanos kAskPrometheusMax = std::chrono::seconds(2);
 
-// Of several series the one nearest to the wrong side; nullopt: no data. Errc::usage: Prometheus
+// With several series, the one nearest the wrong side; nullopt: no data. Errc::usage: Prometheus
 // does not understand the query; Errc::unreachable: it did not answer, or not as Prometheus does.
 Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfig& prometheus,
                                          const MetricCondition& condition,
                                          const std::stop_token& stop,
                                          Nanos longest = kAskPrometheusMax);
-// Before a run: it answers and understands the query. No data is fine: many queries have some only
-// when something is wrong.
+// Checks before a run that Prometheus accepts the query. An empty result is fine: many queries
+// return data only when something is wrong.
 Status check_metric(const PrometheusConfig& prometheus, const MetricCondition& condition,
                     const std::stop_token& stop, Nanos longest = kAskPrometheusMax);
 
@@ -67,7 +66,7 @@ class MetricWatch {
   bool known_ = true;
   std::optional<TimeNs> wrong_since_;
   std::string trouble_;
-  std::jthread thread_;  // last: it ends before what it uses
+  std::jthread thread_;  // last, so destroyed first
 };
 
 }  // namespace ernstfall

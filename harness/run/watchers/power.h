@@ -1,8 +1,8 @@
-// power: whether a silent node has power. A cluster that fences cuts the power of what a
-// fault of ours has hit; without this nobody could say that the node was not Primary meanwhile.
+// power: whether an unresponsive node has power. Fencing powers off a node hit by an injected
+// fault; without this, nothing would show that the node was not Primary meanwhile.
 //
-// Asked is only the power control of a node that runs DRBD, and only while the probe node.reach
-// gets no answer from it: a control may be an interface of a provider.
+// Queries power control only for DRBD nodes, and only while the node.reach probe gets no answer:
+// the control may be a provider's API.
 #pragma once
 
 #include <stop_token>

@@ -1,4 +1,4 @@
-// load: what a run folder holds, put together to a report.
+// load: assembles a report from a run folder.
 #include "reports/analysis/archive/load.h"
 
 #include <algorithm>
@@ -16,7 +16,7 @@ namespace fs = std::filesystem;
 using Json = nlohmann::json;
 
 struct JournalEnd {
-  Text owed;           // what it still owes to a node, in words; empty when nothing
+  Text owed;           // pending undo on a node, in words; empty if none
   bool ended = false;  // the harness itself ended the run
 };
 

@@ -18,8 +18,8 @@ struct LoadedRun {
 };
 
 // Recomputes everything from RUN/history, the resolved RUN/scenario.yaml and RUN/cluster.yaml, and
-// what RUN/journal.jsonl still owes. A stored result.json of this run is not read.
-// Share `siblings` when loading many runs.
+// open undos in RUN/journal.jsonl. A stored result.json of this run is not read. Share `siblings`
+// when loading many runs.
 Result<LoadedRun> load_run(const std::filesystem::path& run_folder, const Catalogue& catalogue,
                            Siblings* siblings = nullptr);
 Result<RunReport> load_report(const std::filesystem::path& run_folder, const Catalogue& catalogue,

@@ -34,7 +34,7 @@ struct MeasureId {
   bool operator==(const MeasureId&) const = default;
 };
 
-// One value of one run. Its bounds are those between which the true one lies.
+// One value from one run, as bounds on the true value.
 struct MeasureValues : MeasureId {
   std::vector<Bounds> base = {};
   std::vector<Bounds> candidate = {};

@@ -1,5 +1,5 @@
-// proof: whether a run proves something of a scenario as its cluster is today. `night` and `assess`
-// both ask here, and so count each other's runs.
+// proof: whether a run is evidence for a scenario on the cluster as it is today. `night` and
+// `assess` both use this, so they count each other's runs.
 #pragma once
 
 #include <map>
@@ -19,8 +19,8 @@ std::vector<SettingChange> versions_that_differ(const Versions& before, const Ve
 // From the newest run that recorded any.
 Versions newest_versions(const std::vector<RunSummary>& past);
 
-// Matches a cluster's runs to a scenario. Not counted: inconclusive or aborted runs;
-// other words or limits of the scenario; other versions on the nodes.
+// Matches a cluster's runs to a scenario. Not counted: inconclusive or aborted runs; changed
+// scenario wording or limits; other versions on the nodes.
 class Proofs {
  public:
   Proofs(const std::vector<RunSummary>& past, const Versions& today) : past_(past), today_(today) {}

@@ -33,7 +33,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder);
 // From SUITE/threshold.json. The same errors.
 Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_folder);
 
-// As night.json, the trend and memory.sqlite hold it; null stands for none.
+// As stored in night.json, the trend and memory.sqlite; null means none.
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal);
 std::optional<PastRehearsal> past_rehearsal_from(const nlohmann::json& json);
 

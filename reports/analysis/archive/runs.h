@@ -15,7 +15,7 @@ namespace ernstfall {
 
 struct StoredRun {
   std::string folder;
-  RunReport report;  // of an unreadable run: only what its meta.json says
+  RunReport report;  // if unreadable: only the data from meta.json
   Environment environment;
   std::string problem;   // why it cannot be read; empty: it can
   bool has_page = true;  // report.html

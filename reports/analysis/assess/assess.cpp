@@ -16,7 +16,7 @@ struct SortedRuns {
   std::vector<std::vector<LeftOutRun>> left_out;         // of a need
   std::vector<bool> may_hide;                            // one of them ended badly within its fault
   std::vector<std::vector<const AssessedRun*>> unreadable;  // that may be of a need
-  // Whatever else is wrong with a run: an invariant that it saw broken was broken.
+  // A broken invariant counts, whatever else is wrong with the run.
   std::vector<const AssessedRun*> readable;
 };
 
@@ -176,7 +176,7 @@ double length_of(const OutageValue& outage) {
   return outage.upper_ms.value_or(outage.lower_ms.value_or(-1));
 }
 
-// No upper end is longer than any that has one.
+// An unbounded outage is the longest.
 bool longer(const OutageValue& a, const OutageValue& b) {
   const bool open_a = a.observed && !a.upper_ms;
   const bool open_b = b.observed && !b.upper_ms;

@@ -4,8 +4,8 @@
 //
 //   read_assessed -> assess_runs -> render() (reports/render.h)
 //
-// A rule is met, not met, or untested. Missing data never meets a rule: a fault that no run made,
-// a run that does not count, a value that was not measured leave it untested.
+// A rule is met, not met, or untested. Missing data never meets a rule: a fault never injected, a
+// run that does not count, or an unmeasured value leaves it untested.
 #pragma once
 
 #include <filesystem>
@@ -74,13 +74,13 @@ struct NeedEntry {
   NeedKind kind;
   std::string_view id;
   Msg title;           // of one need, {0} and {1} its nodes
-  Msg about;           // for the rubric: of which nodes it is asked
-  FaultTraits faults;  // any fault with one of them is this fault
+  Msg about;           // for the rubric: which nodes it applies to
+  FaultTraits faults;  // matches a fault with any of these
 };
 const std::vector<NeedEntry>& assessment_needs();
 
-// The service is a pod on a volume that its nodes share: there are no replicas that could differ, and
-// the node to lose is the one on which the pod is then.
+// The service is a pod on a volume that its nodes share: there are no replicas that could differ,
+// and the node to lose is the one running the pod.
 bool is_moving_pod(const Cluster& cluster);
 bool holds_data(const Cluster& cluster, const Node& node);
 
@@ -103,7 +103,7 @@ struct AssessedRun {
   Cluster cluster;
   Scenario scenario;
 };
-// As read_runs(). Errc::usage also: runs of more than one cluster, or one that is there twice.
+// As read_runs(). Errc::usage also: runs of more than one cluster, or a duplicate run.
 Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem::path>& paths,
                                                const Catalogue& catalogue);
 bool is_run_of(const AssessedRun& run, const FaultNeed& need);
@@ -131,8 +131,7 @@ struct RuleResult {
   std::vector<Statement> statements;  // not met first, then untested, then met
 };
 
-// One line of the matrix: what the runs of one fault came to.
-// Worse ones later.
+// One row of the matrix: the outcome of one fault's runs. Best to worst.
 enum class NeedOutcome { untested, served, by_itself, by_operator, unclear, by_undo, not_back };
 std::string_view need_outcome_name(NeedOutcome outcome);  // "served", "by-itself" ...
 Text need_outcome_text(NeedOutcome outcome);
@@ -197,11 +196,11 @@ struct Assessment {
   std::vector<SinglePoint> single_points;
   std::vector<NextClass> next;  // from the nearest class to `ha`
   std::vector<LeftOutRun> left_out;
-  std::vector<RunRef> other_runs;  // that count, of no fault that the class rests on
+  std::vector<RunRef> other_runs;  // counted, but their faults do not affect the class
   std::vector<EnvironmentDifference> differences;  // of versions and cluster file, between the runs
 };
 
-// Pure. `runs` are of one cluster, as of read_assessed(); the newest says what the cluster is.
+// Pure. `runs` belong to one cluster, as from read_assessed(); the newest defines the cluster.
 Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
                                const AssessSettings& settings);
 ExitCode exit_code_for(const Assessment& assessment);

@@ -1,5 +1,5 @@
-// fencing: whether a node with data can be kept from writing when nobody can ask it: by its
-// power, or by DRBD's quorum.
+// fencing: whether a node with data can be kept from writing when unreachable: by its power, or by
+// DRBD's quorum.
 #include <algorithm>
 
 #include "harness/core/lists.h"
@@ -18,8 +18,7 @@ std::vector<const Node*> data_nodes(const Cluster& cluster) {
   return nodes;
 }
 
-// The harness may reach a power control that the cluster itself has not: in a lab every node has
-// one.
+// The harness may reach a power control that the cluster itself lacks: in a lab every node has one.
 bool says_unfenceable(const Node& node) {
   const auto it = node.labels.find(kFenceableLabel);
   return it != node.labels.end() && it->second == "false";
@@ -132,8 +131,8 @@ const FaultResult* quorum_cut(const AssessedRun& run, const Cluster& cluster) {
   return nullptr;
 }
 
-// Two Primaries were there whatever else is wrong with a run; that there were none, only a run that
-// counts proves.
+// Two Primaries count whatever else is wrong with a run; only a run that counts proves their
+// absence.
 Statement judge_quorum_cut(const std::vector<const AssessedRun*>& counted,
                            const std::vector<const AssessedRun*>& readable,
                            const Cluster& cluster) {

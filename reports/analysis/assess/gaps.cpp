@@ -1,4 +1,4 @@
-// gaps: which parts may not fail, and what stands before each better class.
+// gaps: single points of failure, and what blocks each better class.
 #include "reports/analysis/assess/gaps.h"
 
 #include <algorithm>
@@ -56,7 +56,7 @@ bool is_open(const RuleResult& result, const Node& node) {
   });
 }
 
-// On every node with data, and with members enough: only that it holds is not shown yet.
+// Enabled on every data node, with enough members; just not yet shown to work.
 bool quorum_is_on(const RuleResult& fencing) {
   const auto said = [&fencing](std::initializer_list<Msg> ids) {
     return std::ranges::any_of(fencing.statements, [&](const Statement& statement) {

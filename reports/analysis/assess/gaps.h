@@ -9,7 +9,7 @@ namespace ernstfall {
 
 void find_single_points(Assessment& assessment, const Cluster& cluster,
                         const std::vector<std::vector<const AssessedRun*>>& runs_of_need);
-// `protocols`: that were recorded where acknowledged data was lost.
+// `protocols`: those recorded where acknowledged data was lost.
 void find_gaps(Assessment& assessment, const Cluster& cluster,
                const std::vector<EarlyProtocol>& protocols);
 

@@ -1,4 +1,4 @@
-// needs: the faults that a class rests on, from the cluster file, and which run is of which.
+// needs: the faults that a class rests on, from the cluster file, and the runs for each.
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -32,7 +32,7 @@ bool is_single(const AssessedRun& run) {
          });
 }
 
-// Where the pod was, the run that was aimed at it knows.
+// The run that targeted the pod knows where it was.
 bool is_on(const AssessedRun& run, const FaultResult& fault, const std::string& node) {
   if (node != kServiceNode) return fault.node == node;
   return !run.scenario.faults.empty() && run.scenario.faults.front().on == kServiceNode;
@@ -67,7 +67,7 @@ bool cuts_link(const AssessedRun& run, const FaultResult& fault, const std::stri
   });
 }
 
-// `first` and `second` were there at the same time.
+// `first` and `second` held at the same time.
 bool overlap(const FaultResult& first, const FaultResult& second) {
   if (!first.effect_at || !second.effect_at) return false;
   return (!first.undone_at || *second.effect_at < *first.undone_at) &&
@@ -86,7 +86,7 @@ bool is_pair_of(const AssessedRun& run, const FaultNeed& need) {
           return true;
         continue;
       }
-      // The replica stopped hearing of writes before the holder of the data went away.
+      // The replica stopped receiving writes before the data node went down.
       const bool of_pair = first.node == need.node || first.node == need.peer;
       const bool behind = (first.traits.has(FaultTrait::node_isolated) && of_pair) ||
                           (first.traits.has(FaultTrait::link_cut) &&

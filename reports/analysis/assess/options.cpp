@@ -1,4 +1,4 @@
-// options: what would close a gap. Every option has its price beside it.
+// options: what would close a gap. Each option states its cost.
 #include "reports/analysis/assess/options.h"
 
 #include <algorithm>

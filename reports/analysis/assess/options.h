@@ -5,14 +5,14 @@
 
 namespace ernstfall {
 
-// For a rule of recovery that a need did not meet. `replica`: the other node with data.
+// For a recovery rule that a need did not meet. `replica`: the other node with data.
 std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster);
 // For a node with data that nothing keeps from writing.
 std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on);
 // For a rule that was not tested, or that is about the data.
 std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Cluster& cluster);
 
-// Each once, in the order of their first mention.
+// Deduplicated, in order of first mention.
 void add_options(std::vector<GapOption>& to, const std::vector<GapOption>& more);
 
 }  // namespace ernstfall

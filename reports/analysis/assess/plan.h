@@ -9,7 +9,7 @@
 
 namespace ernstfall {
 
-// A scenario with this tag is part of the assessment wherever it makes a fault that is asked for.
+// A scenario with this tag is part of the assessment if it injects a required fault.
 inline constexpr const char* kAssessTag = "assess";
 
 struct PlannedScenario {
@@ -20,13 +20,13 @@ struct PlannedScenario {
 struct AssessPlan {
   std::vector<FaultNeed> needs;
   std::vector<PlannedScenario> scenarios;  // in the order of their first fault
-  std::vector<std::size_t> missing;        // needs that no scenario makes
+  std::vector<std::size_t> missing;        // needs no scenario covers
 };
 
 // How the scenario would look as a run in which everything went as written.
 AssessedRun as_run(const Scenario& scenario, const Cluster& cluster);
 
-// Of each fault: every scenario that makes it and has the tag, or else the first that makes it.
+// For each fault: all tagged scenarios that inject it, or else the first that injects it.
 // Errc::usage: as needs_of().
 Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const Cluster& cluster);
 

@@ -9,7 +9,7 @@
 
 namespace ernstfall {
 
-// Of a node, in the cluster file: "false" says that the cluster cannot cut its power.
+// Node label in the cluster file: "false" means the cluster cannot cut its power.
 inline constexpr const char* kFenceableLabel = "fenceable";
 
 RunRef ref_of(const AssessedRun& run);
@@ -17,7 +17,7 @@ RunRef ref_of(const AssessedRun& run);
 // The rules that every run can break: invariants and loss. `title` is what the run did.
 bool is_safety_rule(AssessRule rule);
 Statement judge_safety(AssessRule rule, const AssessedRun& run, const Text& title);
-// The rules of recovery, for a run of a single fault.
+// The recovery rules, for a run of a single fault.
 Statement judge_recovery(AssessRule rule, const AssessedRun& run, const Text& title,
                          const AssessSettings& settings);
 // Has a power control, and nothing says that the cluster cannot use it.

@@ -44,7 +44,7 @@ std::vector<const Environment*> environments_of(const std::vector<const StoredRu
   return all;
 }
 
-// From the measures, what was left out and what is another test.
+// From the measures, excluded runs and test differences.
 void conclude(ScenarioComparison& result, const CompareSettings& settings, bool other_test) {
   bool regression = false;
   bool unknown = false;

@@ -38,14 +38,14 @@ struct CompareSettings {
   std::optional<Tolerance> rule_out;  // none: three times the tolerance
   std::uint64_t lost_tolerance = 0;   // acknowledged writes per run
   bool accept_scenario_changes = false;
-  // Chance of any regression being called where nothing changed, over all scenarios together.
+  // Chance of any false regression, across all scenarios.
   double false_alarms = 0.05;
 
   Tolerance ruled_out() const;
 };
 
 constexpr double kShiftConfidence = 0.95;  // two-sided
-constexpr double kPower = 0.9;             // of the number of repeats that is called enough
+constexpr double kPower = 0.9;             // for estimating the repeats needed
 
 enum class CompareOutcome { no_regression, regression, unknown };
 std::string_view compare_outcome_name(CompareOutcome outcome);  // "no-regression" ...
@@ -58,14 +58,14 @@ struct Measure : MeasureId {
   std::optional<Shift> shift = {};   // candidate minus base, kShiftConfidence
   std::optional<double> delta = {};  // Cliff's
   std::optional<double> p = {};      // slower by chance alone; adjusted for its family
-  double alpha = 0;                  // what p is held against
+  double alpha = 0;                  // threshold for p
   double tolerance = 0;
   double rule_out = 0;
   CompareOutcome outcome = CompareOutcome::unknown;
   bool decides = true;  // false: it may add a regression, but being unknown changes nothing
   bool better = false;  // beyond chance and beyond the tolerance
-  // Per side, only when unknown: that would be enough, at the spread that was seen; or, where too
-  // few runs show one, the minimum for any conclusion.
+  // Runs needed per side, only when unknown: enough at the observed spread or, with too few runs to
+  // estimate it, the minimum for any conclusion.
   std::optional<std::size_t> repeats = {};
   std::optional<std::size_t> repeats_least = {};
   Text note = {};
@@ -82,7 +82,7 @@ struct ThresholdSide {
 };
 
 // How much earlier the candidate breaks, in percent of the base's last level that held: towards the
-// harmless end, negative: later. The truth of each side lies between its two levels.
+// harmless end, negative: later. Each side's true limit lies between its two levels.
 struct ThresholdShift {
   std::string vary;
   Text fault;  // "net.delay on mirror"
@@ -107,8 +107,8 @@ struct ScenarioComparison {
   std::optional<ThresholdShift> threshold;  // then there are no measures
   CompareOutcome outcome = CompareOutcome::unknown;
   std::vector<Text> reasons;                 // why the outcome is what it is, in words
-  std::optional<std::size_t> repeats;        // per side that would be enough
-  std::optional<std::size_t> repeats_least;  // where that is not known yet: to say anything
+  std::optional<std::size_t> repeats;        // runs needed per side
+  std::optional<std::size_t> repeats_least;  // if that is not known yet: the minimum
 };
 
 struct ComparisonReport {

@@ -26,7 +26,7 @@ bool enough_for_limits(std::size_t base, std::size_t candidate) {
   return base > 0 && candidate > 0 && smallest_rank_p(base, candidate) <= kLimitP;
 }
 
-// Everything of a measure but its outcome.
+// Fills in all but the outcome.
 Measure numbers_of(const MeasureValues& values, const CompareSettings& settings) {
   Measure measure{values};
   measure.base = summary_of_values(values.base, values.base_missing);

@@ -1,5 +1,5 @@
-// rates: what differs between runs only because they asked the service at other rates:
-// a slow probe misses short outages, and a fast writer loses more writes in the same moment.
+// rates: differences between runs caused only by different request rates: a slow probe misses short
+// outages, and a fast writer loses more writes in the same time.
 #pragma once
 
 #include <vector>
@@ -9,13 +9,13 @@
 
 namespace ernstfall {
 
-// Where a run saw no outage, one of up to a period may have passed between two questions.
-// `outage` is the first of measures_of() these reports.
+// Where a run saw no outage, one of up to a period may have fallen between two requests. `outage`
+// is the first of measures_of() these reports.
 void add_unseen_outages(MeasureValues& outage, const std::vector<const RunReport*>& base,
                         const std::vector<const RunReport*>& candidate);
 
-// Takes back the outcome of the measure of lost writes where the sides wrote at different rates,
-// and at one rate it might be another one.
+// Withdraws the lost-writes outcome if the sides wrote at different rates and equal rates might
+// change it.
 void weigh_write_rates(Measure& loss, const std::vector<const RunReport*>& base,
                        const std::vector<const RunReport*>& candidate);
 

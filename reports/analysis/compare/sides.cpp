@@ -1,4 +1,4 @@
-// sides: tells folders by what they are on disk, and copies by what they recorded.
+// sides: identifies folders by disk identity, and copies by their records.
 #include "reports/analysis/compare/sides.h"
 
 #include <sys/stat.h>

@@ -1,6 +1,6 @@
-// sides: nothing may be on both sides of a comparison: against itself a candidate is
-// never worse, and the gate before an upgrade would be open. Nor may it be there twice: repeats are
-// what chance is judged by.
+// sides: nothing may be on both sides of a comparison: against itself a candidate is never worse,
+// and the gate before an upgrade would open. Nor may anything appear twice: repeats are used to
+// estimate chance.
 #pragma once
 
 #include <vector>
@@ -16,11 +16,10 @@ struct ComparedSide {
   std::vector<ComparedThreshold> thresholds;
 };
 
-// Errc::usage, with both places: a run or a search is there twice, as itself or as a copy.
+// Errc::usage, with both paths: a run or search appears twice, itself or as a copy.
 Status check_each_once(const ComparedSide& side);
-// That of each side; and Errc::usage, with both places: the same run or the same search for a
-// threshold is on both sides, whatever path led there (a link, a bind mount), or one is a copy of
-// the other.
+// Checks each side as above. Also Errc::usage, with both paths, if the same run or threshold search
+// is on both sides, by any path (a link, a bind mount) or as a copy.
 Status check_sides_differ(const ComparedSide& base, const ComparedSide& candidate);
 
 }  // namespace ernstfall

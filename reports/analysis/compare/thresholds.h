@@ -21,7 +21,7 @@ namespace ernstfall {
 struct ComparedThreshold {
   std::string folder;
   SuiteReport report;  // of kind threshold
-  // Its own two files, and of its runs what was recorded around them.
+  // Its own two files, and its runs' recorded environments.
   std::vector<Environment> environments;
 };
 

@@ -43,7 +43,7 @@ Text waited_for_eviction(const Json& result, const OutageValue& outage) {
   return {};
 }
 
-// Users were cut off by a fault of this kind, and not for as long as a control of power said so.
+// Users were cut off by a fault of this kind, for a time not dictated by power control.
 Text cut_off_by(const Json& result, const OutageValue& outage, FaultTrait trait) {
   if (!outage.observed) return {};
   for (const Json& fault : objects_of(result, "faults")) {

@@ -1,5 +1,5 @@
-// measured_cost: what runs of this cluster have shown of a finding of `check`. The rule says what
-// would show it (LintCost), a run that counts says whether that has happened.
+// measured_cost: evidence from this cluster's runs for a `check` finding. The rule defines the
+// evidence (LintCost); a run that counts shows whether it occurred.
 #pragma once
 
 #include <vector>
@@ -9,8 +9,8 @@
 
 namespace ernstfall {
 
-// Sets `measured` of what was found. `past`: runs of the cluster, the oldest first; of each scenario
-// the newest that counts is asked, as far as its folder is still there.
+// Sets `measured` on the findings. `past`: the cluster's runs, oldest first; uses each scenario's
+// newest run that counts, if its folder still exists.
 void add_measured_costs(LintReport& report, const std::vector<RunSummary>& past);
 
 }  // namespace ernstfall

@@ -1,5 +1,5 @@
-// gate: is a cluster at least as good after an upgrade as it was before? Says which runs tell, and
-// which are still to be made. Before and after are told apart by the versions that runs record.
+// gate: is a cluster at least as good after an upgrade as it was before? Says which runs apply, and
+// which are still needed. Before and after are told apart by the versions that runs record.
 //
 //   plan_gate -> the missing runs -> plan_gate -> judge_gate -> reports/render.h
 #pragma once
@@ -27,7 +27,7 @@ struct GatePlan {
   std::vector<GateScenario> scenarios;
 
   bool upgraded() const { return !changes.empty(); }
-  // How many more are wanted of the scenario that has the fewest; and which one that is.
+  // The scenario with the fewest runs, if it needs more.
   std::optional<std::string> next_missing(std::size_t repeats) const;
 };
 
@@ -42,7 +42,7 @@ ExitCode exit_code_for(GateOutcome outcome);
 
 struct GateReport {
   std::string cluster;
-  std::size_t repeats = 0;  // wanted of each scenario
+  std::size_t repeats = 0;  // wanted per scenario
   LintReport check;         // whether the cluster may be touched now
   GatePlan plan;
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run

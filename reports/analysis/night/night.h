@@ -2,8 +2,8 @@
 //
 //   runs one after the other -> NightReport -> night.json, night.html, console, notifications
 //
-// A night's folder, RUNS/TIME-night, is written before its first run, so that even for
-// a night that was killed it says how far it came.
+// A night's folder, RUNS/TIME-night, is written before its first run, so that even for a night that
+// was killed it says how far it got.
 #pragma once
 
 #include <array>
@@ -20,9 +20,9 @@
 
 namespace ernstfall {
 
-// Covers all runs; one that is no worse than the owner accepted is good. `slower`: as expected,
-// but recoveries take longer than they used to. `unwell`: the cluster was not fit for a test, which is
-// no failure of one. `idle`: nothing ran, for a reason that says nothing about the cluster.
+// Covers all runs; one that is no worse than the owner accepted is good. `slower`: as expected, but
+// recoveries take longer than they used to. `unwell`: the cluster was not fit for a test, which is
+// not a test failure. `idle`: nothing ran, for a reason that says nothing about the cluster.
 // Ordered from best to worst.
 enum class NightOutcome { good, slower, idle, inconclusive, unwell, violated, dirty };
 inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
@@ -49,22 +49,22 @@ inline constexpr std::array<Named<NightNews>, 5> kNightNews{{
 struct NightRun {
   RunSummary run;
   NightNews news = NightNews::unclear;
-  std::string since_utc;                     // it has come out like this since then
+  std::string since_utc;                     // same outcome since then
   std::optional<OutageValue> outage_before;  // of the last one that counts
-  // Outages have been longer since then, which this run made certain; empty: it did not.
+  // Since when outages have been longer, if this run confirmed it; else empty.
   std::string longer_since_utc;
   bool can_be_accepted = false;  // it is news, and to_accept() has an entry for it
 };
-// The last two nights of a scenario were its slowest, so that it was run again, and compared.
+// A scenario's last two nights were its slowest, so it was rerun and compared.
 struct NightDoubt {
   std::string scenario;
-  std::size_t runs = 0;  // that were made because of it
+  std::size_t runs = 0;  // number of extra runs
   std::string answer;    // "regression", "no-regression", "unknown"
 };
 struct NightPassedOver {
   std::string scenario;
   NotRun reason = NotRun::not_begun;
-  std::string detail;  // as a node or the program said it; may be empty
+  std::string detail;  // message from a node or program; may be empty
 };
 
 struct NightReport {
@@ -72,13 +72,13 @@ struct NightReport {
   std::string night_id;  // the folder's name
   std::string cluster;
   std::string started_utc;
-  std::string ended_utc;                              // empty: it goes on, or was killed
+  std::string ended_utc;                              // empty: running, or killed
   NightOutcome outcome = NightOutcome::inconclusive;  // until it has ended
-  // Why nothing ran, or why it ended before its time: one reason for all that is left.
+  // Why nothing ran, or why it ended early: one reason for all remaining runs.
   std::optional<NotRun> ended_by;
-  std::string why;  // of that, as a node or the program said it
+  std::string why;  // details from a node or the program
   int nights_for_all = 1;
-  std::vector<NightRun> runs;  // as they were made
+  std::vector<NightRun> runs;  // in run order
   std::vector<NightDoubt> doubts;
   std::vector<NightPassedOver> passed_over;
   std::vector<SettingChange> changes;  // since the last run before this night
@@ -104,7 +104,7 @@ bool standby_failed(const NightReport& night);
 bool is_night_off(const NightReport& night);
 // Sets `outcome` by what ran and what ended it.
 void judge_night(NightReport& night);
-// Scenarios of which it became certain in this night that they are slower.
+// Scenarios that this night confirmed to be slower.
 std::vector<std::string> slower_scenarios(const NightReport& night);
 // "kill-prod violated", "unwell" ...: equal for the same bad news in two nights.
 std::vector<std::string> bad_news(const NightReport& night);

@@ -105,7 +105,7 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   for (NightTurn& turn : turns)
     if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
       turn.last_proof = proven.back()->started_utc;
-  // One that was never proven is before everything.
+  // Never-proven scenarios come first.
   std::ranges::stable_sort(
       turns, [](const NightTurn& a, const NightTurn& b) { return a.last_proof < b.last_proof; });
   std::ranges::stable_partition(turns, &NightTurn::rehearses);

@@ -1,11 +1,11 @@
-// plan: whose turn it is in a night: the scenario whose proof is oldest first.
+// plan: the order of a night's scenarios: oldest proof first.
 //
 //   always first      the rehearsal, which no budget counts
 //   without a budget  every scenario with the tag `nightly`
 //   with one          all scenarios in turn, as many a night as fit into it
 //
-// How long a scenario takes and how long it cuts users off is taken from its own last runs; of one
-// that never ran, from its file. What searches for a threshold is no part of a night.
+// A scenario's duration and outage are estimated from its latest runs, or from its file if it never
+// ran. Threshold searches are not part of a night.
 #pragma once
 
 #include <optional>
@@ -35,7 +35,7 @@ struct NightCost {
 
 // Why a scenario did not run.
 enum class NotRun {
-  over_budget,   // of time, or of outage: its turn comes in another night
+  over_budget,   // time or outage budget: deferred to another night
   never_fits,    // it alone is over the budget
   not_due,       // the cluster file allows no faults tonight
   no_standby,    // the rehearsal found that the standby could not take over
@@ -55,7 +55,7 @@ std::optional<NotRun> not_run_named(std::string_view name);
 struct NightTurn {
   const Scenario* scenario = nullptr;
   NightCost cost;
-  bool measured = false;   // by its own runs
+  bool measured = false;   // from its runs
   std::string last_proof;  // when, as it is today (proof.h); empty: never
 
   bool rehearses() const { return scenario->name == kNightRehearsal; }
@@ -66,7 +66,7 @@ struct NightTurn {
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past);
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
                                    const std::vector<RunSummary>& past, const NightBudget& budget);
-// Whether its turn comes now, after `spent`; `open_for`: until the cluster's hours end, if they do.
+// Whether it can run now, after `spent`; `open_for`: time left in the cluster's window, if any.
 std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
                                   const NightCost& spent, const std::optional<Nanos>& open_for);
 // Until each of them has had its turn.

@@ -1,5 +1,5 @@
 // tell: who is notified of a night. Bad news is sent once: a recipient who already knows that a
-// scenario breaks an expectation is not told again until it is something else.
+// scenario breaks an expectation is not notified again until the news changes.
 #pragma once
 
 #include <optional>
@@ -17,7 +17,7 @@ std::optional<NotifyConfig::Event> event_of(const NightReport& night);
 // nullptr: there is none.
 bool is_told(const NotifyConfig& who, const std::string& name, const NightReport& night,
              const NightReport* before);
-// The bad news that `name` knows after the night; `told`: it heard of it.
+// The bad news that `name` knows after the night; `told`: was notified.
 std::vector<std::string> known_after(const std::string& name, const NightReport& night,
                                      const NightReport* before, bool told);
 

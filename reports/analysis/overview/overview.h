@@ -38,7 +38,7 @@ Result<OverviewInput> read_overview(const std::vector<std::filesystem::path>& pa
 
 // --- the result ---
 
-// One fault of the scenario, with every node that it was made on.
+// One fault of the scenario, with all its target nodes.
 struct OverviewFault {
   std::string fault;
   std::vector<std::string> nodes;
@@ -87,7 +87,7 @@ struct OverviewScenario {
   std::string cause;
   std::string effect;
   bool attended = false;
-  std::size_t version = 1;  // of `versions` that the runs have of it, the oldest first
+  std::size_t version = 1;  // which of the runs' `versions`, oldest first
   std::size_t versions = 1;
   bool version_known = true;                               // false: its scenario cannot be read
   std::vector<EnvironmentDifference> version_differences;  // to the version before
@@ -113,7 +113,7 @@ struct OverviewScenario {
   std::optional<Text> governed_by;
   std::size_t largest_in = 0;  // runs, of those that know one:
   std::size_t largest_known = 0;
-  // No better than this by these runs. unknown: no run says.
+  // Best class these runs allow. unknown: no evidence.
   ClusterClass at_most = ClusterClass::unknown;
   std::size_t class_known = 0;  // runs that say
   std::vector<OverviewMeasure> phases;
@@ -154,12 +154,12 @@ struct Overview {
   std::size_t runs = 0;
   std::size_t counted = 0;
   std::vector<OverviewCluster> clusters;    // by name
-  std::vector<OverviewScenario> scenarios;  // the worst outcome first, then as the catalogue has it
-  std::vector<OverviewLeftOut> left_out;    // in the order of the rows; of no row: last
+  std::vector<OverviewScenario> scenarios;  // worst outcome first, then in catalogue order
+  std::vector<OverviewLeftOut> left_out;    // in row order; those without a row last
   std::vector<OverviewSuite> suites;
 };
 
-// The newest that can be read, if one can.
+// The newest readable run, if any.
 const RunSummary& newest_of(const OverviewScenario& row);
 // Pure. `catalogue` gives the order of the faults.
 Overview overview_of(const OverviewInput& input, const Catalogue& catalogue);

@@ -1,5 +1,5 @@
-// row: the numbers of one scenario's runs. Only runs that count make numbers; what a run
-// that does not count ended with still makes the outcome.
+// row: the numbers of one scenario's runs. Only runs that count go into the numbers; the others
+// still affect the outcome.
 #include "reports/analysis/overview/row.h"
 
 #include <algorithm>

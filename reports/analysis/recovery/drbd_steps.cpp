@@ -15,8 +15,8 @@ bool is_victim(const RunFacts& facts, const std::string& node) {
   return contains(facts.faults, &FaultFacts::node, node);
 }
 
-// The moment of a line: made after the last poll that still showed the old state was asked, before
-// it arrived, and between what the node's clock said.
+// Bounds a line's time: after the last poll showing the old state was sent, before the line
+// arrived, and within the node's clock bounds.
 template <typename Shows>
 Milestone bounded(const RecoveryInput& input, const DrbdNodeTimeline& node,
                   const DrbdObservation& now, TimeNs not_before, const Shows& shows) {
@@ -114,7 +114,7 @@ FoundStep promoted_by_drbd(const StepSearch& search) {
   return {promotions.back(), {}};
 }
 
-// The runner looks now and then; DRBD's own lines say since when it was so.
+// The runner only polls; DRBD's own lines give the actual time.
 FoundStep replicas_whole_again(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   const TimeNs effect = search.effect;

@@ -63,7 +63,7 @@ FoundStep nodes_ready_again(const StepSearch& search) {
 }
 
 std::optional<Milestone> pod_told_to_end(const StepSearch& search) {
-  // That is the fault then, and no step of a recovery.
+  // Then it is the fault itself, not a recovery step.
   for (const FaultFacts& fault : search.run.facts.faults)
     if (fault.traits.has(FaultTrait::pods_deleted)) return std::nullopt;
   const auto found = first_change(search, kinds::kKubernetesPod, [](const Json& pod) {
@@ -87,7 +87,7 @@ std::optional<Milestone> pod_runs(const StepSearch& search, TimeNs after,
   std::optional<Milestone> last;
   for (const PodRun& run : service_pod_runs(search.run.history, search.run.facts).runs) {
     if (run.begin < after || (until && run.begin - kToldWithin > *until)) continue;
-    // Each one that runs when a node is heard for the first time may have run for long.
+    // A container in a node's first report may have been running for a long time.
     const auto placed =
         search.run.times.place(run.node, run.node_ns, run.begin - kToldWithin, run.begin);
     last = told(step::kStarted, run.begin, {Msg::proof_pod_runs, {run.pod, run.node}}, run.node);

@@ -1,20 +1,20 @@
-// kubernetes_steps: what Kubernetes' API and the nodes' own processes prove of a recovery. The
-// journals of K3s say less, and that in other words with each version.
+// kubernetes_steps: recovery steps proven by the Kubernetes API and the nodes' processes. The K3s
+// journals say less, and their wording changes with each version.
 #pragma once
 
 #include "reports/analysis/recovery/steps.h"
 
 namespace ernstfall {
 
-// How long the API may take to tell a change that it has written, and a node to look again.
+// How long the API may take to report a stored change, and a node to poll again.
 constexpr TimeNs kToldWithin = kNsPerSecond;
-// A step that the API told at that moment.
+// A step the API reported at that time.
 Milestone told(const StepType& type, TimeNs at, Text proof, const std::string& node);
 
-// The fault took the API server itself away, which notices nothing then.
+// The fault took down the API server, so it notices nothing.
 bool lost_its_api(const StepSearch& search);
 std::optional<Milestone> node_not_ready(const StepSearch& search);
-// A pod of the service was told to end, or one of a node that was lost.
+// Termination of a service pod, or of a pod on a lost node.
 std::optional<Milestone> pod_told_to_end(const StepSearch& search);
 // The last node that was missing is Ready again.
 FoundStep nodes_ready_again(const StepSearch& search);

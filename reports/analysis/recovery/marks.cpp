@@ -129,7 +129,7 @@ void add_drbd(const DrbdNodeTimeline& node, const std::vector<std::string>& memb
     lanes.add(since, lane, {Msg::mark_deaf, {inner(diagnostic(why))}}, Severity::warn);
 }
 
-// In order of asking: a question that ran into its timeout ends after later ones were answered.
+// In send order: a request that timed out ends after later ones were answered.
 void add_node(const Source& source, std::vector<const Sample*> samples, Lanes& lanes) {
   std::ranges::stable_sort(samples, {}, &Sample::scheduled);
   std::optional<bool> up;  // after the first answer that counts

@@ -14,7 +14,7 @@ constexpr double kLeaseRenewMs = 10'000;
 constexpr double kKubePeriodMs = 5'000;
 constexpr double kHandshakeMs = 10'000;
 constexpr double kPromotionTries = 4;
-constexpr double kLateTimer = 9.0 / 8;  // how long a wait of Linux' kernel may take, as a ratio
+constexpr double kLateTimer = 9.0 / 8;  // how long a Linux kernel wait may take, as a ratio
 
 bool has_suffix_word(std::string_view key, std::string_view word) {
   return key.size() > word.size() && key[key.size() - word.size() - 1] == ' ' &&
@@ -99,7 +99,7 @@ class Predictor {
       prediction.upper_ms = silent_peer_noticed_ms(settings_, input_.cluster);
       prediction.formula = "[ping-timeout, 9/8 (2 ping-int + ping-timeout)]";
       prediction.inputs = {interval.input, timeout.input};
-      // A write that is on its way is asked after at once.
+      // An overdue write triggers a ping at once.
       if (const SettingValue write = drbd("timeout"); write.value < interval.value) {
         prediction.formula = {Msg::pred_sooner_form,
                               {inner(prediction.formula), "timeout + ping-timeout"}};
@@ -248,7 +248,7 @@ class Predictor {
   void redundancy() {
     Prediction prediction;
     prediction.name = Msg::pred_redundancy;
-    // Nothing bounds a resync from below: c-min-rate is not what it gets at least.
+    // A resync has no minimum speed: c-min-rate is not a guarantee.
     const std::string speed(resync_speed_setting(settings_, input_.cluster));
     prediction.formula = "≥ oos / " + speed;
     prediction.source = "drbd.conf(5): c-plan-ahead, c-max-rate, resync-rate, connect-int";

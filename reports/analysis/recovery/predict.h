@@ -2,7 +2,7 @@
 // beside what was measured. Pure.
 //
 // Formulas and where they come from. "Settings" are those that the run recorded before the fault;
-// what is not set counts with its documented default, and is named as such.
+// an unset one takes its documented default, and is marked as such.
 //
 //   DRBD notices a peer that is silent (power, crash, freeze, black hole)
 //       [ping-timeout, 9/8 (2 ping-int + ping-timeout)]
@@ -48,7 +48,7 @@
 
 namespace ernstfall {
 
-// `recovery`: the steps that were seen, which the predictions are held against.
+// `recovery`: the observed steps to compare the predictions with.
 std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps& recovery);
 // The longest that DRBD takes to notice a silent peer.
 double silent_peer_noticed_ms(const std::map<std::string, std::string>& settings,

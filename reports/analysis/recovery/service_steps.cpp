@@ -45,7 +45,7 @@ FoundStep stable(const StepSearch& search) {
   return {milestone, {}};
 }
 
-// The service was there all the time, and answered again when the fault was taken away.
+// The service stayed up, and answered again once the fault was undone.
 bool waited_for_undo(const RecoveryInput& run) {
   static constexpr FaultTraits kStops{FaultTrait::node_dies, FaultTrait::node_restarts,
                                       FaultTrait::process_dies, FaultTrait::pods_deleted};
@@ -73,7 +73,7 @@ std::optional<Milestone> effect_of(const RunFacts& facts) {
     milestone.proof = {Msg::proof_fault, {fault.fault, fault.node}};
     if (!fault.confirmed_by.empty())
       milestone.proof = {Msg::proof_fault_by, {fault.fault, fault.node, inner(fault.confirmed_by)}};
-    // Without a word of the node it began before our command came back.
+    // With no time from the node, it began before the command returned.
     if (const auto until = fault.begun_until ? fault.begun_until : fault.applied_at)
       milestone.upper = std::max(*at, *until);
     break;

@@ -20,7 +20,7 @@ struct SettingValue {
   Prediction::Input input;
   bool is_default = false;
 };
-// Of DRBD, in ms or KiB/s; of several nodes and connections the largest.
+// A DRBD setting in ms or KiB/s; the maximum over nodes and connections.
 SettingValue drbd_setting(const Settings& settings, const Cluster& cluster, std::string_view name);
 // Which setting bounds the speed of a resync: without a plan ahead it is a fixed one.
 std::string_view resync_speed_setting(const Settings& settings, const Cluster& cluster);
@@ -32,7 +32,7 @@ Text drbd_governs(const RecoveryInput& run, std::initializer_list<std::string_vi
 SettingValue node_grace(const Settings& settings,
                         const std::map<std::string, std::string>& versions);
 SettingValue pod_toleration(const Settings& settings);
-// On any node, by the versions that were recorded: of K3s, or of Kubernetes by another name.
+// On any node, judging by recorded versions of K3s or another Kubernetes distribution.
 bool runs_kubernetes(const RunFacts& facts);
 // "1min 30s", "100ms", "infinity" as systemd prints spans.
 std::optional<double> systemd_span_ms(std::string_view text);

@@ -18,8 +18,8 @@ struct Timeline {
   RecoverySteps recovery;
 };
 
-// Kubernetes noticed or evicted beside that for which users waited, which is what ended the next phase: the volume had yet to
-// move, or no other pod was started.
+// Kubernetes noticed or evicted, but users were waiting for whatever ended the next phase: the
+// volume had yet to move, or no other pod was started.
 bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase);
 
 Timeline timeline_of(const RecoveryInput& input);

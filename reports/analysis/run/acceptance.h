@@ -1,5 +1,5 @@
-// acceptance: a run held against what the owner accepted of its scenario (`accept` of the cluster
-// file). It decides whether the run is news, and never changes its verdict.
+// acceptance: compares a run with its scenario's accepted outcome (`accept` in the cluster file).
+// It decides whether the run is news, and never changes its verdict.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -13,8 +13,8 @@ namespace ernstfall {
 
 struct Acceptance {
   enum class State {
-    holds,  // by what was accepted the run would have passed
-    worse,  // it would not, or that is not known: `worse` says by which checks
+    holds,  // the run passes under the accepted limits
+    worse,  // it does not, or that is unknown: `worse` lists the checks
     ended   // the run was made on its last day or later
   };
   State state = State::worse;

@@ -91,7 +91,7 @@ bool reads_failed_too(const RunReport& report) {
   return reads && *reads > 0 && *reads >= writes / 2;
 }
 
-// What an owner can do about a fault that leaves the node there.
+// What an owner can do about a fault that leaves the node up.
 void suggest_for_area(RunReport& report) {
   const FaultResult& fault = report.faults.front();
   const std::string area = fault.fault.substr(0, fault.fault.find('.'));

@@ -191,8 +191,8 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
   return unknown ? RunVerdict::inconclusive : RunVerdict::pass;
 }
 
-// The checks once more, by the limits that the owner accepted. An invariant has none, and what has
-// passed by a narrower limit passes.
+// Reruns the checks with the accepted limits. Invariants have no limits, and a check that passed a
+// stricter limit still passes.
 void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
   const AcceptedOutcome* by = input.cluster.find_accepted(input.scenario.name);
   if (by == nullptr || report.verdict == RunVerdict::pass) return;

@@ -14,7 +14,7 @@ const CheckResult* check_of(const RunReport& report, std::string_view name) {
   return nullptr;
 }
 
-// Of all checks of an invariant that were made the one that found the worst.
+// The worst result among an invariant's checks.
 const CheckResult* worst_check(const RunReport& report, Invariant invariant) {
   const CheckResult* worst = nullptr;
   for (const CheckResult& check : report.checks)
@@ -79,7 +79,7 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
                         report.rto.recovered_by == RecoveredBy::itself ||
                         report.rto.recovered_by == RecoveredBy::operator_steps;
     rules.recovered_in_fault = holds_if(during);
-    // Not back yet, and the fault still there: nobody knows what would have come.
+    // Not recovered and the fault still active: the outcome is unknown.
     if (!report.rto.upper_ms && (!facts.undone_at() || report.history_truncated))
       rules.recovered_in_fault = Verdict::unknown;
     if (during) rules.unattended = holds_if(report.rto.recovered_by != RecoveredBy::operator_steps);

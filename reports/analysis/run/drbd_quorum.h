@@ -1,4 +1,4 @@
-// drbd_quorum: what was recorded of DRBD's quorum: version, option, members.
+// drbd_quorum: the recorded DRBD quorum setup: version, option, members.
 #pragma once
 
 #include <map>
@@ -13,7 +13,7 @@ namespace ernstfall {
 inline constexpr std::size_t kQuorumMembers = 3;  // fewer cannot lose one and keep a majority
 
 enum class QuorumSupport { unknown, none, there };
-// By the version of its kernel module: 8.4 and the first ones of 9 have none.
+// By kernel module version: 8.4 and early 9 releases have none.
 QuorumSupport quorum_support(const std::string& drbd_version);
 
 // The value of DRBD's option `quorum` on a node: "off" where options are recorded without it;

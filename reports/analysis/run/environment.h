@@ -46,7 +46,7 @@ struct EnvironmentDifference {
 std::vector<EnvironmentDifference> environment_differences(
     const std::vector<const Environment*>& base, const std::vector<const Environment*>& candidate);
 
-// Shared by all runs that have the same.
+// Shared by runs with equal settings.
 struct RunSettings {
   Environment values;  // versions, kernel and DRBD options of the nodes, cluster file, scenario
   std::string test;    // equal for two runs of the same test; empty: not known

@@ -20,7 +20,7 @@ bool a_node_starts(const RunReport& report) {
 
 Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
   const StepType* const until = phase.until;
-  // The proof names the node, which need not be the one that the fault was made on.
+  // The proof names the node, which need not be the fault's target.
   if (until == &step::kRedundant) return {Msg::wait_ready, phase.proof.values};
   if (until == &step::kNodeReachable && !a_node_starts(report)) return Msg::wait_fault;
   const auto hangs = [](const FaultResult& fault) {
@@ -31,8 +31,8 @@ Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
   return {Msg::wait_until, {inner(until->words)}};
 }
 
-// Whether anything had to be done before the phase could end: else the service was there all the
-// time, and users waited for the way to it.
+// Whether anything had to be done before the phase could end: else the service was up all along,
+// and users waited for the path to it.
 bool is_repair(const PhaseSpan& phase) {
   return phase.until != &step::kFirstFailure && phase.until != &step::kDrbd &&
          phase.until != &step::kKubernetes && phase.until != &step::kAnswers;
@@ -128,7 +128,7 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
         story, {Msg::why_past_ingress,
                 {DurationValue{report.past_ingress->answered_ms}, report.past_ingress->node}});
   story = sentences(story, breakdown(report));
-  // A runbook's way back is always a second outage.
+  // A runbook's rollback is always a second outage.
   if (rto.outages > 1 && !facts.first_restore_at())
     story = sentences(story, {Msg::why_several_outages, {plain_number(rto.outages)}});
   return story;

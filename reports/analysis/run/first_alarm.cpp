@@ -1,4 +1,4 @@
-// first_alarm: the first alarm more than there were before the fault.
+// first_alarm: when the alarm count first exceeds its pre-fault level.
 #include "reports/analysis/run/first_alarm.h"
 
 #include <algorithm>

@@ -1,5 +1,5 @@
 // past_ingress: whether the service answered at its node while users, who come through the ingress,
-// did not get to it.
+// could not reach it.
 #pragma once
 
 #include <optional>

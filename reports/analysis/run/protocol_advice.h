@@ -1,4 +1,4 @@
-// protocol_advice: where the recorded settings of DRBD let it acknowledge a write too early to keep
+// protocol_advice: where the recorded DRBD settings let it acknowledge a write too early to keep
 // it, and what to set instead. Only protocol C keeps what it acknowledged when a node is lost.
 #pragma once
 
@@ -20,7 +20,7 @@ struct EarlyProtocol {
 
 // Also empty if no settings were recorded.
 std::vector<EarlyProtocol> early_protocols(const Environment& settings);
-// The same once, with the nodes of both.
+// Merges duplicates and their nodes.
 void add_protocols(std::vector<EarlyProtocol>& to, const std::vector<EarlyProtocol>& more);
 
 // Writes of the service, or blocks below it.

@@ -48,7 +48,7 @@ Text how_recovered(RecoveredBy value);   // "recovered by itself", "not recovere
 Text check_text(Verdict verdict);  // "pass", "fail", "unknown"
 
 struct RtoResult {
-  // Outage of the deciding probe, from the fault's effect until lastingly good.
+  // Outage of the deciding probe, from the fault's effect until stable again.
   std::string probe;  // source name that decided
   std::optional<double>
       lower_ms;  // last bad sample's start .. bounds, see docs/explanation/measurement.md
@@ -59,7 +59,7 @@ struct RtoResult {
   RecoveredBy recovered_by = RecoveredBy::nobody;
   bool outage_observed = false;   // false with data: the service never failed, lower=upper=0
   std::optional<TimeNs> down_at;  // first bad sample after the fault's effect
-  std::optional<TimeNs> up_at;    // first lastingly good one
+  std::optional<TimeNs> up_at;    // start of stable recovery
   std::size_t outages = 0;        // of the deciding probe over the whole run
   Text problem;                   // why the bounds are unknown; empty when they are not
 
@@ -80,14 +80,14 @@ struct RpoResult {
   std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
   // Effect of the fault minus acknowledgement of the oldest lost write.
   std::optional<double> seconds;
-  double rate_hz = 0;  // how often all ledgers together wrote; 0: there was none
+  double rate_hz = 0;  // combined rate of all ledgers; 0: no ledger
 };
 
 // The block canary: the replicated volume itself, without the service above it.
 struct BlockResult {
   std::uint64_t acknowledged = 0;
-  std::uint64_t lost = 0;  // acknowledged, and not there as written; torn ones are among them
-  std::uint64_t torn = 0;  // only some of its sectors are there
+  std::uint64_t lost = 0;           // acknowledged, but missing or altered; includes torn blocks
+  std::uint64_t torn = 0;           // only some of its sectors are there
   std::uint64_t indeterminate = 0;  // there, but its acknowledgement never arrived
   std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
   bool went_back = false;           // all of out_of_order: the later blocks are a later writer's
@@ -148,11 +148,11 @@ struct PhaseSpan {
   TimeNs begin = 0;
   TimeNs end = 0;
   Text proof = {};  // the event that ended it
-  // How long it took at least and at most, by the bounds of both its ends.
+  // Bounds on its duration, from the bounds of both ends.
   TimeNs lower_ns = 0;
   TimeNs upper_ns = 0;
-  bool unordered = false;  // what ended it may have come before what ended the phase before
-  Text governed_by = {};   // the setting that its length follows from; empty: none is known
+  bool unordered = false;  // its end may have preceded the previous phase's end
+  Text governed_by = {};   // the setting that determines its length; empty: none is known
 };
 
 // One step of a recovery, in the order in which they are expected.
@@ -169,7 +169,7 @@ struct Boundary {
 struct RecoverySteps {
   std::vector<Boundary> boundaries;  // from "effect" to "redundancy restored"
   // Within the outage or, without one, the time until redundancy; null: there is none.
-  const StepType* largest = nullptr;  // until when the largest phase went
+  const StepType* largest = nullptr;  // the step ending the largest phase
   Text largest_governed_by;           // see PhaseSpan
   // Others that may be the largest, within the bounds.
   std::vector<const StepType*> or_largest;
@@ -203,7 +203,7 @@ struct ProbeSummary {
   double period_ms = 0;
   std::uint64_t good = 0;
   std::uint64_t bad = 0;
-  std::uint64_t held_back = 0;  // slots in which the service was left alone: it was silent
+  std::uint64_t held_back = 0;  // slots skipped because the service was unresponsive
   std::uint64_t missed = 0;
   double p50_ms = 0;  // of good answers, from the scheduled time
   double p99_ms = 0;
@@ -310,7 +310,7 @@ struct RunReport {
   double watched_s = 0;  // until the probes were stopped; cleaning up follows
   std::uint64_t seed = 0;
   std::map<std::string, std::string> versions;
-  std::optional<TwinOf> twin;    // of a lab that is a copy of a real cluster
+  std::optional<TwinOf> twin;    // for a lab that copies a real cluster
   std::vector<NodePower> power;  // every node, in the order of the cluster file
   std::string evidence_level;    // "E0" | "E5"
 
@@ -324,7 +324,7 @@ struct RunReport {
   std::optional<Acceptance> accepted;
 
   std::vector<FaultResult> faults;
-  std::vector<StartSkew> start_skews;  // of every step on two nodes or more
+  std::vector<StartSkew> start_skews;  // per step with two or more nodes
   bool soak = false;
   RtoResult rto;
   std::optional<PastIngress> past_ingress;  // for most of the outage
@@ -342,15 +342,15 @@ struct RunReport {
   std::vector<PhaseSpan> phases;
   RecoverySteps recovery;
   std::vector<Prediction> predictions;
-  std::vector<NodeClockSummary> clocks;  // of every node that was asked or heard
+  std::vector<NodeClockSummary> clocks;  // per node with queries or readings
   std::vector<ProbeSummary> probes;
-  std::optional<RateFacts> rates;  // none: nothing asked the service, or an older run
+  std::optional<RateFacts> rates;  // none: no service requests, or an older run
   std::vector<TimelineMark> marks;
   std::optional<RunSummary> sibling;
   std::vector<Text> not_measured;  // stated, so that silence is not read as pass
   bool history_truncated = false;
   StorageTrouble storage;
-  Text journal_problem;  // what is still owed to a node; empty when nothing is
+  Text journal_problem;  // undo still pending on a node; empty if none
   Text aborted;          // why the run ended early; empty when it did not
 
   bool is_rehearsal() const { return !faults.empty() && rehearsals.size() == faults.size(); }
@@ -367,7 +367,7 @@ struct AssembleInput {
   std::map<std::string, std::string> settings = {};  // see environment.h; empty: not recorded
 };
 
-// Pure: the same input gives the same report, byte by byte when rendered.
+// Pure: the same input gives the same report, byte for byte once rendered.
 RunReport assemble(const AssembleInput& input);
 // Check `converged` passed.
 bool is_whole_at_end(const RunReport& report);

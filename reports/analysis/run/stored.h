@@ -1,5 +1,5 @@
-// stored: what a stored document says. Its fields may be missing or of another type: it may
-// come from another version.
+// stored: reads stored documents. Fields may be missing or of another type, since another version
+// may have written them.
 #pragma once
 
 #include <filesystem>
@@ -12,7 +12,7 @@
 
 namespace ernstfall {
 
-// An object. Errc::corrupt: it is none; errors of read_file().
+// Errc::corrupt if not an object; else errors of read_file().
 Result<nlohmann::json> read_json(const std::filesystem::path& path);
 // One object per line. Damaged lines are skipped, and a missing file has none.
 Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path);
@@ -21,7 +21,7 @@ Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path&
 std::string text_of(const nlohmann::json& json, const char* key);
 std::optional<double> number_of(const nlohmann::json& json, const char* key);
 bool flag_of(const nlohmann::json& json, const char* key);
-// The objects, or the texts, in a list; what else is in it is left out.
+// The objects, or strings, in a list; other elements are skipped.
 std::vector<nlohmann::json> objects_of(const nlohmann::json& json, const char* key);
 std::vector<std::string> texts_of(const nlohmann::json& json, const char* key);
 

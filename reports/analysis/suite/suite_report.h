@@ -21,7 +21,7 @@ struct SuiteRunResult {
   std::string run_id;  // folder inside the suite; empty: it did not begin
   std::string level;   // of a threshold
   TrialOutcome outcome = TrialOutcome::unclear;
-  bool interrupted = false;  // says nothing, was made again
+  bool interrupted = false;  // no result; it was rerun
   Text why;
   std::optional<RunVerdict> verdict;
   std::map<std::string, std::string> versions;  // "drbd@prod" ...
@@ -79,7 +79,7 @@ struct SuiteReport {
   std::size_t not_counted = 0;
   std::vector<SuiteMeasure> measures;  // of repeats
   std::optional<ThresholdReport> threshold;
-  Text end;  // why it ended; empty: it goes on
+  Text end;  // why it ended; empty: running
   bool dirty = false;
 
   std::string file_stem() const { return threshold ? "threshold" : "suite"; }

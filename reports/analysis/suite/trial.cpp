@@ -16,8 +16,8 @@ struct Window {
   TimeNs end = 0;
 };
 
-// Not while it is being made or taken away: on a slow node that takes as long as the hold, and the
-// answers of a fault that is half there would thin out those that count.
+// Excludes apply and undo: on a slow node they take as long as the hold, and answers under a
+// partial fault would dilute those that count.
 std::optional<Window> effect_of(const RunReport& report) {
   std::optional<Window> window;
   for (const FaultResult& fault : report.faults) {

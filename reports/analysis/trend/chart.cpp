@@ -25,7 +25,7 @@ double distance_to_median(const std::vector<double>& values) {
   return sum;
 }
 
-// The split on whose sides the values are closest to their medians. Ranks cannot say it: to them a
+// The split on whose sides the values are closest to their medians. Ranks cannot tell: to them a
 // small rise is as good as a large one, and the one nearer to the middle of the series is surer.
 std::size_t place_of_change(std::span<const double> series) {
   std::vector<double> values(series.begin(), series.end());

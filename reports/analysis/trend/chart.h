@@ -1,11 +1,11 @@
 // chart: finds lasting changes in a series that grows by one value a night.
 //
-// After each night every split of the series is asked how surely the later values are larger, or
-// smaller, by a standardised Mann-Whitney statistic; the surest one is held against a limit (Ross,
-// Tasoulis and Adams, Technometrics 2011). It goes by ranks alone: a service that is slow one night
-// in twenty raises no more false alarms than a steady one. Where a change is, the values themselves
-// say. How many alarms it raises, and after how many nights it finds a change:
-// docs/explanation/trend.md, measured by bench_trend.
+// After each night every split of the series is tested for larger or smaller later values, using a
+// standardised Mann-Whitney statistic; the strongest is compared to a limit (Ross, Tasoulis and
+// Adams, Technometrics 2011). It goes by ranks alone: a service that is slow one night in twenty
+// raises no more false alarms than a steady one. The values themselves locate the change. How many
+// alarms it raises, and after how many nights it finds a change: docs/explanation/trend.md,
+// measured by bench_trend.
 #pragma once
 
 #include <cstddef>
@@ -19,8 +19,8 @@ inline constexpr std::size_t kChartSide = 5;     // the fewest on each side of a
 
 struct ChangePoint {
   std::size_t first_after = 0;  // index of the first value after the change
-  std::size_t noticed_at = 0;   // index of the value that made it certain
-  bool larger = false;          // the values after it are
+  std::size_t noticed_at = 0;   // index of the value that confirmed it
+  bool larger = false;          // values increased
 };
 // The chart restarts after each change. Infinity is the largest value.
 std::vector<ChangePoint> change_points(std::span<const double> values);

@@ -1,4 +1,4 @@
-// doubt: two slow nights in a row may be chance, and can be looked at: more runs tell.
+// doubt: two slow nights in a row may be chance; extra runs settle it.
 #pragma once
 
 #include <filesystem>
@@ -16,9 +16,9 @@ inline constexpr std::size_t kDoubtRuns = 5;     // that settle it
 // slowest of kDoubtNights, and none of `nights` has looked into it since.
 bool is_in_doubt(const std::string& scenario, const std::vector<RunSummary>& runs,
                  const std::vector<NightReport>& nights);
-// Compares `more`, the extra runs, with those before the two slow ones. As far as
-// their folders are there. They share their night, and are a regression only where it would be the
-// third in a row that was slower than each one before.
+// Compares `more`, the extra runs, with those before the two slow ones, where their folders still
+// exist. They share one night, so they are a regression only if it is the third in a row that is
+// slower than all earlier ones.
 Result<CompareOutcome> settle_doubt(const std::string& scenario,
                                     const std::vector<RunSummary>& before,
                                     const std::vector<RunSummary>& more,

@@ -28,8 +28,8 @@ struct TrendShift {
   TrendOf of = TrendOf::outage;
   bool longer = false;
   std::string since_utc;    // first run after the change
-  std::string noticed_utc;  // the run that made it certain
-  OutageValue before;       // of the run in the middle
+  std::string noticed_utc;  // the run that confirmed it
+  OutageValue before;       // from the median run
   OutageValue after;
   std::vector<DatedChange> changes;  // within kChangesBeside runs of it
 };
@@ -39,15 +39,15 @@ struct TrendScenario {
   std::string scenario;
   // Runs of the scenario's newest version, oldest first. Never empty.
   std::vector<RunSummary> runs;
-  std::size_t other_versions = 0;   // runs that were another test
+  std::size_t other_versions = 0;   // runs of a different test
   std::optional<RunSummary> proof;  // the newest that counts
-  std::string since_utc;            // proofs have come out like it since then
+  std::string since_utc;            // same outcome since then
   std::optional<double> proof_age_days;
-  std::vector<SettingChange> after_proof;  // versions that the cluster has since then
+  std::vector<SettingChange> after_proof;  // version changes since then
   std::size_t measured = 0;                // outages that the chart has, one a day
   std::vector<TrendShift> shifts;          // of outages, the newest first
   std::vector<TrendShift> latency_shifts;  // by more than `compare` tolerates, the newest first
-  // The night whose further runs said that it has become slower, until the chart sees that itself.
+  // The night whose extra runs showed a slowdown; set until the chart detects it too.
   std::string slower_since_utc;
 
   // Unless the owner accepted it.
@@ -60,7 +60,7 @@ struct TrendScenario {
   }
 };
 
-// Nights that should have been, by the usual time between two.
+// Missed nights, judging by the usual interval.
 struct TrendGap {
   std::string after_utc;  // the night before
   std::size_t nights = 0;
@@ -111,10 +111,10 @@ std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
 // The shifts of one scenario.
 std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs,
                                   TrendOf of = TrendOf::outage);
-// Notes in the night which of its runs made it certain that outages are longer. `runs`: all of the
-// cluster, those of the night too.
+// Marks the night's runs that confirmed longer outages. `runs`: all of the cluster's runs,
+// including this night's.
 void note_longer_outages(NightReport& night, const std::vector<RunSummary>& runs);
-// It tested less than it was to, or has no end: why is in the night.
+// It tested less than planned, or never ended; the night says why.
 bool fell_short(const NightReport& night);
 
 }  // namespace ernstfall
