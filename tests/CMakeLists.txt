@@ -90,6 +90,8 @@ lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
 # It also comes first on the processors, and would starve the tests that measure real latencies.
 set_tests_properties(unit.run unit.probes unit.load unit.remote unit.inject PROPERTIES DEPENDS e2e.owner)
+# A rehearsal allows no outage, so its lab must not be starved either.
+set_tests_properties(e2e.owner e2e.rehearsal e2e.night PROPERTIES RESOURCE_LOCK no_outage)
 lab_test(long 600 every_fault faults --table ${CMAKE_BINARY_DIR}/faults-tested.md)
 lab_test(long 200 lab_up lab test_killed_lab_up test_two_labs test_overlay)
 lab_test(long 300 delays lab test_planted_delays)
@@ -101,7 +103,8 @@ foreach(search space delay bandwidth flapping stop_and_resume)
   set_tests_properties(e2e.threshold_${search} PROPERTIES PROCESSORS 1)  # two machines, which wait most of their time
 endforeach()
 lab_test(long 400 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
-         dropped_writes reset pause_limit disconnected reset upgrade reset night_without_standby)
+         dropped_writes reset pause_limit disconnected reset upgrade reset night_without_standby reset
+         second_unit wrong_mount_unit edited_resource)
 lab_test(long 900 rehearsal_interrupted rehearsal ${two_machines} "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
          prod_dies prod_dies_with_the_harness same_data)

@@ -25,10 +25,37 @@ healthy() {
 confined() {
   plant mirror 'printf "%s\n" "[Service]" "RuntimeDirectory=kept" "ExecStartPre=-+drbdadm primary r0" \
     "ExecStartPre=-systemctl start cloud-primary" "ExecStartPre=touch /etc/escaped /run/kept/escaped /srv/cloud/escaped" \
-    "ExecStartPre=test ! -e /dev/drbd0" "ExecStartPre=bash -c \"! : </dev/tcp/10.77.0.11/22\"" \
+    "ExecStartPre=-pkill haproxy" "ExecStartPre=test ! -e /dev/drbd0" "ExecStartPre=bash -c \"! : </dev/tcp/10.77.0.11/22\"" \
     >/etc/systemd/system/apache2.service.d/escape.conf; mkdir /run/kept; systemctl daemon-reload'
   could_take_over
   check "nothing escaped" on_node mirror '[ ! -e /etc/escaped ] && rmdir /run/kept && ! dmesg | grep "role( Secondary -> Primary"'
+}
+
+# A second unit, which starts after users are served, and whose settings lie on the volume.
+second_unit() {
+  plant prod 'echo "DB_LOGIN=correct-horse" >/srv/cloud/db.env'
+  plant mirror 'ln -s /srv/cloud/db.env /etc/db.env
+    echo "sleep 3; echo error: \$DB_LOGIN db://me:battery@db \$(stat -c %a:%G \$STATE_DIRECTORY); exit 1" >/etc/db.sh
+    printf "%s\n" "[Service]" Type=oneshot User=www-data EnvironmentFile=/etc/db.env StateDirectory=db StateDirectoryMode=0700 \
+      "ExecStart=sh /etc/db.sh" >/etc/systemd/system/db.service'
+  sed 's/"apache2.service"/&, "db.service"/' "$files/cluster.yaml" >"$work/two.yaml"
+  "$program" rehearse --cluster "$work/two.yaml" --runs "$runs" --json >"$result" 2>"$work/log"
+  says 'the service does not work there .error: [*]{3} db://[*]{3}@db 700:www-data'
+  check "no run folder holds its secrets" test -z "$(grep -rlE 'correct-horse|me:battery' "$runs")"
+}
+
+wrong_mount_unit() {
+  plant mirror 'sed -i s/drbd0/drbd7/ /etc/systemd/system/srv-cloud.mount; systemctl daemon-reload'
+  rehearse 1
+  says 'srv-cloud.mount mounts /dev/drbd7, which does not exist'
+}
+
+# Reconnecting would apply it, and the Primary would refuse.
+edited_resource() {
+  plant mirror 'sed -i "s/protocol C;/& cram-hmac-alg sha1; shared-secret staple;/" /etc/drbd.d/r0.res'
+  "$program" rehearse --lab "$lab" --runs "$runs" >"$work/log" 2>&1
+  check "it does not begin" grep 'does not run as its configuration file says' "$work/log"
+  check "and keeps the secret" test -z "$(grep staple "$work/log")"
 }
 
 online_verify() {

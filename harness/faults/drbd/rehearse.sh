@@ -65,6 +65,7 @@ ready() {
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; only a standby can rehearse"
   find_volume "$2"
   ! lvm_snapshot_of "$3" >/dev/null || return 0
+  drbd_ready # reconnecting applies the configuration file
   # A majority does not count a peer that left in good order; any other quorum does.
   rule=$(drbdsetup show "$res" | grep -E '^\s*quorum(\s+(all|[2-9])|-minimum-redundancy\s+(all|majority|[2-9]))' | tr -s ' \t' ' ')
   [ -z "$rule" ] || no "a pause could cost the Primary its quorum (${rule# }), and LVM cannot snapshot $disk"
@@ -79,8 +80,17 @@ apply() {
   truncate -s "$((bytes / 4096 * 4096))" "$room/changes"
   changes=$(losetup -f --show "$room/changes") || no "no loop device is free"
   if has_stale_pages; then : >"$keep/stale-pages"; fi
+  seconds=$4
+  if snapshot=$(lvm_snapshot_of "$3"); then seconds=0; fi
+  cat >"$keep/watch" <<'EOF'
+. ./rehearse_watch.sh
+EOF
+  # shellcheck disable=SC2046 # a list
+  systemd-run --quiet --collect --unit="$mark-watch" --property=OOMScoreAdjust=-1000 /bin/sh "$keep/watch" "$keep" "$res" "$seconds" \
+    $(drbdsetup show "$res" | sed -n 's/.*\(_remote_host\|address\)\s*ipv[46] \[\?\([0-9a-f.:]*\)\]\?:[0-9]*;.*/\2/p') ||
+    no "nothing would watch the rehearsal"
   is_replicating
-  if snapshot=$(lvm_snapshot_of "$3"); then
+  if [ -n "$snapshot" ]; then
     say "${snapshot%%/*}/$mark" >"$keep/snapshot" && sync "$keep/snapshot" "$keep" || no "$keep takes no writes"
     # As a unit, which nobody kills: LVM suspends the real volume for a moment, and has to resume it.
     # shellcheck disable=SC2086 # a name and options
@@ -89,13 +99,6 @@ apply() {
       no "LVM made no snapshot of $disk: journalctl -u $mark-lvm"
     disk=/dev/${snapshot%%/*}/$mark
   else
-    cat >"$keep/watch" <<'EOF'
-. ./rehearse_watch.sh
-EOF
-    # shellcheck disable=SC2046 # a list
-    systemd-run --quiet --collect --unit="$mark-watch" --property=OOMScoreAdjust=-1000 /bin/sh "$keep/watch" "$keep" "$res" "$4" \
-      $(drbdsetup show "$res" | sed -n 's/.*\(_remote_host\|address\)\s*ipv[46] \[\?\([0-9a-f.:]*\)\]\?:[0-9]*;.*/\2/p') ||
-      no "nothing would limit the pause"
     : >"$keep/paused" && drbdadm disconnect "$res" || no "$res does not disconnect"
   fi
   blockdev --flushbufs "$disk"
@@ -166,6 +169,11 @@ undone() {
   fi
   if [ -e "$keep/images" ]; then left=$left$(sh "$keep/ctr" snapshots list) || no "containerd does not answer"; fi
   case $left in *"$mark"*) no "a snapshot named $mark is still there" ;; esac
-  if [ -e "$keep/paused" ] && stands_alone; then no "$res is still StandAlone"; fi
+  # A connection that the peer refuses is StandAlone again a moment later.
+  limit=$(($(date +%s) + 12))
+  while [ -e "$keep/paused" ] && [ "$(date +%s)" -lt $limit ] && values connection connection | grep -qvx Connected; do
+    ! stands_alone || no "$res is still StandAlone"
+    sleep 0.3
+  done
   say "the copy is gone, and $res is a standby again"
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
-# rehearse_watch KEEP RESOURCE SECONDS ADDRESS...: ends a pause of replication without the harness, which may have died with
-# the Primary.
+# rehearse_watch KEEP RESOURCE SECONDS ADDRESS...: ends a rehearsal without the harness, which may have died with
+# the Primary. SECONDS is 0 where replication does not pause.
 keep=$1 res=$2 seconds=$3
 shift 3
 tick() { IFS=. read -r now _ </proc/uptime; }
@@ -16,7 +16,7 @@ limit=$((now + seconds))
 peers=$(for address; do if answers "$address"; then echo "$address"; fi & done; wait)
 while [ -d "$keep" ] && [ ! -e "$keep/over" ]; do
   tick
-  [ "$now" -lt "$limit" ] || end "replication may pause for $seconds s at most (pause_max)"
+  [ "$seconds" = 0 ] || [ "$now" -lt "$limit" ] || end "replication may pause for $seconds s at most (pause_max)"
   case $(drbdsetup events2 --now "$res") in *"resource name:$res role:Secondary"*) ;; *) end "this node is no longer a standby" ;; esac
   for address in $peers; do answers "$address" || end "the peer $address stopped answering"; done
   sleep 1

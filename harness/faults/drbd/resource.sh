@@ -1,6 +1,7 @@
 #!/bin/sh
 # resource: what the faults of DRBD share. $1 of each is the resource.
 . ../node.sh
+. ../../drbd/secret.sh
 
 res=$1
 events() { drbdsetup events2 --now "$res" 2>/dev/null; }
@@ -55,7 +56,7 @@ drbd_ready() {
   drbdadm sh-dev "$res" >/dev/null 2>&1 || no "DRBD's configuration here has no resource $res"
   t=$(trouble)
   [ -z "$t" ] || no "$res: $t"
-  changed=$(drbdadm -d adjust "$res" 2>&1)
+  changed=$(drbdadm -d adjust "$res" 2>&1 | without_secret)
   [ -z "$changed" ] || no "$res does not run as its configuration file says, so that it could not be put back: $changed"
 }
 

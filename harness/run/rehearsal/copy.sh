@@ -4,7 +4,7 @@
 . ../../faults/drbd/rehearse.sh
 
 defect() { printf '%s\n' "$*" >&2; exit 3; }
-one_line() { grep . | head -n "$1" | tr -s '\n\t ' ' ' | cut -c 1-400; }
+one_line() { grep . | head -n "$1" | tr -s '\n\t ' ' '; }
 
 # Whatever a step saw counts only if the copy was sound until its end.
 still_valid() {
@@ -19,6 +19,7 @@ still_valid() {
 step() { # FUNCTION ARGUMENT...
   [ -d "$keep" ] && echo $$ >"$keep/step" || no "the rehearsal was ended"
   [ ! -e "$keep/over" ] || no "$(cat "$keep/over")"
+  renice -n 5 -p $$ >/dev/null # the standby may have other work, such as being the ingress
   ("$@")
   result=$?
   still_valid

@@ -57,6 +57,7 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
   if (json& env = own["process"]["env"]; env.is_array()) env.push_back(kWithoutIngress);
   json& kernel = own["linux"];
   kernel = only_members(json_at(real, {"linux"}), {"maskedPaths", "readonlyPaths", "seccomp"});
+  kernel["resources"] = only_members(json_at(real, {"linux", "resources"}), {"memory"});
   kernel["cgroupsPath"] = fmt::format("/{}-{}", mark, number);
   kernel["namespaces"].push_back({{"type", "network"}, {"path", "/run/" + mark + "/net"}});
   for (const char* type : {"pid", "ipc", "uts", "mount"})

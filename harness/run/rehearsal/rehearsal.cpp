@@ -14,6 +14,7 @@ namespace {
 
 constexpr int kDefectExitCode = 3;  // copy.sh
 constexpr std::size_t kMaxAnswerBytes = 32U << 20U;
+constexpr std::size_t kMaxReasonBytes = 400;
 constexpr Nanos kAskPrimaryMax = std::chrono::seconds(5);  // scaled
 constexpr Nanos kAskPrimaryPeriod = std::chrono::seconds(1);
 
@@ -75,7 +76,7 @@ NodeCall Rehearsal::on(const std::string& node) const {
     const bool killed = !result.signal.empty() || result.exit_code > kDefectExitCode;
     if (killed || trim(result.err).empty()) return fail(Errc::io, "{}", result.summary());
     return fail(result.exit_code == kDefectExitCode ? Errc::corrupt : Errc::refused, "{}",
-                split(trim(result.err), '\n').back());
+                elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
   };
 }
 
@@ -196,8 +197,7 @@ Status Rehearsal::prepare_service() const {
   const std::string& mount = run_.cluster.drbd->mount;
   ERNSTFALL_CHECK(containers_);
   if (containers_->empty())
-    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
-                            {"prepare_units", mount, kWithoutIngress},
+    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_unit_sh, {"prepare_units", mount, kWithoutIngress},
                             run_.cluster.service->units));
   int number = 0;
   for (const auto& [image, config, sources, secrets] : *containers_)
