@@ -21,11 +21,13 @@ Status follow_cluster_file(const Cluster& cluster, NightSettings& settings,
                            std::vector<Scenario>& scenarios) {
   const NightsConfig config = cluster.nights.value_or(NightsConfig());
   settings.faults = config.faults;
-  const auto rehearses = [](const Scenario& one) { return one.name == kNightRehearsal; };
+  const auto rehearses = [](const Scenario& one) {
+    return one.name == kNightRehearsal && is_rehearsal(one);
+  };
   // A twin's standby says nothing about the real one.
   if (!config.rehearse || settings.on_twin) {
     std::erase_if(scenarios, rehearses);
-  } else if (std::ranges::none_of(scenarios, rehearses)) {
+  } else if (std::ranges::count(scenarios, kNightRehearsal, &Scenario::name) == 0) {
     ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
     if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
   }

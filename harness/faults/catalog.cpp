@@ -72,6 +72,15 @@ std::vector<std::string> faults_with(const FaultTraits& any) {
   return names;
 }
 
+bool rehearses(const FaultStep& step) {
+  const FaultType* type = find_fault(step.fault);
+  return type != nullptr && type->traits.has(FaultTrait::rehearsal);
+}
+
+bool is_rehearsal(const Scenario& scenario) {
+  return !scenario.faults.empty() && std::ranges::all_of(scenario.faults, rehearses);
+}
+
 Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step) {
   const FaultType* type = find_fault(step.fault);
   if (type == nullptr) return fail(Errc::usage, "there is no fault \"{}\"", step.fault);

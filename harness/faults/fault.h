@@ -71,6 +71,9 @@ std::span<const FaultType* const> all_faults();
 const FaultType* find_fault(std::string_view name);
 // The names of faults with any of these traits.
 std::vector<std::string> faults_with(const FaultTraits& any);
+bool rehearses(const FaultStep& step);
+// It rehearses a takeover, and injects nothing else.
+bool is_rehearsal(const Scenario& scenario);
 
 // find_fault + the guards that hold for every fault (protected node, power control) + plan.
 Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step);

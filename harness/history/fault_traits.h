@@ -33,13 +33,14 @@ enum class FaultTrait : std::uint8_t {
   power_cut,       // by the node's power control, which is then known to work
   unit_killed,     // systemd's settings say when the unit starts again
   ends_by_itself,  // in one of its modes at least: its hold is a deadline
+  rehearsal,       // nothing fails: a takeover is tried on a copy (harness/run/rehearsal)
 };
 
-inline constexpr std::array<std::string_view, 18> kFaultTraitNames{
-    "node-dies",   "node-restarts", "node-isolated", "node-hangs",        "link-cut",
-    "disk-fails",  "volume-full",   "process-dies",  "pods-deleted",      "process-hangs",
-    "peer-silent", "peer-told",     "quorum-lost",   "replication-alone", "stands-alone",
-    "power-cut",   "unit-killed",   "ends-by-itself"};
+inline constexpr std::array<std::string_view, 19> kFaultTraitNames{
+    "node-dies",   "node-restarts", "node-isolated",  "node-hangs",        "link-cut",
+    "disk-fails",  "volume-full",   "process-dies",   "pods-deleted",      "process-hangs",
+    "peer-silent", "peer-told",     "quorum-lost",    "replication-alone", "stands-alone",
+    "power-cut",   "unit-killed",   "ends-by-itself", "rehearsal"};
 
 class FaultTraits {
  public:

@@ -188,7 +188,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     intended += (intended.empty() ? "" : "; ") + plan.intended.english();
   }
   std::optional<Rehearsal> rehearsal;
-  if (planned.step.fault == kRehearsalFault) rehearsal.emplace(run, planned, stop);
+  if (rehearses(planned.step)) rehearsal.emplace(run, planned, stop);
   run.phase("inject", intended);
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;

@@ -84,7 +84,7 @@ std::string unfit_standbys(const NodeSet& nodes, const Scenario& scenario,
                            const std::stop_token& stop) {
   std::string lines;
   for (const FaultStep& step : scenario.faults)
-    if (step.fault == kRehearsalFault)
+    if (rehearses(step))
       if (const auto planned = plan_step(nodes, step, 0, stop); !planned)
         lines += fmt::format("\n  {} may not be able to take over now: {}", step.on,
                              planned.error().what);

@@ -53,9 +53,6 @@ Result<ParamValue> parse_param(ParamValue::Kind kind, std::string_view text);
 Result<ParamValue> param_or_default(std::span<const ParamSpec> specs, const Params& params,
                                     std::string_view name);
 
-// A scenario with this fault is a rehearsal; see harness/run/rehearsal.
-inline constexpr std::string_view kRehearsalFault = "drbd.rehearse";
-
 struct FaultStep {
   std::string fault;  // catalogue name: "node.power-off"
   std::string on;     // see resolve_targets(); several nodes begin together
@@ -219,9 +216,6 @@ struct Scenario {
   bool writes_to_service() const {
     return std::any_of(loads.begin(), loads.end(),
                        [](const LoadSpec& load) { return !load.on_volume; });
-  }
-  bool rehearses() const {
-    return std::ranges::count(faults, kRehearsalFault, &FaultStep::fault) > 0;
   }
   bool is_suite() const { return threshold || repeat.at_most > 1; }
 };

@@ -2,6 +2,7 @@
 #include "probes/checks/rehearsal.h"
 
 #include "harness/core/json.h"
+#include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 
@@ -128,6 +129,10 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
   return result;
 }
 
+bool applies(const Cluster&, const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, rehearses);
+}
+
 CheckResult judge(const CheckContext& context) {
   const auto all = judge_rehearsals(context.history, read_facts(context.history), {});
   if (all.empty()) return {{}, Verdict::unknown, Msg::reh_none, {}};
@@ -148,7 +153,7 @@ std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunF
                                               const DrbdTimeline& drbd) {
   std::vector<RehearsalResult> all;
   for (const FaultFacts& fault : facts.faults) {
-    if (fault.fault != kRehearsalFault || fault.skipped) continue;
+    if (!fault.traits.has(FaultTrait::rehearsal) || fault.skipped) continue;
     RehearsalResult& one = all.emplace_back(rehearsal_check::judge_one(history, facts, fault));
     if (!one.pause_ms) one.pause_ms = rehearsal_check::pause_ms(drbd, fault);
   }
@@ -158,7 +163,7 @@ std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunF
 const CheckType kRehearsal{
     .name = "rehearsal",
     .summary = "a copy of the standby's data mounts, is clean and current, and runs the service",
-    .applies = [](const Cluster&, const Scenario& scenario) { return scenario.rehearses(); },
+    .applies = rehearsal_check::applies,
     .judge = rehearsal_check::judge,
 };
 

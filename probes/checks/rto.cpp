@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <limits>
 
+#include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
 #include "probes/checks/samples.h"
@@ -276,7 +277,7 @@ void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckR
   else if (*rto.upper_ms > 0)
     between = {Msg::rto_none_room, {DurationValue{*rto.upper_ms}}};
   // A rehearsal allows no outage at all, but a merely slow answer is not one.
-  if (scenario.rehearses() && !rto.outage_observed &&
+  if (is_rehearsal(scenario) && !rto.outage_observed &&
       *rto.upper_ms <= to_ms(rto.probe->timeout_ns)) {
     result.verdict = Verdict::pass;
     result.message = with_note(between, rto.probe->name);

@@ -268,7 +268,7 @@ std::vector<FaultType> drbd_faults() {
        .takes = Takes::copy,
        .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},
 
-      {.name = kRehearsalFault,
+      {.name = "drbd.rehearse",
        .summary = "try a takeover on a copy of a standby's data, without an outage",
        .params = {{"pause_max", Kind::duration, "90s", false,
                    "longest pause of replication, where LVM cannot snapshot", between("1s", "1h")},
@@ -290,7 +290,7 @@ std::vector<FaultType> drbd_faults() {
        .plan = plan_rehearse,
        .takes = Takes::copy,
        .only_by_name = true,
-       .traits = {FaultTrait::stands_alone}},
+       .traits = {FaultTrait::stands_alone, FaultTrait::rehearsal}},
 
       {.name = "drbd.split-brain",
        .summary = "cut a Secondary off and make it a second Primary",

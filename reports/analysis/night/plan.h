@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "harness/core/clock.h"
+#include "harness/faults/fault.h"
 #include "harness/scenario/scenario.h"
 #include "reports/analysis/archive/results.h"
 
@@ -58,7 +59,7 @@ struct NightTurn {
   bool measured = false;   // from its runs
   std::string last_proof;  // when, as it is today (proof.h); empty: never
 
-  bool rehearses() const { return scenario->name == kNightRehearsal; }
+  bool rehearses() const { return scenario->name == kNightRehearsal && is_rehearsal(*scenario); }
 };
 
 // Pure. `past`: runs of this cluster, the oldest first.

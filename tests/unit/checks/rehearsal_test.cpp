@@ -25,7 +25,7 @@ RehearsalResult rehearsed(const std::string& odd, const std::string& verdict, bo
   out.run_event(2, kinds::kRehearsalStep,
                 R"({"node": "other", "step": "fsck", "verdict": "fail"})");
   RunFacts facts;
-  facts.faults.emplace_back().fault = kRehearsalFault;
+  facts.faults.emplace_back().traits = {FaultTrait::rehearsal};
   facts.faults.back().node = "mirror";
   return judge_rehearsals(out.finish(), facts, {}).at(0);
 }

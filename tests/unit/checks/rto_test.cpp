@@ -148,7 +148,7 @@ TEST(Rto, MissedSlotsWidenTheInterval) {
 
 TEST(Rto, ARehearsalAllowsSlowAnswersButNoOutageAndNoLongSilence) {
   Scenario scenario = scenario_with(5, 0);
-  scenario.faults.front().fault = kRehearsalFault;
+  scenario.faults.front().fault = "drbd.rehearse";
   const auto verdict = [&](Outcome outcome, int slots) {
     HistoryBuilder out;
     const SourceId id = out.source("http.get", "", 10, 2);

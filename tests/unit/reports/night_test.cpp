@@ -317,7 +317,10 @@ TEST(NightTell, ChangedIsBothWays) {
 }
 
 TEST(NightRehearsal, ComesFirstAndOutsideTheBudget) {
-  const std::vector<Scenario> scenarios{scenario("a"), scenario("rehearsal", false)};
+  std::vector<Scenario> scenarios{scenario("a"), scenario("rehearsal", false)};
+  EXPECT_THAT(names(night_turns(scenarios, {}, {})), ElementsAre("a"))
+      << "the name alone is not enough";
+  scenarios[1].faults[0].fault = "drbd.rehearse";
   const std::vector<NightTurn> turns = night_turns(scenarios, {run("rehearsal", 1)}, {});
   ASSERT_THAT(names(turns), ElementsAre("rehearsal", "a"));
   const NightBudget tiny{std::chrono::seconds(1), std::chrono::seconds(1)};
