@@ -20,7 +20,8 @@ run() { # SCENARIO: its result is in $result then
 ernstfall init root@10.77.0.21 root@10.77.0.22 root@10.77.0.23 --output "$cluster" --identity "$files/id" --known-hosts "$files/known_hosts" \
   --url https://cloud.abc.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" \
   --power "$program lab power --lab $lab" >"$work/init.out" 2>&1
-check "init writes the cluster file" test -s "$cluster" || { cat "$work/init.out" >&3; exit 1; }
+check "init writes the cluster file" test -s "$cluster"
+[ -s "$cluster" ] || { cat "$work/init.out" >&3; exit 1; }
 ernstfall list scenarios --cluster "$cluster" --json >"$work/scenarios.json"
 check "at least 40 of the shipped scenarios fit" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits)] | length >= 40' '[.scenarios[] | select(.fits | not) | .why]'
 check "and what the others lack is said" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits | not)] | length > 0 and all(.why | test("cluster home has no "))'

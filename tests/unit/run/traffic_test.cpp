@@ -79,11 +79,15 @@ TEST_F(WatchTest, RunsProbesAndLedgersAndLeavesNothing) {
   const History history = *read_history(temp_.path() / "history");
   std::set<std::string> sources;
   for (const Source& source : history.sources) sources.insert(source.name);
-  EXPECT_THAT(sources, testing::IsSupersetOf({"http.get", "webdav.read", "webdav.write",
-                                              "ledger.webdav", "ledger.webdav-2"}));
+  EXPECT_THAT(sources,
+              testing::IsSupersetOf({"http.get", "webdav.read", "webdav.write", "ledger.webdav",
+                                     "ledger.webdav-2", "ledger.webdav.versions",
+                                     "ledger.webdav-2.versions"}));
   std::set<std::pair<SourceId, std::uint64_t>> promised;
   std::set<std::pair<SourceId, std::uint64_t>> found;
   for (const LedgerRecord& record : history.ledger) {
+    // Only the last version of an overwritten file can be read back.
+    if (history.sources[record.source].kind != kLedgerWebdav.name) continue;
     if (record.step == LedgerStep::acknowledged) promised.emplace(record.source, record.seq);
     if (record.step == LedgerStep::found) found.emplace(record.source, record.seq);
   }
