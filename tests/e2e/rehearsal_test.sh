@@ -257,6 +257,7 @@ reset() {
   rm -f "$work"/10.*
 }
 
+first_on_the_processors # a starved lab has outages of its own
 bring_lab_up
 for one; do
   say "== $one"
