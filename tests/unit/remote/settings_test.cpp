@@ -100,9 +100,9 @@ TEST_F(SshSettingsTest, JumpHostIsOneMoreServer) {
   const auto remote = connect_to(access);
   const auto said = run(*remote, "true");
   ASSERT_TRUE(said) << to_string(said.error());
-  // The kernel's list of children may miss some while others end.
-  EXPECT_TRUE(eventually([&gate] { return !gate.connections().empty(); }))
-      << "it went past the jump host";
+  // Asked from within a command, because only then is the connection sure to be open.
+  const auto serving = exec_ok(*remote, {"pgrep", "-P", std::to_string(gate.pid())}, soon(), {});
+  EXPECT_TRUE(serving) << "it went past the jump host";
   EXPECT_EQ(ssh_place(access), fmt::format("127.0.0.1:{} by way of gate", sshd_.port()));
 }
 
