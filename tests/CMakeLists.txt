@@ -93,6 +93,8 @@ set_tests_properties(unit.run unit.probes unit.load unit.remote unit.inject PROP
 # A rehearsal allows no outage, so its lab must not be starved either.
 set_tests_properties(e2e.owner e2e.night PROPERTIES RESOURCE_LOCK no_outage)
 set_tests_properties(e2e.rehearsal PROPERTIES RUN_SERIAL ON)
+# `init` gives a node 30 s, which a starved lab exceeds.
+set_tests_properties(e2e.check e2e.own_cluster PROPERTIES RUN_SERIAL ON)
 lab_test(long 600 every_fault faults --table ${CMAKE_BINARY_DIR}/faults-tested.md)
 lab_test(long 200 lab_up lab test_killed_lab_up test_two_labs test_overlay)
 lab_test(long 300 delays lab test_planted_delays)
