@@ -77,6 +77,7 @@ struct DrbdConfig {
   std::vector<std::string> nodes;    // every node that runs the resource, diskless ones included
   std::string mount = "/srv/cloud";  // where the Primary mounts the volume
   std::string disk = "/dev/mapper/data";  // DRBD's backing device on each data node
+  double line_bits_per_s = 0;             // of the slowest replication line; 0: not known
 };
 
 // The service's health check: a page, and what it must contain.

@@ -113,6 +113,10 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
             "where the Primary mounts the volume: `{volume}` in scenarios and runbooks");
   keys.text("disk", drbd.disk, path,
             "the device below DRBD on the nodes with data: `{disk}` in scenarios");
+  keys.bitrate("line_rate", drbd.line_bits_per_s,
+               {"the slowest replication line in its slower direction, such as `20Mbit`: predicts "
+                "how long a resync takes",
+                "as measured in earlier runs, or unknown"});
 }
 
 void health_keys(Keys& keys, HealthRequest& health) {
@@ -218,7 +222,17 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   };
   keys.mapping("service", cluster.service, service, "the service that users access");
   const auto runbook = [](Keys& inner, Runbook& value) {
-    runbook_keys(inner, value, required("steps that move the service to the standby"));
+    yaml::About steps("steps that move the service to the standby",
+                      "required, unless there is only `repair`");
+    steps.is_required = inner.reading() && (!inner.given("repair") || inner.given("restore"));
+    runbook_keys(inner, value, steps);
+    inner.schema(
+        yaml::Json::parse(R"({"anyOf": [{"required": ["steps"]}, {"required": ["repair"]}]})"));
+    if (inner.writing() && value.repair.empty()) return;
+    inner.list("repair", value.repair, "an operator step", runbook_step_keys,
+               {"steps that a run may take if users are not served after its undo, such as a "
+                "restart; here `{primary}` and `{service-node}` mean the node that is Primary then",
+                "none: the run ends as an emergency"});
   };
   keys.mapping("runbook", cluster.runbook, runbook,
                {"manual failover steps, for attended scenarios; `ernstfall init` proposes one",

@@ -60,4 +60,19 @@ Runbook pods_runbook(const PodSelection& pods) {
   return runbook;
 }
 
+std::vector<OperatorStep> restart_service(const ServiceConfig& service) {
+  if (service.pods)
+    return {{"restart the pod",
+             "{control}",
+             {"kubectl", "delete", "pod", "--namespace", "{namespace}", "--selector", "{pods}"},
+             seconds(120),
+             1}};
+  if (service.units.empty()) return {};
+  return {{"restart the service",
+           "{service-node}",
+           {"systemctl", "restart", "{service}"},
+           seconds(120),
+           1}};
+}
+
 }  // namespace ernstfall

@@ -14,5 +14,7 @@ std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string
 std::vector<OperatorStep> give_volume_back();
 // For a cluster whose volume is a systemd mount unit.
 Runbook pods_runbook(const PodSelection& pods);
+// Repair steps that restart the service where it runs; none if the file does not say how it runs.
+std::vector<OperatorStep> restart_service(const ServiceConfig& service);
 
 }  // namespace ernstfall

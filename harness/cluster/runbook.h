@@ -23,6 +23,8 @@ struct OperatorStep {
 struct Runbook {
   std::vector<OperatorStep> steps;    // recover the service
   std::vector<OperatorStep> restore;  // after redundancy is back: return to the starting state
+  std::vector<OperatorStep> repair =
+      {};  // if users are not served after the undo; cluster files only
 };
 
 // Unit name for `drbd.mount`: "/srv/cloud" -> "srv-cloud.mount".

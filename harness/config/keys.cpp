@@ -253,6 +253,14 @@ void Keys::frequency(std::string_view key, double& hz, const About& about) {
   value(key, hz > 0 ? fmt::format("{}Hz", hz) : "", quantity(kFrequencyUnits), parse, about);
 }
 
+void Keys::bitrate(std::string_view key, double& bits_per_s, const About& about) {
+  const auto parse = [&](const std::string& text) {
+    return set_within(bits_per_s, parse_bitrate(text), 1e3, 1e12, text, "1kbit to 1000Gbit");
+  };
+  value(key, bits_per_s > 0 ? fmt::format("{}Mbit", bits_per_s / 1e6) : "",
+        quantity("bit|kbit|Mbit|Gbit"), parse, about);
+}
+
 void Keys::percent(std::string_view key, double& value, const About& about) {
   const auto parse = [&](const std::string& text) -> Status {
     ERNSTFALL_TRY(value, parse_percent(text));

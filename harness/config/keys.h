@@ -98,6 +98,7 @@ class Keys {
   void bytes(std::string_view key, std::uint64_t& value, std::uint64_t min, std::uint64_t max,
              const About& about);
   void frequency(std::string_view key, double& hz, const About& about);
+  void bitrate(std::string_view key, double& bits_per_s, const About& about);
   void percent(std::string_view key, double& value, const About& about);
   // An enum (or bool) whose values have these names, in this order. False: the file has no such.
   template <typename Choice>

@@ -86,8 +86,8 @@ Result<DrbdEvent> parse_events2_line(std::string_view line) {
   return event;
 }
 
-Result<DrbdNodeState> parse_events2_dump(std::string_view dump, std::string_view resource) {
-  DrbdNodeState state;
+Result<DrbdResources> parse_events2_resources(std::string_view dump) {
+  DrbdResources resources;
   bool ended = false;
   while (!dump.empty()) {
     const std::size_t newline = dump.find('\n');
@@ -98,10 +98,16 @@ Result<DrbdNodeState> parse_events2_dump(std::string_view dump, std::string_view
     ERNSTFALL_TRY(const DrbdEvent event, parse_events2_line(line));
     if (event.skipped()) return fail(Errc::protocol, "the dump of events2 has a gap");
     ended = event.end_of_dump();
-    state.apply(event, resource);
+    if (const std::string_view name = event.field("name"); !name.empty())
+      resources[std::string(name)].apply(event, name);
   }
   if (!ended) return fail(Errc::protocol, "the dump of events2 was cut off before its end");
-  return state;
+  return resources;
+}
+
+Result<DrbdNodeState> parse_events2_dump(std::string_view dump, std::string_view resource) {
+  ERNSTFALL_TRY(DrbdResources resources, parse_events2_resources(dump));
+  return std::move(resources[std::string(resource)]);
 }
 
 }  // namespace ernstfall

@@ -36,6 +36,7 @@ struct DrbdVolume {
   std::string disk;            // "UpToDate"; "" = not observed
   std::optional<bool> quorum;  // nullopt: this version does not say
   std::optional<bool> client;
+  std::optional<std::int64_t> size_kib = {};  // only with --statistics
 };
 struct DrbdPeerVolume {
   std::string replication;  // "Established", "SyncSource", "Off" ...
@@ -64,6 +65,8 @@ struct DrbdNodeState {
   // every diskful peer UpToDate and not out of sync, and at least two copies of every volume.
   bool fully_redundant() const;
   bool resyncing() const;
+  bool up_to_date() const;           // every volume of this node is
+  bool stands_alone() const;         // a connection is StandAlone
   bool diskless_on_purpose() const;  // the node has no copy, and is not meant to have one
   // For display: "Secondary UpToDate, peer: Connecting/Unknown DUnknown".
   std::string summary() const;
@@ -73,5 +76,8 @@ struct DrbdNodeState {
 
 // Folds a whole `events2 --now` dump. Errc::protocol when it does not end with `exists -`.
 Result<DrbdNodeState> parse_events2_dump(std::string_view dump, std::string_view resource);
+// The same for every resource in the dump, by name.
+using DrbdResources = std::map<std::string, DrbdNodeState>;
+Result<DrbdResources> parse_events2_resources(std::string_view dump);
 
 }  // namespace ernstfall

@@ -74,6 +74,7 @@ void apply_device(DrbdNodeState& state, const DrbdEvent& event) {
   update(device.disk, event, "disk");
   update(device.quorum, event, "quorum");
   update(device.client, event, "client");
+  if (has_field(event, "size")) device.size_kib = parse_counter(event.field("size"));
 }
 
 void apply_connection(DrbdNodeState& state, const DrbdEvent& event, const std::string& name) {
@@ -155,6 +156,17 @@ bool DrbdNodeState::resyncing() const {
     for (const auto& [number, volume] : connection.volumes)
       if (is_resync(volume.replication)) return true;
   return false;
+}
+
+bool DrbdNodeState::up_to_date() const {
+  return !volumes.empty() && std::ranges::all_of(volumes, [](const auto& volume) {
+    return volume.second.disk == "UpToDate";
+  });
+}
+
+bool DrbdNodeState::stands_alone() const {
+  return std::ranges::any_of(
+      connections, [](const auto& peer) { return peer.second.connection == "StandAlone"; });
 }
 
 bool DrbdNodeState::diskless_on_purpose() const {

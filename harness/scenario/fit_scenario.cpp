@@ -177,7 +177,8 @@ std::vector<FaultStep> for_each_standby(const std::vector<FaultStep>& steps,
   return all;
 }
 
-Runbook runbook_without_one(const Cluster& cluster) {
+Runbook runbook_of(const Cluster& cluster) {
+  if (cluster.runbook && !cluster.runbook->steps.empty()) return *cluster.runbook;
   const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
   return only_pods ? pods_runbook(*cluster.service->pods) : usual_runbook();
 }
@@ -188,8 +189,7 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   Fitting fitting(scenario, cluster);
   if (scenario.attended) {
     Operator& attended = *scenario.attended;
-    if (attended.steps.empty())
-      static_cast<Runbook&>(attended) = cluster.runbook.value_or(runbook_without_one(cluster));
+    if (attended.steps.empty()) static_cast<Runbook&>(attended) = runbook_of(cluster);
     attended.steps.insert(attended.steps.end(), attended.then.begin(), attended.then.end());
     attended.then.clear();
     fitting.steps(attended.steps);
