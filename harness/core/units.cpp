@@ -125,6 +125,14 @@ std::string format_duration(Nanos duration) {
   return format_duration_ms(static_cast<double>(duration.count()) / 1e6);
 }
 
+std::string format_roughly(Nanos duration) {
+  const auto seconds = std::chrono::ceil<std::chrono::seconds>(duration).count();
+  const auto minutes = std::chrono::ceil<std::chrono::minutes>(duration).count();
+  if (seconds < 120) return fmt::format("{} s", seconds);
+  if (minutes < 120) return fmt::format("{} min", minutes);
+  return fmt::format("{} h {} min", minutes / 60, minutes % 60);
+}
+
 std::string format_bytes(std::uint64_t bytes) {
   static constexpr std::array<std::string_view, 5> kNames{"B", "KiB", "MiB", "GiB", "TiB"};
   auto value = static_cast<double>(bytes);

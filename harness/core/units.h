@@ -26,6 +26,8 @@ Result<double> parse_bitrate(std::string_view text);
 // For people: "341.2 s" style reads badly, so 5 min 41.2 s; 850 ms; 0.3 ms.
 std::string format_duration(Nanos duration);
 std::string format_duration_ms(double ms);
+// For estimates, rounded up: "45 s", "35 min", "3 h 10 min".
+std::string format_roughly(Nanos duration);
 // "4.0 KiB"
 std::string format_bytes(std::uint64_t bytes);
 // "1,204"

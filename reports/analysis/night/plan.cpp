@@ -112,6 +112,15 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   return turns;
 }
 
+// Earlier runs may have met a nearly empty activity log, so they do not count for less than a full one.
+NightTurn with_resync(NightTurn turn, const Price& price) {
+  if (!price.resync_max || price.resync_bytes == 0) return turn;
+  turn.cost.time = turn.measured
+                       ? std::max(turn.cost.time, shortest_run(*turn.scenario) + price.resync_min)
+                       : turn.cost.time + *price.resync_max;
+  return turn;
+}
+
 std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
                                   const NightCost& spent, const std::optional<Nanos>& open_for) {
   if (open_for && turn.cost.time > *open_for) return NotRun::window;

@@ -15,6 +15,7 @@
 #include "harness/core/clock.h"
 #include "harness/faults/fault.h"
 #include "harness/scenario/scenario.h"
+#include "harness/suite/price.h"
 #include "reports/analysis/archive/results.h"
 
 namespace ernstfall {
@@ -67,6 +68,8 @@ struct NightTurn {
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past);
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
                                    const std::vector<RunSummary>& past, const NightBudget& budget);
+// Makes room for the resync that `price` foresees.
+NightTurn with_resync(NightTurn turn, const Price& price);
 // Whether it can run now, after `spent`; `open_for`: time left in the cluster's window, if any.
 std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
                                   const NightCost& spent, const std::optional<Nanos>& open_for);

@@ -1,0 +1,140 @@
+// price: adds up the steps of a scenario, each on the dearest node that it may hit.
+#include "harness/suite/price.h"
+
+#include <algorithm>
+
+#include "harness/core/lists.h"
+#include "harness/faults/fault.h"
+#include "harness/suite/fault_reach.h"
+
+namespace ernstfall {
+namespace {
+
+// To confirm and undo the fault, and for DRBD to connect again.
+constexpr Nanos kAroundFault = std::chrono::minutes(1);
+// A resync may be slower than its line, but not much: then the stated rate is wrong.
+constexpr double kLineOverMeasured = 1.5;
+
+double line_bits_per_s(const Cluster& cluster, const EarlierRuns& earlier) {
+  const double stated = cluster.drbd ? cluster.drbd->line_bits_per_s : 0;
+  const double measured = earlier.resync_bits_per_s;
+  if (stated <= 0 || measured <= 0) return std::max(stated, measured);
+  return std::min(stated, kLineOverMeasured * measured);
+}
+
+// A soak may draw any of its picks; each is priced once.
+std::vector<FaultStep> steps_to_price(const Scenario& scenario) {
+  std::vector<FaultStep> steps = scenario.faults;
+  if (!scenario.soak) return steps;
+  for (const SoakPick& pick : scenario.soak->picks)
+    for (const FaultType* type : all_faults())
+      if (pick.fault == type->name || pattern_fits(pick.fault, type->name, type->params,
+                                                   type->destructive || type->only_by_name))
+        steps.push_back({std::string(type->name), pick.on, pick.params});
+  return steps;
+}
+
+class Pricing {
+ public:
+  Pricing(const Scenario& scenario, const Cluster& cluster, Price& price)
+      : scenario_(scenario), cluster_(cluster), price_(price) {}
+
+  void add(const FaultStep& step, const FaultType& type) {
+    const FaultReach reach = reach_of(step);
+    const auto targets = resolve_targets(step.on, cluster_).value_or(std::vector<std::string>());
+    const auto has_copy = [this](const std::string& node) {
+      return cluster_.runs_drbd(node) || contains(price_.crash_costs, &CrashCost::node, node);
+    };
+    price_.faults_last += step.hold * step.repeat;
+    add_side_effects(step, type, reach);
+    const bool may_fail_writes =
+        type.traits.has(FaultTrait::volume_full) && step.params.contains("pool");
+    if (!(reach.takes_copies || reach.disturbs_links || may_fail_writes) ||
+        std::ranges::none_of(targets, has_copy))
+      return;
+    Nanos apart = step.hold + cluster_.scaled(kAroundFault);
+    if (scenario_.attended) apart += scenario_.attended->reaction;
+    // What users wrote meanwhile takes as long again at most: the line carries it every day.
+    apart *= 2;
+    if (loses_memory(type.node_fate)) apart += cluster_.scaled(scenario_.node_back_max);
+    apart_ += apart * step.repeat;
+    if (type.node_fate == NodeFate::off && !step.end_when_recovered &&
+        std::ranges::all_of(targets, has_copy))
+      price_.one_copy_min = std::max(price_.one_copy_min, step.hold);
+    for (const CrashCost& cost : price_.crash_costs)
+      if ((reach.crashes || reach.detaches) && contains(targets, cost.node) &&
+          reach.hits(cost.resource, cluster_.drbd ? cluster_.drbd->resource : ""))
+        add_resync(cost, step.repeat);
+  }
+
+  void sum_up() {
+    const std::optional<Nanos>& earlier = price_.earlier.one_copy;
+    if (scenario_.soak) price_.faults_last = scenario_.soak->lasts;
+    if (scenario_.soak && apart_.count() > 0) return;
+    if (price_.resync_max) price_.one_copy_max = apart_ + *price_.resync_max;
+    if (earlier && apart_.count() > 0)
+      price_.one_copy_max = std::max(price_.one_copy_max.value_or(apart_ + 2 * *earlier), *earlier);
+  }
+
+ private:
+  void add_resync(const CrashCost& cost, int times) {
+    const double line = line_bits_per_s(cluster_, price_.earlier);
+    add_once(price_.resources, cost.resource);
+    price_.resync_bytes += cost.resync.bytes * static_cast<std::uint64_t>(times);
+    price_.line_bytes += cost.resync.line_bytes() * static_cast<std::uint64_t>(times);
+    price_.resync_min += cost.resync.shortest(line) * times;
+    const std::optional<Nanos> longest = cost.resync.longest(line);
+    price_.resync_max = longest && price_.resync_max
+                            ? std::optional(*price_.resync_max + *longest * times)
+                            : std::nullopt;
+  }
+
+  void add_side_effects(const FaultStep& step, const FaultType& type, const FaultReach& reach) {
+    const auto also = [&](std::string_view effect) {
+      add_once(price_.side_effects, fmt::format("{} on {}: {}", step.fault, step.on, effect));
+    };
+    if (reach.crashes && type.traits.has(FaultTrait::peer_silent)) {
+      price_.loses_unflushed_writes = true;
+      also("what real users wrote there and was not flushed yet is lost, too");
+    }
+    if (loses_memory(type.node_fate)) also("every other service and job there ends as well");
+    if (type.traits.has(FaultTrait::volume_full))
+      also("the writes of real users and other programs fail, too");
+    if (type.traits.has(FaultTrait::pods_deleted) && !type.traits.has(FaultTrait::process_dies))
+      also("other pods there are evicted, too, and lose their emptyDir volumes");
+  }
+
+  const Scenario& scenario_;
+  const Cluster& cluster_;
+  Price& price_;
+  Nanos apart_{};  // the longest time without a second copy, before resyncs of activity logs
+};
+
+}  // namespace
+
+Price price_of(const Scenario& scenario, const Cluster& cluster,
+               const std::vector<CrashCost>& crash_costs, const EarlierRuns& earlier) {
+  Price price;
+  price.earlier = earlier;
+  price.crash_costs = crash_costs;
+  price.is_rehearsal = is_rehearsal(scenario);
+  Pricing pricing(scenario, cluster, price);
+  for (const FaultStep& step : steps_to_price(scenario))
+    if (const FaultType* type = find_fault(step.fault)) pricing.add(step, *type);
+  pricing.sum_up();
+  if (scenario.attended && !scenario.attended->restore.empty())
+    price.side_effects.emplace_back("the runbook's way back cuts users off a second time");
+  return price;
+}
+
+std::vector<CrashCost> default_crash_costs(const Cluster& cluster) {
+  if (!cluster.drbd) return {};
+  const auto primary = std::ranges::find_if(
+      cluster.nodes, [](const Node& node) { return node.has_role("drbd-primary"); });
+  DrbdNodeState one_volume;
+  one_volume.volumes[0] = {};
+  return {{primary != cluster.nodes.end() ? primary->name : cluster.drbd->nodes.front(),
+           cluster.drbd->resource, crash_resync(cluster.drbd->resource, one_volume, {})}};
+}
+
+}  // namespace ernstfall
