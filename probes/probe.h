@@ -98,6 +98,8 @@ class ProbeRunner {
   static Result<std::unique_ptr<ProbeRunner>> start(const ProbeContext& context,
                                                     const std::vector<ProbeSpec>& specs);
   virtual ~ProbeRunner() = default;
+  // While eased, probes of the service ask about once a second; their other slots are held back.
+  virtual void ease(bool eased) = 0;
   virtual void stop() = 0;
 };
 

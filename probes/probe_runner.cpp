@@ -1,4 +1,5 @@
 // probe_runner: from the specs of a scenario to running probes, all of them or none.
+#include <atomic>
 #include <cmath>
 #include <set>
 
@@ -9,6 +10,7 @@ namespace ernstfall {
 namespace {
 
 constexpr double kMaxRateHz = 1000;
+constexpr TimeNs kEasedPeriodNs = kNsPerSecond;
 
 Result<const ProbeType*> type_of(const ProbeSpec& spec) {
   if (const ProbeType* type = find_probe(spec.probe)) return type;
@@ -67,7 +69,7 @@ class Runner final : public ProbeRunner {
       if (!names_.insert(one.id).second)
         return fail(Errc::usage, "two probes are named \"{}\"; give one an id of its own", one.id);
       ERNSTFALL_TRY(auto probe, type->make(context, one, node));
-      tasks_.push_back(task_of(*probe, period_of(one)));
+      tasks_.push_back(task_of(*probe, period_of(one), type->service_rank > 0));
       probes_.push_back(std::move(probe));
     }
     return {};
@@ -83,15 +85,24 @@ class Runner final : public ProbeRunner {
     return {};
   }
 
+  void ease(bool eased) override { eased_ = eased; }
+
   void stop() override {
     if (schedule_) schedule_->stop();
     for (; stopped_ < started_; ++stopped_) probes_[stopped_]->stop();
   }
 
  private:
-  ScheduledTask task_of(Probe& probe, Nanos period) {
-    return {period, [&probe](TimeNs slot) { probe.fire(slot); },
-            [this, source = probe.source()](TimeNs slot, TimeNs noticed) {
+  ScheduledTask task_of(Probe& probe, Nanos period, bool asks_service) {
+    const auto fire = [this, &probe, period, asks_service, last = TimeNs()](TimeNs slot) mutable {
+      if (asks_service && eased_ && slot + period.count() - last <= kEasedPeriodNs) {
+        (void)history_.append(Sample{probe.source(), slot, slot, slot, Outcome::held_back, 0, {}});
+        return;
+      }
+      last = slot;
+      probe.fire(slot);
+    };
+    return {period, fire, [this, source = probe.source()](TimeNs slot, TimeNs noticed) {
               (void)history_.append(Sample{source, slot, noticed, noticed, Outcome::missed, 0,
                                            "this machine was late by more than a period"});
             }};
@@ -103,6 +114,7 @@ class Runner final : public ProbeRunner {
   std::vector<std::unique_ptr<Probe>> probes_;
   std::size_t started_ = 0;
   std::size_t stopped_ = 0;
+  std::atomic<bool> eased_ = false;
   std::unique_ptr<Schedule> schedule_;
 };
 

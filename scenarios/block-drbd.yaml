@@ -9,6 +9,7 @@ tags: [network, drbd]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.port-block, on: "{standby}", hold: 30s, with: {from: "{primary}", ports: "7789"}}

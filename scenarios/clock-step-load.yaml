@@ -9,6 +9,7 @@ tags: [node, clock]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: node.clock-step, on: "{ingress}", hold: 20s, with: {by: 40s}}

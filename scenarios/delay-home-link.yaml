@@ -9,6 +9,7 @@ tags: [network, home]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.delay, on: "{standby}", hold: 40s, with: {from: "{primary}", delay: 100ms}}

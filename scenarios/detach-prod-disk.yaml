@@ -9,6 +9,7 @@ tags: [drbd, disk, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: drbd.detach, on: "{primary}", hold: 20s}

@@ -9,6 +9,7 @@ tags: [drbd]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: drbd.disconnect, on: "{standby}", hold: 30s}

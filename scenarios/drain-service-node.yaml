@@ -9,6 +9,7 @@ tags: [node, kubernetes]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: k8s.drain, on: service-node, hold: 30s, with: {control: "{control}", emptydir: true}}

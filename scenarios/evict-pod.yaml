@@ -9,6 +9,7 @@ tags: [process, kubernetes]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: k8s.pod-delete, on: service-node, hold: 5s, with: {namespace: "{namespace}", selector: "{pods}"}}

@@ -9,6 +9,7 @@ tags: [disk]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: disk.fill, on: "{primary}", hold: 30s, with: {mount: /, leave: 1MiB}}

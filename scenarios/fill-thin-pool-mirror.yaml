@@ -11,6 +11,7 @@ tags: [disk]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: disk.thin-full, on: "{standby}", hold: 30s, with: {pool: vg0/pool}}

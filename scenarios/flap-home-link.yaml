@@ -9,6 +9,7 @@ tags: [network, home]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.flap, on: "{standby}", hold: 50s, with: {from: "{primary}", down: 4s, up: 6s}}

@@ -9,6 +9,7 @@ tags: [nightly, disk]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: disk.freeze, on: "{primary}", hold: 30s, with: {mount: "{volume}"}}

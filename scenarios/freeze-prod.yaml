@@ -9,6 +9,7 @@ tags: [node, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: node.freeze, on: "{primary}", hold: 20s}

@@ -9,6 +9,7 @@ tags: [nightly, network, home, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.isolate, on: "{standby}", hold: 30s, end_when_recovered: true}

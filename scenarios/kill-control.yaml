@@ -9,6 +9,7 @@ tags: [node, power, kubernetes, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 node_back_max: 5min
 
 faults:

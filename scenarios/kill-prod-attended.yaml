@@ -10,6 +10,7 @@ tags: [node, power, attended, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 node_back_max: 5min
 
 faults:

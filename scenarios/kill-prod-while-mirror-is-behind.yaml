@@ -9,6 +9,7 @@ tags: [node, power, network, drbd, pair, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 node_back_max: 5min
 
 # The cut is on the standby, where it outlives the power of the Primary.

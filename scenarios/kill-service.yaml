@@ -9,6 +9,7 @@ tags: [nightly, process, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: unit.kill, on: "{service-node}", hold: 20s}

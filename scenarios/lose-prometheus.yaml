@@ -9,6 +9,7 @@ tags: [observers]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: observer.prometheus, on: "{monitoring}", hold: 20s}

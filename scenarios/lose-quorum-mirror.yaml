@@ -10,6 +10,7 @@ tags: [drbd, quorum]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: drbd.quorum-loss, on: "{standby}", hold: 30s}

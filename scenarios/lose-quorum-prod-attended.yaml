@@ -11,6 +11,7 @@ tags: [drbd, quorum, attended]
 baseline: 10s
 stable: 5s
 settle_max: 5min
+resync_max: 24h
 
 faults:
   - {fault: drbd.quorum-loss, on: "{primary}", hold: 60s}

@@ -12,6 +12,7 @@ tags: [drbd, quorum]
 baseline: 10s
 stable: 5s
 settle_max: 5min
+resync_max: 24h
 
 faults:
   - {fault: drbd.quorum-loss, on: "{primary}", hold: 30s}

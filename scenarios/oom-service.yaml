@@ -9,6 +9,7 @@ tags: [resources, process]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: resource.memory, on: "{service-node}", hold: 20s, with: {until: oom, unit: "{unit}"}}

@@ -9,6 +9,7 @@ tags: [network, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.partition, on: "{ingress}", hold: 20s, with: {from: "{primary}"}}

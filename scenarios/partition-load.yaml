@@ -9,6 +9,7 @@ tags: [nightly, network, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.isolate, on: "{ingress}", hold: 20s}

@@ -9,6 +9,7 @@ tags: [nightly, network, drbd, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.partition, on: "{primary}", hold: 30s, end_when_recovered: true, with: {from: "{standby}"}}

@@ -9,6 +9,7 @@ tags: [process, kubernetes, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: k8s.pod-pause, on: service-node, hold: 45s, end_when_recovered: true, with: {namespace: "{namespace}", selector: "{pods}"}}

@@ -9,6 +9,7 @@ tags: [process, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: unit.pause, on: "{service-node}", hold: 20s}

@@ -9,6 +9,7 @@ tags: [nightly, node, assess]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: node.reboot, on: "{standby}", hold: 3min}

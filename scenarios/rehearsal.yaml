@@ -9,6 +9,7 @@ tags: [drbd, rehearsal]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 # It ends as soon as it is done. `ernstfall list faults` shows the limits that `with` can change.
 faults:

@@ -9,6 +9,7 @@ tags: [nightly, disk, drbd]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: disk.slow, on: "{standby}", hold: 40s, with: {device: "{disk}", by: 200ms, io: write}}

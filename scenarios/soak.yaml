@@ -10,6 +10,7 @@ tags: [soak]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 soak:
   for: 30min

@@ -9,6 +9,7 @@ tags: [threshold, resources]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: resource.cpu, on: "{primary}", hold: 40s}

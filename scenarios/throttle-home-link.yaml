@@ -9,6 +9,7 @@ tags: [nightly, network, home]
 baseline: 10s
 stable: 5s
 settle_max: 10min
+resync_max: 24h
 
 faults:
   - {fault: net.throttle, on: "{standby}", hold: 40s, with: {from: "{primary}", rate: 2Mbit}}

@@ -7,6 +7,8 @@
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/core/units.h"
 #include "harness/inject/journal.h"
 #include "harness/run/runner.h"
 #include "probes/checks/run_facts.h"
@@ -24,6 +26,7 @@ Result<Scenario> scenario_of(const InjectArguments& options) {
   ERNSTFALL_TRY(const Json fault, fault_of(options.fault));
   const Json scenario{{"title", options.fault.fault + " on " + options.fault.on},
                       {"faults", Json::array({fault})},
+                      {"resync_max", duration_literal(kUsualResyncMax)},
                       {"probes", Json::array()}};
   return parse_scenario(scenario.dump(), "inject-" + options.fault.fault + ".yaml", catalogue());
 }
@@ -72,6 +75,7 @@ void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
                  {"aborted", outcome.facts.aborted.value_or("").english()},
                  {"faults", faults},
                  {"start_skew", skews},
+                 {"repairs", pluck(outcome.facts.aftermath.repairs, &OperatorFacts::step)},
                  {"residue", outcome.residue}};
   fmt::print("{}\n", dump_json(all, 2));
 }
@@ -88,7 +92,11 @@ void print_lines(const Outcome& outcome) {
   for (const StartSkew& skew : start_skews(outcome.facts))
     fmt::print("  start      {:.1f} ms ± {:.1f} ms apart\n", to_ms(skew.skew_ns),
                to_ms(skew.uncertainty_ns));
-  if (outcome.residue.empty()) fmt::print("  residue    none: every node is as it was\n");
+  const Aftermath& aftermath = outcome.facts.aftermath;
+  for (const OperatorFacts& step : aftermath.repairs)
+    fmt::print("  repair     {} on {}\n", step.step, step.node);
+  if (outcome.residue.empty())
+    fmt::print("  residue    none{}\n", aftermath.notes.empty() ? ": every node is as it was" : "");
   for (const std::string& line : outcome.residue) fmt::print("  residue    {}\n", line);
 }
 
@@ -97,7 +105,7 @@ Result<ExitCode> inject(const InjectArguments& options) {
   ERNSTFALL_TRY(const Scenario scenario, scenario_of(options));
   ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
   if (!options.dry_run) ERNSTFALL_CHECK(check_consent(cluster, options.consent));
-  RunOptions run = options.options();
+  RunOptions run = options.options(cluster, scenario);
   run.seed = 0;
   const auto progress = make_console_progress();
   ERNSTFALL_TRY(const RunOutcome done,
@@ -112,6 +120,7 @@ Result<ExitCode> inject(const InjectArguments& options) {
   else
     print_lines(outcome);
   if (!outcome.residue.empty()) return ExitCode::dirty;
+  if (!outcome.facts.aftermath.repairs.empty()) return ExitCode::violated;
   if (outcome.facts.aborted || !outcome.facts.all_confirmed()) return ExitCode::inconclusive;
   return ExitCode::pass;
 }

@@ -8,6 +8,8 @@
 
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/trend.h"
+#include "harness/core/units.h"
+#include "reports/analysis/cost/price_list.h"
 #include "reports/analysis/night/plan.h"
 
 namespace ernstfall::cli {
@@ -32,19 +34,21 @@ void print_json(const Json& scenarios) {
   fmt::print("{}\n", Json{{"schema_version", 1}, {"scenarios", scenarios}}.dump(2));
 }
 
-// Whole seconds or minutes: these are what one reckons with, not what was measured.
-std::string roughly(Nanos duration) {
-  const auto seconds = std::chrono::ceil<std::chrono::seconds>(duration);
-  if (seconds < std::chrono::minutes(2)) return fmt::format("{} s", seconds.count());
-  return fmt::format("{} min", std::chrono::ceil<std::chrono::minutes>(duration).count());
-}
+constexpr const char* kCostColumns = "{:<{}}  {:>11}  {:>10}  {:>18}  {:>10}  {}\n";
 
 // How many runs a search takes is not known before, nor what a soak does to users.
-void print_cost(const Scenario& scenario, const NightTurn& turn, std::size_t width) {
+void print_cost(const Scenario& scenario, const NightTurn& turn, const Price& price,
+                std::size_t width) {
   const bool is_known = !scenario.is_suite() && (turn.measured || turn.cost.outage.count() > 0);
-  fmt::print("{:<{}}  {:>11}  {:>8}  {}\n", scenario.name, width,
-             is_known ? (turn.measured ? "" : "up to ") + roughly(turn.cost.outage) : "not known",
-             scenario.is_suite() ? "many runs" : roughly(turn.cost.time), scenario.title);
+  const bool has_time = turn.measured || price.resync_max;
+  fmt::print(
+      kCostColumns, scenario.name, width,
+      is_known ? (turn.measured ? "" : "limit ") + format_roughly(turn.cost.outage) : "unknown",
+      scenario.is_suite() ? "many runs"
+      : has_time          ? format_roughly(turn.cost.time)
+                          : "unknown",
+      one_copy_words(price), price.line_bytes > 0 ? format_bytes(price.line_bytes) : "-",
+      scenario.title + (price.loses_unflushed_writes ? " (*)" : ""));
 }
 
 }  // namespace
@@ -71,6 +75,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   std::vector<Misfit> misfits;
   ERNSTFALL_TRY(const std::vector<Scenario> fitting, load_scenarios_for(cluster, {}, &misfits));
   ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
+  const PriceList prices(runs, cluster);
   std::size_t width = 0;
   for (const Scenario& scenario : fitting) width = std::max(width, scenario.name.size());
   for (const Misfit& misfit : misfits) width = std::max(width, misfit.scenario.name.size());
@@ -78,20 +83,27 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   if (!json) {
     fmt::print("{} of {} scenarios fit {}\n", fitting.size(), fitting.size() + misfits.size(),
                cluster.name);
-    fmt::print("{:<{}}  {:>11}  {:>8}\n", "", width, "cut off", "takes");
+    fmt::print(kCostColumns, "", width, "cut off", "takes", "only one copy", "over line", "");
   }
   for (const Scenario& scenario : fitting) {
-    const NightTurn turn = turn_of(scenario, known.runs);
+    const Price price = prices.of(scenario);
+    const NightTurn turn = with_resync(turn_of(scenario, known.runs), price);
     if (!json) {
-      print_cost(scenario, turn, width);
+      print_cost(scenario, turn, price, width);
       continue;
     }
     all.push_back(scenario_json(scenario));
     all.back().update({{"fits", true},
                        {"outage_ms", to_ms(turn.cost.outage.count())},
                        {"duration_ms", to_ms(turn.cost.time.count())},
-                       {"measured", turn.measured}});
+                       {"measured", turn.measured},
+                       {"price", price_to_json(price)}});
   }
+  if (!json && !fitting.empty())
+    fmt::print(
+        "\n\"limit\" is what the scenario allows: the outage is unknown until it has run.\n"
+        "(*) also takes what real users wrote and was not flushed yet.\n{}",
+        prices.caveats());
   if (!json && !misfits.empty()) fmt::print("\nThese do not:\n");
   for (const Misfit& misfit : misfits) {
     if (!json) {

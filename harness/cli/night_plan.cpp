@@ -5,6 +5,7 @@
 #include "harness/cli/trend.h"
 #include "harness/cluster/window.h"
 #include "harness/core/units.h"
+#include "reports/analysis/cost/price_list.h"
 
 namespace ernstfall::cli {
 
@@ -19,10 +20,17 @@ Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
   return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
 }
 
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices) {
+  for (NightTurn& turn : turns) turn = with_resync(turn, prices.of(*turn.scenario));
+  return turns;
+}
+
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings) {
   ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
-  const std::vector<NightTurn> turns = night_turns(scenarios, known.runs, settings.budget);
+  const PriceList prices(settings.runs, cluster);
+  const std::vector<NightTurn> turns =
+      with_resyncs(night_turns(scenarios, known.runs, settings.budget), prices);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
   const bool due =
       faults_are_due(settings.faults, known.nights, format_utc(std::chrono::system_clock::now()));
@@ -37,6 +45,13 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
                why ? not_run_name(*why) : "runs", turn.measured ? "takes" : "about",
                format_duration(turn.cost.time), format_duration(turn.cost.outage),
                turn.last_proof.empty() ? "never" : turn.last_proof);
+    if (const Price price = prices.of(*turn.scenario);
+        price.one_copy_max != Nanos() || price.loses_unflushed_writes)
+      fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
+                 price.line_bytes > 0
+                     ? "; up to " + format_bytes(price.line_bytes) + " over the line"
+                     : "",
+                 price.loses_unflushed_writes ? "; takes users' unflushed writes" : "");
     if (why) continue;
     NightCost& sum = turn.rehearses() ? rehearsal : spent;
     sum.time += turn.cost.time;
@@ -47,6 +62,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nights\n",
                nights_for_all(turns, settings.budget));
+  fmt::print("{}", prices.caveats());
   return {};
 }
 

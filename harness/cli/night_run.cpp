@@ -10,8 +10,11 @@
 #include "harness/cli/one_run.h"
 #include "harness/cli/trend.h"
 #include "harness/core/files.h"
+#include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
 #include "harness/run/cluster_state.h"
+#include "harness/run/guards.h"
+#include "harness/run/heal.h"
 #include "harness/run/run_folder.h"
 #include "reports/analysis/overview/overview.h"
 #include "reports/analysis/run/to_accept.h"
@@ -61,6 +64,12 @@ bool found_nothing_steady(Msg why) {
   return why == Msg::rec_not_steady || why == Msg::rec_nothing_touched;
 }
 
+Text what_is_left(const RunReport& report) {
+  if (!report.aftermath.emergency.empty())
+    return {Msg::alarm_emergency, {inner(report.aftermath.emergency)}};
+  return report.pending.empty() ? Text() : Text(Msg::alarm_pending, {report.pending});
+}
+
 class NightInProgress {
  public:
   NightInProgress(const Cluster& cluster, const NightSettings& settings,
@@ -75,13 +84,17 @@ class NightInProgress {
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
     const std::vector<RunSummary> before = past_;
-    const std::vector<NightTurn> turns = night_turns(scenarios, past_, settings_.budget);
+    const std::vector<NightTurn> unpriced = night_turns(scenarios, past_, settings_.budget);
+    std::vector<NightTurn> turns = with_resyncs(unpriced, {settings_.runs, cluster_});
     ERNSTFALL_CHECK(open(turns, known.nights));
     faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
     tell_first();
-    for (const NightTurn& turn : turns) {
-      ERNSTFALL_CHECK(take(turn));
+    for (std::size_t i = 0; i < turns.size(); ++i) {
+      const std::size_t ran = night_.runs.size();
+      ERNSTFALL_CHECK(take(turns[i]));
+      // A run records DRBD's settings of today, and may have measured the line.
+      if (night_.runs.size() > ran) turns = with_resyncs(unpriced, {settings_.runs, cluster_});
       ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
     }
     settle_doubts(turns, known.nights);
@@ -113,6 +126,26 @@ class NightInProgress {
     return {};
   }
 
+  // What an earlier run had to leave until its resync was over. Returns what went wrong, line by line.
+  std::string finish_pending() {
+    std::string problems;
+    HealOptions options;
+    options.by = "night";
+    options.say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); };
+    options.may_wait = [this] { return check_window_now(cluster_).has_value(); };
+    for (const fs::path& run : unhealed_runs(settings_.runs, cluster_.name)) {
+      const auto journal = read_journal(run);
+      if (!journal || !journal->is_pending() || !options.may_wait()) continue;
+      fmt::print(stderr, "-- finishing {}\n", run.string());
+      const auto healed = heal_run(run, options, stop_);
+      if (healed && healed->clean())
+        night_.finished.push_back(run.filename().string());
+      else
+        problems += (healed ? join(healed->problems, "\n") : to_string(healed.error())) + "\n";
+    }
+    return problems;
+  }
+
   // Ends the night at once if no run could start.
   Status look_before() {
     ERNSTFALL_TRY(const fs::path path, cluster_lock_path(cluster_));
@@ -121,8 +154,9 @@ class NightInProgress {
       end(NotRun::busy, {});  // what that run owes, it undoes itself
       return {};
     }
+    const std::string problems = finish_pending();
     if (const std::string owed = find_unhealed_run(settings_.runs, cluster_.name); !owed.empty()) {
-      end(NotRun::left_dirty, "ernstfall heal " + shell_quote_word(owed));
+      end(NotRun::left_dirty, problems + "ernstfall heal " + shell_quote_word(owed));
       return {};
     }
     ERNSTFALL_TRY(const std::optional<Nanos> open, open_for(cluster_));
@@ -213,7 +247,7 @@ class NightInProgress {
     auto run = read_summary(made_run->folder);
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
-      end(NotRun::left_dirty, {});
+      end(NotRun::left_dirty, what_is_left(made_run->loaded.report).english());
     else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
       // The service was not well: that is no result of the scenario.
       end(NotRun::unwell, run->aborted);

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/cli/one_run.h"
+#include "reports/analysis/cost/price_list.h"
 #include "reports/analysis/night/night.h"
 
 namespace ernstfall::cli {
@@ -18,6 +19,7 @@ struct NightSettings : RunRequest {
 
 // Until the hours end in which the cluster allows runs; none: they never end.
 Result<std::optional<Nanos>> open_for(const Cluster& cluster);
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices);
 // Prints what would run now and what it would cost. Only reads files.
 Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                         const NightSettings& settings);

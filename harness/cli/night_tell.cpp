@@ -122,4 +122,20 @@ void tell_again(const Cluster& cluster, NightReport& before, Language language,
       before.not_told.push_back(names[i]);
 }
 
+void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
+                    const Text& why, Language language) {
+  Notice notice;
+  notice.event = NotifyConfig::Event::dirty;
+  notice.cluster = cluster.name;
+  notice.night = run_folder.filename().string();
+  notice.from = notice.until = system_clock::now();
+  notice.title = say(language, Text(Msg::no_emergency, {cluster.name}));
+  notice.text = say(language, Text(Msg::no_emergency_text,
+                                   {notice.night, inner(why),
+                                    "ernstfall heal " + shell_quote_word(run_folder.string())})) +
+                "\n";
+  notice.exit_code = static_cast<int>(ExitCode::dirty);
+  tell_all(cluster, who_wants(cluster, notice.event), notice, false, {});
+}
+
 }  // namespace ernstfall::cli

@@ -22,4 +22,8 @@ void tell_end(const Cluster& cluster, NightReport& night, const NightReport* bef
 void tell_again(const Cluster& cluster, NightReport& before, Language language,
                 const std::stop_token& stop);
 
+// Users are not served. For any run, at once; it goes to those who want `dirty`.
+void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
+                    const Text& why, Language language);
+
 }  // namespace ernstfall::cli

@@ -6,13 +6,16 @@
 #include "harness/cli/base/command.h"
 #include "harness/cli/base/console_progress.h"
 #include "harness/cli/check_cluster_file.h"
+#include "harness/cli/night_tell.h"
 #include "harness/core/files.h"
+#include "reports/analysis/cost/price_list.h"
 
 namespace ernstfall::cli {
 namespace {
 
 // Something was left on a node, or the copies are not whole: a run says that it is so, and `check` why.
 bool is_worse_than_before(const RunReport& report) {
+  if (!report.pending.empty()) return false;
   return report.verdict == RunVerdict::dirty ||
          std::ranges::any_of(report.checks, [](const CheckResult& check) {
            return check.name == kConverged.name && check.verdict == Verdict::fail;
@@ -21,9 +24,13 @@ bool is_worse_than_before(const RunReport& report) {
 
 }  // namespace
 
-RunOptions RunRequest::options() const {
+RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) const {
   RunOptions made = run_options(runs, dead_man, seed);
   made.dry_run = dry_run;
+  made.earlier = PriceList(runs, on).earlier(scenario.name);
+  made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
+    tell_emergency(on, folder, why, language);
+  };
   return made;
 }
 
@@ -36,7 +43,7 @@ Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request) {
 
 Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
                               const RunRequest& request, const std::stop_token& stop) {
-  RunOptions options = request.options();
+  RunOptions options = request.options(cluster, scenario);
   options.dry_run = true;
   const auto progress = make_console_progress();
   ERNSTFALL_TRY(const RunOutcome outcome,
@@ -47,8 +54,9 @@ Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
 Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
                          const RunRequest& request, const std::stop_token& stop) {
   const auto progress = make_console_progress();
-  ERNSTFALL_TRY(const RunOutcome outcome,
-                run_scenario(cluster, scenario, request.options(), *progress, stop));
+  ERNSTFALL_TRY(
+      const RunOutcome outcome,
+      run_scenario(cluster, scenario, request.options(cluster, scenario), *progress, stop));
   progress->phase("report", outcome.folder.string());
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
   ERNSTFALL_CHECK(

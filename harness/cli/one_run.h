@@ -24,7 +24,7 @@ struct RunRequest {
   bool dry_run = false;
   Output output;
 
-  RunOptions options() const;
+  RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them
 };
 
 // Checks the cluster file, and records in it which destructive faults the user has allowed.

@@ -104,6 +104,7 @@ tags: [own]
 baseline: 10s      # the service must be healthy for this long before anything is broken
 stable: 5s         # and afterwards, to count as recovered
 settle_max: 10min  # until every replica has all data again
+resync_max: 24h    # instead, while a resync makes progress
 
 faults:
   - {}

@@ -86,7 +86,9 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   ERNSTFALL_CHECK(check_may_begin(cluster, folder));
   ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
   fmt::print(stderr, "{}\n{}\n", folder.string(), cost);
-  const RunOptions options = run_options(folder, request.dead_man, seed);
+  RunOptions options = request.options(cluster, scenario);
+  options.runs_root = folder;
+  options.seed = seed;
   const Threshold* threshold = scenario.threshold ? &*scenario.threshold : nullptr;
   SuiteHooks hooks;
   hooks.run = [&](const Scenario& once, const SuiteStep&) {
@@ -122,7 +124,7 @@ Result<Scenario> scenario_of_suite(const fs::path& folder) {
 Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
                              const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_CHECK(check_may_begin(cluster, request.runs));
-  const std::uint64_t seed = request.options().seed;
+  const std::uint64_t seed = run_options(request.runs, request.dead_man, request.seed).seed;
   ERNSTFALL_TRY(const fs::path folder,
                 create_suite_folder(request.runs, cluster, scenario, seed, ERNSTFALL_VERSION));
   return go(folder, cluster, scenario, seed, request, stop);

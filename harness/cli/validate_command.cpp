@@ -12,6 +12,7 @@
 #include "harness/core/json.h"
 #include "harness/inject/power.h"
 #include "harness/lint/lint.h"
+#include "harness/run/runbook_steps.h"
 #include "lab/lab.h"
 #include "lab/topology.h"
 
@@ -50,6 +51,8 @@ Status examine_scenario(const std::string& file, const Cluster* cluster) {
 Status examine_cluster(FileFinding& finding) {
   ERNSTFALL_TRY(finding.cluster, load_cluster(finding.file));
   ERNSTFALL_CHECK(check_ignored_rules(*finding.cluster));
+  ERNSTFALL_TRY(const auto repair, fit_repair(*finding.cluster, {}));
+  ERNSTFALL_CHECK(runbook_actions(repair, *finding.cluster));
   // The owner's own scenarios may lie anywhere.
   warn_on(check_accepted_scenarios(*finding.cluster, {}));
   return check_cluster(*finding.cluster);

@@ -110,6 +110,7 @@ struct ServiceConfig {
   // Instead, where Kubernetes runs it: the pods that answer users, one at a time.
   std::optional<PodSelection> pods = {};
   HealthRequest health = {};
+  std::optional<Nanos> timeout = {};  // how long users wait for an answer
 };
 
 // Used by the stop condition `metric`.
@@ -204,6 +205,7 @@ struct ClusterGuards {
   // When runs may begin, in local time: "02:00-05:00", "Sat,Sun 22:00-06:00", "Mon-Fri
   // 01:00-04:00"; none: always.
   std::vector<std::string> windows;
+  std::vector<std::string> harness_needs = {};  // nodes without which it cannot undo a fault
 };
 
 struct NightsConfig {
@@ -235,6 +237,7 @@ struct Cluster {
   const AcceptedOutcome* find_accepted(std::string_view scenario) const;
   bool runs_drbd(std::string_view node) const;
   bool serves_from_pods() const { return service && service->pods; }
+  bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // From the cluster file; defaults to the alerts of its Prometheus.
   std::optional<AlarmConfig> where_alarms_arrive() const;
   bool may_be_destroyed() const { return disposable || destruction_confirmed; }

@@ -21,7 +21,7 @@ Format node_format(const Cluster& cluster) {
           }};
 }
 
-void guard_keys(Keys& keys, ClusterGuards& guards) {
+void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
   const auto window_problem = [](std::string_view key, const std::string& text) {
     const auto window = parse_window(text);
     return window ? std::string() : fmt::format("{}: {}", key, window.error().what);
@@ -32,6 +32,12 @@ void guard_keys(Keys& keys, ClusterGuards& guards) {
              {"when runs may begin, in local time: `\"02:00-05:00\"`, `\"Mon-Fri 01:00-04:00\"`, "
               "`\"Sat,Sun 22:00-06:00\"`; a window may span midnight",
               "always"});
+  if (keys.writing() && guards.harness_needs.empty()) return;
+  keys.distinct_words(
+      "harness_needs", guards.harness_needs, node_format(cluster),
+      {"nodes that Ernstfall depends on in a way it cannot detect, such as the host "
+       "of its virtual machine: no fault takes them away",
+       "none"});
 }
 
 void nights_keys(Keys& keys, NightsConfig& nights) {
@@ -174,6 +180,9 @@ void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
   keys.mapping("health", service.health, health_keys,
                {"the service's health check: `\"{health}\"` in scenarios",
                 "`/status.php` with `{installed: true}`"});
+  keys.duration("timeout", service.timeout, std::chrono::milliseconds(1),
+                {"how long users wait for an answer: no probe of the service gives up sooner",
+                 "each probe's `timeout`"});
   if (service.pods && !service.units.empty())
     keys.refuse("pods", "pods: the service runs in pods or as \"units\", not both");
 }
@@ -211,10 +220,11 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
                "may be destroyed; otherwise `run` asks for `--yes`");
   keys.number("time_scale", cluster.time_scale, 1, 1000,
               "multiplies deadlines, but not expectations");
-  keys.mapping("guards", cluster.guards, guard_keys, {"limits on what a run may do", "see below"});
   keys.mapping("nights", cluster.nights, nights_keys, {"what `ernstfall night` runs", "see below"});
   keys.named("nodes", cluster.nodes, "node", node_keys, required("name -> node, at least one"));
   keys.refuse_empty("nodes", "the cluster has no nodes");
+  const auto guards = [&](Keys& inner, ClusterGuards& value) { guard_keys(inner, value, cluster); };
+  keys.mapping("guards", cluster.guards, guards, {"limits on what a run may do", "see below"});
   const auto drbd = [&](Keys& inner, DrbdConfig& value) { drbd_keys(inner, value, cluster); };
   keys.mapping("drbd", cluster.drbd, drbd, "the replicated resource");
   const auto service = [&](Keys& inner, ServiceConfig& value) {
@@ -233,6 +243,8 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
                {"steps that a run may take if users are not served after its undo, such as a "
                 "restart; here `{primary}` and `{service-node}` mean the node that is Primary then",
                 "none: the run ends as an emergency"});
+    inner.duration("repair_after", value.repair_after, std::chrono::milliseconds(1),
+                   "how long the service gets to recover by itself first; scaled");
   };
   keys.mapping("runbook", cluster.runbook, runbook,
                {"manual failover steps, for attended scenarios; `ernstfall init` proposes one",

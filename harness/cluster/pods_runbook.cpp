@@ -61,12 +61,14 @@ Runbook pods_runbook(const PodSelection& pods) {
 }
 
 std::vector<OperatorStep> restart_service(const ServiceConfig& service) {
+  // A way back that failed halfway may have scaled them to zero.
   if (service.pods)
     return {{"restart the pod",
              "{control}",
              {"kubectl", "delete", "pod", "--namespace", "{namespace}", "--selector", "{pods}"},
              seconds(120),
-             1}};
+             1},
+            scale_pods({"{namespace}", "{pods}"}, "{control}", 1).front()};
   if (service.units.empty()) return {};
   return {{"restart the service",
            "{service-node}",

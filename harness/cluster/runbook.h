@@ -25,6 +25,7 @@ struct Runbook {
   std::vector<OperatorStep> restore;  // after redundancy is back: return to the starting state
   std::vector<OperatorStep> repair =
       {};  // if users are not served after the undo; cluster files only
+  Nanos repair_after = std::chrono::minutes(2);
 };
 
 // Unit name for `drbd.mount`: "/srv/cloud" -> "srv-cloud.mount".

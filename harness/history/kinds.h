@@ -30,6 +30,7 @@ inline constexpr std::string_view kOperatorStep =
     "operator.step";  // {"step":..,"node":..,"state":"begin|done|failed","detail":..}
 inline constexpr std::string_view kOperatorRestore =
     "operator.restore";  // same fields, for restore steps
+inline constexpr std::string_view kOperatorRepair = "operator.repair";  // and for repair steps
 // A node's clock reading. {"node":..,"asked_ns","answered_ns": on the axis,"node_ns": since 1970 by
 // the node's clock,"why": reason for the query}
 inline constexpr std::string_view kClockAnswer = "clock.answer";
@@ -49,6 +50,12 @@ inline constexpr std::string_view kRedundancy =
 inline constexpr std::string_view kResidue = "run.residue";
 // Its section for unwritable volumes; "is" says which, and why.
 inline constexpr std::string_view kRefusedWrites = "refused-writes";
+// The same fields, for a change that the run cannot have caused.
+inline constexpr std::string_view kNote = "run.note";
+inline constexpr std::string_view kEmergency = "run.emergency";  // users are not served: {"why":..}
+inline constexpr std::string_view kResync =
+    "run.resync";  // as far as it was seen: {"bytes","took_ns"}
+inline constexpr std::string_view kPrice = "run.price";  // see price_to_json()
 // Nothing is left to watch, so the probes are stopped; only cleanup follows.
 inline constexpr std::string_view kWatchEnded = "run.watch-ended";  // {}
 // The stop condition "metric": {"known":true|false,"why":..}; recorded on change

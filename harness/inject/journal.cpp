@@ -9,6 +9,7 @@
 
 #include "harness/core/clock.h"
 #include "harness/core/json.h"
+#include "harness/lang/stored.h"
 
 namespace ernstfall {
 
@@ -53,6 +54,8 @@ Status apply_line(JournalState& state, const json& line) {
     state.cluster = line.at("cluster").get<std::string>();
   } else if (kind == "initial-state") {
     state.initial_state = line.at("state").get<std::string>();
+  } else if (kind == "service-answered") {
+    state.service = {line.value("health", false), line.value("uploads", false)};
   } else if (kind == "run-end") {
     state.ended = true;
   } else if (kind == "lock-planned" || kind == "lock-released") {
@@ -74,6 +77,7 @@ Status apply_line(JournalState& state, const json& line) {
       ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
     }
     entry.last_kind = kind;
+    std::erase_if(state.undos, [&entry](const UndoEntry& old) { return old.id == entry.id; });
     state.undos.push_back(std::move(entry));
   } else if (line.contains("id")) {
     const int id = line.at("id").get<int>();
@@ -82,6 +86,7 @@ Status apply_line(JournalState& state, const json& line) {
     if (entry == state.undos.end())
       return fail(Errc::corrupt, "record \"{}\" names undo {}, which was never planned", kind, id);
     entry->last_kind = kind;
+    entry->pending = line.value("pending", false);
     if (kind == "confirmed") entry->confirmed = true;
     if (kind == "clean") {
       entry->clean = true;
@@ -108,6 +113,44 @@ Status Journal::record(std::string_view kind, const json& fields) {
   line["kind"] = kind;
   line["at"] = format_utc(std::chrono::system_clock::now());
   return write_durably(fd_, path_, dump_json(line) + "\n");
+}
+
+UndoEntry residue_undo() {
+  UndoEntry entry;
+  entry.id = kResidueUndoId;
+  entry.stage = UndoEntry::Stage::residue;
+  entry.what = "residue";
+  return entry;
+}
+
+UndoEntry service_undo() {
+  UndoEntry entry = residue_undo();
+  entry.id = kServiceUndoId;
+  entry.what = "service";
+  return entry;
+}
+
+Status Journal::leave_open(const UndoEntry& entry, const Text& why, bool pending) {
+  if (entry.stage == UndoEntry::Stage::residue)
+    ERNSTFALL_CHECK(record("undo-planned", undo_to_json(entry)));
+  return record("dirty", put_message("why", why, {{"id", entry.id}, {"pending", pending}}));
+}
+
+const UndoEntry* JournalState::open(UndoEntry::Stage stage) const {
+  const auto found = std::ranges::find_if(
+      undos, [stage](const UndoEntry& entry) { return !entry.clean && entry.stage == stage; });
+  return found == undos.end() ? nullptr : &*found;
+}
+
+bool JournalState::is_pending() const {
+  return has_open_undo() && std::ranges::all_of(undos, [](const UndoEntry& entry) {
+           return entry.clean || entry.pending;
+         });
+}
+
+json JournalState::before() const {
+  const json state = json::parse(initial_state, nullptr, false);
+  return state.is_object() ? state : json::object();
 }
 
 bool JournalState::has_open_undo() const {

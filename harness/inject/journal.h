@@ -5,11 +5,13 @@
 // or, at any point, dirty (undo tried and not proven). Everything planned and not clean is open:
 // `heal` finishes it. Beside these: files-planned before the first write into the service
 // or, with "canary_paths", onto replicated volumes, and files-removed; lock-planned before the
-// cluster's lock is taken (with "reboots", kured's too), and lock-released. A last line that was cut by a crash is dropped;
+// cluster's lock is taken (with "reboots", kured's too), and lock-released; service-answered
+// before the fault; accepted when the owner has accepted a residue. A last line that was cut by a crash is dropped;
 // nothing was touched before its flush.
 #pragma once
 
 #include <filesystem>
+#include <limits>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 #include <vector>
@@ -20,12 +22,17 @@
 
 namespace ernstfall {
 
+struct UndoEntry;
+
 class Journal {
  public:
   // Creates the file, or opens it for appending.
   static Result<Journal> open(const std::filesystem::path& run_folder);
   // Adds "at" (UTC) and "kind", writes one line, flushes it to disk.
   Status record(std::string_view kind, const nlohmann::json& fields);
+  // Records why an undo stays open; a residue is planned by this. `pending`: it only waits for a
+  // resync, so a night may finish it.
+  Status leave_open(const UndoEntry& entry, const Text& why, bool pending);
 
  private:
   Journal(std::filesystem::path path, Fd fd) : path_(std::move(path)), fd_(std::move(fd)) {}
@@ -49,7 +56,22 @@ struct UndoEntry {
   std::string last_kind;   // how far it got
   bool confirmed = false;  // its effect was seen
   bool clean = false;
-  std::string problem;  // of the last `dirty` record
+  std::string problem;   // of the last `dirty` record
+  bool pending = false;  // see Journal::leave_open()
+};
+
+// Fault ids count up from 0 and never reach these.
+inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
+inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
+inline constexpr int kServiceUndoId = kResidueUndoId - 2;
+// These have no steps: they are clean once the nodes are as before, or users are served.
+UndoEntry residue_undo();
+UndoEntry service_undo();
+
+// What worked for users before the fault, and so has to work afterwards.
+struct ServiceProof {
+  bool health = false;
+  bool uploads = false;
 };
 
 struct JournalState {
@@ -64,8 +86,12 @@ struct JournalState {
   // And a block canary's folder below each of these mounts.
   std::vector<std::string> canary_paths;
   bool cut_line = false;  // the last line was incomplete and was dropped
+  ServiceProof service;
 
   bool has_open_undo() const;
+  const UndoEntry* open(UndoEntry::Stage stage) const;  // nullptr: none of that stage is open
+  bool is_pending() const;        // something is open, and all of it only waits for a resync
+  nlohmann::json before() const;  // `initial_state`; empty if it is missing or damaged
 };
 
 // Errc::corrupt with the line number when a line in the middle cannot be read.

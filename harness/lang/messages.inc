@@ -25,3 +25,4 @@
 #include "harness/lang/rehearsal.inc"
 #include "harness/lang/recorded.inc"
 #include "harness/lang/recorded_suite.inc"
+#include "harness/lang/recorded_end.inc"

@@ -66,3 +66,6 @@ MESSAGE(no_start, "Nightly tests are starting on {0}.", "Auf {0} beginnen die n√
 MESSAGE(no_run_begins, "{0} is starting on {1}.", "{0} beginnt auf {1}.")
 MESSAGE(no_test, "This is a test of `ernstfall notify`. Nothing happened on {0}.", "Dies ist ein Test von `ernstfall notify`. Auf {0} ist nichts geschehen.")
 MESSAGE(no_test_word, "test", "Test")
+MESSAGE(no_emergency, "EMERGENCY on {0}: users are not served", "NOTFALL auf {0}: Die Nutzer werden nicht bedient")
+MESSAGE(no_emergency_text, "After {0}: {1}. Once it works again: {2}", "Nach {0}: {1}. Sobald es wieder l√§uft: {2}")
+MESSAGE(ni_finished_pending, "Finished what was pending from {0}.", "Was von {0} noch ausstand, wurde abgeschlossen.")

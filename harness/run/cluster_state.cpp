@@ -6,8 +6,10 @@
 #include <nlohmann/json.hpp>
 
 #include "embedded/run.h"
+#include "harness/core/json.h"
 #include "harness/core/parallel.h"
 #include "harness/core/units.h"
+#include "harness/run/footprint.h"
 #include "harness/run/state_script.h"
 
 namespace ernstfall {
@@ -16,13 +18,53 @@ namespace {
 
 using nlohmann::json;
 
-// StandAlone never ends by itself; automation may still be fixing it.
-constexpr Nanos kStandAloneMax = std::chrono::seconds(30);  // scaled
-constexpr Nanos kAskAgainMin = std::chrono::milliseconds(500);
-constexpr Nanos kAskAgainMax = std::chrono::seconds(3);
-constexpr Nanos kWriteMax = std::chrono::seconds(5);  // scaled
+constexpr Nanos kAskReplicasMax = std::chrono::seconds(20);  // scaled
+constexpr Nanos kWriteMax = std::chrono::seconds(5);         // scaled
 
-NodeState parse_sections(const std::string& out, const std::optional<DrbdConfig>& drbd) {
+// Without counters and replication states: an online verify changes nothing that matters here.
+std::string other_resource_line(const std::string& name, const DrbdNodeState& state) {
+  const bool connected = std::ranges::all_of(
+      state.connections, [](const auto& peer) { return peer.second.connection == "Connected"; });
+  const bool has_data = state.up_to_date() || state.diskless_on_purpose();
+  return fmt::format("{} {} {}\n", name, state.role,
+                     !has_data   ? "not-UpToDate"
+                     : connected ? kHealthyResource
+                                 : "disconnected");
+}
+
+// `resource` is empty on a node that does not run the one of the cluster file.
+void take_replicas(NodeState& state, const std::string& resource) {
+  const auto dump = state.sections.extract("events2");
+  std::string& others = state.sections["other-drbd"];
+  if (dump.empty()) return;
+  auto resources = parse_events2_resources(dump.mapped());
+  if (!resources) {
+    state.drbd_unreadable = resources.error().what;
+    if (!resource.empty()) state.sections["drbd"] = "not readable: " + state.drbd_unreadable + "\n";
+    return;
+  }
+  if (!resource.empty()) {
+    state.drbd = std::move((*resources)[resource]);
+    state.sections["drbd"] = state.drbd->summary() + "\n";
+    resources->erase(resource);
+  }
+  state.other_resources = std::move(*resources);
+  for (const auto& [name, other] : state.other_resources)
+    others += other_resource_line(name, other);
+}
+
+// Guards and the price need these; they are neither compared nor stored.
+void take_surroundings(NodeState& state) {
+  if (const auto shown = state.sections.extract("all-drbd-options"))
+    state.drbd_options = parse_drbd_options(shown.mapped()).value_or(DrbdOptions());
+  const auto listed = state.sections.extract("addresses");
+  if (listed.empty()) return;
+  for (const std::string& line : split(listed.mapped(), '\n'))
+    if (const std::vector<std::string> words = words_of(line); words.size() > 3 && words[1] != "lo")
+      state.addresses.push_back(words[3].substr(0, words[3].find('/')));
+}
+
+NodeState parse_sections(const std::string& out, const std::string& resource) {
   NodeState state;
   state.sections = state_sections(out);
   state.kernel = trim(state.sections["kernel"]);
@@ -43,33 +85,22 @@ NodeState parse_sections(const std::string& out, const std::optional<DrbdConfig>
           version;
     state.sections.erase(told);
   }
-  if (const auto dump = state.sections.find("events2"); dump != state.sections.end() && drbd) {
-    if (auto parsed = parse_events2_dump(dump->second, drbd->resource)) {
-      state.sections["drbd"] = parsed->summary() + "\n";
-      state.drbd = std::move(*parsed);
-    } else {
-      state.sections["drbd"] = "not readable: " + parsed.error().what + "\n";
-    }
-    state.sections.erase(dump);
-  }
+  take_replicas(state, resource);
+  take_surroundings(state);
   return state;
 }
 
-}  // namespace
-
-ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
-                             const std::stop_token& stop) {
+ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>& names,
+                           StateDepth depth, Deadline deadline, const std::stop_token& stop) {
   ClusterState state;
   std::mutex mutex;
   const Cluster& cluster = nodes.cluster();
   const auto write_seconds =
       std::chrono::duration_cast<std::chrono::seconds>(cluster.scaled(kWriteMax)).count();
-  in_parallel(cluster.nodes, [&](const Node& node) {
-    const std::string& name = node.name;
-    if (depth == StateDepth::replicas && !cluster.runs_drbd(name)) return;
+  in_parallel(names, [&](const std::string& name) {
+    const std::string resource = cluster.runs_drbd(name) ? cluster.drbd->resource : "";
     RemoteCommand command;
-    command.argv = {"sh", "-s", std::string(depth_name(depth)),
-                    cluster.runs_drbd(name) ? cluster.drbd->resource : "",
+    command.argv = {"sh", "-s", std::string(depth_name(depth)), resource,
                     std::to_string(write_seconds)};
     command.stdin_text = embedded::state_sh;
     const auto result = nodes.remote(name)->exec(command, deadline, stop);
@@ -79,9 +110,42 @@ ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline de
     else if (!result->ok())
       state.unreachable[name] = "its state cannot be read: " + result->summary();
     else
-      state.nodes[name] = parse_sections(result->out, cluster.drbd);
+      state.nodes[name] = parse_sections(result->out, resource);
   });
   return state;
+}
+
+}  // namespace
+
+ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
+                             const std::stop_token& stop) {
+  std::vector<std::string> names;
+  for (const Node& node : nodes.cluster().nodes)
+    if (depth != StateDepth::replicas || nodes.cluster().runs_drbd(node.name))
+      names.push_back(node.name);
+  return observe_nodes(nodes, names, depth, deadline, stop);
+}
+
+ClusterState observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
+                              const std::stop_token& stop) {
+  return observe_nodes(nodes, {names.begin(), names.end()}, StateDepth::replicas,
+                       Deadline::after(nodes.cluster().scaled(kAskReplicasMax)), stop);
+}
+
+std::set<std::string> drbd_nodes(const Cluster& cluster, const json& state) {
+  std::set<std::string> names;
+  for (const Node& node : cluster.nodes)
+    if (cluster.runs_drbd(node.name) ||
+        !json_text_at(state, {node.name.c_str(), "other-drbd"}).empty())
+      names.insert(node.name);
+  return names;
+}
+
+std::string primary_in(const ClusterState& state) {
+  std::vector<std::string> primaries;
+  for (const auto& [name, node] : state.nodes)
+    if (node.drbd && node.drbd->role == "Primary") primaries.push_back(name);
+  return primaries.size() == 1 ? primaries.front() : std::string();
 }
 
 std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster) {
@@ -125,70 +189,28 @@ json state_to_json(const ClusterState& state) {
 }
 
 std::vector<StateDifference> wait_until_same(const NodeSet& nodes, const json& before,
-                                             Deadline deadline, const std::stop_token& stop,
-                                             const Say& say) {
+                                             const Footprint& footprint, Deadline deadline,
+                                             const std::stop_token& stop, const Say& say) {
   constexpr int kLooksWithoutHope = 3;
   constexpr Nanos kBetweenLooks = std::chrono::seconds(3);
-  const Nanos ask = nodes.cluster().scaled(std::chrono::seconds(15));
+  const Nanos ask = nodes.cluster().scaled(std::chrono::seconds(30));
   bool said = false;
   for (int without_hope = 0;;) {
     const ClusterState now = observe_cluster(nodes, StateDepth::proof, Deadline::after(ask), stop);
-    std::vector<StateDifference> differences = state_differences(before, now);
-    if (differences.empty()) return differences;
-    const bool may_pass = std::any_of(differences.begin(), differences.end(),
-                                      [](const StateDifference& d) { return d.may_pass(); });
+    std::vector<StateDifference> all = state_differences(before, now, &footprint);
+    std::vector<StateDifference> ours = all;
+    std::erase_if(ours, [](const StateDifference& one) { return !one.ours; });
+    if (ours.empty()) return all;
+    const bool may_pass = std::ranges::any_of(ours, &StateDifference::may_pass);
     without_hope = may_pass ? 0 : without_hope + 1;
-    if (without_hope == kLooksWithoutHope) return differences;
+    if (without_hope == kLooksWithoutHope || deadline.expired()) return all;
     if (may_pass && !std::exchange(said, true)) {
-      const std::size_t more = differences.size() - 1;
+      const std::size_t more = ours.size() - 1;
       say(fmt::format("not as before yet, looking again for up to {}: {}{}",
-                      format_duration(deadline.remaining()), differences.front().text(),
+                      format_duration(deadline.remaining()), ours.front().text(),
                       more > 0 ? fmt::format(" (and {} more)", more) : ""));
     }
-    if (deadline.expired() || !sleep_until(deadline.at_most(kBetweenLooks), stop))
-      return differences;
-  }
-}
-
-std::string stand_alone(const ClusterState& state, const Cluster& cluster) {
-  if (!cluster.drbd) return {};
-  std::string alone;
-  for (const std::string& name : cluster.drbd->nodes) {
-    const auto node = state.nodes.find(name);
-    // An unseen node may be about to come back.
-    if (node == state.nodes.end() || !node->second.drbd) return {};
-    for (const auto& [peer, connection] : node->second.drbd->connections)
-      if (connection.connection == "StandAlone") {
-        alone += (alone.empty() ? "" : ", ") + name;
-        break;
-      }
-  }
-  return alone;
-}
-
-std::string wait_until_redundant(const NodeSet& nodes, Deadline deadline,
-                                 const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  const Nanos ask = cluster.scaled(std::chrono::seconds(15));
-  std::optional<Deadline> alone_until;
-  while (true) {
-    const SteadyTime asked_at = std::chrono::steady_clock::now();
-    const ClusterState state =
-        observe_cluster(nodes, StateDepth::replicas, Deadline::after(ask), stop);
-    const Nanos took = std::chrono::steady_clock::now() - asked_at;
-    const std::string trouble = redundancy_trouble(state, cluster);
-    if (trouble.empty()) return {};
-    const std::string alone = stand_alone(state, cluster);
-    if (alone.empty())
-      alone_until.reset();
-    else if (!alone_until)
-      alone_until = Deadline::after(cluster.scaled(kStandAloneMax));
-    else if (alone_until->expired())
-      return fmt::format("{}; DRBD is StandAlone on {} and does not connect by itself", trouble,
-                         alone);
-    // A node that answers slowly is busy with what we wait for.
-    const Nanos pause = std::clamp(2 * took, kAskAgainMin, kAskAgainMax);
-    if (deadline.expired() || !sleep_until(deadline.at_most(pause), stop)) return trouble;
+    if (!sleep_until(deadline.at_most(kBetweenLooks), stop)) return all;
   }
 }
 

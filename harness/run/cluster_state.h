@@ -5,12 +5,14 @@
 #include <map>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
+#include <set>
 #include <stop_token>
 #include <string>
 #include <vector>
 
 #include "harness/core/say.h"
 #include "harness/drbd/events2.h"
+#include "harness/drbd/options.h"
 #include "harness/inject/executor.h"
 #include "harness/run/residue.h"
 
@@ -19,9 +21,13 @@ namespace ernstfall {
 struct NodeState {
   // Section -> text; see state.sh for the names, and residue.h for how they are compared.
   std::map<std::string, std::string> sections;
-  std::string canaries;    // folders of block canaries; not compared
-  std::string lock_owner;  // holder of the cluster lock; not compared
-  std::optional<DrbdNodeState> drbd;
+  std::string canaries;               // folders of block canaries; not compared
+  std::string lock_owner;             // holder of the cluster lock; not compared
+  std::optional<DrbdNodeState> drbd;  // the resource of the cluster file
+  DrbdResources other_resources;
+  std::string drbd_unreadable;         // why DRBD, which is there, could not be read
+  DrbdOptions drbd_options;            // of every resource
+  std::vector<std::string> addresses;  // on its interfaces
   std::string kernel;
   std::string drbd_version;
   std::map<std::string, std::string> versions;  // of "os", "drbd-utils", "k3s", "virtualization"
@@ -42,6 +48,13 @@ enum class StateDepth { replicas, writes, health, fingerprint, proof };
 // All nodes at once, each in its own thread.
 ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
                              const std::stop_token& stop);
+// DRBD alone, on these nodes.
+ClusterState observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
+                              const std::stop_token& stop);
+// The nodes of the cluster file's resource, and those that have any in `state` (state_to_json()).
+std::set<std::string> drbd_nodes(const Cluster& cluster, const nlohmann::json& state);
+// Of the cluster file's resource; empty: there is none, or more than one.
+std::string primary_in(const ClusterState& state);
 
 // Why the data is not on every replica now; empty when it is. Also empty for a cluster without
 // DRBD.
@@ -54,17 +67,11 @@ std::map<std::string, std::string> versions_of(const ClusterState& state);
 Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
                                                         const std::stop_token& stop);
 
-// Waits until nothing differs from `before` (from state_to_json()) and every volume is writable;
-// returns the remaining differences. Gives up early if none of them can resolve on its own. Reports
-// differences to `say` while waiting.
+// Waits until nothing that the run may have caused differs from `before` (from state_to_json()) and
+// every volume is writable; returns the remaining differences, other people's too. Gives up early if
+// none of ours can resolve on its own. Reports differences to `say` while waiting.
 std::vector<StateDifference> wait_until_same(const NodeSet& nodes, const nlohmann::json& before,
-                                             Deadline deadline, const std::stop_token& stop,
-                                             const Say& say);
-// The DRBD nodes with a StandAlone connection; empty unless all DRBD nodes were observed.
-std::string stand_alone(const ClusterState& state, const Cluster& cluster);
-
-// Waits for redundancy; returns any remaining problem. Gives up early if DRBD is StandAlone.
-std::string wait_until_redundant(const NodeSet& nodes, Deadline deadline,
-                                 const std::stop_token& stop);
+                                             const Footprint& footprint, Deadline deadline,
+                                             const std::stop_token& stop, const Say& say);
 
 }  // namespace ernstfall

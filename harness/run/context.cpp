@@ -31,12 +31,27 @@ void RunContext::phase(std::string_view name, const std::string& text) {
 }
 
 void RunContext::report_residue(const StateDifference& difference) {
-  volume_is_dead = volume_is_dead || difference.section == kinds::kRefusedWrites;
-  progress.warn("residue: " + difference.text());
-  event(kinds::kResidue, {{"node", difference.node},
-                          {"section", difference.section},
-                          {"was", difference.was},
-                          {"is", difference.is}});
+  if (difference.ours) {
+    volume_is_dead = volume_is_dead || difference.section == kinds::kRefusedWrites;
+    progress.warn("residue: " + difference.text());
+  } else {
+    progress.note("not by this run: " + difference.text());
+  }
+  event(difference.ours ? kinds::kResidue : kinds::kNote, {{"node", difference.node},
+                                                           {"section", difference.section},
+                                                           {"was", difference.was},
+                                                           {"is", difference.is}});
+}
+
+StepReport RunContext::step_report(std::string_view kind) {
+  return [this, kind](const RemoteAction& step, std::string_view state, const std::string& detail) {
+    if (state == "begin")
+      progress.note(fmt::format("{}: {} on {}",
+                                kind == kinds::kOperatorRepair ? "repair" : "operator", step.name,
+                                step.node));
+    if (!detail.empty()) progress.warn(detail);
+    event(kind, {{"step", step.name}, {"node", step.node}, {"state", state}, {"detail", detail}});
+  };
 }
 
 }  // namespace ernstfall

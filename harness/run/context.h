@@ -10,8 +10,10 @@
 #include "harness/inject/injector.h"
 #include "harness/inject/reboot_lock.h"
 #include "harness/run/preflight.h"
+#include "harness/run/redundancy.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/runner.h"
+#include "harness/run/service_care.h"
 #include "harness/run/traffic.h"
 #include "harness/run/watchers/clock.h"
 #include "harness/run/watchers/metric.h"
@@ -51,6 +53,7 @@ struct RunContext {
   std::unique_ptr<MetricWatch> metric = {};
   Threads watchers = {};
   Threads streams = {};  // the watchers that keep a command running on a node
+  std::optional<ServiceCare> care = {};
 
   // What has happened so far.
   TimeNs steady_at = 0;  // when the baseline ended
@@ -59,6 +62,9 @@ struct RunContext {
   std::atomic<bool> touched = false;
   bool runbook_begun = false;
   bool volume_is_dead = false;
+  Redundancy redundancy = {};   // when the wait for it ended
+  SteadyTime last_served = {};  // or last disturbed by us, if that was later
+  bool emergency = false;
 
   ~RunContext() { progress.watch(nullptr); }
 
@@ -74,12 +80,11 @@ struct RunContext {
   void phase(std::string_view name, const std::string& text);
   void abort(const Text& why);
   void report_residue(const StateDifference& difference);
+  StepReport step_report(std::string_view kind);  // records steps as events of `kind`
 };
 
 // How often a waiting phase looks at the board.
 inline constexpr Nanos kLookPeriod = std::chrono::milliseconds(100);
-// Journal ids. Fault ids count up from 0 and never reach these.
-inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
-inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
+inline constexpr Nanos kAuditMax = std::chrono::minutes(3);  // scaled
 
 }  // namespace ernstfall

@@ -9,8 +9,7 @@
 namespace ernstfall {
 namespace {
 
-constexpr Nanos kConfirmMax = std::chrono::seconds(60);    // scaled
-constexpr Nanos kAskCopiesMax = std::chrono::seconds(20);  // scaled
+constexpr Nanos kConfirmMax = std::chrono::seconds(60);  // scaled
 constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
 constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
 constexpr int kClockQuestions = 10;
@@ -67,7 +66,7 @@ Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop
     return fail(Errc::refused, "the service did not come back to its steady state");
   // That took a while, and DRBD may have changed meanwhile.
   if (changes && run.board->drbd_changes() == changes) return {};
-  return check_copies_now(run, planned, stop);
+  return check_guards_now(run, planned, stop);
 }
 
 // Journals and arms every target before touching any. Then rechecks what may have changed since
@@ -158,10 +157,12 @@ bool undo_together(RunContext& run, std::vector<Target>& targets) {
 
 }  // namespace
 
-Status check_copies_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
-  if (!takes_a_copy(planned, run.cluster)) return {};
-  const Deadline deadline = run.within(kAskCopiesMax);
-  const ClusterState seen = observe_cluster(run.nodes, StateDepth::replicas, deadline, stop);
+Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(check_standpoint(planned, run.plan.standpoint));
+  if (!endangers_copies(planned)) return {};
+  std::set<std::string> asked = drbd_nodes(run.cluster, state_to_json(run.plan.state));
+  for (const FaultPlan& plan : planned.plans) asked.insert(plan.node);
+  const ClusterState seen = observe_replicas(run.nodes, asked, stop);
   // An interrupted query has seen only some of the nodes.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the replicas were asked");
   return check_last_copy(planned, seen, run.cluster);

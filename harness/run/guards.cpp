@@ -83,32 +83,10 @@ Status check_window(const Cluster& cluster, const std::tm& local) {
               local.tm_hour, local.tm_min, cluster.name, join(cluster.guards.windows, "; "));
 }
 
-bool takes_a_copy(const PlannedStep& step, const Cluster& cluster) {
-  Held held;
-  add(step, cluster, held);
-  return !held.copies.empty();
-}
-
-Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster) {
-  Held held;
-  add(step, cluster, held);
-  if (held.copies.empty()) return {};
-  // "The Primary dies while its replica is behind" is a test that a class rests on. DRBD 8.4 calls
-  // such a replica UpToDate, DRBD 9 with a third member Outdated; only a lab may go on then.
-  const FaultType* type = find_fault(step.step.fault);
-  const bool may_be_behind =
-      cluster.disposable && step.step.at && type->traits.has(FaultTrait::power_cut);
-  const auto is_good = [may_be_behind](const auto& volume) {
-    return volume.second.disk == "UpToDate" || (may_be_behind && volume.second.disk == "Outdated");
-  };
-  for (const auto& [name, node] : state.nodes) {
-    if (held.copies.count(name) > 0 || !node.drbd || node.drbd->volumes.empty()) continue;
-    const auto& volumes = node.drbd->volumes;
-    if (std::all_of(volumes.begin(), volumes.end(), is_good)) return {};
-  }
-  return fail(Errc::refused,
-              "last-good-copy: {} on {}, and no other node's copy of resource {} is UpToDate now",
-              step.step.fault, names(held.copies), cluster.drbd->resource);
+Status check_window_now(const Cluster& cluster) {
+  const std::time_t now = std::time(nullptr);
+  std::tm local{};
+  return check_window(cluster, *::localtime_r(&now, &local));
 }
 
 Text stop_condition(const StopConditions& conditions, const LiveBoard& board, TimeNs now) {

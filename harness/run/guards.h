@@ -4,10 +4,10 @@
 //   max-nodes        more nodes at the same time than the cluster file allows
 //   all-copies       every copy of the replicated data out of reach at the same time
 //   last-quorum      so many nodes of a DRBD with quorum that the rest is no majority
-//   last-good-copy   a copy is to be taken, and no other one is UpToDate now
+//   last-good-copy   a copy of any DRBD resource is to be taken, and no other one is UpToDate now
 //   window           outside the hours that the cluster file allows
 // Those of a single fault (protected node, no way to power on again, destructive) are in
-// plan_fault().
+// plan_fault(), and standpoint.h guards the harness itself.
 #pragma once
 
 #include <ctime>
@@ -26,8 +26,9 @@ Status check_blast_radius(const std::vector<PlannedStep>& planned, const Cluster
 // Errc::refused: both need the same resource on a node, e.g. a queue for the same packets.
 Status check_beside(const PlannedStep& step, const PlannedStep& held);
 Status check_window(const Cluster& cluster, const std::tm& local);
+Status check_window_now(const Cluster& cluster);
 // Whether check_last_copy() has anything to look at.
-bool takes_a_copy(const PlannedStep& step, const Cluster& cluster);
+bool endangers_copies(const PlannedStep& step);
 // Checks a step that is about to begin against the current state.
 Status check_last_copy(const PlannedStep& step, const ClusterState& state, const Cluster& cluster);
 

@@ -11,6 +11,7 @@
 #include "harness/inject/injector.h"
 #include "harness/inject/reboot_lock.h"
 #include "harness/run/cluster_state.h"
+#include "harness/run/healing.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/traffic.h"
 #include "probes/service_folder.h"
@@ -23,33 +24,17 @@ using std::chrono::minutes;
 
 // All scaled by the cluster's time_scale.
 constexpr Nanos kNodeBackMax = minutes(5);
-constexpr Nanos kRedundancyMax = minutes(10);
-constexpr Nanos kSameStateMax = minutes(3);
 constexpr Nanos kSweepMax = minutes(2);
 constexpr Nanos kFilesRemovalMax = std::chrono::seconds(30);  // per location
 
-class Healer {
- public:
-  Healer(NodeSet& nodes, const HealOptions& options, const std::stop_token& stop)
-      : nodes_(nodes), executor_(nodes), options_(options), stop_(stop) {}
-
-  void say(const std::string& text) { options_.say(text); }
-  void done(const std::string& text) {
-    say(text);
-    report.done.push_back(text);
-  }
-  void problem(const std::string& text) {
-    say("PROBLEM: " + text);
-    report.problems.push_back(text);
-  }
-
+struct Healer : Healing {
   // Performs and proves one undo; false when it is not proven.
   bool undo(const UndoEntry& entry, Journal& journal) {
-    const Nanos at_most = nodes_.cluster().scaled(kNodeBackMax);
+    const Nanos at_most = nodes.cluster().scaled(kNodeBackMax);
     say(fmt::format("undoing {}; a node that does not answer is waited for, {} at most", entry.what,
                     format_duration(at_most)));
-    (void)journal.record("undoing", {{"id", entry.id}, {"healed_by", options_.by}});
-    const auto seen = carry_out_undo(executor_, entry, Deadline::after(at_most), stop_,
+    (void)journal.record("undoing", {{"id", entry.id}, {"healed_by", options.by}});
+    const auto seen = carry_out_undo(executor, entry, Deadline::after(at_most), stop,
                                      [this](std::string_view text) { done(std::string(text)); });
     if (seen) return true;
     (void)journal.record("dirty", {{"id", entry.id}, {"why", to_string(seen.error())}});
@@ -57,16 +42,10 @@ class Healer {
     return false;
   }
 
-  bool mark_clean(const UndoEntry& entry, Journal& journal) {
-    const auto status = journal.record("clean", {{"id", entry.id}, {"healed_by", options_.by}});
-    if (!status) problem(to_string(status.error()));
-    return status.has_value();
-  }
-
   // Removes what the run wrote to volumes and the service. Each removal has its own deadline, and
   // is tried even if the others fail.
   void remove_files(const JournalState& state, Journal& journal) {
-    const auto& service = nodes_.cluster().service;
+    const auto& service = nodes.cluster().service;
     if (!service && state.canary_paths.empty()) return;
     bool all = true;
     const auto note = [&](const std::string& what, const Status& removed) {
@@ -77,36 +56,35 @@ class Healer {
         problem(what + " cannot be removed: " + to_string(removed.error()));
     };
     const auto deadline = [this] {
-      return Deadline::after(nodes_.cluster().scaled(kFilesRemovalMax));
+      return Deadline::after(nodes.cluster().scaled(kFilesRemovalMax));
     };
     say("removing the run's files");
     for (const std::string& path : state.canary_paths)
       note("the block canary's folder below " + path,
-           remove_canary(canary_nodes(nodes_), {path, state.run_id}, deadline(), stop_));
+           remove_canary(canary_nodes(nodes), {path, state.run_id}, deadline(), stop));
     if (service)
       note("the run's files at the service", [&]() -> Status {
         ERNSTFALL_TRY(const auto http, HttpEngine::start(RunClock{}));
-        return remove_service_folder(*http, *service, state.run_id, deadline(), stop_,
-                                     options_.say);
+        return remove_service_folder(*http, *service, state.run_id, deadline(), stop, options.say);
       }());
     if (!all) return;
-    if (const auto noted = journal.record("files-removed", {{"healed_by", options_.by}}); !noted)
+    if (const auto noted = journal.record("files-removed", {{"healed_by", options.by}}); !noted)
       problem(to_string(noted.error()));
   }
 
   void give_locks_back(const JournalState& state, Journal& journal) {
-    ClusterLock(nodes_, state.lock_owner).release();
+    ClusterLock(nodes, state.lock_owner).release();
     if (state.reboots_locked)
-      if (const Status back = RebootLock(nodes_, state.lock_owner).release(stop_); !back)
+      if (const Status back = RebootLock(nodes, state.lock_owner).release(stop); !back)
         say("kured's lock is not given back, and runs out: " + to_string(back.error()));
-    (void)journal.record("lock-released", json{{"healed_by", options_.by}});
+    (void)journal.record("lock-released", json{{"healed_by", options.by}});
   }
 
   // Undoes every fault whose dead-man files are on the node, whoever left them. Marks without such files
   // (nft tables, tc filters, links, units, files) are removed by name. Idempotent.
   void sweep(const std::string& node) {
-    const Deadline deadline = Deadline::after(nodes_.cluster().scaled(kSweepMax));
-    const auto swept = exec_script(*nodes_.remote(node), embedded::sweep_sh, {}, deadline, stop_);
+    const Deadline deadline = Deadline::after(nodes.cluster().scaled(kSweepMax));
+    const auto swept = exec_script(*nodes.remote(node), embedded::sweep_sh, {}, deadline, stop);
     if (!swept) return problem(node + ": " + to_string(swept.error()));
     if (!swept->ok()) return problem(node + ": the marks cannot be swept: " + swept->summary());
     for (const std::string& line : split(swept->out, '\n')) {
@@ -115,36 +93,13 @@ class Healer {
     }
   }
 
-  bool wait_for_redundancy() {
-    say("waiting until the data is on every replica again");
-    const std::string trouble = wait_until_redundant(
-        nodes_, Deadline::after(nodes_.cluster().scaled(kRedundancyMax)), stop_);
-    if (!trouble.empty()) {
-      problem("redundancy is not restored: " + trouble);
-      return false;
-    }
-    done("redundancy restored");
-    return true;
-  }
-
-  void compare_with(const std::string& initial_state) {
-    if (initial_state.empty()) return;
-    const json before = json::parse(initial_state, nullptr, false);
-    if (before.is_discarded()) return problem("the journal's initial state cannot be read");
-    say("comparing with the state before the run");
-    for (const StateDifference& difference :
-         wait_until_same(nodes_, before, Deadline::after(nodes_.cluster().scaled(kSameStateMax)),
-                         stop_, options_.say))
-      problem("not as before the run: " + difference.text());
-    if (report.problems.empty()) done("every node is as it was before the run");
-  }
-
-  NodeSet& nodes_;
-  Executor executor_;
-  const HealOptions& options_;
-  const std::stop_token& stop_;
-  HealReport report;
+  Executor executor{nodes};
 };
+
+// A harness that died after its last undo has not seen the cluster recover.
+bool needs_aftercare(const JournalState& state) {
+  return state.has_open_undo() || (!state.lock_owner.empty() && !state.undos.empty());
+}
 
 // Once every node answers and none has a mark, the faults of an older run are proven undone. Only
 // `heal RUN` can prove its other undos.
@@ -205,26 +160,14 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
   ERNSTFALL_TRY(const auto nodes, options.open_nodes(cluster));
   ERNSTFALL_TRY(Journal journal, Journal::open(run_folder));
-  Healer healer(*nodes, options, stop);
+  Healer healer{{*nodes, options, stop}};
 
   std::reverse(state.undos.begin(), state.undos.end());
   for (const UndoEntry& entry : state.undos)
     if (!entry.clean && entry.stage == UndoEntry::Stage::fault && healer.undo(entry, journal))
       healer.mark_clean(entry, journal);
-  // A runbook's rollback moves the data, so it needs every replica present.
-  if (state.has_open_undo() && healer.report.clean() && healer.wait_for_redundancy()) {
-    bool restored = false;
-    for (const UndoEntry& entry : state.undos)
-      if (!entry.clean && entry.stage == UndoEntry::Stage::restore && healer.undo(entry, journal)) {
-        restored = true;
-        healer.mark_clean(entry, journal);
-      }
-    if (restored) healer.wait_for_redundancy();
-    healer.compare_with(state.initial_state);
-    for (const UndoEntry& entry : state.undos)
-      if (!entry.clean && entry.stage == UndoEntry::Stage::residue && healer.report.clean())
-        healer.mark_clean(entry, journal);
-  }
+  if (needs_aftercare(state) && healer.report.clean())
+    finish_recovery(healer, run_folder, state, journal);
   if (state.files_left) healer.remove_files(state, journal);
   if (!state.lock_owner.empty()) healer.give_locks_back(state, journal);
   ERNSTFALL_CHECK(journal.record("healed", {{"by", options.by},
@@ -237,7 +180,7 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
 Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
                                 const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto nodes, options.open_nodes(cluster));
-  Healer healer(*nodes, options, stop);
+  Healer healer{{*nodes, options, stop}};
   for (const Node& node : cluster.nodes) {
     Power* power = nodes->power(node.name);
     if (power == nullptr) continue;
@@ -249,13 +192,13 @@ Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& optio
     }
     if (*on) continue;
     const Action action = SwitchPower{node.name, SwitchPower::Operation::on, {}};
-    if (const auto status = healer.executor_.perform(action, stop); !status) {
+    if (const auto status = healer.executor.perform(action, stop); !status) {
       healer.problem(to_string(status.error()));
       continue;
     }
     healer.done(describe(action));
-    const auto back = healer.executor_.observe(NodeIsBack{node.name, "", false},
-                                               Deadline::after(cluster.scaled(kNodeBackMax)), stop);
+    const auto back = healer.executor.observe(NodeIsBack{node.name, "", false},
+                                              Deadline::after(cluster.scaled(kNodeBackMax)), stop);
     if (!back) healer.problem(to_string(back.error()));
   }
   // Leave a live harness's marks alone.

@@ -17,6 +17,8 @@ namespace ernstfall {
 struct HealReport {
   std::vector<std::string> done;      // what was undone, in words and in order
   std::vector<std::string> problems;  // what could not be proven; empty = clean
+  std::vector<std::string> notes;     // changes that the run cannot have caused
+  bool may_be_accepted = false;       // the only problems are differences that the owner can accept
   bool was_clean = false;             // there was nothing to do
 
   bool clean() const { return problems.empty(); }
@@ -31,12 +33,17 @@ struct HealOptions {
   std::filesystem::path runs_root = {};
   Deadline lock_deadline = Deadline::after(std::chrono::minutes(15));
   Say say = [](std::string_view) {};
+  // The owner's reason for accepting what still differs; empty: nothing is accepted.
+  std::string accept = {};
+  // Asked during a long resync; false leaves the rest pending.
+  std::function<bool()> may_wait = [] { return true; };
   // Tests pass simulated nodes.
   std::function<Result<std::unique_ptr<NodeSet>>(const Cluster&)> open_nodes = NodeSet::open;
 };
 
 // Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
-// then the runbook's rollback; then compares the cluster with its state before the run.
+// then the runbook's rollback; then sees to it that users are served, and compares
+// the cluster with its state before the run.
 // Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop);

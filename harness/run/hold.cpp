@@ -30,6 +30,14 @@ void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline unti
   if (run.wait_until_stable(until, stop)) run.progress.note("recovered by itself");
 }
 
+bool may_take_over(RunContext& run, const std::stop_token& stop) {
+  const Status allowed =
+      check_takeover(run.nodes, run.plan.operator_steps, {primary_in(run.plan.state)}, stop);
+  if (!allowed && !stop.stop_requested())
+    run.abort(Text(Msg::end_no_takeover, {inner(message_of(allowed.error()))}));
+  return allowed.has_value();
+}
+
 // `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
 void run_operator(RunContext& run, const std::stop_token& stop) {
   run.phase("operator", "the runbook");
@@ -43,7 +51,9 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
     return run.abort(Text(Msg::rec_no_way_back, {inner(message_of(begun.error()))}));
   run.runbook_begun = true;
   run.traffic->pause_canary();
-  const bool done = follow_runbook(run, run.plan.operator_steps, kinds::kOperatorStep, stop);
+  const bool done =
+      take_steps(run.nodes, run.plan.operator_steps, run.step_report(kinds::kOperatorStep), stop)
+          .has_value();
   run.traffic->resume_canary();
   // The operator's work is done when users are served again.
   if (done) run.wait_until_stable(run.within(std::chrono::minutes(2)), stop);
@@ -60,8 +70,10 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
   if (run.scenario.attended && lane == 0 && !run.runbook_begun) {
     run.phase("hold", fmt::format("the operator reacts after {}",
                                   format_duration(run.scenario.attended->reaction)));
-    if (sleep_until(Deadline::at(run.clock.steady(confirmed_at) + run.scenario.attended->reaction),
-                    stop))
+    const SteadyTime reacts = run.clock.steady(confirmed_at) + run.scenario.attended->reaction;
+    // The guard looks within the reaction time, so that it adds nothing to the outage.
+    if (sleep_until(Deadline::at(reacts - std::chrono::seconds(1)), stop) &&
+        may_take_over(run, stop) && sleep_until(Deadline::at(reacts), stop))
       run_operator(run, stop);
   } else if (planned.plans.front().ends_by_itself) {
     run.phase("hold", fmt::format("it is left alone for up to {}", format_duration(step.hold)));
@@ -74,25 +86,6 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
   }
   wait_for_hold(run, until, step.end_when_recovered ? std::optional(confirmed_at) : std::nullopt,
                 stop);
-}
-
-bool follow_runbook(RunContext& run, const std::vector<RemoteAction>& steps, std::string_view kind,
-                    const std::stop_token& stop) {
-  const auto record = [&run, kind](const RemoteAction& step, std::string_view state,
-                                   const std::string& detail) {
-    run.event(kind,
-              {{"step", step.name}, {"node", step.node}, {"state", state}, {"detail", detail}});
-  };
-  for (const RemoteAction& step : steps) {
-    run.progress.note(fmt::format("operator: {} on {}", step.name, step.node));
-    record(step, "begin", "");
-    const auto status = run.executor.perform(step, stop);
-    record(step, status ? "done" : "failed", status ? std::string() : to_string(status.error()));
-    if (status) continue;
-    run.progress.warn(to_string(status.error()));
-    return false;
-  }
-  return true;
 }
 
 }  // namespace ernstfall

@@ -21,7 +21,7 @@ Status wait_until_allowed(RunContext& run, PlannedStep& planned, const std::stop
   const Deadline deadline = run.within(run.scenario.settle_max);
   for (bool first = true;; first = false) {
     Status allowed = update_plan(run.nodes, planned, run.options.seed, stop);
-    if (allowed) allowed = check_copies_now(run, planned, stop);
+    if (allowed) allowed = check_guards_now(run, planned, stop);
     if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was planned");
     if (allowed || allowed.error().code != Errc::refused || !run.touched || planned.step.at)
       return allowed;
@@ -67,7 +67,7 @@ Result<PlannedStep> reserve(RunContext& run, Holding& holding, const FaultStep& 
   std::vector<PlannedStep> all = holding.steps;
   all.push_back(planned);
   ERNSTFALL_CHECK(check_blast_radius(all, run.cluster));
-  ERNSTFALL_CHECK(check_copies_now(run, planned, stop));
+  ERNSTFALL_CHECK(check_guards_now(run, planned, stop));
   holding.steps.push_back(planned);
   return planned;
 }

@@ -21,19 +21,19 @@ void inject_faults(RunContext& run);
 enum class StepEnd { held, not_seen, stopped, dirty };
 StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                   const std::stop_token& stop);
-Status check_copies_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop);
+Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop);
 void not_applied(RunContext& run, const std::string& fault, const Error& why,
                  const std::stop_token& stop);
 
 // hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
 void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
-// Records each step as an event of `kind`. False when one failed; the rest are skipped.
-bool follow_runbook(RunContext& run, const std::vector<RemoteAction>& steps, std::string_view kind,
-                    const std::stop_token& stop);
+
+// settle.cpp
+void settle(RunContext& run);       // until the service is stable and redundancy is back
+void restore(RunContext& run);      // the runbook's way back, if that is safe
+void serve_users(RunContext& run);  // repairs the service if need be, or declares an emergency
 
 // finish.cpp
-void settle(RunContext& run);
-bool restore(RunContext& run);  // false: the runbook's rollback failed
 void verify(RunContext& run);
 void collect(RunContext& run);
 Status close_run(RunContext& run);

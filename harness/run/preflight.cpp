@@ -8,6 +8,7 @@
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
+#include "harness/run/runbook_steps.h"
 #include "harness/run/state_script.h"
 #include "harness/run/targets.h"
 #include "harness/run/traffic.h"
@@ -16,19 +17,6 @@ namespace ernstfall {
 namespace {
 
 constexpr std::uintmax_t kMinFreeBytes = 256ULL << 20U;
-
-Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
-                                                  const Cluster& cluster) {
-  std::vector<RemoteAction> actions;
-  for (const OperatorStep& step : steps) {
-    ERNSTFALL_TRY(const std::vector<std::string> nodes, resolve_targets(step.on, cluster));
-    if (nodes.size() != 1)
-      return fail(Errc::usage, "operator step \"{}\": \"{}\" names {} nodes; expected one",
-                  step.name, step.on, nodes.size());
-    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false});
-  }
-  return actions;
-}
 
 Status check_free_space(const std::filesystem::path& runs_root) {
   ERNSTFALL_CHECK(make_directories(runs_root));
@@ -168,6 +156,7 @@ Status plan_soak(const NodeSet& nodes, const Soak& soak, PreflightResult& result
       auto planned = plan_step(nodes, entry.step, result.seed, stop);
       Status allowed;
       if (planned) allowed = check_last_copy(*planned, result.state, cluster);
+      if (planned && allowed) allowed = check_standpoint(*planned, result.standpoint);
       if (planned && allowed) allowed = check_blast_radius({*planned}, cluster);
       if (!planned) allowed = tl::unexpected(planned.error());
       if (!allowed && !is_skip(allowed.error())) return allowed;
@@ -202,9 +191,9 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
     ERNSTFALL_TRY(result.operator_steps, runbook_actions(scenario.attended->steps, cluster));
     ERNSTFALL_TRY(result.restore_steps, runbook_actions(scenario.attended->restore, cluster));
   }
-  const std::time_t now = std::time(nullptr);
-  std::tm local{};
-  ERNSTFALL_CHECK(check_window(cluster, *::localtime_r(&now, &local)));
+  ERNSTFALL_TRY(const auto repair, fit_repair(cluster, {}));
+  ERNSTFALL_TRY(result.repair_steps, runbook_actions(repair, cluster));
+  ERNSTFALL_CHECK(check_window_now(cluster));
   ERNSTFALL_CHECK(check_free_space(runs_root));
   ERNSTFALL_CHECK(check_nobody_runs(cluster));
   if (const std::string run = find_unhealed_run(runs_root, cluster.name); !run.empty())
@@ -221,6 +210,8 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   }
   ERNSTFALL_CHECK(check_primary(result.state, scenario, cluster));
   result.versions = versions_of(result.state);
+  result.standpoint =
+      find_standpoint(nodes, scenario, result.state, own_machine(runs_root, stop), stop);
   for (const LoadSpec& load : scenario.loads) {
     if (!load.on_volume) continue;
     ERNSTFALL_TRY(std::string canary, check_canary(canary_nodes(nodes), load,
@@ -229,6 +220,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   }
   for (const FaultStep& step : scenario.faults) {
     ERNSTFALL_TRY(PlannedStep planned, plan_step(nodes, step, seed, stop));
+    ERNSTFALL_CHECK(check_standpoint(planned, result.standpoint));
     ERNSTFALL_CHECK(check_last_copy(planned, result.state, cluster));
     result.faults.push_back(std::move(planned));
   }
@@ -236,6 +228,18 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   result.seed = seed;
   if (scenario.soak) ERNSTFALL_CHECK(plan_soak(nodes, *scenario.soak, result, stop));
   return result;
+}
+
+std::vector<CrashCost> crash_costs(const ClusterState& state, const Cluster& cluster) {
+  std::vector<CrashCost> costs;
+  for (const auto& [name, node] : state.nodes) {
+    DrbdResources resources = node.other_resources;
+    if (node.drbd) resources[cluster.drbd->resource] = *node.drbd;
+    for (const auto& [resource, seen] : resources)
+      if (seen.role == "Primary")
+        costs.push_back({name, resource, crash_resync(resource, seen, node.drbd_options)});
+  }
+  return costs;
 }
 
 std::string describe_plan(const PreflightResult& result, const Scenario& scenario, Nanos dead_man) {
@@ -281,6 +285,8 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
     text += "operator, when redundancy is back:\n";
     for (const RemoteAction& step : result.restore_steps) add("restore", describe(Action(step)));
   }
+  if (!result.repair_steps.empty()) text += "only if users are not served after the undo:\n";
+  for (const RemoteAction& step : result.repair_steps) add("repair", describe(Action(step)));
   return text;
 }
 

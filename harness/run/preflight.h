@@ -12,7 +12,9 @@
 #include "harness/inject/executor.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/soak.h"
+#include "harness/run/standpoint.h"
 #include "harness/scenario/scenario.h"
+#include "harness/suite/price.h"
 
 namespace ernstfall {
 
@@ -42,6 +44,9 @@ struct PreflightResult {
   std::uint64_t seed = 0;
   std::vector<RemoteAction> operator_steps;
   std::vector<RemoteAction> restore_steps;
+  std::vector<RemoteAction> repair_steps;  // as they would run now
+  Standpoint standpoint;
+  Price price;
   std::vector<std::string> canaries;            // in words: where each block canary will write
   ClusterState state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...
@@ -66,6 +71,9 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
 Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario,
                                   const std::filesystem::path& runs_root, std::uint64_t seed,
                                   const std::stop_token& stop);
+
+// What a crash of each Primary in `state` would have to resync.
+std::vector<CrashCost> crash_costs(const ClusterState& state, const Cluster& cluster);
 
 // What a run would do, command by command, for --dry-run.
 std::string describe_plan(const PreflightResult& result, const Scenario& scenario, Nanos dead_man);

@@ -8,9 +8,12 @@
 #include <set>
 #include <span>
 
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/history/kinds.h"
 #include "harness/run/cluster_state.h"
+#include "harness/run/footprint.h"
 #include "harness/run/state_script.h"
 
 namespace ernstfall {
@@ -174,6 +177,75 @@ bool says_only_trouble(std::string_view section) {
          section == "failed-units" || section == "kubernetes";
 }
 
+// What stays the same when a unit, mount, device or resource changes.
+std::string item_name(const std::string& section, const std::string& line) {
+  if (section == "mounts") return word_after(line, " ");
+  const bool named = section == "units" || section == "dm" || section == "other-drbd";
+  return named ? first_word(line) : line;
+}
+
+// Sorts the changes of one node into ours and other people's.
+class NodeComparison {
+ public:
+  NodeComparison(std::string name, const nlohmann::json& before, const NodeState& now,
+                 const Footprint* footprint)
+      : name_(std::move(name)), footprint_(footprint) {
+    const auto now_in = [&now](const char* section) {
+      const auto found = now.sections.find(section);
+      return found == now.sections.end() ? std::string() : found->second;
+    };
+    const std::string boot = json_text_at(before, {"boot"});
+    restarted_ = !boot.empty() && boot != now_in("boot");
+    jobs_ = split(json_text_at(before, {"jobs"}) + now_in("jobs"), '\n');
+    for (const std::string& line : split(json_text_at(before, {"units"}), '\n'))
+      running_.insert(first_word(line));
+  }
+
+  void compare(const std::string& section, const Lines& was, const Lines& is,
+               std::vector<StateDifference>& differences) const {
+    std::map<std::string, Sides> items;
+    for (const std::string& line : was) items[item_name(section, line)].was.push_back(line);
+    for (const std::string& line : is) items[item_name(section, line)].is.push_back(line);
+    std::map<bool, Sides> by_owner;
+    for (const auto& [item, lines] : items) {
+      if (lines.was == lines.is || (says_only_trouble(section) && lines.is.empty())) continue;
+      Sides& all = by_owner[is_ours(section, item, lines)];
+      std::ranges::copy(lines.was, std::back_inserter(all.was));
+      std::ranges::copy(lines.is, std::back_inserter(all.is));
+    }
+    for (auto& [ours, lines] : by_owner) {
+      std::ranges::sort(lines.was);
+      std::ranges::sort(lines.is);
+      differences.push_back({name_, section, lines_only_in(lines.was, lines.is),
+                             lines_only_in(lines.is, lines.was), ours});
+    }
+  }
+
+ private:
+  struct Sides {
+    Lines was;
+    Lines is;
+  };
+
+  bool is_ours(const std::string& section, const std::string& item, const Sides& lines) const {
+    const std::string unit = section == "mounts" ? mount_unit(item) : item;
+    // Nothing brings a transient unit back after a restart.
+    const bool lost = restarted_ && lines.is.empty();
+    const bool is_job =
+        contains(jobs_, "timer " + unit) || (!lost && contains(jobs_, "transient " + unit));
+    return footprint_ == nullptr ||
+           footprint_->may_have_caused({name_, section, item, join(lines.was, "\n"),
+                                        join(lines.is, "\n"), restarted_, is_job,
+                                        running_.contains(item)});
+  }
+
+  std::string name_;
+  const Footprint* footprint_;
+  bool restarted_ = false;
+  Lines jobs_;
+  std::set<std::string> running_;
+};
+
 }  // namespace
 
 std::string StateDifference::text() const {
@@ -203,7 +275,8 @@ std::vector<std::string> comparable_lines(std::string_view section, std::string_
 }
 
 std::vector<StateDifference> state_differences(const nlohmann::json& before,
-                                               const ClusterState& now) {
+                                               const ClusterState& now,
+                                               const Footprint* footprint) {
   std::vector<StateDifference> differences;
   for (const auto& [name, sections] : before.items()) {
     const auto node = now.nodes.find(name);
@@ -213,7 +286,9 @@ std::vector<StateDifference> state_differences(const nlohmann::json& before,
           {name, "", "", why == now.unreachable.end() ? "not observed" : why->second});
       continue;
     }
+    const NodeComparison comparison(name, sections, node->second, footprint);
     for (const auto& [section, text] : node->second.sections) {
+      if (section == "boot" || section == "jobs") continue;
       const auto stored = sections.find(section);
       // A journal of an older version may not know a section that we do. But no run begins on a
       // volume that refuses writes.
@@ -222,10 +297,7 @@ std::vector<StateDifference> state_differences(const nlohmann::json& before,
           section, stored == sections.end() ? std::string() : stored->get<std::string>());
       Lines is = comparable_lines(section, text);
       if (section == "units") leave_out_starting(was, is);
-      const bool only_better =
-          says_only_trouble(section) && std::includes(was.begin(), was.end(), is.begin(), is.end());
-      if (was != is && !only_better)
-        differences.push_back({name, section, lines_only_in(was, is), lines_only_in(is, was)});
+      comparison.compare(section, was, is, differences);
     }
   }
   return differences;

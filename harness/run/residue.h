@@ -14,12 +14,14 @@
 namespace ernstfall {
 
 struct ClusterState;
+class Footprint;
 
 struct StateDifference {
   std::string node;
   std::string section;  // of the node's state, "nft"; empty: the node itself cannot be observed
   std::string was;      // removed lines; at most three, then a count of the rest
   std::string is;       // lines that are new; or why there is no state
+  bool ours = true;     // the run may have caused it
 
   // "prod: nft: was ..., is ..."
   std::string text() const;
@@ -27,9 +29,10 @@ struct StateDifference {
   bool may_pass() const;
 };
 
-// `before` comes from state_to_json().
+// `before` comes from state_to_json(). Without a footprint, every difference is ours.
 std::vector<StateDifference> state_differences(const nlohmann::json& before,
-                                               const ClusterState& now);
+                                               const ClusterState& now,
+                                               const Footprint* footprint = nullptr);
 
 // The relevant lines of one section, sorted; each nftables rule includes its table and chain.
 std::vector<std::string> comparable_lines(std::string_view section, std::string_view text);

@@ -21,7 +21,9 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
     // A stopped run that touched nothing has no recovery to wait for.
     if (run.touched || !run.stopped()) {
       settle(run);
-      if (restore(run)) verify(run);
+      restore(run);
+      serve_users(run);
+      verify(run);
     }
   }
   collect(run);
@@ -46,7 +48,14 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   if (const auto& metric = resolved.stop_when.metric)
     ERNSTFALL_CHECK(
         check_metric(*cluster.prometheus, *metric, stop, cluster.scaled(kAskPrometheusMax)));
-  if (options.dry_run) return RunOutcome{{}, describe_plan(*plan, resolved, options.dead_man)};
+  plan->price = price_of(resolved, cluster, crash_costs(plan->state, cluster), options.earlier);
+  const std::vector<std::string> price = describe_price(plan->price);
+  if (options.dry_run)
+    return RunOutcome{{},
+                      describe_plan(*plan, resolved, options.dead_man) +
+                          fmt::format("price on {}:\n  {}\n", cluster.name, join(price, "\n  "))};
+  progress.phase("price", "on " + cluster.name);
+  for (const std::string& line : price) progress.note(line);
   RunContext run{*nodes, resolved, options, progress, stop, std::move(*plan)};
   return go_through_phases(run);
 }

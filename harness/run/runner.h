@@ -1,8 +1,8 @@
 // runner: one run from plan to collected evidence. The verdict is not made here but from the
 // history.
 //
-//   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> verify
-//   -> collect
+//   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> repair
+//   -> verify -> collect
 //
 // Whatever happens after the first touch (a failed step, a stop by the user, an error of our own),
 // every fault that was touched is undone and proven before run_scenario() returns.
@@ -16,8 +16,10 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/core/result.h"
+#include "harness/lang/text.h"
 #include "harness/run/progress.h"
 #include "harness/scenario/scenario.h"
+#include "harness/suite/price.h"
 
 namespace ernstfall {
 
@@ -35,6 +37,9 @@ struct RunOptions {
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};
+  EarlierRuns earlier = {};  // for the price
+  // Called as soon as the run knows that users are not served and it cannot help it.
+  std::function<void(const Text& why, const std::filesystem::path& run_folder)> on_emergency = {};
 };
 
 struct RunOutcome {

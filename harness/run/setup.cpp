@@ -1,4 +1,5 @@
 // setup: opens, locks and arms a run, in the one order that leaves nothing behind after a crash.
+#include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/phases.h"
@@ -58,8 +59,33 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
   return {};
 }
 
+// A run that writes nothing otherwise does so only if its fault is one that breaks uploads.
+bool tries_uploads(const RunContext& run) {
+  if (!run.cluster.service || run.cluster.service->user.empty()) return false;
+  return run.scenario.writes_to_service() ||
+         contains(run.scenario.probes, &ProbeSpec::probe, kWebdavWrite.name) ||
+         std::ranges::any_of(run.scenario.faults, [](const FaultStep& step) {
+           return find_fault(step.fault)
+               ->traits.has_any({FaultTrait::volume_full, FaultTrait::disk_fails});
+         });
+}
+
+// Only what works now is demanded afterwards.
+Status note_what_works(RunContext& run) {
+  const ServiceProof works =
+      run.scenario.touches_anything()
+          ? prove_service(run.cluster, run.id(), {true, tries_uploads(run)}, run.stop)
+          : ServiceProof();
+  ERNSTFALL_CHECK(run.journal->record("service-answered",
+                                      {{"health", works.health}, {"uploads", works.uploads}}));
+  ERNSTFALL_TRY(JournalState state, read_journal(run.folder));
+  run.care.emplace(run.nodes, std::move(state), run.cluster.scaled(run.scenario.settle_max),
+                   run.step_report(kinds::kOperatorRepair), run.say);
+  return {};
+}
+
 Status start_traffic(RunContext& run) {
-  if (!run.scenario.probes.empty() || !run.scenario.loads.empty())
+  if (!run.scenario.probes.empty() || !run.scenario.loads.empty() || tries_uploads(run))
     ERNSTFALL_CHECK(
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.cluster, run.scenario, run.id(), *run.board, run.source,
@@ -103,6 +129,7 @@ Status prepare_run(RunContext& run) {
   // This takes a write, and preflight only reads.
   ERNSTFALL_CHECK(check_volumes(run.nodes, run.stop));
   run.event(kinds::kVersions, run.plan.versions);
+  run.event(kinds::kPrice, price_to_json(run.plan.price));
   run.event(kinds::kSettings,
             read_settings(run.nodes, run.scenario, kubernetes, run.within(seconds(20)), run.stop));
   // From here on faults are undone even if this process dies.
@@ -110,7 +137,8 @@ Status prepare_run(RunContext& run) {
   run.injector.emplace(run.executor, *run.journal, *run.board, run.source, *run.keeper,
                        run.dead_men);
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));
-  return start_traffic(run);
+  ERNSTFALL_CHECK(start_traffic(run));
+  return note_what_works(run);
 }
 
 void abandon_run(RunContext& run, const Error& why) {

@@ -38,11 +38,44 @@ kubernetes_trouble() {
     $1 == "Pod" && $9 != "<none>" {print "pod " $2 "/" $3 " was told to end and has not"}'
 }
 
+# Its tools may be in a container only, and then the answer says that it cannot be read.
+has_drbd() {
+  [ -e /proc/drbd ] || return 1
+  set -- /sys/block/drbd*
+  [ -e "$1" ] || command -v drbdsetup >/dev/null || grep -q '^/dev/drbd' /proc/mounts
+}
+
+# What begins and ends by itself: units that a timer starts, transient ones, and what was mounted on demand or for a running job.
+passing_jobs() {
+  timed=$(systemctl list-timers --all --no-legend --no-pager 2>/dev/null | awk '$NF ~ /\.service$/ {print $NF}')
+  for unit in $timed; do echo "timer $unit"; done
+  for unit in /run/systemd/transient/*; do [ ! -e "$unit" ] || echo "transient ${unit##*/}"; done
+  [ "$depth" = fingerprint ] || return 0
+  # shellcheck disable=SC2046 # one word for each mount point
+  set -- $timed $(awk '$1 ~ "^/dev/" && $2 != "/" && $2 !~ "/pods/|^/run/" {print $2}' /proc/mounts)
+  [ $# -gt 0 ] || return 0
+  systemctl show -p Id,Where,SubState,WantedBy,RequiredBy,TriggeredBy,StopWhenUnneeded,InactiveExitTimestampMonotonic -- "$@" 2>/dev/null | awk '
+    BEGIN {RS = ""; FS = "\n"}
+    {
+      split("", unit)
+      for (i = 1; i <= NF; i++) {at = index($i, "="); unit[substr($i, 1, at - 1)] = substr($i, at + 1)}
+      began = unit["InactiveExitTimestampMonotonic"] + 0
+      if (unit["SubState"] ~ /^(start|running|stop)/ && (!oldest || began < oldest)) oldest = began
+      if (unit["Where"] == "" || (unit["WantedBy"] unit["RequiredBy"]) ~ /\.target/) next
+      if (unit["TriggeredBy"] != "" || unit["StopWhenUnneeded"] == "yes") print "timer " unit["Id"]
+      else mounted[unit["Id"]] = began
+    }
+    END {for (name in mounted) if (oldest && mounted[name] > oldest - 10e6) print "timer " name}'
+}
+
 # Reads only, but for `proof`. Not asked is whether the node's kernel has ever warned (`tainted`):
 # DRBD 8.4 in Debian's kernel does when a Primary with fencing goes on alone, and only a reboot
 # makes it forget. Reading stat_refresh does something, and tcp_fastopen_key is a secret.
 depth=$1 resource=$2 seconds=$3
-replica() { [ -z "$resource" ] || { echo '== events2'; drbdsetup events2 --now --statistics "$resource" 2>&1; }; }
+replica() {
+  [ -n "$resource" ] || has_drbd || return 0
+  echo '== events2'; drbdsetup events2 --now --statistics 2>&1
+}
 case $depth in
   replicas) replica; exit 0 ;;
   writes) refused_writes "$seconds"; exit 0 ;;
@@ -73,7 +106,11 @@ fi
 replica
 if [ "$depth" = health ]; then echo '== nft-tables'; nft list tables 2>/dev/null; exit 0; fi
 echo '== nft'; nft -s list ruleset 2>/dev/null
+echo '== boot'; read -r boot </proc/sys/kernel/random/boot_id; echo "$boot"
+echo '== jobs'; passing_jobs
 if [ "$depth" = fingerprint ]; then # what the node consists of: asked once
+  echo '== addresses'; ip -o addr show 2>/dev/null
+  if has_drbd; then echo '== all-drbd-options'; drbdsetup show 2>/dev/null | without_secret; fi
   echo '== os'; ( . /etc/os-release; echo "$PRETTY_NAME" ) 2>/dev/null
   echo '== drbdadm'; [ ! -e /etc/drbd.conf ] || drbdadm --version 2>/dev/null </dev/null
   echo '== virtualization'; systemd-detect-virt 2>/dev/null

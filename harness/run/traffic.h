@@ -34,6 +34,7 @@ class Traffic {
                                                 const std::string& run_id, LiveBoard& board,
                                                 const std::stop_token& stop, const Say& say = {});
   void stop_load();
+  void ease_probes(bool eased) { probes_->ease(eased); }
   // Suspends block canary writes until resume_canary(), while the volume is moved.
   void pause_canary();
   void resume_canary();

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "harness/cluster/pods_runbook.h"
+#include "harness/core/lists.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {
@@ -88,8 +89,8 @@ constexpr std::string_view kHealth = "{health}";    // several parameters of a p
 
 class Fitting {
  public:
-  explicit Fitting(const Scenario& scenario, const Cluster& cluster)
-      : source_(scenario.source.string()), cluster_(cluster) {}
+  Fitting(const std::filesystem::path& source, const Cluster& cluster)
+      : source_(source.string()), cluster_(cluster) {}
 
   void text(std::string& text, const std::string& place) {
     for (const Word& word : kWords) {
@@ -186,7 +187,7 @@ Runbook runbook_of(const Cluster& cluster) {
 }  // namespace
 
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
-  Fitting fitting(scenario, cluster);
+  Fitting fitting(scenario.source, cluster);
   if (scenario.attended) {
     Operator& attended = *scenario.attended;
     if (attended.steps.empty()) static_cast<Runbook&>(attended) = runbook_of(cluster);
@@ -210,11 +211,30 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   for (ProbeSpec& probe : scenario.probes) {
     fitting.text(probe.on, probe.place);
     fitting.params(probe.params, probe.place);
+    if (cluster.service && cluster.service->timeout && probe.on.empty())
+      probe.timeout = std::max(probe.timeout, *cluster.service->timeout);
   }
   for (LoadSpec& load : scenario.loads) fitting.params(load.params, load.place);
   ERNSTFALL_CHECK(fitting.status());
   if (fitting.means_primary()) scenario.primary = primary(cluster).value_or("");
   return scenario;
+}
+
+Result<std::vector<OperatorStep>> fit_repair(Cluster cluster, const std::string& primary_now) {
+  std::vector<OperatorStep> steps = cluster.runbook.value_or(Runbook()).repair;
+  Node* usual = find_by(cluster.nodes, &Node::name, primary(cluster).value_or(""));
+  Node* now = find_by(cluster.nodes, &Node::name, primary_now);
+  if (usual != nullptr && now != nullptr && usual != now) {
+    std::erase(usual->roles, "drbd-primary");
+    std::erase(now->roles, "drbd-secondary");
+    usual->roles.emplace_back("drbd-secondary");
+    now->roles.emplace_back("drbd-primary");
+    if (usual->has_role("service")) now->roles.emplace_back("service");
+  }
+  Fitting fitting(cluster.source, cluster);
+  fitting.steps(steps);
+  ERNSTFALL_CHECK(fitting.status());
+  return steps;
 }
 
 Cluster usual_cluster() {

@@ -182,6 +182,9 @@ struct Threshold {
   std::string place = {};                    // "file:line:col"
 };
 
+// For `resync_max` where no scenario file sets it: `inject` and `heal`.
+inline constexpr Nanos kUsualResyncMax = std::chrono::hours(24);
+
 struct Scenario {
   std::string name;  // file name without .yaml
   std::filesystem::path source;
@@ -196,6 +199,7 @@ struct Scenario {
   Nanos baseline = std::chrono::seconds(10);      // steady state that must hold before the fault
   Nanos stable = std::chrono::seconds(5);         // good for this long = stable again
   Nanos settle_max = std::chrono::minutes(10);    // deadline for redundancy restored; scaled
+  std::optional<Nanos> resync_max = {};           // instead, while a resync makes progress
   Nanos node_back_max = std::chrono::minutes(5);  // deadline for a node to answer SSH again; scaled
 
   std::vector<FaultStep> faults;  // one after the other
@@ -278,6 +282,8 @@ Status check_scenario_against_cluster(const Scenario& scenario, const Cluster& c
 // loses power". Returns the scenario with the cluster's names filled in, and with the cluster's
 // runbook if it has no steps of its own. Errc::usage for each placeholder this cluster cannot fill.
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster);
+// The same for the cluster's repair steps while `primary_now` is the DRBD Primary; empty: the usual one.
+Result<std::vector<OperatorStep>> fit_repair(Cluster cluster, const std::string& primary_now);
 // A cluster that fills every placeholder, for checking a scenario without a real one.
 Cluster usual_cluster();
 // The same text for people who have no cluster at hand: "the DRBD Primary loses power".

@@ -288,6 +288,10 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
                 "how long the service must stay good to count as recovered");
   keys.duration("settle_max", scenario.settle_max, kTick,
                 "deadline for redundancy restored; scaled by `time_scale`");
+  keys.duration("resync_max", scenario.resync_max, kTick,
+                {"how long to wait for a resync that makes progress; `settle_max` then limits only "
+                 "the time without progress",
+                 "`settle_max`"});
   keys.duration("node_back_max", scenario.node_back_max, kTick,
                 "deadline for a node to answer SSH again; scaled");
   disturbance_keys(keys, scenario, catalogue);

@@ -82,15 +82,17 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
 
 bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
   const bool restore = event.kind == kinds::kOperatorRestore;
-  if (!restore && event.kind != kinds::kOperatorStep) return false;
+  const bool repair = event.kind == kinds::kOperatorRepair;
+  if (!restore && !repair && event.kind != kinds::kOperatorStep) return false;
+  std::vector<OperatorFacts>& steps = repair ? facts.aftermath.repairs : facts.operator_steps;
   const std::string step = json_text_at(json, {"step"});
   const std::string node = json_text_at(json, {"node"});
   const std::string state = json_text_at(json, {"state"});
   if (state == "begin") {
-    facts.operator_steps.push_back({step, node, event.at, std::nullopt, false, restore, {}});
+    steps.push_back({step, node, event.at, std::nullopt, false, restore, {}});
     return true;
   }
-  for (auto it = facts.operator_steps.rbegin(); it != facts.operator_steps.rend(); ++it) {
+  for (auto it = steps.rbegin(); it != steps.rend(); ++it) {
     if (it->step != step || it->node != node || it->end) continue;
     it->end = event.at;
     it->failed = state == "failed";
@@ -133,6 +135,26 @@ RateFacts rates_of(const Json& json) {
         json_text_at(*limit, {"said"}), limit->value("took_ns", TimeNs{}),
         limit->value("alone_ns", TimeNs{})};
   return facts;
+}
+
+void take_aftermath(Aftermath& aftermath, const Event& event, const Json& json) {
+  if (event.kind == kinds::kNote) {
+    aftermath.notes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"section"}),
+                               json_text_at(json, {"was"}), json_text_at(json, {"is"})});
+  } else if (event.kind == kinds::kEmergency) {
+    aftermath.emergency = message_at(json, "why");
+  } else if (event.kind == kinds::kResync) {
+    aftermath.resync_bytes = json_integer_at(json, {"bytes"}).value_or(0);
+    aftermath.resync_took_ns = json_integer_at(json, {"took_ns"}).value_or(0);
+  } else if (event.kind == kinds::kPrice) {
+    const auto ms = [&json](const char* key) {
+      const Json& value = json_at(json, {key});
+      return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
+    };
+    aftermath.price_json = event.text;
+    aftermath.one_copy_min_ms = ms("one_copy_min_ms");
+    aftermath.one_copy_max_ms = ms("one_copy_max_ms");
+  }
 }
 
 void take_run(RunFacts& facts, const Event& event, const Json& json) {
@@ -314,6 +336,7 @@ RunFacts read_facts(const History& history) {
     }
     if (!take_fault(facts, event, json) && !take_operator(facts, event, json))
       take_run(facts, event, json);
+    take_aftermath(facts.aftermath, event, json);
   }
   std::ranges::sort(facts.faults, {}, &FaultFacts::index);
   place_begins(facts, history);

@@ -119,12 +119,31 @@ struct AlarmFact {
   std::string why;
 };
 
+// What the run cost, and what it found and did at its end.
+struct Aftermath {
+  struct Note {  // a change that the run cannot have caused
+    std::string node;
+    std::string section;
+    std::string was;
+    std::string is;
+  };
+  std::vector<Note> notes;
+  std::vector<OperatorFacts> repairs;
+  Text emergency;          // why users were not served; empty if they were
+  std::string price_json;  // as predicted before the fault; empty for older runs
+  std::optional<double> one_copy_min_ms;
+  std::optional<double> one_copy_max_ms;
+  std::int64_t resync_bytes = 0;
+  TimeNs resync_took_ns = 0;
+};
+
 struct RunFacts {
   std::vector<FaultFacts> faults;             // by index
   std::vector<OperatorFacts> operator_steps;  // recovery and restore, in order
   std::vector<PhaseFact> phases;
   std::vector<PowerOffFact> powers_off;
   std::vector<RefusingVolume> refusing_volumes;
+  Aftermath aftermath;
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
   std::optional<RateFacts> rates;               // none: no service requests, or an older run

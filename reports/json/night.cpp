@@ -85,6 +85,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"why", night.why},
       {"night_before", night.night_before},
       {"night_before_cut", night.night_before_cut},
+      {"finished", night.finished},
       {"nights_for_all", night.nights_for_all},
       {"runs", json_list(night.runs, night_run_json)},
       {"doubts", std::move(doubts)},
@@ -110,6 +111,7 @@ Result<NightReport> parse_night(const std::string& text,
   night.why = text_of(json, "why");
   night.night_before = text_of(json, "night_before");
   night.night_before_cut = flag_of(json, "night_before_cut");
+  night.finished = texts_of(json, "finished");
   night.nights_for_all = static_cast<int>(number_of(json, "nights_for_all").value_or(1));
   for (const NightJson& run : objects_of(json, "runs"))
     night.runs.push_back(night_run_from(run, night_folder.parent_path(), night.cluster));

@@ -292,6 +292,30 @@ ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
           {"steps", std::move(steps)}};
 }
 
+// Each member is there only if it has something to say.
+void add_aftermath_json(const RunReport& report, ReportJson& root) {
+  const Aftermath& aftermath = report.aftermath;
+  if (!aftermath.price_json.empty())
+    root["price"] = ReportJson::parse(aftermath.price_json, nullptr, false);
+  if (aftermath.resync_bytes > 0)
+    root["resync"] = {{"bytes", aftermath.resync_bytes},
+                      {"took_ms", to_ms(aftermath.resync_took_ns)}};
+  if (!report.pending.empty()) root["pending"] = report.pending;
+  for (const OperatorFacts& step : aftermath.repairs)
+    root["repairs"].push_back({{"step", step.step},
+                               {"node", step.node},
+                               {"begin_ms", to_ms(step.begin)},
+                               {"problem", step.detail}});
+  if (!aftermath.emergency.empty()) root["emergency"] = aftermath.emergency;
+  for (const Aftermath::Note& note : aftermath.notes)
+    root["notes"].push_back(
+        {{"node", note.node}, {"section", note.section}, {"was", note.was}, {"is", note.is}});
+  if (const auto& accepted = report.accepted_residue)
+    root["accepted_residue"] = {{"at", accepted->utc},
+                                {"reason", accepted->reason},
+                                {"differences", accepted->differences}};
+}
+
 }  // namespace
 
 std::string render_json(const RunReport& report, const View& /*view*/) {
@@ -341,6 +365,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   root["storage"] = {{"primary_without_quorum", report.storage.without_quorum},
                      {"refusing_writes", refusing}};
   root["journal_problem"] = report.journal_problem;
+  add_aftermath_json(report, root);
   // Node output may hold any bytes; they must not keep a result from being written.
   return dump_json(root, 2);
 }

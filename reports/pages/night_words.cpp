@@ -165,6 +165,7 @@ Text standing_acceptance(const NightRun& run) {
 std::vector<Text> night_news_texts(const NightReport& night) {
   std::vector<Text> news;
   if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
+  for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
   for (const NightRun& run : night.runs) {
     if (run.news == NightNews::broke) news.push_back(broke_text(run.run));
     if (run.news == NightNews::repaired) news.push_back({Msg::ni_repaired, {run.run.scenario}});

@@ -1,9 +1,11 @@
 // run: a run's page: answers first, then the evidence, then what was not looked at.
 #include <algorithm>
 
+#include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/document.h"
+#include "reports/pages/aftermath.h"
 #include "reports/pages/rehearsal.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
@@ -111,6 +113,12 @@ Cards::Card redundancy_card(const RunReport& report) {
   if (const auto& restored = report.rto.redundancy_ms; restored && restored->upper > 0)
     card.value = OutageValue{restored->lower, restored->upper, true};
   card.limit = allowed(report.redundancy_allowed_ms);
+  const auto roughly = [](const std::optional<double>& ms) {
+    return FigureValue{format_roughly(Millis(static_cast<std::int64_t>(ms.value_or(0))))};
+  };
+  if (const Aftermath& price = report.aftermath; card.limit.empty() && price.one_copy_max_ms > 0)
+    card.limit = {Msg::rr_predicted,
+                  {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;
   card.tone =
       tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
@@ -168,13 +176,7 @@ Section explanation(const RunReport& report, const View& view) {
   if (!report.is_rehearsal()) section = {Msg::h_why, {Paragraph{report.why, Weight::lead}}};
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
-  if (!report.journal_problem.empty())
-    section.parts.emplace_back(Paragraph{
-        sentences({Msg::alarm_broken, {inner(report.journal_problem)}}, Msg::alarm_finish),
-        Weight::alarm});
-  if (!report.aborted.empty())
-    section.parts.emplace_back(
-        Paragraph{{Msg::alarm_early, {inner(report.aborted)}}, Weight::alarm});
+  add_aftermath(report, section);
   if (report.rates && (report.rates->lowered() || !report.rates->known))
     section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
   section.parts.emplace_back(

@@ -19,6 +19,7 @@ struct HealArguments {
   std::string run = "runs/latest";
   std::string runs = "runs";
   ClusterOption cluster;
+  std::optional<std::string> accept;
   bool json = false;
 };
 
@@ -34,7 +35,13 @@ std::filesystem::path run_of(const std::filesystem::path& folder, const Cluster&
 Result<HealReport> heal(const HealArguments& options) {
   HealOptions heal_options;
   heal_options.say = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
+  heal_options.accept = trim(options.accept.value_or(""));
+  if (options.accept && heal_options.accept.empty())
+    return fail(Errc::usage, "--accept needs a reason, which is recorded");
   if (!options.cluster.file.empty() || !options.cluster.lab.empty()) {
+    if (options.accept)
+      return fail(Errc::usage,
+                  "--accept needs a run folder, not a cluster: ernstfall heal RUN --accept REASON");
     ERNSTFALL_TRY(const Cluster cluster, open_cluster(options.cluster));
     heal_options.runs_root = options.runs;
     return heal_cluster(cluster, heal_options, stop_on_signals());
@@ -47,20 +54,22 @@ Result<HealReport> heal(const HealArguments& options) {
   return heal_run(run_of(folder, cluster), heal_options, stop_on_signals());
 }
 
-void print(const HealReport& report, bool json) {
-  if (json) {
-    const nlohmann::json document{{"schema_version", 1},
-                                  {"clean", report.clean()},
-                                  {"was_clean", report.was_clean},
-                                  {"done", report.done},
-                                  {"problems", report.problems}};
+void print(const HealReport& report, const HealArguments& options) {
+  if (options.json) {
+    const nlohmann::json document{{"schema_version", 1},           {"clean", report.clean()},
+                                  {"was_clean", report.was_clean}, {"done", report.done},
+                                  {"notes", report.notes},         {"problems", report.problems}};
     fmt::print("{}\n", document.dump(2));
     return;
   }
   if (report.was_clean) fmt::print("nothing to heal\n");
   for (const std::string& done : report.done) fmt::print("done     {}\n", done);
+  for (const std::string& note : report.notes) fmt::print("note     not by this run: {}\n", note);
   for (const std::string& problem : report.problems)
     fmt::print("PROBLEM  {}\n", as_usable_here(problem));
+  if (report.may_be_accepted)
+    fmt::print("to keep it as it is: {} --accept REASON\n",
+               as_usable_here("ernstfall heal " + shell_quote_word(options.run)));
   if (!report.was_clean) fmt::print("{}\n", report.clean() ? "clean" : "still dirty");
 }
 
@@ -77,11 +86,15 @@ void add_heal(CLI::App& app, Context& context) {
                    "with --cluster: folder of runs whose faults are marked undone once the cluster "
                    "is proven clean")
       ->capture_default_str();
+  command
+      ->add_option("--accept", options->accept,
+                   "accept what still differs from before the run, and record this reason")
+      ->type_name("REASON");
   command->add_flag("--json", options->json, "print one JSON document");
   command->callback([options, &context] {
     const auto report = heal(*options);
     if (!report) return report_error(context, report.error());
-    print(*report, options->json);
+    print(*report, *options);
     context.exit_code = report->clean() ? ExitCode::pass : ExitCode::dirty;
   });
 }

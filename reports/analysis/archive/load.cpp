@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -18,16 +20,19 @@ using Json = nlohmann::json;
 struct JournalEnd {
   Text owed;           // pending undo on a node, in words; empty if none
   bool ended = false;  // the harness itself ended the run
+  std::vector<Text> pending;
+  std::optional<AcceptedResidue> accepted;
 };
 
 struct OpenUndo {
   std::int64_t id;
   std::string what;
-  std::string problem;
+  Text problem;
   // Before "applying" nothing is touched but what arming leaves on the node; a runbook has no such
   // record.
   bool applied;
   bool armed_there;
+  bool pending = false;
 };
 
 OpenUndo planned_undo(std::int64_t id, const Json& json) {
@@ -39,7 +44,7 @@ Text owed_text(const OpenUndo& undo) {
   const Text what =
       undo.what.empty() ? Text(Msg::owed_undo, {std::to_string(undo.id)}) : recorded(undo.what);
   const Text owed(undo.applied ? Msg::owed_not_undone : Msg::owed_never_applied, {inner(what)});
-  return undo.problem.empty() ? owed : with_note(owed, recorded(undo.problem));
+  return undo.problem.empty() ? owed : with_note(owed, undo.problem);
 }
 
 // A line that a crash cut is the last one, and nothing was touched before its flush.
@@ -49,21 +54,25 @@ Result<JournalEnd> read_journal_end(const fs::path& path) {
   JournalEnd end;
   for (const Json& json : records) {
     if (text_of(json, "kind") == "run-end") end.ended = true;
+    if (text_of(json, "kind") == "accepted")
+      end.accepted = {text_of(json, "at"), text_of(json, "reason"), texts_of(json, "differences")};
     if (!json.contains("id") || !json["id"].is_number_integer()) continue;
     const auto id = json["id"].get<std::int64_t>();
     const std::string kind = text_of(json, "kind");
     const auto same = std::ranges::find(open, id, &OpenUndo::id);
+    if (same != open.end()) same->pending = flag_of(json, "pending");
     if (kind == "undo-planned" && same == open.end())
       open.push_back(planned_undo(id, json));
     else if ((kind == "applying" || kind == "applied" || kind == "confirmed") && same != open.end())
       same->applied = true;
     else if (kind == "dirty" && same != open.end())
-      same->problem = text_of(json, "why");
+      same->problem = message_at(json, "why");
     else if (kind == "clean" && same != open.end())
       open.erase(same);
   }
   for (const OpenUndo& undo : open)
     if (undo.applied || undo.armed_there) end.owed = clauses(end.owed, owed_text(undo));
+  if (std::ranges::all_of(open, &OpenUndo::pending)) end.pending = pluck(open, &OpenUndo::problem);
   return end;
 }
 
@@ -98,6 +107,8 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
                 (siblings != nullptr ? *siblings : own)
                     .newest(run_folder, run.scenario.compare_with, cluster.name),
                 environment ? *environment : Environment{}});
+  run.report.pending = end.pending;
+  run.report.accepted_residue = end.accepted;
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);
   return run;

@@ -166,6 +166,7 @@ NeedOutcome outcome_of(const RunReport& report) {
       return NeedOutcome::by_operator;
     case RecoveredBy::undo:
       return NeedOutcome::by_undo;
+    case RecoveredBy::repair:
     case RecoveredBy::nobody:
       return NeedOutcome::not_back;
   }

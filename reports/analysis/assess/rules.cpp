@@ -75,6 +75,7 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
     case RecoveredBy::undo:
       return statement(RuleState::not_met, Msg::ev_by_undo,
                        {inner(title), outage, DurationValue{held_ms(report, run.scenario)}}, run);
+    case RecoveredBy::repair:
     case RecoveredBy::nobody:
       break;
   }

@@ -84,6 +84,7 @@ struct NightReport {
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none
   bool night_before_cut = false;       // it was killed, or the machine went down
+  std::vector<std::string> finished;   // runs whose pending rest this night has done
   // Recipient -> the bad news that it has received, in this night or an earlier one.
   std::map<std::string, std::vector<std::string>> told;
   std::vector<std::string> not_told;  // recipients that could not be reached

@@ -50,6 +50,8 @@ RecoveredBy who_recovered(const RtoMeasurement& rto, const RunFacts& facts) {
   if (!rto.outage_observed) return rto.upper_ms ? RecoveredBy::itself : RecoveredBy::nobody;
   if (!rto.outage->ended_by) return RecoveredBy::nobody;
   const TimeNs up = *rto.outage->ended_by;
+  const std::vector<OperatorFacts>& repairs = facts.aftermath.repairs;
+  if (!repairs.empty() && up > repairs.front().begin) return RecoveredBy::repair;
   if (facts.undo_begin_at() && up > *facts.undo_begin_at()) return RecoveredBy::undo;
   const auto first_step = facts.first_operator_step_at();
   return first_step && *first_step <= up ? RecoveredBy::operator_steps : RecoveredBy::itself;
@@ -179,6 +181,9 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
   const bool fault_dirty =
       std::ranges::any_of(report.faults, [](const FaultResult& fault) { return fault.dirty; });
   if (input.journal_dirty || fault_dirty) return RunVerdict::dirty;
+  // Whatever the scenario allows, the service has to come back when the fault is gone.
+  if (!facts.aftermath.repairs.empty() || !facts.aftermath.emergency.empty())
+    return RunVerdict::violated;
   const bool valid = facts.baseline_ok.value_or(true) &&
                      (!input.scenario.touches_anything() || facts.all_confirmed());
   bool unknown =
@@ -300,6 +305,7 @@ RunReport assemble(const AssembleInput& input) {
   run_checks(report, input);
   take_probes(report, input.history);
   report.rates = facts.rates;
+  report.aftermath = facts.aftermath;
   take_recovery(report, input, facts, drbd, rto);
   report.marks = marks_of(input.history, facts, drbd);
   report.storage = storage_trouble(input.history, facts, drbd);

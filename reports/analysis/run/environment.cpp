@@ -114,9 +114,9 @@ Status add_initial_state(const fs::path& path, Environment& out) {
 bool is_other_test(const std::string& key) {
   constexpr std::string_view kPrefix = "scenario: ";
   if (!key.starts_with(kPrefix)) return false;
-  constexpr std::array<std::string_view, 11> kHarmless{
-      "title",  "cause",     "effect",     "compare_with",  "tags",  "scenario",
-      "expect", "stop_when", "settle_max", "node_back_max", "checks"};
+  constexpr std::array<std::string_view, 12> kHarmless{
+      "title",  "cause",     "effect",     "compare_with", "tags",          "scenario",
+      "expect", "stop_when", "settle_max", "resync_max",   "node_back_max", "checks"};
   const std::string rest = key.substr(kPrefix.size());
   const std::string top = rest.substr(0, rest.find('.'));
   return !contains(kHarmless, top);

@@ -119,6 +119,9 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
     case RecoveredBy::itself:
       story = Msg::why_itself;
       break;
+    case RecoveredBy::repair:
+      story = Msg::why_repair;
+      break;
     case RecoveredBy::nobody:
       story = Msg::why_nobody;
       break;

@@ -18,10 +18,11 @@ constexpr std::array<Named<ClusterClass>, 5> kClasses{{
     {ClusterClass::unsafe, "unsafe", Msg::run_class_unsafe},
     {ClusterClass::unknown, "unknown", Msg::run_class_unknown},
 }};
-constexpr std::array<Named<RecoveredBy>, 4> kRecoveredBy{{
+constexpr std::array<Named<RecoveredBy>, 5> kRecoveredBy{{
     {RecoveredBy::itself, "itself", Msg::by_itself},
     {RecoveredBy::operator_steps, "operator", Msg::by_operator},
     {RecoveredBy::undo, "undo", Msg::by_undo},
+    {RecoveredBy::repair, "repair", Msg::by_repair},
     {RecoveredBy::nobody, "nobody", Msg::by_nobody},
 }};
 constexpr std::array<Named<FaultOutcome>, 5> kFaultOutcomes{{

@@ -39,7 +39,8 @@ ClusterClass cluster_class_named(std::string_view name);
 Text class_text(ClusterClass value);  // what it means, one sentence
 
 // What ended the outage. `undo`: the service came back only because the fault was undone.
-enum class RecoveredBy { nobody, itself, operator_steps, undo };
+// `repair`: not even then, but after the cluster file's repair steps.
+enum class RecoveredBy { nobody, itself, operator_steps, undo, repair };
 std::string_view recovered_by_name(RecoveredBy value);
 RecoveredBy recovered_by_named(std::string_view name);
 Text recovered_text(RecoveredBy value);  // "by itself", "by the operator" ...
@@ -296,6 +297,13 @@ struct AlarmResult {
   std::string problem;             // why it is not known; empty: it is
 };
 
+// Differences from before the run that the owner has accepted with `heal --accept`.
+struct AcceptedResidue {
+  std::string utc;
+  std::string reason;
+  std::vector<std::string> differences;
+};
+
 struct RunReport {
   int schema_version = 1;
   std::string run_id;
@@ -350,6 +358,9 @@ struct RunReport {
   std::vector<Text> not_measured;  // stated, so that silence is not read as pass
   bool history_truncated = false;
   StorageTrouble storage;
+  Aftermath aftermath;
+  std::vector<Text> pending;  // not empty if all that is owed only waits for a resync
+  std::optional<AcceptedResidue> accepted_residue;
   Text journal_problem;  // undo still pending on a node; empty if none
   Text aborted;          // why the run ended early; empty when it did not
 

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/run/cluster_state.h"
+#include "harness/run/redundancy.h"
 #include "tests/mocks/sim_nodes.h"
 
 namespace ernstfall {
@@ -35,7 +35,7 @@ class StandAlone : public ::testing::Test {
   }
   std::string wait(Nanos at_most) {
     began_ = std::chrono::steady_clock::now();
-    return wait_until_redundant(*sim_.set, Deadline::after(at_most), {});
+    return wait_until_redundant(*sim_.set, {.patience = at_most}, {}).trouble.english();
   }
   bool gave_up_early() const { return std::chrono::steady_clock::now() - began_ < 1min; }
   sim::SimCluster sim_{{"prod", "mirror"}};

@@ -1,0 +1,179 @@
+// runbook_steps: the takeover, the way back and the repair.
+#include "harness/run/runbook_steps.h"
+
+#include <algorithm>
+
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/lang/stored.h"
+#include "harness/scenario/scenario.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kLookAgain = std::chrono::milliseconds(500);
+
+const DrbdNodeState* replica_on(const ClusterState& state, const std::string& name) {
+  const auto node = state.nodes.find(name);
+  return node == state.nodes.end() || !node->second.drbd ? nullptr : &*node->second.drbd;
+}
+
+tl::unexpected<Error> not_current(const std::string& node, const DrbdNodeState* replica) {
+  return fail_with(
+      Errc::refused,
+      Text(Msg::end_not_current, {node, inner(replica != nullptr ? Text(replica->summary())
+                                                                 : Text(Msg::end_not_observed))}));
+}
+
+bool forces_promotion(const RemoteAction& step) {
+  const std::string line = join(step.argv, " ");
+  return line.find("--force") != std::string::npos ||
+         line.find("--overwrite-data-of-peer") != std::string::npos;
+}
+
+std::string former_primary(const nlohmann::json& before) {
+  for (const auto& [node, sections] : before.items())
+    if (json_text_at(sections, {"drbd"}).starts_with("Primary")) return node;
+  return {};
+}
+
+// DRBD 8.4 calls a disconnected copy UpToDate however much the Primary has written since.
+Status check_may_return(const ClusterState& state, const std::string& home) {
+  const DrbdNodeState* replica = replica_on(state, home);
+  if (replica == nullptr || !(replica->up_to_date() || replica->diskless_on_purpose()))
+    return not_current(home, replica);
+  const std::string primary = primary_in(state);
+  if (primary == home) return {};
+  const bool follows = std::ranges::any_of(
+      replica->connections, [](const auto& peer) { return peer.second.peer_role == "Primary"; });
+  if (follows || (primary.empty() && state.unreachable.empty())) return {};
+  return not_current(home, replica);
+}
+
+Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::string home,
+                           Nanos patience, const StepReport& report) {
+  const std::set<std::string> members = drbd_nodes(nodes.cluster(), {});
+  if (const std::string trouble =
+          redundancy_trouble(observe_replicas(nodes, members, {}), nodes.cluster());
+      !trouble.empty())
+    return fail_with(Errc::refused, Text(Msg::end_no_way_back, {trouble}));
+  for (const Action& action : entry.undo) {
+    for (const Deadline deadline = Deadline::after(patience); !home.empty();) {
+      const ClusterState state = observe_replicas(nodes, members, {});
+      Status allowed = check_may_return(state, home);
+      // From here on, the remaining steps only bring users to the good copy.
+      if (allowed && primary_in(state) == home) home.clear();
+      if (allowed) break;
+      if (deadline.expired()) return allowed;
+      sleep_until(deadline.at_most(kLookAgain), {});
+    }
+    const auto* step = std::get_if<RemoteAction>(&action);
+    if (step == nullptr) return fail(Errc::corrupt, "no step of a runbook: {}", describe(action));
+    ERNSTFALL_CHECK(take_steps(nodes, {*step}, report, {}));
+  }
+  return {};
+}
+
+bool has_mounted(const nlohmann::json& state, const std::string& node, const std::string& path) {
+  return json_text_at(state, {node.c_str(), "mounts"}).find(" " + path + " ") != std::string::npos;
+}
+
+// A service that starts without its volume would serve an empty folder.
+Result<std::string> node_to_repair(const NodeSet& nodes, const nlohmann::json& before,
+                                   const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  if (!cluster.drbd) return std::string();
+  const ClusterState state = observe_cluster(
+      nodes, StateDepth::proof, Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop);
+  const std::string primary = primary_in(state);
+  if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
+  ERNSTFALL_CHECK(check_may_return(state, primary));
+  const std::string& volume = cluster.drbd->mount;
+  if (has_mounted(before, former_primary(before), volume) &&
+      !has_mounted(state_to_json(state), primary, volume))
+    return fail_with(Errc::refused, Text(Msg::end_not_mounted, {volume, primary}));
+  return primary;
+}
+
+}  // namespace
+
+Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
+                                                  const Cluster& cluster) {
+  std::vector<RemoteAction> actions;
+  for (const OperatorStep& step : steps) {
+    const auto resolved = resolve_targets(step.on, cluster);
+    if (!resolved) return fail_at(Errc::usage, step.place, "{}", resolved.error().what);
+    const std::vector<std::string>& nodes = *resolved;
+    if (nodes.size() != 1)
+      return fail(Errc::usage, R"(operator step "{}": "{}" names {} nodes; expected one)",
+                  step.name, step.on, nodes.size());
+    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false});
+  }
+  return actions;
+}
+
+Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+                  const StepReport& report, const std::stop_token& stop) {
+  Executor executor(nodes);
+  for (const RemoteAction& step : steps) {
+    report(step, "begin", "");
+    const auto status = executor.perform(step, stop);
+    report(step, status ? "done" : "failed", status ? std::string() : to_string(status.error()));
+    ERNSTFALL_CHECK(status);
+  }
+  return {};
+}
+
+Status check_takeover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+                      const std::set<std::string>& except, const std::stop_token& stop) {
+  std::set<std::string> standbys;
+  for (const RemoteAction& step : steps)
+    if (nodes.cluster().runs_drbd(step.node) && !except.contains(step.node))
+      standbys.insert(step.node);
+  // With fencing, a standby is Consistent until its promotion has fenced the peer.
+  const bool drbd_decides = std::ranges::none_of(steps, forces_promotion);
+  const auto is_good = [drbd_decides](const auto& volume) {
+    const std::string& disk = volume.second.disk;
+    return disk == "UpToDate" || volume.second.client == true ||
+           (drbd_decides && disk == "Consistent");
+  };
+  const ClusterState state = observe_replicas(nodes, standbys, stop);
+  for (const std::string& node : standbys) {
+    const DrbdNodeState* replica = replica_on(state, node);
+    if (replica == nullptr || !replica->observed() ||
+        !std::ranges::all_of(replica->volumes, is_good))
+      return not_current(node, replica);
+  }
+  return {};
+}
+
+Status take_way_back(const NodeSet& nodes, const std::filesystem::path& run_folder,
+                     Journal& journal, Nanos patience, const StepReport& report,
+                     const std::stop_token& stop) {
+  // The keeper and a `heal` may have waited for the same resync.
+  std::optional<FileLock> lock;
+  for (const Deadline deadline = Deadline::after(patience); !lock;) {
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before it was begun");
+    ERNSTFALL_TRY(lock, FileLock::try_lock(run_folder / "way-back.lock"));
+    if (!lock && deadline.expired()) return fail(Errc::busy, "another process is taking it");
+    if (!lock) sleep_until(deadline.at_most(kLookAgain), stop);
+  }
+  ERNSTFALL_TRY(const JournalState state, read_journal(run_folder));
+  const UndoEntry* entry = state.open(UndoEntry::Stage::restore);
+  if (entry == nullptr) return {};
+  ERNSTFALL_CHECK(journal.record("undoing", {{"id", entry->id}}));
+  Status back =
+      return_step_by_step(nodes, *entry, former_primary(state.before()), patience, report);
+  if (back) return journal.record("clean", {{"id", entry->id}});
+  (void)journal.leave_open(*entry, message_of(back.error()), false);
+  return back;
+}
+
+Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const nlohmann::json& before,
+                                              const std::stop_token& stop) {
+  ERNSTFALL_TRY(const std::string primary, node_to_repair(nodes, before, stop));
+  ERNSTFALL_TRY(const auto steps, fit_repair(nodes.cluster(), primary));
+  return runbook_actions(steps, nodes.cluster());
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,116 @@
+// service_care: the health page, an upload, and the repair steps if either keeps failing.
+#include "harness/run/service_care.h"
+
+#include <nlohmann/json.hpp>
+
+#include "harness/core/units.h"
+#include "harness/faults/fault.h"
+#include "harness/lang/stored.h"
+#include "probes/http_judgement.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+// All scaled.
+constexpr Nanos kPatientAnswerMax = std::chrono::seconds(20);
+constexpr Nanos kAskServiceEvery = std::chrono::seconds(2);
+constexpr Nanos kStartAfterRepairMax = std::chrono::minutes(3);
+// One failed request is no broken service.
+constexpr int kLeastRequests = 3;
+
+Result<HttpResponse> ask_patiently(const Cluster& cluster, HttpRequest request,
+                                   const std::stop_token& stop) {
+  ERNSTFALL_TRY(const auto http, HttpEngine::start(RunClock{}));
+  request.timeout =
+      std::max(cluster.scaled(kPatientAnswerMax), cluster.service->timeout.value_or(Nanos()));
+  return http->perform(std::move(request), stop);
+}
+
+Status served_if_good(const HttpResponse& response, const Judgement& judgement) {
+  if (is_available(judgement.outcome)) return {};
+  if (!response.completed()) return fail(Errc::unreachable, "{}", judgement.detail);
+  return fail(response.status == 401 ? Errc::auth : Errc::protocol, "HTTP {}{}{}", response.status,
+              judgement.detail.empty() ? "" : ": ", judgement.detail);
+}
+
+Status ask_health_page(const Cluster& cluster, const std::stop_token& stop) {
+  const HealthRequest& health = cluster.service->health;
+  ERNSTFALL_TRY(const HttpResponse page,
+                ask_patiently(cluster, service_request(*cluster.service, health.path), stop));
+  return served_if_good(page, judge_page(page, health.contains, health.json));
+}
+
+Status upload_a_file(const Cluster& cluster, const std::string& run_id,
+                     const std::stop_token& stop) {
+  const std::string folder = run_folder(run_id) + "/";
+  ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
+  ERNSTFALL_TRY(HttpResponse answer, ask_patiently(cluster, request, stop));
+  if (answer.completed() && answer.status != 401) {
+    request.method = "PUT";
+    request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
+    request.body = run_id;
+    ERNSTFALL_TRY(answer, ask_patiently(cluster, request, stop));
+  }
+  return served_if_good(answer, judge_stored(answer));
+}
+
+}  // namespace
+
+ServiceProof prove_service(const Cluster& cluster, const std::string& run_id, ServiceProof wanted,
+                           const std::stop_token& stop) {
+  if (!cluster.service) return {};
+  return {wanted.health && ask_health_page(cluster, stop).has_value(),
+          wanted.uploads && upload_a_file(cluster, run_id, stop).has_value()};
+}
+
+Nanos ServiceCare::grace() const {
+  const Cluster& cluster = nodes_.cluster();
+  if (!cluster.allows_repair()) return patience_;
+  return std::min(patience_, cluster.scaled(cluster.runbook->repair_after));
+}
+
+Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& stop) const {
+  const Cluster& cluster = nodes_.cluster();
+  for (int asked = 1;; ++asked) {
+    const Status page = run_.service.health ? ask_health_page(cluster, stop) : Status();
+    const Status stored =
+        page && run_.service.uploads ? upload_a_file(cluster, run_.run_id, stop) : page;
+    if (stored) return {};
+    Text trouble(page ? Msg::end_uploads_fail : Msg::end_health_fails,
+                 {inner(message_of(stored.error()))});
+    if (asked >= kLeastRequests && deadline.expired()) return trouble;
+    if (asked == kLeastRequests)
+      say_(fmt::format("{}; waiting for up to {}", trouble.english(),
+                       format_roughly(deadline.remaining())));
+    // Services ban an address that keeps sending a refused password.
+    const Nanos pause = cluster.scaled(kAskServiceEvery);
+    const bool refused = stored.error().code == Errc::auth;
+    if (!sleep_until(refused ? deadline.at_most(10 * asked * pause) : Deadline::after(pause), stop))
+      return trouble;
+  }
+}
+
+Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop) {
+  const Cluster& cluster = nodes_.cluster();
+  if (!cluster.service) return {};
+  // Without the password nothing is known, and that is no reason for a restart.
+  if (const auto secret = read_secret(cluster.service->password); run_.service.uploads && !secret)
+    return {Msg::end_cannot_ask, {to_string(secret.error())}};
+  Text trouble = wait_until_served(left_alone, stop);
+  if (trouble.empty() || stop.stop_requested()) return trouble;
+  if (!cluster.allows_repair()) return clauses(trouble, Msg::end_no_repair);
+  if (repaired_) return clauses(trouble, Msg::end_repair_in_vain);
+  say_(trouble.english() + "; taking the cluster file's repair steps");
+  const Status repaired = plan_repair(nodes_, run_.before(), stop).and_then([&](const auto& steps) {
+    repaired_ = true;
+    return take_steps(nodes_, steps, report_, stop);
+  });
+  if (!repaired)
+    return clauses(trouble, {Msg::end_repair_failed, {inner(message_of(repaired.error()))}});
+  trouble = wait_until_served(
+      Deadline::after(std::min(patience_, cluster.scaled(kStartAfterRepairMax))), stop);
+  return trouble.empty() ? trouble : clauses(trouble, Msg::end_repair_in_vain);
+}
+
+}  // namespace ernstfall

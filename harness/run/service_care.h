@@ -1,0 +1,45 @@
+// service_care: sees to it that users are served when a run or `heal` ends.
+//
+// It asks on its own, and more patiently than a probe: a slow service is not restarted, and `inject`
+// and `heal` have no probes. A health page alone is no proof, because it may work while uploads fail.
+#pragma once
+
+#include "harness/inject/journal.h"
+#include "harness/run/runbook_steps.h"
+
+namespace ernstfall {
+
+// Which of `wanted` works now. An upload goes into the run's folder at the service.
+ServiceProof prove_service(const Cluster& cluster, const std::string& run_id, ServiceProof wanted,
+                           const std::stop_token& stop);
+
+class ServiceCare {
+ public:
+  // `patience`: the longest that the service gets to recover by itself; scaled already.
+  ServiceCare(const NodeSet& nodes, JournalState run, Nanos patience, StepReport report, Say say)
+      : nodes_(nodes),
+        run_(std::move(run)),
+        patience_(patience),
+        report_(std::move(report)),
+        say_(std::move(say)) {}
+
+  // How long a broken service is left alone.
+  Nanos grace() const;
+  // Why users are not served; empty if they are. Waits until `left_alone`, and then takes the repair
+  // steps, which it does only once.
+  Text ensure_served(Deadline left_alone, const std::stop_token& stop);
+  // The service has moved, and may need another repair.
+  void allow_another_repair() { repaired_ = false; }
+
+ private:
+  Text wait_until_served(Deadline deadline, const std::stop_token& stop) const;
+
+  const NodeSet& nodes_;
+  JournalState run_;
+  Nanos patience_;
+  StepReport report_;
+  Say say_;
+  bool repaired_ = false;
+};
+
+}  // namespace ernstfall

@@ -1,0 +1,175 @@
+// settle: after the last undo, brings the cluster back to serving users from where it started.
+#include <future>
+
+#include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
+#include "harness/run/guards.h"
+#include "harness/run/phases.h"
+#include "harness/run/volumes.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kStableAfterStopMax = std::chrono::seconds(10);   // scaled
+constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
+
+// Journalled first: the run stays dirty until `heal` has seen users served.
+void declare_emergency(RunContext& run, const Text& why) {
+  if (std::exchange(run.emergency, true)) return;
+  (void)run.journal->leave_open(service_undo(), why, false);
+  run.event(kinds::kEmergency, put_message("why", why, {}));
+  run.progress.warn("EMERGENCY: users are not served: " + why.english());
+  if (run.options.on_emergency) run.options.on_emergency(why, run.folder);
+}
+
+// The replicas are followed beside the service, whose repair cannot wait for an hour of resync.
+class Settling {
+ public:
+  explicit Settling(RunContext& run) : run_(run) {}
+
+  void go() {
+    run_.last_served = std::chrono::steady_clock::now();
+    replicas_ = std::async(std::launch::async, [this] { return follow_replicas(); });
+    const Text gave_up = follow_service();
+    must_end_ = true;
+    run_.redundancy = replicas_.get();
+    run_.traffic->ease_probes(false);
+    if (run_.redundancy.pending)
+      run_.abort(Msg::end_before_resync);
+    else if (!run_.redundancy.trouble.empty())
+      run_.abort(Text(Msg::rec_redundancy_late, {inner(run_.redundancy.trouble)}));
+    if (!gave_up.empty()) run_.abort(gave_up);
+  }
+
+ private:
+  // The way back cuts users off once more, which belongs inside the cluster's window.
+  bool may_wait_longer() {
+    is_long_ = true;
+    return !must_end_ && !run_.stopped() && check_window_now(run_.cluster);
+  }
+
+  Redundancy follow_replicas() {
+    RedundancyWait wait{.patience = patience_,
+                        .resync_max = run_.scenario.resync_max,
+                        .during_long_resync = [this] { return may_wait_longer(); },
+                        .say = run_.say};
+    Redundancy own = wait_until_redundant(run_.nodes, wait, stop_);
+    if (own.resync.done_bytes() > 0)
+      run_.event(kinds::kResync,
+                 {{"bytes", own.resync.done_bytes()}, {"took_ns", own.resync.elapsed().count()}});
+    if (!own.trouble.empty()) return own;
+    run_.event(kinds::kRedundancy);
+    if (run_.touched && !is_rehearsal(run_.scenario))
+      wait.add_other_resources(state_to_json(run_.plan.state));
+    return wait.other_resources.empty() ? own : wait_until_redundant(run_.nodes, wait, stop_);
+  }
+
+  // At full rate, an hour's writes would compete with the resync and could not all be read back.
+  void ease_load(bool stable) {
+    if (!is_long_) return;
+    run_.traffic->ease_probes(stable);
+    if (!stable || std::exchange(eased_, true) || run_.scenario.probes.empty()) return;
+    run_.progress.note("the load ends here, and the probes slow down until the resync is over");
+    run_.traffic->stop_load();
+  }
+
+  // False if users are not served, and the repair steps cannot change that.
+  bool look_after_users() {
+    if (!run_.touched || !Deadline::at(run_.last_served + run_.care->grace()).expired())
+      return true;
+    const Text trouble = run_.care->ensure_served(Deadline::after({}), {});
+    if (trouble.empty()) run_.last_served = std::chrono::steady_clock::now();
+    // After a runbook that failed halfway, its way back may still cure this.
+    else if (!run_.runbook_begun || !replicas_are_done())
+      declare_emergency(run_, trouble);
+    return trouble.empty();
+  }
+
+  bool replicas_are_done() const {
+    return replicas_.wait_for(Nanos()) == std::future_status::ready;
+  }
+
+  // Why the service was given up; empty if it was not.
+  Text follow_service() {
+    Deadline deadline = Deadline::after(patience_);
+    // A service that never failed has only been seen stable under the fault. Watch it for the same
+    // time without the fault.
+    const Deadline seen = deadline.at_most(
+        run_.touched && !run_.scenario.probes.empty() ? run_.scenario.stable : Nanos());
+    // A stopped run waits only briefly, but a quick recovery still counts.
+    const Deadline brief = deadline.at_most(run_.cluster.scaled(kStableAfterStopMax));
+    std::optional<VolumeWatch> volumes;
+    do {
+      const bool stable = run_.service_stable();
+      if (stable) deadline = Deadline::after(patience_);
+      if (stable && watches_service(run_.scenario))
+        run_.last_served = std::chrono::steady_clock::now();
+      ease_load(stable);
+      if (!look_after_users()) return Msg::rec_not_stable_again;
+      if (!replicas_are_done()) continue;
+      if (run_.stopped() ? stable || brief.expired() : stable && seen.expired()) break;
+      if (deadline.expired()) return Msg::rec_not_stable_again;
+      if (!volumes) volumes.emplace(run_.nodes);
+      if (const std::string dead = volumes->given_up(); !dead.empty()) {
+        run_.volume_is_dead = true;
+        return {Msg::rec_volume_gave_up, {dead}};
+      }
+    } while (sleep_until(Deadline::after(kLookPeriod), stop_));
+    return {};
+  }
+
+  RunContext& run_;
+  const Nanos patience_ = run_.cluster.scaled(run_.scenario.settle_max);
+  const std::stop_token stop_ = run_.touched ? std::stop_token{} : run_.stop;
+  std::atomic<bool> is_long_ = false;
+  std::atomic<bool> must_end_ = false;
+  bool eased_ = false;
+  std::future<Redundancy> replicas_;
+};
+
+}  // namespace
+
+void settle(RunContext& run) {
+  run.phase("settle", "until the service is stable and every replica has the data");
+  Settling(run).go();
+}
+
+// Not stoppable: a cluster left on its standby node is not where it started.
+void restore(RunContext& run) {
+  if (!run.runbook_begun) return;
+  if (!run.redundancy.trouble.empty()) {
+    UndoEntry way_back;
+    way_back.id = kRunbookUndoId;
+    (void)run.journal->leave_open(way_back, Msg::end_way_back_waits, run.redundancy.pending);
+    run.progress.warn(Text(Msg::end_way_back_waits).english());
+    return;
+  }
+  run.phase("restore", "the runbook's way back");
+  // Never resumed: writes would only interfere with the rollback.
+  run.traffic->pause_canary();
+  if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
+    run.progress.warn("audit of the block canary: " + to_string(audit.error()));
+  const Nanos patience = run.cluster.scaled(kStableAfterReturnMax);
+  const Status back = take_way_back(run.nodes, run.folder, *run.journal, patience,
+                                    run.step_report(kinds::kOperatorRestore), {});
+  run.care->allow_another_repair();
+  if (!back) {
+    run.progress.warn("the way back did not end: " + to_string(back.error()));
+    // Its first steps stopped the service, which nothing starts again by itself.
+    run.last_served -= run.care->grace();
+    return;
+  }
+  run.last_served = std::chrono::steady_clock::now();
+  const Deadline deadline = Deadline::after(patience);
+  (void)wait_until_redundant(run.nodes, {.patience = patience}, {});
+  run.wait_until_stable(deadline, {});
+}
+
+void serve_users(RunContext& run) {
+  if (!run.touched || run.emergency) return;
+  const Nanos grace = run.volume_is_dead ? Nanos() : run.care->grace();
+  const Text trouble = run.care->ensure_served(Deadline::at(run.last_served + grace), {});
+  if (!trouble.empty()) declare_emergency(run, trouble);
+}
+
+}  // namespace ernstfall
