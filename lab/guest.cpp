@@ -5,6 +5,7 @@
 #include <mutex>
 #include <thread>
 
+#include "harness/core/lists.h"
 #include "harness/core/parallel.h"
 #include "harness/process/process.h"
 
@@ -133,7 +134,10 @@ Status Guests::scripts(const std::vector<Script>& all, Deadline deadline,
 }
 
 Status Guests::stop_service(Deadline deadline, const std::stop_token& stop) {
-  if (topology_.ingress.empty() || topology_.k3s) return {};
+  ERNSTFALL_CHECK(order_databases("stop", deadline, stop));
+  // A small resync is quicker than ending the pod.
+  if (topology_.k3s) return topology_.demotes_for_snapshot() ? stop_pod(deadline, stop) : Status();
+  if (topology_.ingress.empty()) return {};
   return script(
       topology_.drbd_primary, "service",
       "systemctl stop " + topology_.service_unit() + " srv-cloud.mount cloud-primary.service\n",
@@ -141,6 +145,8 @@ Status Guests::stop_service(Deadline deadline, const std::stop_token& stop) {
 }
 
 Status Guests::start_service(Deadline deadline, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(order_databases("start", deadline, stop));
+  if (topology_.k3s && topology_.demotes_for_snapshot()) ERNSTFALL_CHECK(start_pod(deadline, stop));
   if (!topology_.ingress.empty() && !topology_.k3s)
     ERNSTFALL_CHECK(script(topology_.drbd_primary, "service",
                            "systemctl start " + topology_.service_unit() + "\n", deadline, stop));
@@ -175,7 +181,8 @@ Status Guests::set_clock(const std::string& node, Deadline deadline, const std::
 
 Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
   if (topology_.drbd_resource.empty()) return {};
-  const std::string r = topology_.drbd_resource;
+  std::vector<std::string> resources = pluck(topology_.drbd_others, &LabResource::name);
+  resources.push_back(topology_.drbd_resource);
   // If the supplied module were missing, the kernel's own would be loaded instead.
   const std::string load = fmt::format(
       "modprobe drbd\n"
@@ -193,7 +200,7 @@ Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
       "chattr +i /srv/cloud\n"
       "drbdadm create-md --force {0} >/dev/null 2>&1\n"
       "drbdadm up {0}\n",
-      r, load);
+      join(resources, " "), load);
   const std::string primary = topology_.drbd_primary;
   const std::string secondary = topology_.drbd_secondary;
   std::vector<Script> all{{primary, "drbd", create}, {secondary, "drbd", create}};
@@ -201,24 +208,33 @@ Status Guests::make_drbd(Deadline deadline, const std::stop_token& stop) {
   for (const std::string& diskless : topology_.drbd_diskless)
     all.push_back({diskless, "drbd", load + start});
   ERNSTFALL_CHECK(scripts(all, deadline, stop));
+  ERNSTFALL_CHECK(at_once(resources, [&](const std::string& resource) {
+    return format_resource(resource, deadline, stop);
+  }));
+  return script(secondary, "drbd", start, deadline, stop);
+}
+
+Status Guests::format_resource(const std::string& resource, Deadline deadline,
+                               const std::stop_token& stop) {
   // A peer that has not yet noticed the connection misses the order to skip the first sync, and
   // copies everything.
-  ERNSTFALL_CHECK(script(primary, "drbd",
-                         fmt::format("timeout 60 drbdadm wait-connect {0}\n"
-                                     "drbdadm new-current-uuid --clear-bitmap {0}/0\n"
-                                     "both_have_data() {{\n"
-                                     "  case $(drbdadm dstate {0}) in UpToDate/UpToDate*) ;; *) "
-                                     "return 1 ;; esac\n"
-                                     "}}\n"
-                                     "for second in 1 2 3; do both_have_data && break || sleep 1; "
-                                     "done\n"
-                                     "both_have_data || drbdadm invalidate-remote {0}\n"
-                                     "drbdadm primary {0}\n"
-                                     "mkfs.ext4 -q -F -m 0 /dev/drbd0\n"
-                                     "drbdadm secondary {0}\n",
-                                     r),
-                         deadline, stop));
-  return script(secondary, "drbd", start, deadline, stop);
+  const std::string wait = "timeout 120 drbdadm wait-connect " + resource + "\n";
+  ERNSTFALL_CHECK(script(topology_.drbd_secondary, "drbd", wait, deadline, stop));
+  // New disks are sparse and read as zeros. Discarding or zeroing them through DRBD would take
+  // minutes, and room on the host.
+  const std::string format = fmt::format(
+      "drbdadm new-current-uuid --clear-bitmap {0}/0\n"
+      "both_have_data() {{\n"
+      "  case $(drbdadm dstate {0}) in UpToDate/UpToDate*) ;; *) return 1 ;; esac\n"
+      "}}\n"
+      "for try in $(seq 60); do both_have_data && break || sleep 0.5; done\n"
+      "both_have_data || drbdadm invalidate-remote {0}\n"
+      "drbdadm primary {0}\n"
+      "mkfs.ext4 -q -F -m 0 -E nodiscard,assume_storage_prezeroed=1 $(drbdadm sh-dev {0})\n"
+      // udev reads the new file system, and DRBD does not demote a device that is open.
+      "drbdadm secondary {0} || {{ udevadm settle; drbdadm secondary {0}; }}\n",
+      resource);
+  return script(topology_.drbd_primary, "drbd", wait + format, deadline, stop);
 }
 
 std::string lab_status_page() {
@@ -338,7 +354,7 @@ Status Guests::check_health(Deadline deadline, const std::stop_token& stop) {
       "user = \"" + topology_.service_user + ":" + std::string(trim(password)) + "\"\n";
   auto out = run_process_ok(spec, deadline.at_most(seconds(10)), stop);
   if (!out) return fail_at(out.error().code, "the service", "step health: {}", out.error().what);
-  return {};
+  return check_life(deadline, stop);
 }
 
 Status Guests::wait_until_healthy(Deadline deadline, const std::stop_token& stop) {

@@ -40,6 +40,8 @@ class Guests {
 
   // First start: metadata, first sync skipped, file system, units enabled.
   Status make_drbd(Deadline deadline, const std::stop_token& stop);
+  // Users' files, the services on further resources, and neighbours. In lab/life/start.cpp.
+  Status make_life(Deadline deadline, const std::stop_token& stop);
   Status make_service(Deadline deadline, const std::stop_token& stop);
   // Connected and UpToDate on both; the service answers 200 through the ingress.
   Status wait_until_healthy(Deadline deadline, const std::stop_token& stop);
@@ -47,7 +49,14 @@ class Guests {
  private:
   Status set_clock(const std::string& node, Deadline deadline, const std::stop_token& stop);
   Status hand_to_manager(Deadline deadline, const std::stop_token& stop);
+  Status format_resource(const std::string& resource, Deadline deadline,
+                         const std::stop_token& stop);
+  // In lab/life/start.cpp. `order` is "start" or "stop".
+  Status order_databases(const std::string& order, Deadline deadline, const std::stop_token& stop);
+  Status check_life(Deadline deadline, const std::stop_token& stop);
   // In lab/k3s.cpp.
+  Status stop_pod(Deadline deadline, const std::stop_token& stop);
+  Status start_pod(Deadline deadline, const std::stop_token& stop);
   Status make_k3s(Deadline deadline, const std::stop_token& stop);
   Status check_k3s(Deadline deadline, const std::stop_token& stop);
   Status check_health(Deadline deadline, const std::stop_token& stop);

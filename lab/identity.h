@@ -18,7 +18,8 @@ Status make_secrets(const LabStore& store, const Topology& topology, const std::
 // The archive that the initial RAM disk unpacks over the node's root at each boot.
 Result<std::string> node_seed(const LabStore& store, const Topology& topology, const LabNode& node);
 
-std::string drbd_configuration(const Topology& topology);
+// Minor 0 is the service's resource; the others follow in the order of the file.
+std::string drbd_configuration(const Topology& topology, int minor = 0);
 
 // Writes cluster.yaml, and cluster-plain.yaml, whose only link to the lab is a power command.
 Status write_cluster_files(const LabStore& store, const Topology& topology, double time_scale);

@@ -26,6 +26,25 @@ Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
   return scripts(all, deadline, stop);
 }
 
+// The server applies its manifests at every start, so the pod is back after a reset.
+Status Guests::stop_pod(Deadline deadline, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(script(topology_.k3s->server, "service",
+                         "kubectl scale deployment cloud --replicas=0\n"
+                         "kubectl delete pod --selector app=cloud --ignore-not-found\n",
+                         deadline, stop));
+  return script(topology_.drbd_primary, "volume",
+                "systemctl stop srv-cloud.mount cloud-primary.service\n", deadline, stop);
+}
+
+Status Guests::start_pod(Deadline deadline, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(script(topology_.drbd_primary, "volume", "systemctl start srv-cloud.mount\n",
+                         deadline, stop));
+  // K3s creates the Deployment some time after its first start.
+  return script(topology_.k3s->server, "service",
+                "until kubectl scale deployment cloud --replicas=1; do sleep 2; done\n", deadline,
+                stop);
+}
+
 // Healthy means that every node is Ready and every Deployment is complete. Leases must be fresh,
 // because a dead kubelet stays Ready for a while. No unit may still be starting, or a run would
 // blame its changes on the fault.

@@ -45,6 +45,16 @@ Result<std::string> ensure_image(const Topology& topology, const std::string& ke
   return image;
 }
 
+// Users' files are written through DRBD, and so over the line.
+Nanos files_max(const Topology& topology) {
+  constexpr double kSlowMachineBitsPerS = 20e6;
+  const double rate = std::min(kSlowMachineBitsPerS,
+                               topology.replication_bits_per_s().value_or(kSlowMachineBitsPerS));
+  const double bits =
+      8.0 * topology.volume.files * static_cast<double>(topology.volume.file_bytes + 4096);
+  return seconds(static_cast<std::int64_t>(2 * bits / rate));
+}
+
 // The steps of `up`. Each is safe to repeat, so `up` resumes by running them all again.
 class BringUp {
  public:
@@ -188,6 +198,11 @@ class BringUp {
       ERNSTFALL_CHECK(guests.make_drbd(Deadline::after(kSetupMax), stop_));
       ERNSTFALL_CHECK(mark("drbd"));
     }
+    if (!done("life")) {
+      if (topology_.volume.files > 0) options_.say("users' files");
+      ERNSTFALL_CHECK(guests.make_life(Deadline::after(kSetupMax + files_max(topology_)), stop_));
+      ERNSTFALL_CHECK(mark("life"));
+    }
     if (!done("service")) {
       options_.say(topology_.k3s ? "Kubernetes and the service: first start"
                                  : "service: first start");
@@ -282,9 +297,9 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
     // If only disks are saved, a running service would make every reset look like a crash and
     // resync.
     if (!memory) ERNSTFALL_CHECK(guests.stop_service(deadline, stop));
-    ERNSTFALL_CHECK(lab_snapshot(name, stop, options.say));
+    ERNSTFALL_CHECK(save_all(name, stop, options.say));
   }
-  return guests.start_service(deadline, stop);
+  return guests.start_service(Deadline::after(kSetupMax), stop);
 }
 
 }  // namespace ernstfall

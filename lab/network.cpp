@@ -12,6 +12,7 @@
 
 #include "harness/process/process.h"
 #include "lab/lab.h"
+#include "lab/lines/lines.h"
 #include "lab/machines/libvirt.h"
 
 namespace ernstfall {
@@ -87,9 +88,11 @@ std::string network_commands(const Topology& topology) {
   std::string lines = "link set lo up\nlink add lab0 type bridge forward_delay 0\n";
   lines += fmt::format("address add {}/{} dev lab0\nlink set lab0 up\n", topology.gateway(),
                        topology.prefix_length());
+  lines += line_commands(topology);
   for (const LabNode& node : topology.nodes) {
     const std::string tap = tap_name(topology, node.name);
-    lines += fmt::format("tuntap add dev {} mode tap\nlink set {} master lab0 up\n", tap, tap);
+    lines += fmt::format("tuntap add dev {} mode tap\nlink set {} master {} up\n", tap, tap,
+                         bridge_name(topology, node.name));
   }
   return lines;
 }
@@ -138,7 +141,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   look.argv.insert(look.argv.end(),
                    {"ip", "link", "show", tap_name(topology, topology.nodes.back().name), "up"});
   ERNSTFALL_TRY(const ProcessResult seen, run_process(look, deadline, stop));
-  if (seen.ok() && !seen.out.empty()) return {};
+  if (seen.ok() && !seen.out.empty()) return ensure_lines(store, topology, stop);
   ProcessSpec make;
   make.argv = prefix;
   // -force: what an interrupted `up` already made is not an error.
@@ -146,7 +149,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   make.stdin_text = network_commands(topology);
   ERNSTFALL_CHECK(run_process(make, deadline, stop));
   ERNSTFALL_TRY(const ProcessResult check, run_process(look, deadline, stop));
-  if (check.ok() && !check.out.empty()) return {};
+  if (check.ok() && !check.out.empty()) return ensure_lines(store, topology, stop);
   ERNSTFALL_CHECK(check_taps());
   return fail(Errc::unsupported, "the lab's network cannot be made: {}", check.summary());
 }

@@ -10,7 +10,7 @@ namespace ernstfall {
 
 // Checks that this user can create a lab network, without creating one. An error gives the fix.
 Status check_network(const Topology& topology, const std::stop_token& stop);
-// Starts the process that holds the namespace, and creates the bridge and any missing taps.
+// Starts the process that holds the namespace, and creates any missing bridges, taps and lines.
 Status ensure_network(const LabStore& store, const Topology& topology, const std::stop_token& stop);
 std::string tap_name(const Topology& topology, std::string_view node);
 // The prefix that runs a command in the lab's network; empty if this process is already in it.

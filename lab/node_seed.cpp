@@ -5,6 +5,8 @@
 #include "lab/bmc.h"
 #include "lab/cpio.h"
 #include "lab/identity.h"
+#include "lab/life/files.h"
+#include "lab/topology_drbd.h"
 
 namespace ernstfall {
 
@@ -27,45 +29,52 @@ std::string drbd_nine_members(const Topology& topology) {
   return text + "  connection-mesh { hosts " + join(members, " ") + "; }\n";
 }
 
-}  // namespace
-
-std::string drbd_configuration(const Topology& topology) {
+std::string drbd_option_sections(const Topology& topology) {
   using Options = std::map<std::string, std::string>;
-  const auto block = [](const char* name, Options options, const Options& instead) {
-    for (const auto& [key, value] : instead) options[key] = value;
+  const auto section = [&topology](const char* name, Options options, const Options& short_ones) {
+    if (!topology.default_timings) options.insert(short_ones.begin(), short_ones.end());
+    if (options.empty()) return std::string();
     std::string text = fmt::format("  {} {{\n", name);
     for (const auto& [key, value] : options) text += fmt::format("    {} {};\n", key, value);
     return text + "  }\n";
   };
-  std::string text =
-      // On device mapper, like LVM volumes, so that faults such as disk.slow can change its table.
-      fmt::format(
-          "resource {} {{\n"
-          "  device /dev/drbd0;\n  disk /dev/mapper/data;\n  meta-disk internal;\n",
-          topology.drbd_resource) +
-      // Busy machines answer late. Without a separate timeout, DRBD would spend the whole ping
-      // timeout checking each new connection.
-      block("net",
-            {{"protocol", topology.drbd_protocol},
-             {"ping-int", "3"},
-             {"ping-timeout", "20"},
-             {"socket-check-timeout", "5"},
-             {"connect-int", "3"}},
-            topology.drbd_net) +
-      // After a crash of the Primary everything in the activity log is sent again: a small log, and
-      // a resync that users' writes do not throttle to the default of 250 KiB/s.
-      block("disk",
-            {{"al-extents", "67"},
-             {"resync-rate", "20M"},
-             {"c-min-rate", "20M"},
-             {"c-max-rate", "100M"}},
-            topology.drbd_disk) +
-      // A previously degraded or outdated node waits long enough for its peer to boot.
-      "  startup {\n    wfc-timeout 180;\n    degr-wfc-timeout 120;\n    outdated-wfc-timeout "
-      "120;\n  }\n";
-  if (topology.drbd_nine) return text + drbd_nine_members(topology) + "}\n";
-  for (const std::string& name : {topology.drbd_primary, topology.drbd_secondary})
-    text += fmt::format("  on {} {{ address {}:7789; }}\n", name, topology.find(name)->address);
+  Options net = topology.drbd_net;
+  net.emplace("protocol", topology.drbd_protocol);
+  // Busy machines answer late. Without a separate timeout, DRBD would spend the whole ping
+  // timeout checking each new connection.
+  return section("net", net,
+                 {{"ping-int", "3"},
+                  {"ping-timeout", "20"},
+                  {"socket-check-timeout", "5"},
+                  {"connect-int", "3"}}) +
+         // After a crash of the Primary everything in the activity log is sent again: a small log,
+         // and a resync that users' writes do not throttle to the default of 250 KiB/s.
+         section("disk", topology.drbd_disk,
+                 {{"al-extents", std::to_string(kLabExtents)},
+                  {"resync-rate", "20M"},
+                  {"c-min-rate", "20M"},
+                  {"c-max-rate", "100M"}}) +
+         // A previously degraded or outdated node waits long enough for its peer to boot.
+         section("startup", {},
+                 {{"wfc-timeout", "180"},
+                  {"degr-wfc-timeout", "120"},
+                  {"outdated-wfc-timeout", "120"}});
+}
+
+}  // namespace
+
+std::string drbd_configuration(const Topology& topology, int minor) {
+  const std::string& name = minor == 0
+                                ? topology.drbd_resource
+                                : topology.drbd_others.at(static_cast<std::size_t>(minor) - 1).name;
+  // On device mapper, like LVM volumes, so that faults such as disk.slow can change its table.
+  std::string text = fmt::format(
+      "resource {} {{\n  device /dev/drbd{};\n  disk /dev/mapper/{};\n  meta-disk internal;\n{}",
+      name, minor, minor == 0 ? "data" : name, drbd_option_sections(topology));
+  if (topology.drbd_nine && minor == 0) return text + drbd_nine_members(topology) + "}\n";
+  for (const std::string& node : {topology.drbd_primary, topology.drbd_secondary})
+    text += fmt::format("  on {} {{ address {}:{}; }}\n", node, topology.find(node)->address,
+                        7789 + minor);
   return text + "}\n";
 }
 
@@ -104,6 +113,8 @@ class NodeSeed {
     if (topology_.runs_drbd(node_.name))
       add("etc/drbd.d/" + topology_.drbd_resource + ".res", drbd_configuration(topology_));
     if (topology_.runs_k3s(node_.name)) ERNSTFALL_CHECK(add_k3s());
+    ERNSTFALL_TRY(const auto life, life_files(store_, topology_, node_.name));
+    for (const LifeFile& file : life) add(file.path, file.content, file.mode);
     if (topology_.service_name.empty()) return {};
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/ca.pem", store_.file("ca.pem"), 0644));
     if (topology_.serves(node_.name)) ERNSTFALL_CHECK(add_service());
@@ -158,9 +169,11 @@ class NodeSeed {
         node_.name == server ? "" : "https://" + topology_.find(server)->address + ":6443";
     add("etc/k3s.env",
         fmt::format(
-            "K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\nNODE_GRACE_S={}\nPOD_TOLERATION_S={}\n",
+            "K3S_TOKEN={}\nK3S_URL={}\nNODE_ADDRESS={}\nNODE_GRACE_S={}\nPOD_TOLERATION_S={}\n"
+            "NODE_MONITOR_S={}\nNODE_STATUS_S={}\n",
             trim(token), url, node_.address, topology_.k3s->node_grace / std::chrono::seconds(1),
-            topology_.k3s->pod_toleration / std::chrono::seconds(1)),
+            topology_.k3s->pod_toleration / std::chrono::seconds(1),
+            topology_.default_timings ? 5 : 2, topology_.default_timings ? 10 : 4),
         0600);
     return {};
   }

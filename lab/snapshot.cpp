@@ -48,7 +48,7 @@ Status resume_all(const LabStore& store, const Topology& topology, const LabStat
   return guests.wait_until_healthy(deadline, stop);
 }
 
-Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say) {
+Status save_all(const std::string& lab, const std::stop_token& stop, const Say& say) {
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
   ERNSTFALL_TRY(LabState state, store.state());
@@ -73,6 +73,26 @@ Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const S
   ERNSTFALL_CHECK(store.save(state));
   say(fmt::format("snapshot of {} machines in {:.1f} s", machines.size(), to_seconds(clock.now())));
   return {};
+}
+
+Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say) {
+  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
+  ERNSTFALL_TRY(const Topology topology, store.topology());
+  ERNSTFALL_TRY(const LabState state, store.state());
+  if (!topology.demotes_for_snapshot() || keep_memory(all_machines(store, topology, state)))
+    return save_all(lab, stop, say);
+  ERNSTFALL_CHECK(enter_lab_namespace(lab));
+  ERNSTFALL_TRY(Guests guests, Guests::open(store, topology));
+  const Deadline deadline = Deadline::after(kSnapshotMax);
+  ERNSTFALL_CHECK(guests.script(topology.drbd_secondary, "snapshot",
+                                "! mountpoint -q /srv/cloud || { echo 'the standby serves; first "
+                                "move the service back' >&2; exit 1; }\n",
+                                deadline, stop));
+  say("the service stops for the snapshot, so that a reset needs no resync");
+  Status saved = guests.stop_service(deadline, stop);
+  if (saved) saved = save_all(lab, stop, say);
+  const Status started = guests.start_service(Deadline::after(kSnapshotMax), stop);
+  return saved ? started : saved;
 }
 
 Status lab_reset(const std::string& lab, const std::stop_token& stop, const Say& say) {

@@ -14,5 +14,7 @@ bool keep_memory(const Machines& machines);
 // Starts every machine from the snapshot, resumes them together, and steps their clocks.
 Status resume_all(const LabStore& store, const Topology& topology, const LabState& state,
                   const std::stop_token& stop);
+// Saves the machines as they are.
+Status save_all(const std::string& lab, const std::stop_token& stop, const Say& say);
 
 }  // namespace ernstfall

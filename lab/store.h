@@ -47,7 +47,7 @@ struct LabState {
   std::string image;                              // folder of the image
   double boot_seconds = 0;                        // last boot of all nodes from disk
   bool has_snapshot = false;
-  std::set<std::string> done;  // steps of `up`: "disks", "drbd", "service"
+  std::set<std::string> done;  // steps of `up`: "disks", "drbd", "life", "service"
 };
 
 // The name under which LabStore records a machine's process.

@@ -12,6 +12,7 @@
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/text.h"
 #include "lab/topology_drbd.h"
+#include "lab/topology_life.h"
 #include "lab/topology_shipped.h"
 
 namespace ernstfall {
@@ -124,6 +125,8 @@ class TopologyKeys {
     keys.named("nodes", lab.nodes, "node", one,
                required("name (as for `lab`; the host name) -> node, at least one"), host_name);
     keys.refuse_empty("nodes", "the lab has no nodes");
+    keys.choice("timings", lab.default_timings, {"short", "default"},
+                "`short`, for quick tests, or `default`: those that DRBD and Kubernetes come with");
     keys.enter("drbd", "a replicated pair", [&](Keys& inner) { drbd(inner, lab); });
     k3s(keys, lab);
     keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
@@ -140,6 +143,7 @@ class TopologyKeys {
     // With `auto`, the sizes in the file are meant for Apache.
     if (lab.runs_opencloud)
       make_room_for_opencloud(lab, runs_ == Runs::automatic ? FixedSizes() : fixed_);
+    life_keys(keys, lab);
     twin_key(keys, lab.twin);
   }
 
@@ -243,6 +247,10 @@ class TopologyKeys {
           "program", program,
           {"the `k3s` binary, or a folder of Kubernetes programs", "`ERNSTFALL_K3S`, see below"});
       value.program = program;
+      if (lab.default_timings) {
+        value.node_grace = std::chrono::seconds(40);
+        value.pod_toleration = std::chrono::minutes(5);
+      }
       inner.duration("node_grace", value.node_grace, std::chrono::seconds(1),
                      "a silent node is NotReady after this time (`node-monitor-grace-period`)");
       inner.duration("pod_toleration", value.pod_toleration, Nanos(),
@@ -288,6 +296,7 @@ class TopologyKeys {
                "overrides for DRBD's `net` section: `{ping-int: 10}`");
     keys.texts("disk", lab.drbd_disk, name, value, "overrides for its `disk` section");
     drbd_nine_keys(keys, lab, with_overlays_);
+    other_resources_key(keys, lab);
   }
 
   void service(Keys& keys, Topology& lab) {
@@ -324,6 +333,8 @@ class TopologyKeys {
     keys.text("address", lab.service_address, {yaml::text_like(kAddresses)}, address);
     check_address(keys, "address", lab.service_address, lab);
     keys.text("manager", lab.service_manager, manager);
+    if (!lab.drbd_others.empty())
+      keys.refuse("manager", R"(manager: it controls all of DRBD, so there can be no "others")");
     if (!lab.service_manager.empty() && !is_service_unit(lab.service_manager))
       keys.refuse("manager",
                   fmt::format("manager: \"{}\" is not the name of a service, as cluster.service",

@@ -55,10 +55,47 @@ struct LabNode {
   std::string bmc;  // address of its management controller; empty: none
 };
 
+// Nodes behind a line. Every line ends where the host and all other nodes are.
+struct LabSite {
+  std::string name;
+  std::vector<std::string> nodes;
+  Nanos round_trip{};
+  double out_bits_per_s = 0;
+  double in_bits_per_s = 0;
+  double loss_percent = 0;
+};
+
+// A further DRBD resource on the pair.
+struct LabResource {
+  std::string name;
+  std::string primary;
+  std::uint64_t bytes = 32U << 20U;
+};
+
+struct LabVolume {
+  int files = 0;
+  std::uint64_t file_bytes = 32U << 10U;
+  bool full_activity_log = false;
+};
+
+// What goes on beside the service. The lists name nodes.
+struct LabNeighbours {
+  Nanos every = std::chrono::minutes(1);
+  std::vector<std::string> backup;
+  std::vector<std::string> failing_job;
+  std::vector<std::string> users;
+  std::vector<std::string> logins;
+  bool pods = false;
+};
+
 struct Topology {
   std::string name;
   std::string network = "10.77.0.0/24";
   std::vector<LabNode> nodes;
+  std::vector<LabSite> sites;
+  bool default_timings = false;  // DRBD's and Kubernetes' own, instead of the lab's short ones
+  LabVolume volume;
+  LabNeighbours neighbours;
   std::optional<LibvirtHost> libvirt;
   std::optional<LabK3s> k3s;
   // DRBD pair; empty resource: none.
@@ -76,6 +113,7 @@ struct Topology {
   // Options that override the lab's defaults in these sections: "ping-int": "10".
   std::map<std::string, std::string> drbd_net;
   std::map<std::string, std::string> drbd_disk;
+  std::vector<LabResource> drbd_others;
   // The service, on the pair or in a pod. Users reach it through a node (`ingress`), or at an address that
   // `service_manager`, a unit on both nodes of the pair, gives to the one that serves. With
   // Kubernetes the manager moves only the volume.
@@ -100,6 +138,17 @@ struct Topology {
   // Every node that runs the resource: the pair, then the diskless ones.
   std::vector<std::string> drbd_members() const;
   bool runs_drbd(std::string_view node) const;
+  std::uint64_t data_disk_bytes() const;  // holds every resource
+  // Writing to so many extents fills the activity log; 0: it is left as it is.
+  std::uint64_t extents_to_touch() const;
+  // Whether the lab demotes the Primary for a snapshot of disks, which else looks like a crash.
+  bool demotes_for_snapshot() const {
+    return !ingress.empty() && service_manager.empty() &&
+           (volume.full_activity_log || volume.files > 0 || replication_bits_per_s());
+  }
+  const LabSite* site_of(std::string_view node) const;  // nullptr: behind no line
+  // The lowest rate between the pair, in either direction; none without a line between them.
+  std::optional<double> replication_bits_per_s() const;
   // Where users reach the service; empty: there is none.
   std::string users_reach() const;
   // The ingress terminates TLS. Without one there is no TLS, which would take most of the serving

@@ -67,6 +67,21 @@ std::vector<std::string> Topology::drbd_members() const {
   return members;
 }
 
+std::uint64_t Topology::data_disk_bytes() const {
+  std::uint64_t bytes = drbd_bytes;
+  for (const LabResource& other : drbd_others) bytes += other.bytes;
+  return bytes;
+}
+
+std::uint64_t Topology::extents_to_touch() const {
+  if (!volume.full_activity_log) return 0;
+  unsigned extents = default_timings ? kDrbdDefaultExtents : kLabExtents;
+  if (const auto set = drbd_disk.find("al-extents"); set != drbd_disk.end())
+    extents = parse_number<unsigned>(set->second).value_or(extents);
+  // In a fragmented file, two writes can land in the same extent.
+  return std::uint64_t{extents} + extents / 16;
+}
+
 bool Topology::runs_drbd(std::string_view node) const {
   const std::vector<std::string> members = drbd_members();
   return std::find(members.begin(), members.end(), node) != members.end();

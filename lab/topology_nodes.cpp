@@ -1,6 +1,7 @@
 // topology_nodes: what runs on which node of a lab, and at which address.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "lab/topology.h"
 
 namespace ernstfall {
@@ -19,6 +20,20 @@ bool Topology::runs_k3s(std::string_view node) const {
 bool Topology::serves(std::string_view node) const {
   if (!drbd_resource.empty()) return in_pair(node);
   return runs_k3s(node) && node != k3s->server;
+}
+
+const LabSite* Topology::site_of(std::string_view node) const {
+  for (const LabSite& site : sites)
+    if (contains(site.nodes, node)) return &site;
+  return nullptr;
+}
+
+std::optional<double> Topology::replication_bits_per_s() const {
+  if (site_of(drbd_primary) == site_of(drbd_secondary)) return std::nullopt;
+  std::vector<double> rates;
+  for (const LabSite* site : {site_of(drbd_primary), site_of(drbd_secondary)})
+    if (site != nullptr) rates.push_back(std::min(site->out_bits_per_s, site->in_bits_per_s));
+  return std::ranges::min(rates);
 }
 
 std::string Topology::users_reach() const {

@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "harness/process/tool.h"
+#include "lab/lines/lines.h"
 #include "lab/machines/machine.h"
 #include "lab/network.h"
 
@@ -88,7 +89,8 @@ class ContainerMachine final : public Machine {
         {"unshare", "--mount", (data_folder() / "lab/machines/run-container").string(), group(),
          node_.name, image_ + "/root.img", folder().string(),
          store_.node_file(node_.name, "initrd").string(),
-         topology_.serves(node_.name) ? volume() : "", "--network-bridge=lab0",
+         topology_.serves(node_.name) ? volume() : "",
+         "--network-bridge=" + bridge_name(topology_, node_.name),
          // The container's init survives a SIGKILL of systemd-nspawn; this mark finds it.
          "--setenv=" + mark});
     // For labs created before the program was part of the image.

@@ -177,7 +177,7 @@ class LibvirtMachine final : public Machine {
     ERNSTFALL_CHECK(lab_.upload(store_.node_file(node_.name, "initrd"), file("initrd"), stop));
     ERNSTFALL_CHECK(make_disk(file("root.qcow2"), root_bytes, kRootImage, all_new, stop));
     if (!has_data()) return {};
-    return make_disk(file("data.qcow2"), topology_.drbd_bytes, {}, all_new, stop);
+    return make_disk(file("data.qcow2"), topology_.data_disk_bytes(), {}, all_new, stop);
   }
 
   Status start(const std::stop_token& stop) override {

@@ -61,7 +61,8 @@ class QemuMachine final : public Machine {
     if (all_new || !fs::exists(file(kRoot), ec))
       ERNSTFALL_CHECK(make_disk(file(kRoot), {"-b", image_ + "/root.img", "-F", "raw"}, "", stop));
     if (has_data() && (all_new || !fs::exists(file(kData), ec)))
-      ERNSTFALL_CHECK(make_disk(file(kData), {}, std::to_string(topology_.drbd_bytes), stop));
+      ERNSTFALL_CHECK(
+          make_disk(file(kData), {}, std::to_string(topology_.data_disk_bytes()), stop));
     return {};
   }
 

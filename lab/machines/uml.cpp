@@ -38,7 +38,7 @@ class UserModeMachine final : public Machine {
       for (const std::string& disk : disks()) fs::remove(file(disk), ec);
     if (!topology_.in_pair(node_.name) || fs::exists(file(kData), ec)) return {};
     ERNSTFALL_CHECK(write_file_atomic(file(kData), ""));
-    fs::resize_file(file(kData), topology_.drbd_bytes, ec);
+    fs::resize_file(file(kData), topology_.data_disk_bytes(), ec);
     if (ec) return fail_at(Errc::io, file(kData).string(), "cannot be made: {}", ec.message());
     return {};
   }

@@ -15,6 +15,7 @@
 #include "harness/core/text.h"
 #include "lab/bmc.h"
 #include "lab/lab.h"
+#include "lab/lines/lines.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -24,6 +25,7 @@ struct LabOptions {
   std::string topology;
   std::string like;  // a cluster file
   std::string node;
+  std::string site;
   std::string what;
   std::vector<std::string> argv;
   bool fresh = false;
@@ -231,6 +233,11 @@ void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
   chassis_command->group("");
   chassis_command->add_option("node", options->node, "node")->required();
   chassis_command->add_option("words", options->argv, "get power; set power 0; check power 1");
+  add("line", "carry the traffic of a site",
+      [=](CLI::App*) { return carry_line(options->lab, options->site); })
+      ->group("")
+      ->add_option("site", options->site, "site")
+      ->required();
   CLI::App* power_command = add("power", "switch a node's power: off is a power cut",
                                 [=](CLI::App*) { return power(*options); });
   power_command->add_option("node", options->node, "node")->required();

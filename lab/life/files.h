@@ -1,0 +1,23 @@
+// files: what a node needs for the volume's content, further resources and neighbours. It comes
+// with the node's own files, so that these labs share their image with the plain ones.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "lab/store.h"
+
+namespace ernstfall {
+
+struct LifeFile {
+  std::string path;  // below the node's root
+  std::string content;
+  unsigned mode = 0644;
+};
+Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& topology,
+                                         const std::string& node);
+
+// Each is a service with a timer of the same name: "backup".
+std::vector<std::string> neighbour_jobs(const Topology& topology, const std::string& node);
+
+}  // namespace ernstfall
