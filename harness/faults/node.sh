@@ -10,6 +10,7 @@
 #   undone   proves that nothing of the effect is left
 
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+time_scale=${time_scale:-1} # of the cluster file: it multiplies every time limit
 start_at= # the moment at which to begin is no argument of the fault
 case $1 in at:*) start_at=${1#at:}; shift ;; esac
 token=$1; shift         # eight hex digits: our mark on the node, of this fault alone
@@ -70,7 +71,7 @@ kill_tree() { # PID: stopped first, so that it starts nothing more
   kill -KILL "$1" 2>/dev/null
 }
 end_apply() { # before the undo: an apply that has not begun never will; one that still runs ends first
-  local pid='' boot='' left=50
+  local pid='' boot='' left=$((50 * time_scale))
   set -C
   if { echo "undo -" >"$keep/turn"; } 2>/dev/null; then set +C; return; fi
   set +C
@@ -81,7 +82,7 @@ end_apply() { # before the undo: an apply that has not begun never will; one tha
   done
   # After a restart the number may be anybody's.
   [ "$boot" = "$(cat /proc/sys/kernel/random/boot_id)" ] || return
-  left=50
+  left=$((50 * time_scale))
   while grep -qsF -- "$token" "/proc/$pid/cmdline"; do
     left=$((left - 1))
     if [ "$left" -eq 0 ]; then kill_tree "$pid"; sleep 1; return; fi

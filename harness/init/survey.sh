@@ -52,7 +52,7 @@ listeners() {
 certificate_names() {
   address=$(ss -Hltn 'sport = :443' | awk '{sub(/:443$/, "", $4); print $4; exit}')
   case $address in '') return ;; '*' | 0.0.0.0 | '[::]') address=127.0.0.1 ;; esac
-  served=$(timeout 5 openssl s_client -connect "$address:443" </dev/null | openssl x509)
+  served=$(timeout $((5 * time_scale)) openssl s_client -connect "$address:443" </dev/null | openssl x509)
   [ "$served" != "$(openssl x509 -in /etc/ssl/certs/ssl-cert-snakeoil.pem)" ] || return 0
   printf '%s\n' "$served" | openssl x509 -noout -ext subjectAltName | grep -o 'DNS:[^, ]*' | cut -c 5-
   true

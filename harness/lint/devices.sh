@@ -28,7 +28,7 @@ file_on_drbd() { # FILE: whatever is mounted nearest above it
 pool_on_drbd() { # POOL
   state=
   [ ! -r "/proc/spl/kstat/zfs/$1/state" ] || read -r state <"/proc/spl/kstat/zfs/$1/state"
-  [ "$state" != SUSPENDED ] && disks=$(timeout 5 zpool list -vHPL "$1" 2>/dev/null) || return 2
+  [ "$state" != SUSPENDED ] && disks=$(timeout $((5 * ${time_scale:-1})) zpool list -vHPL "$1" 2>/dev/null) || return 2
   for disk in $disks; do
     case $disk in /dev/*) ! on_drbd "$disk" || return 0 ;; esac
   done

@@ -44,7 +44,7 @@ journal() { if [ -d /var/log/journal ]; then echo kept; else echo lost; fi; }
 
 # Not those of other machines, which may be away. BusyBox has no option for that.
 free_space() {
-  said=$(timeout 5 df -lP"$1") || { command -v busybox >/dev/null && said=$(timeout 5 busybox df -P"$1"); } || return 1
+  said=$(timeout $((5 * time_scale)) df -lP"$1") || { command -v busybox >/dev/null && said=$(timeout $((5 * time_scale)) busybox df -P"$1"); } || return 1
   printf '%s\n' "$said"
 }
 

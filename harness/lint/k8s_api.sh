@@ -12,4 +12,4 @@ has_key() { [ -e "$key" ] || [ -L "$key" ]; } # a link may lead where only root 
 [ ! -r "$key" ] || sudo=
 client=$(kubernetes_client)
 # A path, as it is: a command such as `get pods` asks for the list of all kinds first, and keeps it in a file.
-api() { $sudo $client --kubeconfig "$key" --request-timeout=8s get --raw "$1"; }
+api() { $sudo $client --kubeconfig "$key" --request-timeout=$((8 * time_scale))s get --raw "$1"; }

@@ -2,6 +2,7 @@
 # sections: how the programs of `check` answer: each section with its text, or with why there is none. They only read.
 
 export LC_ALL=C PATH="$PATH:/usr/local/sbin:/usr/sbin:/sbin"
+time_scale=${time_scale:-1} # of the cluster file: it multiplies every time limit
 renice -n 10 -p $$ >/dev/null 2>&1
 # What only root may read is asked for by sudo, command by command, so that a short list of them is all that sudo must allow.
 sudo=

@@ -15,7 +15,7 @@ ready() {
 apply() {
   begin
   true >"$keep/frozen"
-  timeout 60 fsfreeze --freeze "$mount" || no "$mount cannot be frozen"
+  timeout $((60 * time_scale)) fsfreeze --freeze "$mount" || no "$mount cannot be frozen"
 }
 
 # Makes a file, and says how the writer is after TENTHS of a second at most: "D" waits in the kernel, nothing: it has ended.
@@ -38,18 +38,18 @@ confirm() {
 undo() {
   [ -e "$keep/frozen" ] || exit 0
   mountpoint -q "$mount" || exit 0
-  why=$(timeout 60 fsfreeze --unfreeze "$mount" 2>&1) || case $why in
+  why=$(timeout $((60 * time_scale)) fsfreeze --unfreeze "$mount" 2>&1) || case $why in
     *'Invalid argument'*) ;;
     *) no "$mount cannot be thawed: $why" ;;
   esac
   i=0 # what waited for it ends now, our own writer too
-  until [ -e "$mount/.ernstfall-$token.probe" ] || [ $i -ge 10 ]; do i=$((i + 1)); sleep 0.1; done
+  until [ -e "$mount/.ernstfall-$token.probe" ] || [ $i -ge $((10 * time_scale)) ]; do i=$((i + 1)); sleep 0.1; done
   rm -f "$mount/.ernstfall-$token.probe"
 }
 
 undone() {
   if ! mountpoint -q "$mount"; then say "$mount is not mounted any more"; exit 0; fi
-  [ -z "$(new_file 50)" ] || no "a new file in $mount still waits"
+  [ -z "$(new_file $((50 * time_scale)))" ] || no "a new file in $mount still waits"
   [ -e "$mount/.ernstfall-$token.probe" ] || no "a file cannot be made in $mount"
   rm -f "$mount/.ernstfall-$token.probe"
   say "a new file can be made in $mount"

@@ -5,7 +5,7 @@
 # $1 device; $2 target, or "suspend"; $3 module; $4... of the fault
 # Nothing here reads or syncs the device without a time limit: it may hang.
 device=$1 target=$2 module=$3
-dm() { timeout 20 dmsetup --noudevsync "$@"; }
+dm() { timeout $((20 * time_scale)) dmsetup --noudevsync "$@"; }
 field() { dm info -c --noheadings -o "$1" "$name" 2>/dev/null | tr -d ' '; }
 find_name() { name=$(dm info -c --noheadings -o name "$device" 2>/dev/null); [ -n "$name" ]; }
 # One block from a place that is not always the same, past every cache.
@@ -80,6 +80,6 @@ undone() {
   [ "$(dm table "$name")" = "$(cat "$keep/table")" ] || no "the table of $name is: $(dm table "$name" | head -n 1)"
   case $(field tables_loaded) in *Both*|*Inactive*) no "$name has a second table loaded" ;; esac
   drbd_attached
-  why=$(read_once 10) || no "a block cannot be read from $name within 10 s: $(echo "$why" | tail -n 1)"
+  why=$(read_once $((10 * time_scale))) || no "a block cannot be read from $name within $((10 * time_scale)) s: $(echo "$why" | tail -n 1)"
   say "$name has the table of before, and a block can be read"
 }

@@ -3,11 +3,11 @@
 . ../node.sh
 
 # RESOURCE: the state of its disk here.
-drbd_disk() { timeout 10 drbdadm dstate "$1" 2>/dev/null | head -n 1 | cut -d / -f 1; }
+drbd_disk() { timeout $((10 * time_scale)) drbdadm dstate "$1" 2>/dev/null | head -n 1 | cut -d / -f 1; }
 drbd_disks() { # RESOURCE DISK, line by line; nothing without DRBD
   command -v drbdadm >/dev/null 2>&1 || return 0
-  for r in $(timeout 10 drbdadm sh-resources 2>/dev/null); do
-    for d in $(timeout 10 drbdadm sh-ll-dev "$r" 2>/dev/null); do echo "$r $d"; done
+  for r in $(timeout $((10 * time_scale)) drbdadm sh-resources 2>/dev/null); do
+    for d in $(timeout $((10 * time_scale)) drbdadm sh-ll-dev "$r" 2>/dev/null); do echo "$r $d"; done
   done
 }
 # Attaches the resources in $keep/drbd again that dropped their disk. DRBD notices some time after the last error, so it is asked
@@ -15,9 +15,9 @@ drbd_disks() { # RESOURCE DISK, line by line; nothing without DRBD
 drbd_attach() {
   for r in $(cat "$keep/drbd" 2>/dev/null); do
     good=0 i=0
-    while [ $good -lt 2 ] && [ $i -lt 20 ]; do
+    while [ $good -lt 2 ] && [ $i -lt $((20 * time_scale)) ]; do
       case $(drbd_disk "$r") in
-        Diskless) good=0; timeout 30 drbdadm attach "$r" >/dev/null 2>&1 ;;
+        Diskless) good=0; timeout $((30 * time_scale)) drbdadm attach "$r" >/dev/null 2>&1 ;;
         ''|Failed|Attaching|Negotiating|Detaching) good=0 ;;
         *) good=$((good + 1)) ;;
       esac

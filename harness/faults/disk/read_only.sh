@@ -29,7 +29,7 @@ apply() {
   begin
   line_of_mount >"$keep/line.new" && mv "$keep/line.new" "$keep/line"
   source=$(awk '{print $1}' "$keep/line")
-  timeout 30 mount -n -o remount,ro "$source" "$mount" || no "the kernel does not make $mount read-only"
+  timeout $((30 * time_scale)) mount -n -o remount,ro "$source" "$mount" || no "the kernel does not make $mount read-only"
 }
 
 confirm() {
@@ -55,8 +55,8 @@ undo() {
   options=$(awk '{print $4}' "$keep/line")
   # Mounted anew from elsewhere meanwhile: that is not ours.
   [ "$source" = "$(echo "$now" | awk '{print $1}')" ] || exit 0
-  timeout 30 mount -n -o "remount,$options" "$source" "$mount" ||
-    timeout 30 mount -n -o remount,rw "$source" "$mount" || no "$mount cannot be made writable again"
+  timeout $((30 * time_scale)) mount -n -o "remount,$options" "$source" "$mount" ||
+    timeout $((30 * time_scale)) mount -n -o remount,rw "$source" "$mount" || no "$mount cannot be made writable again"
 }
 
 undone() {

@@ -14,10 +14,10 @@ confirm() {
     seen="$seen${seen:+, }$1 took $s s"
   }
   seen=
-  [ "$5" = 0 ] || took "a read" "$5" "$(read_once 40)"
+  [ "$5" = 0 ] || took "a read" "$5" "$(read_once $((40 * time_scale)))"
   if [ "$7" != 0 ]; then
     [ "$(cat "/sys/dev/block/$(field major):$(field minor)/queue/write_cache")" = 'write back' ] || no "$device takes no flush: a write cannot be measured without writing"
-    took "a flush" "$7" "$(timeout -s KILL 40 dd if=/dev/null conv=fsync 2>&1 1<"/dev/mapper/$name")"
+    took "a flush" "$7" "$(timeout -s KILL $((40 * time_scale)) dd if=/dev/null conv=fsync 2>&1 1<"/dev/mapper/$name")"
   fi
   say "$seen"
 }

@@ -7,8 +7,8 @@
 # The kernel's line of a pool: start, length, thin-pool, transaction, used/all of metadata (4 KiB
 # blocks), used/all of data, -, mode, discards, what happens when full, needs_check.
 export LVM_SUPPRESS_FD_WARNINGS=1
-lvm_says() { timeout 60 "$@" --noheadings --nosuffix --units b 2>/dev/null; }
-lvm_why() { timeout 60 "$@" 2>&1 >/dev/null | tail -n 1 | sed 's/^ *//'; }
+lvm_says() { timeout $((60 * time_scale)) "$@" --noheadings --nosuffix --units b 2>/dev/null; }
+lvm_why() { timeout $((60 * time_scale)) "$@" 2>&1 >/dev/null | tail -n 1 | sed 's/^ *//'; }
 of_pool() { lvm_says lvs -o "$1" "$vg/$pool" | tr -d ' []'; }
 dm_name() { printf '%s-%s' "$(echo "$1" | sed 's/-/--/g')" "$(echo "$2" | sed 's/-/--/g')"; }
 know_pool() { # VG/POOL
@@ -31,14 +31,14 @@ find_pool() { # of a pool, a volume in it, or a mount point
 }
 mapped() { # the name under which the kernel has the pool: with thin volumes in it, LVM adds a layer
   for n in "$base-tpool" "$base"; do
-    [ -z "$(timeout 20 dmsetup status --target thin-pool "$n" 2>/dev/null)" ] || { echo "$n"; return 0; }
+    [ -z "$(timeout $((20 * time_scale)) dmsetup status --target thin-pool "$n" 2>/dev/null)" ] || { echo "$n"; return 0; }
   done
   return 1
 }
-pool_line() { n=$(mapped) && timeout 20 dmsetup status --target thin-pool "$n"; }
+pool_line() { n=$(mapped) && timeout $((20 * time_scale)) dmsetup status --target thin-pool "$n"; }
 data_free() { pool_line | awk 'split($6, b, "/") == 2 {printf "%.0f", b[2] - b[1]}'; }
 data_all() { pool_line | awk 'split($6, b, "/") == 2 {printf "%.0f", b[2]}'; }
-block_bytes() { timeout 20 dmsetup table "$(mapped)" | awk '$3 == "thin-pool" {printf "%.0f", $6 * 512}'; }
+block_bytes() { timeout $((20 * time_scale)) dmsetup table "$(mapped)" | awk '$3 == "thin-pool" {printf "%.0f", $6 * 512}'; }
 pool_mode() { pool_line | awk '{print (NF < 8 ? tolower($4) : $8)}'; }
 drbd_in_it() { # the resources of DRBD whose data is in the pool
   drbd_disks | while read -r r d; do
@@ -63,7 +63,7 @@ ready() {
   case $(pool_line) in *needs_check*) no "the thin pool $vg/$pool needs a repair" ;; esac
   old=$(lvm_says lvs -o lv_name -S "vg_name=$vg && lv_name=~^ernstfall-" | tr -d ' ')
   [ -z "$old" ] || no "a volume of an earlier fault is in $vg: ernstfall heal removes it"
-  on=$(timeout 20 dmsetup info -c --noheadings -o major,minor --separator : "$(mapped)" | tr -d ' ')
+  on=$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o major,minor --separator : "$(mapped)" | tr -d ' ')
   part=$(node_part_on "$on")
   [ -z "$part" ] || no "$part of the node is in the thin pool $vg/$pool: our undo could not work either"
   for r in $(drbd_in_it); do
@@ -75,7 +75,7 @@ ready() {
   room=$(pool_line | awk 'split($5, b, "/") == 2 {printf "%.0f", b[2] - b[1]}')
   [ "$room" -gt $((free / 64 + 128)) ] || no "the metadata of $vg/$pool has $room blocks left, and filling the pool may take $((free / 64 + 128)): full, it would need a repair"
   profile=$(of_pool lv_profile)
-  at=$(timeout 20 lvmconfig --type full ${profile:+--metadataprofile "$profile"} activation/thin_pool_autoextend_threshold 2>/dev/null | sed 's/.*=//')
+  at=$(timeout $((20 * time_scale)) lvmconfig --type full ${profile:+--metadataprofile "$profile"} activation/thin_pool_autoextend_threshold 2>/dev/null | sed 's/.*=//')
   spare=$(lvm_says vgs -o vg_free "$vg" | tr -d ' ')
   case $at/$spare in /*|*/|*[!0-9/]*) no "whether LVM extends $vg/$pool by itself cannot be found out" ;; esac
   if [ "$at" -lt 100 ] && [ "$spare" -gt 0 ] && [ "$(of_pool seg_monitor)" = monitored ]; then
@@ -98,12 +98,12 @@ apply() {
   echo "$vg/$pool" >"$keep/pool.new"
   mv "$keep/pool.new" "$keep/pool"
   begin
-  timeout 120 lvcreate --yes --type thin --thinpool "$pool" --name "$mark" --virtualsize "$(((all + 2) * bytes))b" \
+  timeout $((120 * time_scale)) lvcreate --yes --type thin --thinpool "$pool" --name "$mark" --virtualsize "$(((all + 2) * bytes))b" \
     --wipesignatures n --setactivationskip n --addtag ernstfall "$vg" >/dev/null 2>"$keep/why" ||
     no "lvcreate makes no volume in $vg/$pool: $(tail -n 1 "$keep/why")"
   place=0 round=0
   while more=$(data_free); [ "${more:-0}" -gt 0 ] && [ $round -lt 4 ]; do
-    timeout -s KILL 540 dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$bytes" seek=$place count="$more" oflag=direct conv=notrunc 2>"$keep/why"
+    timeout -s KILL $((540 * time_scale)) dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$bytes" seek=$place count="$more" oflag=direct conv=notrunc 2>"$keep/why"
     place=$((place + more)) round=$((round + 1))
   done
   [ "$(data_free)" = 0 ] || no "$(data_free) blocks of $vg/$pool are still free: $(tail -n 1 "$keep/why")"
@@ -121,7 +121,7 @@ confirm() {
   echo "$percent" | awk '{exit !($1 >= 100)}' || no "lvs: $percent % of $vg/$pool are used"
   case $(pool_line) in
     *error_if_no_space*)
-      why=$(timeout -s KILL 30 dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$(block_bytes)" seek="$all" count=1 oflag=direct conv=notrunc 2>&1) &&
+      why=$(timeout -s KILL $((30 * time_scale)) dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$(block_bytes)" seek="$all" count=1 oflag=direct conv=notrunc 2>&1) &&
         no "a block more could be written"
       case $why in
         *'No space left'*|*'Input/output error'*) what=$(echo "$why" | head -n 1 | sed 's/.*: //') ;;
@@ -137,16 +137,16 @@ confirm() {
 undo() {
   vgs=$(marked) || exit 1
   for v in $vgs; do
-    timeout 120 blkdiscard "/dev/mapper/$(dm_name "$v" "$mark")" 2>/dev/null
-    timeout 120 lvremove --yes --force "$v/$mark" >/dev/null 2>&1 || no "$v/$mark cannot be removed: $(lvm_why lvremove --yes --force "$v/$mark")"
+    timeout $((120 * time_scale)) blkdiscard "/dev/mapper/$(dm_name "$v" "$mark")" 2>/dev/null
+    timeout $((120 * time_scale)) lvremove --yes --force "$v/$mark" >/dev/null 2>&1 || no "$v/$mark cannot be removed: $(lvm_why lvremove --yes --force "$v/$mark")"
   done
   [ -s "$keep/pool" ] || exit 0
   know_pool "$(cat "$keep/pool")"
-  held() { [ "$(timeout 20 dmsetup info -c --noheadings -o suspended "$(mapped)" 2>/dev/null | tr -d ' ')" = Suspended ]; }
+  held() { [ "$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o suspended "$(mapped)" 2>/dev/null | tr -d ' ')" = Suspended ]; }
   # For moments that is LVM at work; longer, one that was interrupted.
   i=0
-  while held && [ $i -lt 10 ]; do sleep 1; i=$((i + 1)); done
-  if held; then timeout 20 dmsetup resume "$(mapped)"; fi
+  while held && [ $i -lt $((10 * time_scale)) ]; do sleep 1; i=$((i + 1)); done
+  if held; then timeout $((20 * time_scale)) dmsetup resume "$(mapped)"; fi
   drbd_attach
 }
 
@@ -160,7 +160,7 @@ undone() {
   [ -n "$percent" ] && mapped >/dev/null || no "the thin pool $vg/$pool is not there: what the fault left in it cannot be seen"
   case $(pool_line) in *needs_check*) no "the thin pool $vg/$pool needs a repair: lvconvert --repair" ;; esac
   if [ "$(data_free)" != 0 ] && [ "$(pool_mode)" != rw ]; then no "the thin pool $vg/$pool is $(pool_mode), with $(data_free) blocks free"; fi
-  [ "$(timeout 20 dmsetup info -c --noheadings -o suspended "$(mapped)" | tr -d ' ')" = Active ] || no "the thin pool $vg/$pool is suspended"
+  [ "$(timeout $((20 * time_scale)) dmsetup info -c --noheadings -o suspended "$(mapped)" | tr -d ' ')" = Active ] || no "the thin pool $vg/$pool is suspended"
   drbd_attached
   say "$percent % of $vg/$pool are used, and it takes writes"
 }

@@ -30,7 +30,7 @@ apply() {
   peers no >>"$keep/peers"
   begin
   for id in $(cat "$keep/peers"); do
-    timeout 20 drbdsetup disconnect "$res" "$id" --force=yes || no "$res does not disconnect from node $id"
+    timeout $((20 * time_scale)) drbdsetup disconnect "$res" "$id" --force=yes || no "$res does not disconnect from node $id"
   done
 }
 

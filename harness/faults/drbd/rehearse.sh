@@ -86,7 +86,7 @@ apply() {
 . ./rehearse_watch.sh
 EOF
   # shellcheck disable=SC2046 # a list
-  systemd-run --quiet --collect --unit="$mark-watch" --property=OOMScoreAdjust=-1000 /bin/sh "$keep/watch" "$keep" "$res" "$seconds" \
+  systemd-run --quiet --collect --unit="$mark-watch" --property=OOMScoreAdjust=-1000 /bin/sh "$keep/watch" "$keep" "$res" "$seconds" "$time_scale" \
     $(drbdsetup show "$res" | sed -n 's/.*\(_remote_host\|address\)\s*ipv[46] \[\?\([0-9a-f.:]*\)\]\?:[0-9]*;.*/\2/p') ||
     no "nothing would watch the rehearsal"
   is_replicating
@@ -124,19 +124,19 @@ end_step() {
 } 2>/dev/null
 end_service() {
   local id
-  timeout 10 systemctl stop "$mark-service-*"
-  for id in "$room"/containers/*; do [ ! -e "$id" ] || timeout 10 "$keep/runc" --root "$room/containers" delete --force "${id##*/}"; done
+  timeout $((10 * time_scale)) systemctl stop "$mark-service-*"
+  for id in "$room"/containers/*; do [ ! -e "$id" ] || timeout $((10 * time_scale)) "$keep/runc" --root "$room/containers" delete --force "${id##*/}"; done
   systemctl reset-failed "$mark-service-*"
   rm -f "/run/systemd/system/$mark-service-"*
 } 2>/dev/null
 remove_copy() {
   local part
   awk -v room="$room/" 'index($2, room) == 1 {print $2}' /proc/mounts | tac | while read -r part; do printf '%b\0' "$part"; done |
-    timeout 10 xargs -0r umount --lazy
+    timeout $((10 * time_scale)) xargs -0r umount --lazy
   for part in "$copy-open" "$copy"; do
     dmsetup info "${part##*/}" >/dev/null 2>&1 || { rm -f "$part"; continue; }
     btrfs device scan --forget "$part" >/dev/null 2>&1
-    without_udev timeout 10 dmsetup remove --retry "${part##*/}"
+    without_udev timeout $((10 * time_scale)) dmsetup remove --retry "${part##*/}"
   done
 }
 
@@ -170,7 +170,7 @@ undone() {
   if [ -e "$keep/images" ]; then left=$left$(sh "$keep/ctr" snapshots list) || no "containerd does not answer"; fi
   case $left in *"$mark"*) no "a snapshot named $mark is still there" ;; esac
   # A connection that the peer refuses is StandAlone again a moment later.
-  limit=$(($(date +%s) + 12))
+  limit=$(($(date +%s) + 12 * time_scale))
   while [ -e "$keep/paused" ] && [ "$(date +%s)" -lt $limit ] && values connection connection | grep -qvx Connected; do
     ! stands_alone || no "$res is still StandAlone"
     sleep 0.3

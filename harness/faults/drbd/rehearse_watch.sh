@@ -1,10 +1,10 @@
 #!/bin/sh
-# rehearse_watch KEEP RESOURCE SECONDS ADDRESS...: ends a rehearsal without the harness, which may have died with
+# rehearse_watch KEEP RESOURCE SECONDS TIME_SCALE ADDRESS...: ends a rehearsal without the harness, which may have died with
 # the Primary. SECONDS is 0 where replication does not pause.
-keep=$1 res=$2 seconds=$3
-shift 3
+keep=$1 res=$2 seconds=$3 time_scale=$4
+shift 4
 tick() { IFS=. read -r now _ </proc/uptime; }
-answers() { ping -q -c 1 -w 3 "$1" >/dev/null 2>&1; }
+answers() { ping -q -c 1 -w $((3 * time_scale)) "$1" >/dev/null 2>&1; }
 end() {
   [ -e "$keep/over" ] || echo "$1" >"$keep/over"
   exec sh "$keep/undo"

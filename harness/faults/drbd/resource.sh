@@ -35,8 +35,8 @@ links() { # how many TCP connections of the resource stand
 }
 # Whether nobody holds the disk: an exclusive open succeeds. DRBD lets go of it some time after `drbdadm detach` has returned.
 free_disk() {
-  perl -e 'use Fcntl; for (1 .. 100) { sysopen(my $f, $ARGV[0], O_RDONLY | O_EXCL) and exit; select undef, undef, undef, 0.1 }
-    exit 1' "$1"
+  perl -e 'use Fcntl; for (1 .. $ARGV[1]) { sysopen(my $f, $ARGV[0], O_RDONLY | O_EXCL) and exit; select undef, undef, undef, 0.1 }
+    exit 1' "$1" $((100 * time_scale))
 }
 put_back() { # as the configuration file says
   [ -e "$keep/was" ] || return 0

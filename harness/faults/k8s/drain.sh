@@ -34,7 +34,7 @@ apply() {
   begin
   # Cordoned by somebody else: it stays so.
   cordon_marked "$node" || : >"$keep/was-cordoned"
-  kube $((within + 15)) drain "$node" --ignore-daemonsets $(options) --timeout="${within}s" >/dev/null 2>"$keep/why" ||
+  kube $((within + 15)) drain "$node" --ignore-daemonsets $(options) --timeout="$((within * time_scale))s" >/dev/null 2>"$keep/why" ||
     no "node $node is not drained: $(tail -n 1 "$keep/why")"
 }
 

@@ -5,7 +5,7 @@
 
 # A datagram, and a connection, whose answer comes in.
 knock() { # PEER PORT
-  timeout 1 bash -c 'echo >"/dev/udp/$1/$2"; exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>/dev/null
+  timeout "$time_scale" bash -c 'echo >"/dev/udp/$1/$2"; exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>/dev/null
 }
 
 action=$6 longer=$7 loopback=$8 down=$9 up=${10}

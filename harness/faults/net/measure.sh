@@ -5,11 +5,11 @@
 
 # Each FUNCTION:AT_LEAST:PACKETS:PATIENCE: a function below that measures; how much it has to find; packets that it sends;
 # seconds that it waits for an answer.
-effects=$6 patience=3
+effects=$6 patience=$((3 * time_scale))
 some_port=${ports%%[,-]*}
 for_each_effect() { # COMMAND...: with $measured, $at_least, $packets and $patience
   for effect in $effects; do
-    patience=${effect##*:} effect=${effect%:*}
+    patience=$((${effect##*:} * time_scale)) effect=${effect%:*}
     packets=${effect##*:} effect=${effect%:*}
     at_least=${effect##*:} measured=${effect%:*}
     "$@"
@@ -94,7 +94,7 @@ can_measure_it() {
       [ "$ports" = any ] && [ "$direction" != out ] || return 0 ;;
     *) return 0 ;;
   esac
-  for peer in $(asked); do ! ping -c 1 -W 2 "$peer" >/dev/null 2>&1 || return 0; done
+  for peer in $(asked); do ! ping -c 1 -W $((2 * time_scale)) "$peer" >/dev/null 2>&1 || return 0; done
   no "nobody of $peers answers a ping: the effect could not be seen"
 }
 measure_before() { for peer in $(asked); do echo "$peer $(ask "$peer" 5)"; done >"$keep/before"; }

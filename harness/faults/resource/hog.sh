@@ -8,7 +8,7 @@ start_hog() { # PROPERTY... -- COMMAND...
   while [ "$1" != -- ]; do properties="$properties --property=$1"; shift; done
   shift
   systemd-run --quiet --collect --unit="$mark-hog" --description="ernstfall: fault $token" --property=OOMScoreAdjust=1000 \
-    --property=MemorySwapMax=0 --property=KillSignal=SIGKILL --property=TimeoutStopSec=10 $properties -- "$@" ||
+    --property=MemorySwapMax=0 --property=KillSignal=SIGKILL --property=TimeoutStopSec=$((10 * time_scale)) $properties -- "$@" ||
     no "systemd-run does not start $1"
 }
 hog_runs() { [ "$(systemctl show -p ActiveState --value "$mark-hog.service")" = active ] || no "what should use it up has ended: $(journalctl -q -u "$mark-hog.service" -o cat -n 1 --no-pager)"; }

@@ -37,8 +37,8 @@ apply() {
   mv "$keep/limits.new" "$keep/limits"
   begin
   [ ! -e "$c/memory.swap.max" ] || echo 0 >"$c/memory.swap.max"
-  timeout 60 sh -c 'echo "$1" >"$2"' sh "$limit" "$c/memory.max" 2>/dev/null
-  timeout 60 systemctl set-property --runtime -- "$unit" MemoryMax="$limit" MemorySwapMax=0 || no "systemctl does not limit the memory of $unit"
+  timeout $((60 * time_scale)) sh -c 'echo "$1" >"$2"' sh "$limit" "$c/memory.max" 2>/dev/null
+  timeout $((60 * time_scale)) systemctl set-property --runtime -- "$unit" MemoryMax="$limit" MemorySwapMax=0 || no "systemctl does not limit the memory of $unit"
 }
 
 confirm() {
@@ -56,7 +56,7 @@ undo() {
     read -r max swap kernel kernel_swap <"$keep/limits"
     d=$(dropins)
     if [ "$(prop MemoryMax) $(prop MemorySwapMax)" != "$max $swap" ] || [ -e "$d/50-MemoryMax.conf" ] || [ -e "$d/50-MemorySwapMax.conf" ]; then
-      timeout 60 systemctl set-property --runtime -- "$unit" MemoryMax="$max" MemorySwapMax="$swap" || no "systemctl does not give $unit its memory back"
+      timeout $((60 * time_scale)) systemctl set-property --runtime -- "$unit" MemoryMax="$max" MemorySwapMax="$swap" || no "systemctl does not give $unit its memory back"
       rm -f "$d/50-MemoryMax.conf" "$d/50-MemorySwapMax.conf"
       rmdir "$d" "${d%/*}" 2>/dev/null
       systemctl daemon-reload

@@ -24,7 +24,7 @@ EOF
   ours=$(($(tasks) + $1 + 2))
   start_hog KillSignal=SIGTERM OOMScoreAdjust=-1000 -- perl "$keep/guard" $limit "$(cat "$keep/was")" $ours "$2" "$keep/ours"
   i=0
-  while [ "$(cat $limit)" != $ours ] && [ $i -lt 50 ]; do sleep 0.1; i=$((i + 1)); done
+  while [ "$(cat $limit)" != $ours ] && [ $i -lt $((50 * time_scale)) ]; do sleep 0.1; i=$((i + 1)); done
   [ "$(cat $limit)" = $ours ] || no "$limit is $(cat $limit), not $ours"
 }
 

@@ -12,7 +12,7 @@ ready() {
 apply() {
   remember
   begin
-  timeout 40 systemctl freeze -- "$unit" || no "$unit does not freeze"
+  timeout $((40 * time_scale)) systemctl freeze -- "$unit" || no "$unit does not freeze"
 }
 
 confirm() {
@@ -28,7 +28,7 @@ confirm() {
 undo() {
   [ -e "$keep/was" ] || exit 0
   frozen() { c=$(cgroup) && grep -q '^frozen 1' "$c/cgroup.events"; }
-  if frozen || [ "$(prop FreezerState)" != running ]; then timeout 30 systemctl thaw -- "$unit" 2>/dev/null; fi
+  if frozen || [ "$(prop FreezerState)" != running ]; then timeout $((30 * time_scale)) systemctl thaw -- "$unit" 2>/dev/null; fi
   if frozen; then echo 0 >"$c/cgroup.freeze"; fi
   bring_back
 }

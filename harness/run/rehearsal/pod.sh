@@ -40,7 +40,7 @@ find_runtime() {
   need ctr containerd
   ln -sf "$(command -v runc)" "$keep/runc"
   for socket in /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock /run/containerd/containerd.sock; do [ ! -S $socket ] || break; done
-  say "exec timeout 20 '$(command -v ctr)' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
+  say "exec timeout $((20 * time_scale)) '$(command -v ctr)' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
 }
 prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects source N at mounts/N of its bundle
   if [ ! -e "$root" ]; then find_runtime; make_sandbox "$1"; fi

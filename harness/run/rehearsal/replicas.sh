@@ -35,7 +35,7 @@ flush() { # MOUNT
   findmnt -n -o FSROOT --mountpoint "$1" || no "nothing is mounted at $1"
   sync -f "$1" || no "$1 cannot be flushed"
   drbdsetup show "$res" | grep -qE 'protocol\s+[AB]' || return 0
-  tries=100
+  tries=$((100 * time_scale))
   while drbdsetup events2 --now --statistics "$res" | grep -q ' pending:[1-9]'; do
     tries=$((tries - 1))
     [ $tries -gt 0 ] || no "the standby does not catch up"

@@ -46,7 +46,7 @@ write_unit() { # NAME AFTER; its own settings come from stdin
 # certificate is often the ingress's business, so it is not verified.
 fetch() { # SCHEME ADDRESS:PORT HOST LOGIN PATH: prints the status
   rm -f "$room/body"
-  say "$4" | inside curl -q --config - --silent --globoff --insecure --noproxy '*' --max-time 10 --connect-to "::$2" \
+  say "$4" | inside curl -q --config - --silent --globoff --insecure --noproxy '*' --max-time $((10 * time_scale)) --connect-to "::$2" \
     --header 'X-Forwarded-Proto: https' --output "$room/body" --write-out '%{http_code}' "$1://$3$5"
 }
 listeners() { # PORT, or 0 for those that other machines could reach; or else the usual ones behind a local proxy

@@ -185,7 +185,7 @@ TEST(DrbdDetach, IsSeenOnceDrbdHasLetGoOfTheDisk) {
   };
   const auto soon = seen_when_then("(sleep 0.5; mv $W/held $W/disk) >/dev/null 2>&1 &");
   EXPECT_TRUE(soon.ok) << soon.err;
-  bench.replace("1 .. 100", "1 .. 3");
+  bench.replace("1 .. $ARGV[1]", "1 .. 3");
   const auto never = seen_when_then("true");
   EXPECT_FALSE(never.ok);
   EXPECT_THAT(never.err, HasSubstr("someone still holds"));
