@@ -83,7 +83,7 @@ Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& cho
                                    const std::stop_token& stop) {
   std::map<std::string, std::unique_ptr<Remote>> remotes;
   for (const Node& node : cluster.nodes) {
-    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh));
+    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh, cluster.time_scale));
   }
   const auto remote = [&remotes](const std::string& node) { return remotes.at(node).get(); };
   const Deadline until = Deadline::after(wait);

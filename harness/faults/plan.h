@@ -37,7 +37,8 @@ struct SwitchPower {
   Nanos off_for{};  // cycle: time between off and on
 };
 
-// Power-cycles a node only when it does not answer by itself within `grace`.
+// Power-cycles a node only when it does not answer by itself within `grace`, and shows no sign of
+// life.
 struct ReviveAction {
   std::string node;
   Nanos grace = std::chrono::seconds(20);
@@ -70,7 +71,7 @@ using Action = std::variant<RemoteAction, SwitchPower, ReviveAction, ScriptActio
 struct PowerIsOff {  // the power control says off, and the node does not answer
   std::string node;
 };
-struct NodeWentDown {  // the node does not answer, or answers with another boot id
+struct NodeWentDown {  // the node shows no sign of life, or answers with another boot id
   std::string node;
   std::string boot_id_before;
 };

@@ -2,6 +2,7 @@
 #include "harness/inject/executor.h"
 
 #include <charconv>
+#include <thread>
 #include <variant>
 
 #include "harness/core/units.h"
@@ -16,12 +17,14 @@ using std::chrono::seconds;
 // How long one power command may take, and one query to a node; both are scaled.
 constexpr Nanos kPowerTimeout = seconds(60);
 constexpr Nanos kAskTimeout = seconds(10);  // a script may take three times as long
-constexpr Nanos kStaysUp = seconds(3);
+constexpr Nanos kStaysUp = seconds(3);      // scaled, as are the next four
+constexpr Nanos kKnockAfter = seconds(1);
+constexpr Nanos kSilentWhenOff = seconds(2);
+constexpr Nanos kSilentWhenDown = seconds(3);
+// A port that answers for this long without a word of SSH: the node hangs in its shutdown or start,
+// or it is dead behind something that forwards the port.
+constexpr Nanos kHungAfter = std::chrono::minutes(2);
 constexpr Nanos kPollPeriod = std::chrono::milliseconds(250);
-
-bool means_node_is_away(const Error& error) {
-  return error.code == Errc::unreachable || error.code == Errc::timeout;
-}
 
 // A last check before acting: the preceding queries may have taken a long time.
 Status still_wanted(const Action& action, const std::stop_token& stop) {
@@ -35,9 +38,9 @@ Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster) {
   std::map<std::string, std::unique_ptr<Remote>> remotes;
   std::map<std::string, std::unique_ptr<Power>> powers;
   for (const Node& node : cluster.nodes) {
-    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh));
+    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh, cluster.time_scale));
     if (node.power.kind != PowerConfig::Kind::none) {
-      ERNSTFALL_TRY(powers[node.name], make_power(node));
+      ERNSTFALL_TRY(powers[node.name], make_power(node, cluster.time_scale));
     }
   }
   return std::make_unique<NodeSet>(cluster, std::move(remotes), std::move(powers));
@@ -70,9 +73,8 @@ Result<std::string> Executor::perform(const Action& action, const std::stop_toke
                                [&](const SwitchPower& a) { return silent(run_power(a, stop)); },
                                [&](const ReviveAction& a) { return silent(run_revive(a, stop)); },
                                [&](const ScriptAction& a) {
-                                 return run_script(
-                                     a.node, a.token, a.script, a.args,
-                                     Deadline::after(nodes_.cluster().scaled(a.timeout)), stop);
+                                 return run_script(a.node, a.token, a.script, a.args,
+                                                   Deadline::after(scaled(a.timeout)), stop);
                                }},
                     action);
 }
@@ -82,7 +84,9 @@ Result<std::string> Executor::output_of(const std::string& node, const std::stri
                                         const std::stop_token& stop) {
   Remote* remote = nodes_.remote(node);
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", node);
-  ERNSTFALL_TRY(const ExecResult result, exec_script(*remote, script, args, deadline, stop));
+  ERNSTFALL_TRY(const ExecResult result,
+                exec_script(*remote, with_time_scale(script, nodes_.cluster().time_scale), args,
+                            deadline, stop));
   if (!result.ok()) return fail_at(Errc::protocol, node, "{}", result.summary());
   return result.out;
 }
@@ -105,9 +109,8 @@ Result<Executor::Begun> Executor::begin(const ScriptAction& action,
   if (at_ns) all.push_back("at:" + std::to_string(*at_ns));
   all.push_back(action.token);
   all.insert(all.end(), action.args.begin(), action.args.end());
-  ERNSTFALL_TRY(const std::string out,
-                output_of(action.node, action.script, all,
-                          Deadline::after(nodes_.cluster().scaled(action.timeout)), stop));
+  ERNSTFALL_TRY(const std::string out, output_of(action.node, action.script, all,
+                                                 Deadline::after(scaled(action.timeout)), stop));
   Begun begun;
   const std::string mark = "ernstfall-" + action.token + " begun ";
   for (const std::string& line : split(out, '\n')) {
@@ -128,12 +131,10 @@ Status Executor::run_remote(const RemoteAction& action, const std::stop_token& s
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", action.node);
   const std::string where = action.node + ": " + action.name;
   for (int attempt = 1;; ++attempt) {
-    // A command that takes the node down never answers: waiting longer would prove nothing.
-    const Deadline deadline = Deadline::after(
-        action.connection_dies ? action.timeout : nodes_.cluster().scaled(action.timeout));
+    const Deadline deadline = Deadline::after(scaled(action.timeout));
     const auto result = remote->exec({action.argv, {}, 1U << 16U}, deadline, stop);
     if (result && (result->ok() || action.connection_dies)) return {};
-    if (!result && action.connection_dies && means_node_is_away(result.error())) return {};
+    if (!result && action.connection_dies && is_missed_answer(result.error())) return {};
     if (!result && result.error().code == Errc::cancelled) return tl::unexpected(result.error());
     const std::string why = result ? result->summary() : result.error().what;
     if (attempt >= action.attempts)
@@ -147,8 +148,7 @@ Status Executor::run_power(const SwitchPower& action, const std::stop_token& sto
   Power* power = nodes_.power(action.node);
   if (power == nullptr)
     return fail_at(Errc::unsupported, action.node, "this node has no power control");
-  const Deadline deadline =
-      Deadline::after(nodes_.cluster().scaled(kPowerTimeout) + action.off_for);
+  const Deadline deadline = Deadline::after(scaled(kPowerTimeout) + action.off_for);
   if (action.operation == SwitchPower::Operation::on) return power->on(deadline, stop);
   ERNSTFALL_CHECK(power->off(deadline, stop));
   if (action.operation == SwitchPower::Operation::off) return {};
@@ -158,13 +158,76 @@ Status Executor::run_power(const SwitchPower& action, const std::stop_token& sto
 }
 
 Status Executor::run_revive(const ReviveAction& action, const std::stop_token& stop) {
-  const Deadline grace = Deadline::after(nodes_.cluster().scaled(action.grace));
+  const Deadline grace = Deadline::after(scaled(action.grace));
   while (!grace.expired()) {
-    if (boot_id(action.node, grace.at_most(kAskTimeout), stop)) return {};
+    if (boot_id(action.node, grace.at_most(scaled(kAskTimeout)), stop)) return {};
     if (!sleep_until(grace.at_most(kPollPeriod), stop))
       return fail_at(Errc::cancelled, action.node, "stopped while waiting for the node");
   }
+  const bool dead = is_dead(action.node, stop);
+  ERNSTFALL_CHECK(still_wanted(action, stop));
+  if (!dead) return {};  // the proof of the undo waits for it
   return run_power({action.node, SwitchPower::Operation::cycle, seconds(1)}, stop);
+}
+
+bool Executor::is_dead(const std::string& node, const std::stop_token& stop) {
+  Remote* remote = nodes_.remote(node);
+  if (remote == nullptr) return false;
+  // Longer than SSH takes to give a node up, so that a timeout means that the connection lives.
+  const SshAccess& ssh = nodes_.cluster().find_node(node)->ssh;
+  const Nanos patience = scaled(4 * ssh.keepalive + ssh.connect_timeout + kAskTimeout);
+  const Deadline hung = Deadline::after(scaled(kHungAfter));
+  do {
+    const SignOfLife sign = remote->knock(Deadline::after(scaled(kSilentWhenDown)), stop);
+    if (sign == SignOfLife::none) return true;
+    if (sign == SignOfLife::greeting) return false;
+    const auto id = boot_id(node, Deadline::after(patience), stop);
+    if (id || id.error().code != Errc::unreachable) return false;
+    if (sign == SignOfLife::unknown || hung.expired()) return true;
+  } while (sleep_until(hung.at_most(scaled(kAskTimeout)), stop));
+  return false;
+}
+
+bool Executor::Heard::may_be_slow() const {
+  return sign == SignOfLife::greeting ||
+         (sign != SignOfLife::none && boot_id.error().code == Errc::timeout);
+}
+
+// The knock runs beside the question, so that it does not delay a confirmation.
+Executor::Heard Executor::listen_to(const std::string& node, Deadline deadline,
+                                    const std::stop_token& stop) {
+  Heard heard;
+  std::jthread knock([&](const std::stop_token& answered) {
+    Remote* remote = nodes_.remote(node);
+    if (remote != nullptr && sleep_until(Deadline::after(scaled(kKnockAfter)), answered))
+      heard.sign = remote->knock(deadline, answered);
+  });
+  heard.boot_id = boot_id(node, deadline, stop);
+  knock.request_stop();
+  knock.join();
+  return heard;
+}
+
+// Silence is all that a dead node shows. The proof follows at the undo: a new boot id.
+Result<Text> Executor::see_down(const NodeWentDown& down, Deadline deadline,
+                                const std::stop_token& stop) {
+  Heard heard = listen_to(down.node, deadline.at_most(scaled(kSilentWhenDown)), stop);
+  if (!heard.boot_id && is_missed_answer(heard.boot_id.error())) {
+    // One lost query is not a dead node. One that may be slow gets all the time there is.
+    if (!sleep_until(deadline.at_most(kPollPeriod), stop))
+      return fail_at(Errc::cancelled, down.node, "stopped while watching the node");
+    heard = listen_to(
+        down.node, heard.may_be_slow() ? deadline : Deadline::after(scaled(kSilentWhenDown)), stop);
+  }
+  const Result<std::string>& id = heard.boot_id;
+  if (id && *id == down.boot_id_before)
+    return fail_at(Errc::protocol, down.node, "the node answers, with the boot id of before");
+  if (id) return Text(Msg::rec_boot_id, {*id});
+  if (!is_missed_answer(id.error())) return tl::unexpected(id.error());
+  if (heard.may_be_slow())
+    return fail_at(Errc::timeout, down.node,
+                   "the node does not answer in time, but may only be slow; see time_scale");
+  return Text(Msg::rec_asked_twice, {inner(diagnostic(id.error().what))});
 }
 
 Result<std::string> Executor::boot_id(const std::string& node, Deadline deadline,
@@ -191,9 +254,11 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
 Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
                                const std::stop_token& stop) {
   while (true) {
-    const bool script = std::holds_alternative<ScriptSees>(observation);
-    const Nanos ask = script ? 3 * nodes_.cluster().scaled(kAskTimeout) : Nanos(kAskTimeout);
-    auto seen = look(observation, deadline.at_most(ask), stop);
+    // Only NodeWentDown has to outlast SSH's own limits; the others gain more from asking again.
+    const Nanos ask =
+        (std::holds_alternative<ScriptSees>(observation) ? 3 : 1) * scaled(kAskTimeout);
+    const bool patient = std::holds_alternative<NodeWentDown>(observation);
+    auto seen = look(observation, patient ? deadline : deadline.at_most(ask), stop);
     if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key ||
         seen.error().code == Errc::auth)
       return seen;
@@ -215,33 +280,20 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
     ERNSTFALL_TRY(const bool on, power->is_on(deadline, stop));
     if (on) return fail_at(Errc::protocol, o.node, "the power control says on");
     // Cross-check: a power control can be wrong, or refer to another machine.
-    const auto id = boot_id(o.node, deadline.at_most(seconds(2)), stop);
-    if (id) return fail_at(Errc::protocol, o.node, "the node still answers over SSH");
-    if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
+    const auto [id, sign] = listen_to(o.node, Deadline::after(scaled(kSilentWhenOff)), stop);
+    if (id || sign == SignOfLife::greeting)
+      return fail_at(Errc::protocol, o.node, "the node still answers over SSH");
+    if (!is_missed_answer(id.error())) return tl::unexpected(id.error());
     return Text(Msg::rec_off_and_silent, {power->describe(), inner(diagnostic(id.error().what))});
   };
-  const auto went_down = [&](const NodeWentDown& o) -> Result<Text> {
-    const auto id = boot_id(o.node, deadline.at_most(seconds(3)), stop);
-    if (id && *id == o.boot_id_before)
-      return fail_at(Errc::protocol, o.node, "the node answers, with the boot id of before");
-    if (id) return Text(Msg::rec_boot_id, {*id});
-    if (!means_node_is_away(id.error())) return tl::unexpected(id.error());
-    // One lost query is not a dead node.
-    if (!sleep_until(deadline.at_most(kPollPeriod), stop))
-      return fail_at(Errc::cancelled, o.node, "stopped while watching the node");
-    const auto again = boot_id(o.node, Deadline::after(seconds(3)), stop);
-    if (again && *again == o.boot_id_before)
-      return fail_at(Errc::protocol, o.node, "the node missed one question and answers again");
-    return again ? Text(Msg::rec_boot_id, {*again})
-                 : Text(Msg::rec_asked_twice, {inner(diagnostic(again.error().what))});
-  };
+  const auto went_down = [&](const NodeWentDown& o) { return see_down(o, deadline, stop); };
   const auto is_back = [&](const NodeIsBack& o) -> Result<Text> {
     ERNSTFALL_TRY(const std::string id, boot_id(o.node, deadline, stop));
     if (id == o.boot_id_before && !o.accept_unchanged)
       return fail_at(Errc::protocol, o.node, "the node answers, but with the boot id of before");
     if (id == o.boot_id_before) {
       // A command that takes it down may still be on its way: it has to stay for a moment.
-      if (!sleep_until(Deadline::after(kStaysUp), stop))
+      if (!sleep_until(Deadline::after(scaled(kStaysUp)), stop))
         return fail_at(Errc::cancelled, o.node, "stopped while watching the node");
       ERNSTFALL_TRY(const std::string again, boot_id(o.node, deadline, stop));
       ERNSTFALL_TRY(const std::string word, system_state(o.node, deadline, stop));

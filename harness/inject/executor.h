@@ -54,8 +54,18 @@ class Executor {
   Result<Text> look(const Observation& observation, Deadline deadline, const std::stop_token& stop);
   Result<std::string> boot_id(const std::string& node, Deadline deadline,
                               const std::stop_token& stop);
+  Nanos scaled(Nanos limit) const { return nodes_.cluster().scaled(limit); }
 
  private:
+  struct Heard {
+    Result<std::string> boot_id;
+    SignOfLife sign = SignOfLife::unknown;  // looked for only when the answer is late
+    bool may_be_slow() const;               // of a node that gave no boot id
+  };
+  Heard listen_to(const std::string& node, Deadline deadline, const std::stop_token& stop);
+  Result<Text> see_down(const NodeWentDown& down, Deadline deadline, const std::stop_token& stop);
+  // Whether only a power cycle can bring it back.
+  bool is_dead(const std::string& node, const std::stop_token& stop);
   Result<std::string> system_state(const std::string& node, Deadline deadline,
                                    const std::stop_token& stop);
   Status run_remote(const RemoteAction& action, const std::stop_token& stop);

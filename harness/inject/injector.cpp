@@ -47,7 +47,7 @@ UndoEntry undo_of(int id, const FaultPlan& plan) {
 }
 
 constexpr Nanos kAskNodeAgain = std::chrono::seconds(1);
-constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);
+constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);  // scaled
 
 // The cluster may have powered the node off in response to the fault: a script's undo waits until
 // it is back.
@@ -55,8 +55,7 @@ Result<std::string> perform_undo(Executor& executor, const Action& action, Deadl
                                  const std::stop_token& stop) {
   while (true) {
     auto said = executor.perform(action, stop);
-    const bool away =
-        !said && (said.error().code == Errc::unreachable || said.error().code == Errc::timeout);
+    const bool away = !said && is_missed_answer(said.error());
     if (!away || !std::holds_alternative<ScriptAction>(action) || undone_by.expired()) return said;
     if (!sleep_until(undone_by.at_most(kAskNodeAgain), stop)) return said;
   }
@@ -83,7 +82,13 @@ Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline
     return {};
   };
   ERNSTFALL_CHECK(perform(entry.undo));
-  ERNSTFALL_CHECK(observe(entry.confirmed ? entry.undone : accepting_unchanged(entry.undone)));
+  // A node that merely fell silent may have been running all the time. After a power cut, that would
+  // mean that another machine was switched.
+  const bool was_down =
+      entry.confirmed && std::ranges::any_of(entry.undo, [](const Action& action) {
+        return std::holds_alternative<SwitchPower>(action);
+      });
+  ERNSTFALL_CHECK(observe(was_down ? entry.undone : accepting_unchanged(entry.undone)));
   // Only now: until the effect is proven gone the dead-man stays as a second chance.
   ERNSTFALL_CHECK(perform(entry.disarm));
   ERNSTFALL_CHECK(observe(entry.disarmed));
@@ -205,7 +210,8 @@ void Injector::not_confirmed(int id, const FaultPlan& plan, const Error& error,
 // The cluster or a watchdog may fence the node. That is a result of the fault, and no reason to
 // doubt that it held until then.
 bool Injector::was_restarted(const NodeDeadMan& dead_man, const std::stop_token& stop) {
-  const auto now = executor_.boot_id(dead_man.node, Deadline::after(kAskBootIdMax), stop);
+  const auto now =
+      executor_.boot_id(dead_man.node, Deadline::after(executor_.scaled(kAskBootIdMax)), stop);
   return now && !dead_man.boot_id.empty() && *now != dead_man.boot_id;
 }
 
@@ -242,6 +248,8 @@ Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline un
     (void)mark_dirty(id, to_string(seen.error()));
     return tl::unexpected(seen.error());
   }
+  if (confirmed && seen->id == Msg::rec_never_down)
+    event(kinds::kFaultNotConfirmed, plan, id, put_message("why", *seen, {}));
   event(kinds::kFaultUndone, plan, id, put_message("by", *seen, {}));
   return journal_.record("clean", {{"id", id}, {"by", seen->english()}});
 }

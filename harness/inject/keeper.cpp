@@ -19,6 +19,7 @@ namespace {
 using nlohmann::json;
 namespace fs = std::filesystem;
 
+constexpr Nanos kKeeperStartMax = std::chrono::seconds(20);  // scaled
 constexpr Nanos kHeartbeatPeriod = std::chrono::seconds(1);
 constexpr Nanos kHeartbeatLook = std::chrono::milliseconds(250);
 // Without a heartbeat for this long the harness may have ended. Until then, skip reading its
@@ -108,13 +109,14 @@ bool run_has_ended(const fs::path& run) {
 }  // namespace
 
 Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::path& run_folder,
-                                           Nanos timeout) {
+                                           Nanos timeout, double time_scale) {
   ERNSTFALL_CHECK(write_file_atomic(heartbeat_path(run_folder), std::to_string(steady_ns())));
   ProcessSpec spec;
   spec.argv = {program.string(), "keeper", run_folder.string(), "--timeout",
                duration_literal(timeout)};
   ERNSTFALL_TRY(const int pid, spawn_detached(spec, (run_folder / "keeper.log").string()));
-  const Deadline deadline = Deadline::after(std::chrono::seconds(20));
+  const Deadline deadline =
+      Deadline::after(std::chrono::duration_cast<Nanos>(kKeeperStartMax * time_scale));
   while (true) {
     if (const auto armed = read_armed(run_folder); armed && armed->pid == pid) {
       auto keeper = std::make_unique<LocalKeeper>(run_folder, *armed);

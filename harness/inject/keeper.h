@@ -31,7 +31,8 @@ class Keeper {
 
 // Starts `program keeper RUN --timeout ...` and returns once it reports that it is armed.
 Result<std::unique_ptr<Keeper>> arm_keeper(const std::filesystem::path& program,
-                                           const std::filesystem::path& run_folder, Nanos timeout);
+                                           const std::filesystem::path& run_folder, Nanos timeout,
+                                           double time_scale = 1);
 
 // The keeper's side: returns when there is nothing left to guard. `heal` is called at most once.
 Status keep(const std::filesystem::path& run_folder, Nanos timeout,

@@ -33,9 +33,9 @@ std::string script_for(const NodeDeadMan& dead_man, const std::string& calls) {
   return node_script({embedded::dead_man_sh, dead_man.survives_reboot}, calls);
 }
 
-Files files_of(const NodeDeadMan& dead_man) {
-  return {script_file(dead_man.undo, dead_man.token, dead_man.args),
-          script_file(dead_man.undone, dead_man.token, dead_man.args),
+Files files_of(const NodeDeadMan& dead_man, double time_scale) {
+  return {script_file(with_time_scale(dead_man.undo, time_scale), dead_man.token, dead_man.args),
+          script_file(with_time_scale(dead_man.undone, time_scale), dead_man.token, dead_man.args),
           script_file(script_for(dead_man, "fire"), dead_man.token, {})};
 }
 
@@ -54,7 +54,7 @@ Status NodeDeadMen::ask(const NodeDeadMan& dead_man, const std::string& calls, A
 
 Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop) {
   const Deadline deadline = Deadline::after(3 * nodes_.cluster().scaled(kArmAskMax));
-  const Files files = files_of(dead_man);
+  const Files files = files_of(dead_man, nodes_.cluster().time_scale);
   // One script with the files embedded: each separate command costs a slow node a second.
   const std::string calls = "prepare\n" + write_line("undo", files.undo) +
                             write_line("undone", files.undone) + write_line("fire", files.fire) +
@@ -82,7 +82,7 @@ Status NodeDeadMen::prove(const std::string& token, const std::stop_token& stop)
   if (!armed) return fail(Errc::internal, "no dead-man was armed for fault {}", token);
   const NodeDeadMan& dead_man = armed->dead_man;
   if (!armed->lost.empty()) return fail_at(Errc::refused, dead_man.node, "{}", armed->lost);
-  const Files files = files_of(dead_man);
+  const Files files = files_of(dead_man, nodes_.cluster().time_scale);
   return ask(dead_man, "prove \"$@\"",
              {sha256_hex(files.undo), sha256_hex(files.undone), sha256_hex(files.fire)},
              Deadline::after(nodes_.cluster().scaled(kArmAskMax)), stop);

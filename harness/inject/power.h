@@ -30,7 +30,7 @@ class Power {
 };
 
 // Errc::unsupported for a node without power control. Does not connect and reads no secret.
-Result<std::unique_ptr<Power>> make_power(const Node& node);
+Result<std::unique_ptr<Power>> make_power(const Node& node, double time_scale = 1);
 
 std::unique_ptr<Power> make_lab_power(const std::string& lab, const std::string& node);
 std::unique_ptr<Power> make_command_power(const Node& node);
@@ -60,6 +60,7 @@ std::unique_ptr<PowerSwitch> make_redfish_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_ipmi_switch(const PowerConfig& config);
 
 // Switches only if needed, and polls until done. Errors name the node and the control.
-std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch);
+std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch,
+                                     double time_scale = 1);
 
 }  // namespace ernstfall

@@ -10,7 +10,7 @@ namespace ernstfall {
 namespace {
 
 // One query or command; a connection that hangs must leave time for another try.
-constexpr Nanos kOneTry = std::chrono::seconds(15);
+constexpr Nanos kOneTry = std::chrono::seconds(15);  // scaled
 // Pause between polls: short at first, then longer to spare a provider's API.
 constexpr Nanos kFirstPause = std::chrono::milliseconds(100);
 constexpr Nanos kLongestPause = std::chrono::seconds(2);
@@ -22,8 +22,10 @@ bool may_pass(const Error& error) {
 
 class ConfirmedPower final : public Power {
  public:
-  ConfirmedPower(std::string node, std::unique_ptr<PowerSwitch> power_switch)
-      : node_(std::move(node)), switch_(std::move(power_switch)) {}
+  ConfirmedPower(std::string node, std::unique_ptr<PowerSwitch> power_switch, double time_scale)
+      : node_(std::move(node)),
+        switch_(std::move(power_switch)),
+        one_try_(std::chrono::duration_cast<Nanos>(kOneTry * time_scale)) {}
 
   Status on(Deadline deadline, const std::stop_token& stop) override {
     return set(true, deadline, stop);
@@ -36,7 +38,7 @@ class ConfirmedPower final : public Power {
     std::optional<Error> verdict;
     for (Nanos pause = kFirstPause; !verdict || !deadline.expired();
          pause = std::min(pause * 2, kLongestPause)) {
-      const auto state = switch_->state(deadline.at_most(kOneTry), stop);
+      const auto state = switch_->state(deadline.at_most(one_try_), stop);
       if (state && *state != PowerState::changing) return *state == PowerState::on;
       if (!state && !(verdict && was_cut_short(state.error(), deadline)))
         return failed(state.error());
@@ -72,7 +74,7 @@ class ConfirmedPower final : public Power {
     for (Nanos pause = kFirstPause; !verdict || !deadline.expired();
          pause = std::min(pause * 2, kLongestPause)) {
       std::optional<Error> trouble;
-      const auto state = switch_->state(deadline.at_most(kOneTry), stop);
+      const auto state = switch_->state(deadline.at_most(one_try_), stop);
       if (state && *state == wanted) return {};
       if (!state) {
         trouble = state.error();
@@ -81,7 +83,7 @@ class ConfirmedPower final : public Power {
         if (stop.stop_requested())
           return fail_at(Errc::cancelled, where(), "stopped before the power was switched");
         // Retry on failure: safe even if the first arrived, as both request the same.
-        if (const auto status = switch_->order(want_on, deadline.at_most(kOneTry), stop))
+        if (const auto status = switch_->order(want_on, deadline.at_most(one_try_), stop))
           ordered = true;
         else
           trouble = status.error();
@@ -101,12 +103,14 @@ class ConfirmedPower final : public Power {
 
   const std::string node_;
   const std::unique_ptr<PowerSwitch> switch_;
+  const Nanos one_try_;
 };
 
 }  // namespace
 
-std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch) {
-  return std::make_unique<ConfirmedPower>(std::move(node), std::move(power_switch));
+std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch,
+                                     double time_scale) {
+  return std::make_unique<ConfirmedPower>(std::move(node), std::move(power_switch), time_scale);
 }
 
 }  // namespace ernstfall

@@ -74,8 +74,10 @@ Result<std::optional<std::string>> RebootLock::ask(const Argv& what, const std::
   constexpr int kNoKey = 4;
   std::optional<Error> problem;
   for (const std::string& node : nodes_with_api_key(nodes_.cluster())) {
-    const auto answer = exec_script(*nodes_.remote(node), embedded::reboot_lock_sh, what,
-                                    Deadline::after(nodes_.cluster().scaled(kAskKuredMax)), stop);
+    const auto answer =
+        exec_script(*nodes_.remote(node),
+                    with_time_scale(embedded::reboot_lock_sh, nodes_.cluster().time_scale), what,
+                    Deadline::after(nodes_.cluster().scaled(kAskKuredMax)), stop);
     if (answer && answer->ok()) return answer->out;
     if (answer && answer->exit_code == kNoKey) continue;
     problem = answer ? Error{Errc::protocol, answer->summary(), node} : answer.error();

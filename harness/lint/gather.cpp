@@ -40,7 +40,7 @@ LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline 
   facts.cluster = cluster;
   facts.today = format_utc(std::chrono::system_clock::now()).substr(0, 10);
   const auto answers = [&](const std::string& node, std::string_view program, const Argv& args) {
-    return ask(remote(node), program, args, deadline, stop);
+    return ask(remote(node), with_time_scale(program, cluster.time_scale), args, deadline, stop);
   };
   {
     const std::jthread drbd([&] {

@@ -30,6 +30,10 @@ class EitherRemote final : public Remote {
     return takes_openssh_ ? openssh_->describe() : libssh2_->describe();
   }
 
+  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
+    return libssh2_->knock(deadline, stop);
+  }
+
   Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
     return ssh_connection(*this, deadline, stop);
   }

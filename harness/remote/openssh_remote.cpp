@@ -42,6 +42,7 @@ class SshClient {
 
   const std::string& node_name() const { return node_name_; }
   const SshAccess& access() const { return settings_.access; }
+  bool goes_straight() const { return settings_.jump.empty() && settings_.master.empty(); }
 
   ProcessSpec spec(const RemoteCommand& command, std::string line) const {
     ProcessSpec spec;
@@ -154,6 +155,11 @@ class OpensshRemote final : public Remote {
   std::string describe() const override {
     const SshAccess& access = client_->access();
     return fmt::format("{}@{}:{} (openssh)", access.user, access.host, access.port);
+  }
+
+  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
+    if (!client_->goes_straight()) return SignOfLife::unknown;
+    return knock_at(client_->access().host, client_->access().port, deadline, stop);
   }
 
   Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdlib>
 
 #include "harness/remote/known_hosts.h"
@@ -52,10 +53,13 @@ Status check_ssh_access(const std::string& node_name, const SshAccess& access) {
   return {};
 }
 
-Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const SshAccess& access) {
+Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const SshAccess& access,
+                                            double time_scale) {
   if (access.transport == Transport::local)
     return with_trace(node_name, make_local_remote(node_name));
-  ERNSTFALL_TRY(const SshSettings settings, checked(node_name, access));
+  ERNSTFALL_TRY(SshSettings settings, checked(node_name, access));
+  for (Nanos* limit : {&settings.access.connect_timeout, &settings.access.keepalive})
+    *limit = std::chrono::duration_cast<Nanos>(*limit * time_scale);
   if (settings.by == Transport::libssh2)
     return with_trace(node_name, make_ssh2_remote(node_name, settings));
   if (settings.by == Transport::automatic)
@@ -75,6 +79,27 @@ Result<std::string> exec_ok(Remote& remote, const Argv& argv, Deadline deadline,
     return fail_at(Errc::io, remote.describe(), "{}: {}", elide(shell_quote(argv), kQuotedBytes),
                    result.summary());
   return std::move(result.out);
+}
+
+Result<std::string> ask_patiently(Remote& remote, const Argv& argv, Nanos each_try,
+                                  const std::stop_token& stop) {
+  constexpr int kTries = 3;
+  for (int tries = 1;; ++tries) {
+    const Deadline deadline = Deadline::after(each_try);
+    auto said = exec_ok(remote, argv, deadline, stop);
+    if (said || !is_missed_answer(said.error()) || tries == kTries) return said;
+    // A connection that fails at once must not use up all tries in the same moment.
+    sleep_until(deadline.at_most(std::chrono::seconds(1)), stop);
+  }
+}
+
+bool is_missed_answer(const Error& error) {
+  return error.code == Errc::unreachable || error.code == Errc::timeout;
+}
+
+std::string with_time_scale(std::string_view script, double time_scale) {
+  if (time_scale <= 1) return std::string(script);
+  return fmt::format("time_scale={:.0f}\n{}", std::ceil(time_scale), script);
 }
 
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,

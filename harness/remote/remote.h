@@ -19,6 +19,7 @@
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
 #include "harness/core/text.h"
+#include "harness/remote/knock.h"
 
 namespace ernstfall {
 
@@ -107,6 +108,8 @@ class Remote {
   virtual std::string describe() const = 0;
   // Errc::unsupported where there is none.
   virtual Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) = 0;
+  // Tries its SSH port on a new connection.
+  virtual SignOfLife knock(Deadline, const std::stop_token&) { return SignOfLife::unknown; }
 };
 
 // Checks locally that unset fields can be resolved and that the key and known-hosts files are
@@ -115,12 +118,21 @@ Status check_ssh_access(const std::string& node_name, const SshAccess& access);
 // Where SSH goes to: "192.0.2.11:22", and by way of which jump host.
 std::string ssh_place(const SshAccess& access);
 int ssh_port(const SshAccess& access);
-// The same checks; does not connect.
-Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const SshAccess& access);
+// The same checks; does not connect. `time_scale` multiplies connect_timeout and keepalive.
+Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const SshAccess& access,
+                                            double time_scale = 1);
 
 // Exec, with an exit other than 0 turned into an Error; returns stdout.
 Result<std::string> exec_ok(Remote& remote, const Argv& argv, Deadline deadline,
                             const std::stop_token& stop);
+// The same for a command that only reads, and may take `each_try`. A missed answer is asked for again,
+// twice.
+Result<std::string> ask_patiently(Remote& remote, const Argv& argv, Nanos each_try,
+                                  const std::stop_token& stop);
+// A timeout or a lost connection: the node may be dead, slow or cut off.
+bool is_missed_answer(const Error& error);
+// Sets $time_scale, by which a script multiplies its own time limits. Rounded up: sh has no fractions.
+std::string with_time_scale(std::string_view script, double time_scale);
 // Runs a script with the node's sh, passing its text on stdin and `args` as "$1"... . Any exit code
 // is a result.
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,

@@ -69,7 +69,8 @@ class Ssh2LineStream final : public LineStream {
 class Ssh2Remote final : public Remote {
  public:
   Ssh2Remote(const std::string& node_name, const SshSettings& settings)
-      : description_(fmt::format("{}@{}:{} (libssh2)", settings.access.user, settings.access.host,
+      : access_(settings.access),
+        description_(fmt::format("{}@{}:{} (libssh2)", settings.access.user, settings.access.host,
                                  settings.access.port)),
         owner_(std::make_shared<Ssh2Owner>(settings, node_name)) {}
 
@@ -103,6 +104,10 @@ class Ssh2Remote final : public Remote {
 
   std::string describe() const override { return description_; }
 
+  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
+    return knock_at(access_.host, access_.port, deadline, stop);
+  }
+
   Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
     return ssh_connection(*this, deadline, stop);
   }
@@ -115,6 +120,7 @@ class Ssh2Remote final : public Remote {
     return fail_at(Errc::timeout, owner_->where(), "not finished at its deadline");
   }
 
+  const SshAccess access_;
   const std::string description_;
   std::shared_ptr<Ssh2Owner> owner_;  // shared with the streams, which may live longer
 };

@@ -38,6 +38,10 @@ class TracedRemote final : public Remote {
     return stream;
   }
   std::string describe() const override { return remote_->describe(); }
+  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
+    return remote_->knock(deadline, stop);
+  }
+
   Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
     return remote_->control_path(deadline, stop);
   }

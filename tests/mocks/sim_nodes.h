@@ -23,8 +23,11 @@ struct SimNode {
   bool boots_to_answer = true;     // powered on, it comes up; false: hangs in the firmware
   bool ignores_power_off = false;  // planted defect: the power control lies or is miswired
   bool power_on_fails = false;     // planted defect
-  std::vector<std::string> log;    // every command and power operation, in order
-  std::string state_text;          // what the state script prints
+  Nanos takes{};  // to answer: a command with less time fails at once, as if it had waited
+  SignOfLife sign = SignOfLife::unknown;  // on its SSH port
+  std::vector<std::string> log;           // every command and power operation, in order
+  std::function<void()> knocked;
+  std::string state_text;                                  // what the state script prints
   std::function<ExecResult(const RemoteCommand&)> answer;  // for commands the sim does not know
   // For scripts of ours (`sh -s -- ARG...`): what they find; by default all of them succeed.
   std::function<ExecResult(const RemoteCommand&)> script;
@@ -49,9 +52,10 @@ class SimRemote final : public Remote {
   SimRemote(std::string name, std::shared_ptr<SimNode> node)
       : name_(std::move(name)), node_(std::move(node)) {}
 
-  Result<ExecResult> exec(const RemoteCommand& command, Deadline,
+  Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
     if (stop.stop_requested()) return fail_at(Errc::cancelled, name_, "stopped");
+    if (deadline.remaining() < node_->takes) return fail_at(Errc::timeout, name_, "too late");
     SimNode::Question question{shell_quote(command.argv), command.stdin_text};
     ERNSTFALL_CHECK(node_->ask(question, stop));
     auto result = run(command);
@@ -64,6 +68,10 @@ class SimRemote final : public Remote {
     return fail_at(Errc::unsupported, name_, "the simulation has no streams");
   }
   std::string describe() const override { return "sim " + name_; }
+  SignOfLife knock(Deadline, const std::stop_token&) override {
+    if (node_->knocked) node_->knocked();
+    return node_->sign;
+  }
   Result<ControlPath> control_path(Deadline, const std::stop_token&) override {
     return ControlPath{"127.0.0.1"};
   }

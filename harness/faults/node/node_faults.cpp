@@ -11,6 +11,9 @@ namespace ernstfall::faults {
 namespace node {
 namespace {
 
+// A machine is silent during shutdown and in its firmware: power control is used only much later.
+constexpr Nanos kRestartGrace = std::chrono::minutes(2);
+
 // node.clock-drift: a node's clock runs too fast or too slow, like a bad crystal with no time
 // service.
 Result<FaultPlan> plan_clock_drift(const FaultRequest& fault) {
@@ -62,7 +65,8 @@ Result<FaultPlan> plan_crash(const FaultRequest& fault) {
       1,
       true}};
   plan.confirm = {NodeWentDown{node.name, fault.boot_id}};
-  if (node.power.kind != PowerConfig::Kind::none) plan.undo = {ReviveAction{node.name}};
+  if (node.power.kind != PowerConfig::Kind::none)
+    plan.undo = {panic ? ReviveAction{node.name} : ReviveAction{node.name, kRestartGrace}};
   plan.undone = {NodeIsBack{node.name, fault.boot_id, false}};
   return plan;
 }
@@ -111,8 +115,6 @@ Result<FaultPlan> plan_power_off(const FaultRequest& fault) {
 
 // node.reboot: a node restarts, cleanly as after an update, or at once.
 Result<FaultPlan> plan_reboot(const FaultRequest& fault) {
-  // A clean shutdown and boot take time: power control is used only much later.
-  constexpr Nanos kGrace = std::chrono::minutes(2);
   const Node& node = fault.node;
   const ParamValue& force = fault.param("force");
   const bool at_once = force.number != 0;
@@ -123,7 +125,8 @@ Result<FaultPlan> plan_reboot(const FaultRequest& fault) {
                              at_once ? Argv{"reboot", "-f"} : Argv{"systemctl", "reboot"},
                              std::chrono::seconds(10), 1, true}};
   plan.confirm = {NodeWentDown{node.name, fault.boot_id}};
-  if (node.power.kind != PowerConfig::Kind::none) plan.undo = {ReviveAction{node.name, kGrace}};
+  if (node.power.kind != PowerConfig::Kind::none)
+    plan.undo = {ReviveAction{node.name, kRestartGrace}};
   plan.undone = {NodeIsBack{node.name, fault.boot_id, false}};
   return plan;
 }
@@ -166,7 +169,7 @@ std::vector<FaultType> node_faults() {
                    "reboots at once, nothing is written to the disks)",
                    one_of("panic reset")}},
        .precondition = "root on the node; a power control for mode: panic",
-       .confirmed_by = "the node stopped answering or has a new boot id",
+       .confirmed_by = "a new boot id; until the node is back, by no sign of life on its SSH port",
        .undone_by =
            "power-cycled when it does not come back by itself; proven by SSH with a new boot id",
        .plan = plan_crash,
@@ -191,7 +194,7 @@ std::vector<FaultType> node_faults() {
        .summary = "cut a node's power and restore it after a moment",
        .params = {{"off_for", Kind::duration, "2s", false, "how long the node is without power"}},
        .precondition = "the node has a power control",
-       .confirmed_by = "the node stopped answering or has a new boot id",
+       .confirmed_by = "a new boot id; until the node is back, by no sign of life on its SSH port",
        .undone_by =
            "power on if it is off; proven by SSH with a new boot id and a finished start-up",
        .plan = plan_power_cycle,
@@ -218,7 +221,7 @@ std::vector<FaultType> node_faults() {
        .params = {{"force", Kind::boolean, "false", false,
                    "at once: nothing is stopped, files are flushed"}},
        .precondition = "root on the node; it must boot unattended",
-       .confirmed_by = "the node stopped answering or has a new boot id",
+       .confirmed_by = "a new boot id; until the node is back, by no sign of life on its SSH port",
        .undone_by =
            "it returns by itself; power-cycled when it does not; proven by SSH with a new boot id",
        .plan = plan_reboot,

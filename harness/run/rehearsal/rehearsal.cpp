@@ -44,7 +44,7 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_toke
       standby_(planned.plans.front().node),
       token_(planned.plans.front().dead_man->token),
       stop_(std::move(stop)),
-      deadline_(Deadline::after(step_.hold)) {
+      deadline_(run.within(step_.hold)) {
   for (const auto& [name, node] : run.plan.state.nodes)
     if (node.drbd && node.drbd->role == "Primary") primary_ = name;
   run.phase("compare", fmt::format("the replicas on {} and {}", primary_, standby_));
@@ -66,9 +66,10 @@ NodeCall Rehearsal::on(const std::string& node) const {
   return [this, node](std::string_view script, const Argv& call) -> Result<Argv> {
     Remote* remote = run_.nodes.remote(node);
     if (remote == nullptr) return fail(Errc::refused, "no node is Primary");
-    const RemoteCommand command{{"sh", "-s", "--", token_, run_.cluster.drbd->resource},
-                                node_script({script, true}, shell_quote(call)),
-                                kMaxAnswerBytes};
+    const RemoteCommand command{
+        {"sh", "-s", "--", token_, run_.cluster.drbd->resource},
+        with_time_scale(node_script({script, true}, shell_quote(call)), run_.cluster.time_scale),
+        kMaxAnswerBytes};
     ERNSTFALL_TRY(ExecResult result, remote->exec(command, deadline_, stop_));
     if (result.truncated) return fail_at(Errc::protocol, node, "its answer is too long");
     if (result.ok()) return trim(result.out).empty() ? Argv() : split(trim(result.out), '\n');
@@ -105,7 +106,7 @@ void Rehearsal::record(std::string_view step, const Result<Text>& result, nlohma
 }
 
 void Rehearsal::flush_primary() {
-  deadline_ = Deadline::after(step_.hold);
+  deadline_ = run_.within(step_.hold);
   flushed_at_ = run_.clock.now();
   flushed_ = on(primary_)(embedded::rehearsal_replicas_sh, {"flush", run_.cluster.drbd->mount});
 }
@@ -114,9 +115,9 @@ void Rehearsal::flush_primary() {
 Result<std::int64_t> Rehearsal::unreplicated_bytes(const std::stop_token& stop) const {
   const std::string& resource = run_.cluster.drbd->resource;
   ERNSTFALL_TRY(const std::string dump,
-                exec_ok(*run_.nodes.remote(primary_),
-                        {"drbdsetup", "events2", "--now", "--statistics", resource},
-                        run_.within(kAskPrimaryMax), stop));
+                ask_patiently(*run_.nodes.remote(primary_),
+                              {"drbdsetup", "events2", "--now", "--statistics", resource},
+                              run_.cluster.scaled(kAskPrimaryMax), stop));
   ERNSTFALL_TRY(const DrbdNodeState state, parse_events2_dump(dump, resource));
   const auto is_good = [](const auto& volume) {
     return volume.second.disk == "UpToDate" && volume.second.quorum.value_or(true);
@@ -149,6 +150,8 @@ void Rehearsal::examine_copy(const std::stop_token& stop) {
   take_steps();
   if (const auto bytes = unreplicated_bytes(stop_))
     run_.event(kinds::kRehearsalCost, {{"node", standby_}, {"resync_bytes", *bytes}});
+  else if (!stop_.stop_requested())  // the watch may still be waiting for its answer
+    run_.abort({Msg::reh_primary_trouble, {inner(message_of(bytes.error()))}});
 }
 
 void Rehearsal::take_steps() {

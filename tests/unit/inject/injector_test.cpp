@@ -256,5 +256,15 @@ TEST_F(InjectorTest, AFaultThatWasStoppedBeforeItBeganIsWithdrawnWithoutATouch) 
   EXPECT_THAT(cluster_["prod"].log, ::testing::IsEmpty());
 }
 
+// Our own line dropped, and the order never arrived.
+TEST_F(InjectorTest, ACrashIsRetractedIfTheNodeKeptItsBootId) {
+  const FaultPlan fault = plan("node.crash");
+  cluster_["prod"].on = false;
+  ASSERT_TRUE(inject(fault).confirmed);
+  cluster_["prod"].on = true;
+  EXPECT_TRUE(injector_->undo(0, fault, true, testing_support::soon()));
+  EXPECT_THAT(kinds_of_history(), Contains(std::string(kinds::kFaultNotConfirmed)));
+}
+
 }  // namespace
 }  // namespace ernstfall
