@@ -11,25 +11,30 @@ can_freeze() {
   [ -e "$own/cgroup.freeze" ] || no "this kernel cannot freeze control groups"
 }
 
+# A group that is gone belonged to a job that has ended since it was listed.
 apply() {
   groups_to_freeze >"$keep/groups.new" && mv "$keep/groups.new" "$keep/groups"
   [ -s "$keep/groups" ] || no "nothing is left to freeze"
   begin
   while read -r c; do
-    echo 1 >"$c/cgroup.freeze" || no "$c does not freeze"
+    echo 1 >"$c/cgroup.freeze" || [ ! -d "$c" ] || no "$c does not freeze"
   done <"$keep/groups"
 }
 
 confirm() {
   used() { while read -r c; do sed -n 's/^usage_usec //p' "$c/cpu.stat"; done <"$keep/groups" | awk '{n += $1} END {print n + 0}'; }
   [ -s "$keep/groups" ] || no "it is not known what was frozen"
+  frozen=0
   while read -r c; do
+    [ -d "$c" ] || continue
     grep -q '^frozen 1' "$c/cgroup.events" || no "the kernel does not say that ${c##*/} is frozen"
+    frozen=$((frozen + 1))
   done <"$keep/groups"
+  [ $frozen -gt 0 ] || no "every group that was to be frozen is gone"
   before=$(used); sleep 1; after=$(used)
   [ "$before" = "$after" ] || no "what is frozen has used $((after - before)) us of CPU in a second"
   n=$(while read -r c; do find "$c" -name cgroup.procs -exec cat {} +; done <"$keep/groups" | wc -l)
-  say "$(wc -l <"$keep/groups") groups with $n processes are frozen, and used no CPU for a second"
+  say "$frozen groups with $n processes are frozen, and used no CPU for a second"
 }
 
 undo() {

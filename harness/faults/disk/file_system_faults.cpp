@@ -68,7 +68,8 @@ std::vector<FaultType> file_system_faults() {
                    between("1%", "100%")},
                   {"leave", Kind::bytes, "0B", false,
                    "instead of \"to\": bytes left for ordinary users"}},
-       .precondition = "a mounted file system on a block device that is not at the level yet",
+       .precondition = "a mounted file system on a block device that is not at the level yet; "
+                       "fallocate, to fill more than 256 MiB",
        .confirmed_by = "statfs, and ENOSPC for an ordinary user if less than 16 MiB is left",
        .undone_by = "the fault's one file is removed, even after a reboot; proven by its absence",
        .plan = plan_fill,

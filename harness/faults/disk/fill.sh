@@ -23,17 +23,24 @@ ready() {
     no "$mount has $free bytes left already, and $leave shall be: nothing to fill, and it is left as it is"
 }
 
+# Allocating costs nothing. Zeros cross DRBD's line ahead of users' writes, and use up a thin pool: 256 MiB at most.
+may_write() { [ "$1" -gt 0 ] && [ $((written + $1)) -le 268435456 ]; }
+
 # The lock is there before the disk is full: the undo takes it. Then in rounds, because a file
 # system needs some of the space for its own book-keeping.
 apply() {
   begin
   know_level "$@"
   true >>"$keep/lock"
-  round=0
+  round=0 written=0
   while more=$(($(space_free) - leave)); [ "$more" -gt 0 ] && [ $round -lt 6 ]; do
     size=$(stat -c %s "$file" 2>/dev/null || echo 0)
-    if [ $round -gt 1 ] || ! fallocate -o "$size" -l "$more" "$file" 2>"$keep/why"; then
-      dd if=/dev/zero bs=1M count="$more" iflag=count_bytes oflag=append conv=notrunc,fsync of="$file" 2>"$keep/why"
+    if { [ $round -gt 1 ] && may_write "$more"; } || ! fallocate -o "$size" -l "$more" "$file" 2>"$keep/why"; then
+      more=$(($(space_free) - leave)) # fallocate may have failed half-way, beside another writer
+      if may_write "$more"; then
+        written=$((written + more))
+        dd if=/dev/zero bs=1M count="$more" iflag=count_bytes oflag=append conv=notrunc,fsync of="$file" 2>"$keep/why"
+      fi
     fi
     round=$((round + 1))
   done

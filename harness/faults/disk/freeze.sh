@@ -15,7 +15,10 @@ ready() {
 apply() {
   begin
   true >"$keep/frozen"
-  timeout $((60 * time_scale)) fsfreeze --freeze "$mount" || no "$mount cannot be frozen"
+  why=$(timeout $((60 * time_scale)) fsfreeze --freeze "$mount" 2>&1) && return
+  # Frozen by somebody else, such as a backup: not ours to thaw.
+  case $why in *'resource busy'*) rm "$keep/frozen" ;; esac
+  no "$mount cannot be frozen: $why"
 }
 
 # Makes a file, and says how the writer is after TENTHS of a second at most: "D" waits in the kernel, nothing: it has ended.

@@ -59,11 +59,18 @@ apply() {
   fi
 }
 
+# LVM replaces our table when somebody extends or snapshots the volume meanwhile. Loading the old one then would shrink the
+# volume, or bypass its snapshot.
+is_wrapped() { # [--inactive]
+  now=$(dm table "$@" "$name") || no "the table of $name cannot be read"
+  say "$now" | awk -v target="$target" '$3 == target {ours = 1} END {exit !ours}'
+}
+
 undo() {
   [ -s "$keep/table" ] || exit 0
   name=$(cat "$keep/name")
   dm info "$name" >/dev/null 2>&1 || exit 0
-  if [ "$(dm table "$name")" != "$(cat "$keep/table")" ]; then
+  if is_wrapped || is_wrapped --inactive; then
     dm load "$name" "$keep/table" || no "dmsetup does not take the old table of $name"
   fi
   case $(field suspended)$(field tables_loaded) in
@@ -77,9 +84,11 @@ undone() {
   name=$(cat "$keep/name")
   if ! dm info "$name" >/dev/null 2>&1; then say "$name is gone"; exit 0; fi
   [ "$(field suspended)" = Active ] || no "$name is suspended"
-  [ "$(dm table "$name")" = "$(cat "$keep/table")" ] || no "the table of $name is: $(dm table "$name" | head -n 1)"
+  ! is_wrapped || no "the table of $name is: $(dm table "$name" | head -n 1)"
   case $(field tables_loaded) in *Both*|*Inactive*) no "$name has a second table loaded" ;; esac
   drbd_attached
   why=$(read_once $((10 * time_scale))) || no "a block cannot be read from $name within $((10 * time_scale)) s: $(echo "$why" | tail -n 1)"
-  say "$name has the table of before, and a block can be read"
+  whose="the table of before"
+  [ "$now" = "$(cat "$keep/table")" ] || whose="a table that somebody else has loaded meanwhile"
+  say "$name has $whose, and a block can be read"
 }

@@ -68,6 +68,8 @@ ready() {
   [ -z "$part" ] || no "$part of the node is in the thin pool $vg/$pool: our undo could not work either"
   for r in $(drbd_in_it); do
     [ "$(drbd_disk "$r")" = UpToDate ] || no "the disk of DRBD's $r is in $vg/$pool, and it is $(drbd_disk "$r") already"
+    # Every resource in the pool may lose its disk, not only the one under test.
+    drbdsetup events2 --now "$r" | grep -q peer-disk:UpToDate || no "the only good copy of DRBD's $r is in $vg/$pool"
   done
   free=$(data_free) bytes=$(block_bytes)
   [ "$free" -gt 0 ] || no "the thin pool $vg/$pool is full already"

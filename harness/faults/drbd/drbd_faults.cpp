@@ -196,7 +196,7 @@ std::vector<FaultType> drbd_faults() {
        .precondition = "the resource is connected and UpToDate, here and on a peer, and matches "
                        "its configuration file",
        .confirmed_by = "DRBD says Diskless, and the disk is not in use",
-       .undone_by = "attached again; proven when every disk is UpToDate again, after the resync",
+       .undone_by = "attached again; proven when every disk is UpToDate or in its resync",
        .plan = plan_detach,
        .takes = Takes::copy,
        .traits = {FaultTrait::disk_fails}},
@@ -206,7 +206,7 @@ std::vector<FaultType> drbd_faults() {
        .params = {kResource},
        .precondition = "the resource is connected and UpToDate, and matches its configuration file",
        .confirmed_by = "the connection is StandAlone, and the resource has no TCP connection",
-       .undone_by = "connected again; proven when every disk is UpToDate again, after the resync",
+       .undone_by = "connected again; proven when every disk is UpToDate or in its resync",
        .plan = plan_disconnect,
        .traits = {FaultTrait::link_cut, FaultTrait::replication_alone, FaultTrait::peer_told,
                   FaultTrait::stands_alone}},
@@ -218,7 +218,7 @@ std::vector<FaultType> drbd_faults() {
                        "its configuration file",
        .confirmed_by = "DRBD does not know the resource, it has no TCP connection, and its disks "
                        "are not in use",
-       .undone_by = "switched on again; proven when every disk is UpToDate again, after the resync",
+       .undone_by = "switched on again; proven when every disk is UpToDate or in its resync",
        .plan = plan_down,
        .takes = Takes::copy,
        .traits = {FaultTrait::peer_told}},
@@ -239,7 +239,7 @@ std::vector<FaultType> drbd_faults() {
        .precondition = "the node is Secondary and its peer Primary; connected and UpToDate, "
                        "matches its configuration file",
        .confirmed_by = "the disk is Outdated, and a promotion without force is refused",
-       .undone_by = "connected again; proven when every disk is UpToDate again, after the resync",
+       .undone_by = "connected again; proven when every disk is UpToDate or in its resync",
        .plan = plan_outdate,
        .takes = Takes::copy,
        .traits = {FaultTrait::stands_alone}},
@@ -262,8 +262,8 @@ std::vector<FaultType> drbd_faults() {
            "its file system until it is remounted, so add an operator step",
        .confirmed_by = "DRBD says quorum:no, the resource has no TCP connection, and with "
                        "on-no-quorum suspend-io the I/O of a Primary is suspended",
-       .undone_by = "connected again; proven when every disk is UpToDate, quorum is back, and no "
-                    "I/O is suspended or failed",
+       .undone_by = "connected again; proven when every disk is UpToDate or in its resync, "
+                    "quorum is back, and no I/O is suspended or failed",
        .plan = plan_quorum_loss,
        .takes = Takes::copy,
        .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},

@@ -51,7 +51,7 @@ confirm() {
 # when its writes failed: it takes none until somebody mounts it again, however long one waits here. The
 # comparison of the node with its state before finds it.
 undone() {
-  t=$(trouble)
+  t=$(trouble may-resync)
   case $t in
     *StandAlone*) no "$res: $t; a node that was Primary has to be demoted (drbdadm secondary $res) when a peer was promoted meanwhile" ;;
     '') ;;
@@ -60,5 +60,5 @@ undone() {
   for q in $(values device quorum); do [ "$q" = yes ] || no "$res has no quorum"; done
   for s in $(values resource suspended); do [ "$s" = no ] || no "the I/O of $res is still suspended: $s"; done
   for f in $(values resource force-io-failures); do [ "$f" = no ] || no "$res still fails all I/O, until the last program closes it"; done
-  is_whole
+  is_catching_up
 }

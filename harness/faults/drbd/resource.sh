@@ -9,10 +9,14 @@ values() { # OBJECT KEY: of events2; `values device disk` says UpToDate
   events | awk -v object="$1" -v key="$2:" '$2 == object {
     for (i = 3; i <= NF; ++i) if (index($i, key) == 1) print substr($i, length(key) + 1) }'
 }
-trouble() { # what keeps the resource from being whole, nothing when it is
-  events | awk '
+trouble() { # [may-resync]: what keeps the resource from being whole, nothing when it is
+  events | awk -v may_resync="$1" '
     function value(key) { return match($0, " " key ":[^ ]*") ? substr($0, RSTART + length(key) + 2, RLENGTH - length(key) - 2) : "?" }
     function found(words) { if (first == "") first = words }
+    may_resync && $2 == "device" && value("disk") == "Inconsistent" { ++devices; behind[value("volume")]; next }
+    may_resync && value("replication") ~ /^(SyncTarget|PausedSyncT)$/ { fed[value("volume")]; next }
+    may_resync && value("replication") ~ /^(SyncSource|PausedSyncS)$/ { next }
+    END { for (volume in behind) if (!(volume in fed)) found("its disk here is Inconsistent") }
     $2 == "device" { ++devices; if (value("disk") != "UpToDate" && value("client") != "yes") found("its disk here is " value("disk")) }
     $2 == "connection" { ++links; if (value("connection") != "Connected") found("its connection is " value("connection")) }
     $2 == "peer-device" {
@@ -47,6 +51,12 @@ is_whole() { # no, unless it is connected and all disks are UpToDate
   [ -z "$t" ] || no "$res: $t"
   say "$res is connected, and every disk of it is UpToDate"
 }
+# A resync over a slow line outlasts any deadline of an undo, and needs nothing more from it. The run waits for it afterwards.
+is_catching_up() {
+  t=$(trouble may-resync)
+  [ -z "$t" ] || no "$res: $t"
+  (is_whole) 2>/dev/null || say "$res is connected, and its resync has begun"
+}
 
 # Undo brings back what the file says: it has to be what runs.
 drbd_ready() {
@@ -63,4 +73,4 @@ drbd_ready() {
 # Of a fault that has none of its own.
 ready() { drbd_ready; }
 undo() { put_back; }
-undone() { is_whole; }
+undone() { is_catching_up; }

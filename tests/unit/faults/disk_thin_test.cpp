@@ -83,6 +83,7 @@ class DiskThinFull : public ::testing::Test {
     bench.tool("findmnt",
                "[ \"$3\" != \"$(cat $W/node-part 2>/dev/null)\" ] || echo /dev/mapper/vg0-root");
     bench.tool("lsblk", "printf ' 254:1\\n 253:7\\n'");
+    bench.tool("drbdsetup", "echo exists peer-device name:r0 peer-disk:UpToDate");
     bench.tool("drbdadm",
                "case $1 in sh-resources) echo 'r0 r1' ;;\n"
                "  sh-ll-dev) [ $2 = r0 ] && echo /dev/vg0/data || echo /dev/vg0/plain ;;\n"
@@ -306,6 +307,11 @@ TEST_F(DiskThinFull, NamesThatAreNoneAreAMistake) {
     EXPECT_EQ(made.error().code, Errc::usage) << name;
   }
   EXPECT_FALSE(planned("vg0/pool", "0B"));
+}
+
+TEST_F(DiskThinFull, SparesTheOnlyGoodCopyOfAnyResource) {
+  bench.tool("drbdsetup", "echo exists peer-device name:r0 peer-disk:DUnknown");
+  EXPECT_THAT(refused(), HasSubstr("the only good copy of DRBD's r0"));
 }
 
 }  // namespace
