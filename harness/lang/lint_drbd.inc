@@ -9,6 +9,10 @@ MESSAGE(lint_busy, "a resync or verify is in progress", "ein Abgleich oder eine 
 MESSAGE(lint_busy_why, "The target of a resync is unusable until it finishes; both slow down every write.",
         "Das Ziel eines Abgleichs ist bis zu dessen Ende unbrauchbar; beides bremst jeden Schreibvorgang.")
 MESSAGE(lint_busy_what, "{0}, {1} % done", "{0}, {1} % erledigt")
+MESSAGE(lint_busy_left, "{0}, {1} left", "{0}, noch {1}")
+MESSAGE(lint_other_resources, "a DRBD resource outside the cluster file is degraded", "eine DRBD-Ressource außerhalb der Cluster-Datei ist gestört")
+MESSAGE(lint_other_resources_why, "Restarting a node takes all its resources away, and one of them may have no other good copy.",
+        "Ein Neustart trifft alle Ressourcen des Knotens, und eine davon hat vielleicht keine weitere gute Kopie.")
 MESSAGE(lint_out_of_sync, "the copies differ although both say UpToDate", "die Kopien unterscheiden sich, obwohl beide UpToDate melden")
 MESSAGE(lint_out_of_sync_why, "A failover would serve different data. Reconnecting copies the Primary's blocks.",
         "Nach einem Failover würden andere Daten gelesen. Neu zu verbinden kopiert die Blöcke des Primary.")
@@ -40,6 +44,11 @@ MESSAGE(lint_flushes_why, "A power cut loses acknowledged writes unless the cach
         "Bei einem Stromausfall gehen bestätigte Schreibvorgänge verloren, wenn der Cache nicht batteriegepuffert ist.")
 MESSAGE(lint_protocol, "writes are acknowledged before the other node has them on disk", "Schreibvorgänge werden bestätigt, bevor sie beim anderen Knoten auf der Platte sind")
 MESSAGE(lint_protocol_why, "When this node is lost, its last acknowledged writes are lost too.", "Geht dieser Knoten verloren, gehen auch seine letzten bestätigten Schreibvorgänge verloren.")
+MESSAGE(lint_long_resync, "a crash of the Primary means a long resync", "auf einen Absturz des Primary folgt ein langer Abgleich")
+MESSAGE(lint_long_resync_why, "There is only one good copy until the whole activity log is resynced; csums-alg sends only blocks that differ, and fewer al-extents shrink the log but slow down scattered writes.",
+        "Bis das ganze Activity Log abgeglichen ist, gibt es nur eine gute Kopie; csums-alg sendet nur abweichende Blöcke, weniger al-extents verkleinern das Log, bremsen aber verstreutes Schreiben.")
+MESSAGE(lint_long_resync_what, "{0}: {1} min or more at {2} Mbit/s", "{0}: {1} min oder mehr bei {2} Mbit/s")
+MESSAGE(lint_long_resync_assumed, "{0}: {1} min or more if the line has {2} Mbit/s; set drbd.line_rate", "{0}: {1} min oder mehr, falls die Leitung {2} Mbit/s hat; drbd.line_rate angeben")
 MESSAGE(lint_verify, "the copies can never be compared", "die Kopien lassen sich nie vergleichen")
 MESSAGE(lint_verify_why, "Without verify-alg, a bad block on one side goes unnoticed until a failover.",
         "Ohne verify-alg fällt ein verdorbener Block auf einer Seite erst nach dem Failover auf.")

@@ -1,7 +1,7 @@
 #!/bin/sh
 # drbd: what `check` wants to know of the resource $1 on a node that runs it.
 . ./sections.sh
-. ./devices.sh
+. ./any_drbd.sh
 . ./kernels.sh
 . ../drbd/secret.sh
 
@@ -12,8 +12,6 @@ config() { said=$($sudo drbdadm --dry-run dump "$1") && printf '%s\n' "$said" | 
 adjust() { said=$($sudo drbdadm --dry-run adjust "$1") && printf '%s\n' "$said" | without_secret; }
 events2() { $sudo drbdsetup events2 --now --statistics "$1"; }
 boot_service() { systemctl is-enabled drbd.service || true; } # it is who waits for the peer
-# Who starts, stops and promotes resources, besides people.
-managers() { for unit in pacemaker drbd-reactor; do [ "$(systemctl is-active $unit)" != active ] || echo "$unit"; done; }
 version() { grep '^version:' /proc/drbd; }
 
 tell version version

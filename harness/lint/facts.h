@@ -65,6 +65,7 @@ struct HostFacts {
   Result<std::vector<std::string>> fstab;
   // Whether each mount or fstab source is backed by DRBD; omitted if the node cannot tell.
   Result<std::map<std::string, bool>> on_drbd;
+  Result<DrbdResources> drbd_resources;  // all that are up, in the cluster file or not
   // Files where something belongs that is not mounted, and of which the node cannot tell whether it lies on DRBD.
   Result<std::vector<std::string>> perhaps_astray;
   Result<std::vector<std::string>> failed_units;

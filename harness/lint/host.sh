@@ -1,7 +1,7 @@
 #!/bin/sh
 # host: what `check` wants to know of any node.
 . ./sections.sh
-. ./devices.sh
+. ./any_drbd.sh
 . ../kubernetes/kubernetes.sh
 
 ext4_errors() {
@@ -94,6 +94,7 @@ tell space free_space k
 tell inodes free_space i
 file fstab /etc/fstab
 tell on-drbd which_on_drbd
+! has_drbd || tell drbd-resources every_resource
 tell perhaps-astray files_astray perhaps
 tell failed-units systemctl list-units --failed --plain --no-legend --no-pager
 tell ext4-errors ext4_errors

@@ -128,6 +128,7 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
     const double there = std::strtod(text.c_str(), nullptr);
     return NodeClockFacts{there - asked.to_s, there - asked.from_s};
   });
+  host.drbd_resources = answers.text("drbd-resources").and_then(parse_events2_resources);
   host.kernel = word("kernel");
   host.virtualization = word("virtualization");
   host.time_synchronized = read_answer(answers, "time-sync",

@@ -2,7 +2,9 @@
 
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
+#include "harness/core/units.h"
 #include "harness/drbd/members.h"
+#include "harness/drbd/resync.h"
 #include "harness/lint/drbd_advice.h"
 #include "harness/lint/rule.h"
 
@@ -40,6 +42,38 @@ std::string quorum_of(const DrbdOptions& options) {
 }
 bool has_quorum(const DrbdFacts& drbd, const DrbdOptions& options) {
   return is_drbd_quorum(quorum_of(options), drbd.members.size());
+}
+
+constexpr Nanos kLongResync = std::chrono::minutes(10);
+// Without drbd.line_rate, a resync counts as short only if it is short over a home line too.
+constexpr double kHomeLineBitsPerS = 20e6;
+
+std::string_view cure_for(const CrashResync& resync, const DrbdOptions& options) {
+  if (options.has("al-updates", "no")) return "disk { al-updates yes; }";
+  // Checksums do not lift DRBD's own limit.
+  if (resync.shortest(0) > kLongResync && options.has("c-plan-ahead", "0"))
+    return "disk { c-plan-ahead 20; }";
+  if (resync.shortest(0) > kLongResync || resync.by_checksums) return "disk { al-extents FEWER; }";
+  return "net { csums-alg sha1; }";
+}
+
+void judge_crash_resync(const LintFacts& facts, Look& look) {
+  for (const DrbdFacts& drbd : facts.drbd) {
+    look.at(drbd.node);
+    const DrbdNodeState* state = look.need(drbd.state);
+    const DrbdOptions* options = look.need(drbd.options);
+    if (state == nullptr || options == nullptr) continue;
+    // Of a standby too: it is the next Primary, and the cure belongs on both ends.
+    const CrashResync resync = crash_resync(drbd.resource, *state, *options);
+    const double stated = facts.cluster.drbd->line_bits_per_s;
+    const double rate = stated > 0 ? stated : kHomeLineBitsPerS;
+    const Nanos time = resync.shortest(rate);
+    if (time <= kLongResync) continue;
+    look.found({stated > 0 ? Msg::lint_long_resync_what : Msg::lint_long_resync_assumed,
+                {FigureValue{format_bytes(resync.bytes)},
+                 NumberValue{to_seconds(time.count()) / 60, 0}, NumberValue{rate / 1e6, 0}}},
+               set_drbd_option(drbd, cure_for(resync, *options)));
+  }
 }
 
 const LintRule kDrbdOptionRules[] = {
@@ -114,6 +148,12 @@ const LintRule kDrbdOptionRules[] = {
          [](const DrbdFacts& drbd, Look& look) {
            refuse_values(drbd, look, "verify-alg", {""}, "net { verify-alg crc32c; }");
          }},
+    {.id = "drbd.long-resync",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_long_resync,
+     .why = Msg::lint_long_resync_why,
+     .source = "drbd.conf(5): al-extents, csums-alg",
+     .judge = judge_crash_resync},
     {.id = "drbd.dual-primary",
      .severity = LintSeverity::error,
      .title = Msg::lint_dual_primary,

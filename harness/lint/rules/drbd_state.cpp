@@ -45,6 +45,32 @@ void each_peer_volume(const DrbdFacts& drbd, Look& look, Judge judge) {
   });
 }
 
+// DRBD 8.4 reports no percentage, only what is out of sync. During a verify, that is no progress.
+Text progress_of(const DrbdPeerVolume& volume) {
+  if (volume.done_percent)
+    return {Msg::lint_busy_what, {volume.replication, NumberValue{*volume.done_percent, 0}}};
+  if (!volume.out_of_sync_kib || volume.replication.starts_with("Verify"))
+    return volume.replication;
+  const auto bytes = static_cast<std::uint64_t>(*volume.out_of_sync_kib) * 1024;
+  return {Msg::lint_busy_left, {volume.replication, FigureValue{format_bytes(bytes)}}};
+}
+
+void judge_other_resources(const LintFacts& facts, Look& look) {
+  for (const HostFacts& host : facts.hosts) {
+    look.at(host.node);
+    const DrbdResources* resources = look.need(host.drbd_resources);
+    if (resources == nullptr) continue;
+    for (const auto& [name, state] : *resources) {
+      if (facts.cluster.runs_drbd(host.node) && name == facts.cluster.drbd->resource) continue;
+      const std::string command = "drbdsetup status --statistics " + shell_quote_word(name);
+      if (!state.fully_redundant())
+        look.found(name + ": " + state.summary(), command);
+      else if (!state.suspended.empty() && state.suspended != "no")
+        look.found(name + ": suspended:" + state.suspended, command);
+    }
+  }
+}
+
 const LintRule kDrbdStateRules[] = {
     {.id = "drbd.disk",
      .severity = LintSeverity::error,
@@ -87,9 +113,7 @@ const LintRule kDrbdStateRules[] = {
          [](const DrbdFacts& drbd, Look& look) {
            each_peer_volume(drbd, look, [&](const std::string&, const auto& volume) {
              if (volume.replication != "Established" && volume.replication != "Off")
-               look.found({Msg::lint_busy_what,
-                           {volume.replication, NumberValue{volume.done_percent.value_or(0), 0}}},
-                          drbdadm(drbd, "status"));
+               look.found(progress_of(volume), drbdadm(drbd, "status"));
            });
          }},
     {.id = "drbd.out-of-sync",
@@ -158,6 +182,13 @@ const LintRule kDrbdStateRules[] = {
              look.found_on("", {Msg::lint_no_primary_what, {join(facts.cluster.drbd->nodes, ", ")}},
                            promote_drbd(facts.drbd.front()));
          }},
+    {.id = "drbd.other-resources",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_other_resources,
+     .why = Msg::lint_other_resources_why,
+     .source = "drbdsetup(8): events2",
+     .judge = judge_other_resources},
     {.id = "drbd.read-only",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,

@@ -48,6 +48,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, inodes),
       FACT(hosts, HostFacts, fstab),
       FACT(hosts, HostFacts, on_drbd),
+      FACT(hosts, HostFacts, drbd_resources),
       FACT(hosts, HostFacts, perhaps_astray),
       FACT(hosts, HostFacts, failed_units),
       FACT(hosts, HostFacts, ext4_errors),

@@ -96,6 +96,25 @@ TEST(LintRules, SayNothingGoodWhenAnAnswerIsCutOff) {
   EXPECT_EQ(outcome_of(report, "host.time-sync").state, State::unknown);
 }
 
+TEST(LintRules, ALongResyncIsCuredByAFastLineChecksumsOrASmallLog) {
+  LintWorld world("home");
+  ASSERT_TRUE(world.plant("prod", "drbd", "size:262100", "size:20971520"));
+  const auto judged = [](const LintWorld& one) {
+    return lint(one.facts(), {.rules = {"drbd.long-resync"}}).outcomes.front();
+  };
+  world.cluster().drbd->line_bits_per_s = 1e9;
+  EXPECT_EQ(judged(world).state, State::passed);
+  world.cluster().drbd->line_bits_per_s = 50e6;
+  ASSERT_THAT(found_on(judged(world), "prod"),
+              testing::ElementsAre("4.8 GiB: 14 min or more at 50 Mbit/s"));
+  EXPECT_THAT(judged(world).found.front().command, testing::HasSubstr("csums-alg sha1"));
+  LintWorld small = world;
+  ASSERT_TRUE(small.plant("prod", "drbd", "\t1237;", "\t257;"));
+  EXPECT_EQ(judged(small).state, State::passed);
+  ASSERT_TRUE(world.plant("prod", "drbd", "csums-alg       \t\"\"", "csums-alg sha1"));
+  EXPECT_EQ(judged(world).state, State::passed);
+}
+
 TEST(LintRules, AQuorumOfTwoIsFound) {
   LintWorld world("home");
   world.cluster().drbd->nodes = {"prod", "mirror"};

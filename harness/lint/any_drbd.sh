@@ -1,0 +1,15 @@
+#!/bin/sh
+# any_drbd: all of DRBD on a node, whatever the cluster file says.
+# shellcheck disable=SC2154 # sections.sh sets $sudo
+. ./devices.sh
+
+# Its tools may be in a container, as with Piraeus. A module without tools and devices has nothing to lose.
+has_drbd() {
+  drbd_is_there || grep -qs '^/dev/drbd[0-9/]' /proc/mounts || { [ -e /proc/drbd ] && command -v drbdsetup >/dev/null; }
+}
+every_resource() {
+  command -v drbdsetup >/dev/null || { echo 'DRBD runs here, but drbdsetup is not installed (package drbd-utils)' >&2; return 1; }
+  $sudo drbdsetup events2 --now --statistics
+}
+# Who starts, stops and promotes resources, besides people.
+managers() { for unit in pacemaker drbd-reactor; do [ "$(systemctl is-active $unit)" != active ] || echo "$unit"; done; }
