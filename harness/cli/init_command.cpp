@@ -46,8 +46,9 @@ Result<std::vector<SshAccess>> typed_nodes(const InitArguments& arguments) {
 Status check_power(const Cluster& cluster) {
   for (const Node& node : cluster.nodes) {
     if (node.power.kind == PowerConfig::Kind::none) continue;
-    ERNSTFALL_TRY(const auto power, make_power(node));
-    ERNSTFALL_CHECK(power->is_on(Deadline::after(std::chrono::seconds(30)), stop_on_signals()));
+    ERNSTFALL_TRY(const auto power, make_power(node, cluster.time_scale));
+    ERNSTFALL_CHECK(
+        power->is_on(Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop_on_signals()));
   }
   return {};
 }
@@ -65,7 +66,8 @@ void find_service(Draft& draft) {
 // OpenCloud, ownCloud and Nextcloud have a status page. For other services, use the front page.
 void find_health(Draft& draft) {
   if (!draft.cluster.service) return;
-  const ServiceFacts facts = ask_service(*draft.cluster.service, std::chrono::seconds(5), {});
+  const ServiceFacts facts =
+      ask_service(*draft.cluster.service, draft.cluster.scaled(std::chrono::seconds(5)), {});
   if (facts.maintenance) return;
   if (facts.page && *facts.page == 200)
     draft.cluster.service->health = {"/", "{}", {}};
@@ -88,7 +90,8 @@ Result<ExitCode> init(InitArguments arguments) {
   if (!choice.password.name.empty())
     choice.password = {SecretRef::Kind::file, fs::absolute(choice.password.name).string()};
   ERNSTFALL_TRY(const std::vector<SshAccess> targets, typed_nodes(arguments));
-  ERNSTFALL_TRY(const std::vector<SurveyedNode> nodes, survey_nodes(targets, stop_on_signals()));
+  ERNSTFALL_TRY(const std::vector<SurveyedNode> nodes,
+                survey_nodes(targets, stop_on_signals(), choice.time_scale));
   for (const SurveyedNode& node : nodes)
     for (const std::string& unknown : node.unknown)
       fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.name, unknown);
@@ -126,6 +129,10 @@ void add_init(CLI::App& app, Context& context) {
                       "'./power' or 'ernstfall lab power --lab NAME'");
   command->add_option("--identity", options->identity, "private key (default: ssh's)");
   command->add_option("--known-hosts", options->known_hosts, "host key file (default: ssh's)");
+  command
+      ->add_option("--time-scale", options->choice.time_scale,
+                   "for slow nodes: multiplies every deadline")
+      ->check(CLI::Range(1.0, 1000.0));
   add_language_option(*command, options->language);
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <array>
+#include <cmath>
 #include <set>
 
 #include "harness/core/lists.h"
@@ -134,6 +135,19 @@ void draft_prometheus(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
   }
 }
 
+// A node at rest should need a third of a limit at most: a fault makes it slower.
+void draft_time_scale(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
+  constexpr std::chrono::duration<double> kUsualSurvey(10);
+  constexpr std::chrono::duration<double> kUsualRoundTrip(1);
+  for (const SurveyedNode& one : surveyed) {
+    const double scale =
+        std::ceil(std::max(one.survey_took / kUsualSurvey, one.round_trip / kUsualRoundTrip));
+    if (scale <= draft.cluster.time_scale) continue;
+    draft.cluster.time_scale = scale;
+    draft.notes["time_scale"] = "proposed: " + one.name + " answers slowly";
+  }
+}
+
 void draft_power(const Argv& command, Node& node) {
   node.power.kind = PowerConfig::Kind::command;
   for (const auto& [argv, what] : {std::pair{&node.power.on, "on"},
@@ -179,6 +193,9 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
     draft_units(nodes, draft);
   draft.users_reach = who_waits_for_users(draft.cluster);
   draft.cluster.runbook = draft_runbook(nodes, draft);
+  draft_repair(nodes, draft);
+  draft.cluster.time_scale = choice.time_scale;
+  draft_time_scale(nodes, draft);
   if (!choice.power.empty())
     for (Node& node : draft.cluster.nodes) draft_power(choice.power, node);
   return draft;

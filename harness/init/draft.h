@@ -20,7 +20,8 @@ struct DraftChoice {
   std::string ca_file = {};
   std::string user = {};
   SecretRef password = {};
-  Argv power = {};  // command that is called with a node and on, off or status; empty: none
+  Argv power = {};        // command that is called with a node and on, off or status; empty: none
+  double time_scale = 1;  // at least
 };
 
 // Errc::usage when two nodes give themselves the same name.
@@ -31,6 +32,8 @@ void draft_drbd(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // What a person would do when the Primary is gone, and to go back, from what the nodes have. Nothing
 // without a Primary and a standby.
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft);
+// Adds a restart of the service to the runbook, or a note on why a run must not restart it.
+void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // Readable YAML for load_cluster().
 std::string draft_text(const Draft& draft, const std::string& today);
 

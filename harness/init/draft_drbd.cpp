@@ -101,6 +101,9 @@ void draft_drbd(const std::vector<SurveyedNode>& nodes, Draft& draft) {
         drbd.nodes.push_back(draft.cluster.nodes[member.node].name);
       chosen = std::move(members);
     }
+  for (const SurveyedNode& one : nodes)
+    if (one.drbd_unread)
+      notes.push_back("unknown on " + one.name + ", where `drbdsetup events2` fails");
   if (!notes.empty()) draft.notes["drbd"] = join(notes, "; ");
   if (draft.cluster.drbd) add_roles(chosen, nodes, draft);
 }

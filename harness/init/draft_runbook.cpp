@@ -142,7 +142,35 @@ class RunbookDraft {
   std::vector<OperatorStep>* steps_ = nullptr;
 };
 
+// Empty if nothing speaks against it. Deleting a pod is how Kubernetes wants it restarted.
+std::string why_no_restart(const std::vector<SurveyedNode>& nodes, const ServiceConfig& service) {
+  if (service.pods) return {};
+  for (const SurveyedNode& node : nodes)
+    if (!node.managers.empty())
+      return node.managers.front() + " may take a restart for a failure; add its own command";
+  for (const std::string& unit : service.units)
+    if (starts_with_any(unit,
+                        {"docker.", "snap.docker.", "containerd.", "podman.", "rke2-", "user@"}))
+      return unit + " runs more than the service; add a restart of the service alone";
+  return {};
+}
+
 }  // namespace
+
+void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
+  Cluster& cluster = draft.cluster;
+  if (!cluster.service) return;
+  std::vector<OperatorStep> steps = restart_service(*cluster.service);
+  if (steps.empty()) return;
+  if (const std::string why = why_no_restart(nodes, *cluster.service); !why.empty()) {
+    draft.notes["runbook.repair"] = "none: " + why;
+    return;
+  }
+  if (!cluster.runbook) cluster.runbook.emplace();
+  cluster.runbook->repair = std::move(steps);
+  draft.notes["runbook.repair"] =
+      "proposed: a run restarts the service if users are not served after its undo";
+}
 
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   const Cluster& cluster = draft.cluster;

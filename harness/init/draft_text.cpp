@@ -31,6 +31,11 @@ constexpr const char* kNoService = R"(
 #   password: {env: CLOUD_PASSWORD}   # never in this file
 )";
 
+constexpr const char* kNoLineRate =
+    R"(# To predict how long a resync takes, add the slowest line between these nodes to `drbd`, such as
+#   line_rate: 20Mbit
+)";
+
 constexpr const char* kNoUser =
     R"(  # With a user of its own, runs also count every acknowledged write that is lost:
   # user: probe
@@ -85,8 +90,9 @@ std::string node_text(const Node& node) {
   return text;
 }
 
-std::string steps_text(const char* key, const std::vector<OperatorStep>& steps) {
-  std::string text = fmt::format("  {}:\n", key);
+std::string steps_text(const char* key, const std::vector<OperatorStep>& steps,
+                       const std::string& note = {}) {
+  std::string text = fmt::format("  {}:{}\n", key, note);
   for (const OperatorStep& step : steps)
     text += fmt::format("    - {{name: {}, on: {}, run: {}, timeout: {}, attempts: {}}}\n",
                         yaml_text(step.name), yaml_text(step.on), yaml_list(step.run),
@@ -104,10 +110,10 @@ class DraftWriter {
         "# Written by `ernstfall init` on {}, from what the nodes said. Look it over: it is yours "
         "now.\n"
         "# All keys: docs/reference/cluster-file.md, or `ernstfall schema cluster --markdown`\n"
-        "cluster: {}\n\nnodes:\n",
-        today, yaml_text(cluster.name));
+        "cluster: {}\n{}\nnodes:\n",
+        today, yaml_text(cluster.name), time_scale());
     for (const Node& node : cluster.nodes) text += node_text(node);
-    return text + drbd() + service() + runbook() + prometheus() +
+    return text + drbd() + service() + runbook() + repair() + prometheus() +
            (cluster.nodes.front().power.kind == PowerConfig::Kind::none ? kNoPower : "") +
            (cluster.drbd ? kOnlyRehearsals : "") + kDraftEnd;
   }
@@ -118,12 +124,18 @@ class DraftWriter {
     return found == draft_.notes.end() ? "" : "  # " + found->second;
   }
 
+  std::string time_scale() const {
+    const double scale = draft_.cluster.time_scale;
+    return scale > 1 ? fmt::format("time_scale: {:g}{}\n", scale, note("time_scale")) : "";
+  }
+
   std::string drbd() const {
     const auto& drbd = draft_.cluster.drbd;
     if (!drbd) return draft_.notes.contains("drbd") ? "\n# drbd:" + note("drbd") + "\n" : "";
     return fmt::format("\ndrbd: {{resource: {}, nodes: {}, mount: {}, disk: {}}}{}\n",
                        yaml_text(drbd->resource), yaml_list(drbd->nodes), yaml_text(drbd->mount),
-                       yaml_text(drbd->disk), note("drbd"));
+                       yaml_text(drbd->disk), note("drbd")) +
+           kNoLineRate;
   }
 
   std::string service() const {
@@ -161,11 +173,19 @@ class DraftWriter {
   std::string runbook() const {
     const auto& runbook = draft_.cluster.runbook;
     if (!runbook) return {};
+    if (runbook->steps.empty()) return "\nrunbook:\n";
     return "\n# What a person does when the Primary is gone, and to go back: proposed from what "
            "the "
            "nodes have.\n# Look it over before you run an attended scenario.\nrunbook:" +
            note("runbook") + "\n" + steps_text("steps", runbook->steps) +
            steps_text("restore", runbook->restore);
+  }
+
+  std::string repair() const {
+    const auto& runbook = draft_.cluster.runbook;
+    const std::string why = note("runbook.repair");
+    if (runbook && !runbook->repair.empty()) return steps_text("repair", runbook->repair, why);
+    return why.empty() ? "" : "# runbook.repair:" + why + "\n";
   }
 
   std::string prometheus() const {

@@ -18,6 +18,10 @@ using Json = nlohmann::json;
 constexpr Nanos kSurveyMax = std::chrono::seconds(30);
 constexpr std::size_t kMaxSurveyBytes = 16U << 20U;
 
+Deadline survey_deadline(double time_scale) {
+  return Deadline::after(std::chrono::duration_cast<Nanos>(kSurveyMax * time_scale));
+}
+
 // As the files say, and then what is up besides: a stacked resource, for one.
 std::vector<Replicated> read_resources(const DrbdOptions& files, const std::string& events2) {
   std::vector<DrbdMembers> resources = drbd_members(files);
@@ -108,23 +112,42 @@ SshAccess said_by_openssh(SshAccess typed) {
 
 // Spells out the SSH settings if they work that way too. The file then works with another
 // ssh_config, such as that of the nightly service.
-SshAccess for_cluster_file(const SshAccess& typed, const std::stop_token& stop) {
+SshAccess for_cluster_file(const SshAccess& typed, double time_scale, const std::stop_token& stop) {
   const auto full = said_in_full(typed);
   if (!full) return said_by_openssh(typed);
-  const auto remote = make_remote(full->host, *full);
-  const bool reached = remote && exec_ok(**remote, {"true"}, Deadline::after(kSurveyMax), stop);
+  const auto remote = make_remote(full->host, *full, time_scale);
+  const bool reached = remote && exec_ok(**remote, {"true"}, survey_deadline(time_scale), stop);
   return reached ? *full : said_by_openssh(typed);
 }
 
-Result<SurveyedNode> survey(const SshAccess& ssh, const std::stop_token& stop) {
-  ERNSTFALL_TRY(const auto remote, make_remote(ssh.host, ssh));
-  RemoteCommand command{.argv = {"sh", "-s"}, .stdin_text = std::string(embedded::survey_sh)};
-  command.max_output_bytes = kMaxSurveyBytes;
-  ERNSTFALL_TRY(const ExecResult result, remote->exec(command, Deadline::after(kSurveyMax), stop));
-  const Answers answers{std::string_view(result.out)};
+// The best of three: one hiccup does not make a slow node.
+Nanos round_trip_of(Remote& remote, Deadline deadline, const std::stop_token& stop) {
+  Nanos best = Nanos::max();
+  for (int i = 0; i < 3; ++i) {
+    const RunClock clock;
+    if (exec_ok(remote, {"true"}, deadline, stop)) best = std::min(best, Nanos(clock.now()));
+  }
+  return best == Nanos::max() ? Nanos() : best;
+}
+
+Result<SurveyedNode> survey(const SshAccess& ssh, double time_scale, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const auto remote, make_remote(ssh.host, ssh, time_scale));
+  const RemoteCommand command{
+      {"sh", "-s"}, with_time_scale(embedded::survey_sh, time_scale), kMaxSurveyBytes};
+  const RunClock clock;
+  const auto result = remote->exec(command, survey_deadline(time_scale), stop);
+  const Nanos took(clock.now());
+  if (!result && result.error().code == Errc::timeout)
+    return fail_at(Errc::timeout, ssh.host, "{}; if the node is slow, try --time-scale {:g}",
+                   result.error().what, 4 * time_scale);
+  ERNSTFALL_CHECK(result);
+  const Answers answers{std::string_view(result->out)};
   if (!answers.whole())
     return fail_at(Errc::protocol, ssh.host, "{}", answers.whole().error().what);
-  return read_survey(for_cluster_file(ssh, stop), answers);
+  SurveyedNode node = read_survey(for_cluster_file(ssh, time_scale, stop), answers);
+  node.survey_took = took;
+  node.round_trip = round_trip_of(*remote, survey_deadline(time_scale), stop);
+  return node;
 }
 
 }  // namespace
@@ -161,6 +184,10 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
   } else {
     node.unknown.push_back("resources: " + files.error().what);
   }
+  const auto running = answers.text("events2").and_then(parse_events2_resources);
+  node.drbd_unread = !running && running.error().code != Errc::unsupported;
+  if (node.drbd_unread) node.unknown.push_back("drbd: " + running.error().what);
+  node.managers = lines("managers");
   node.volumes = read_pairs(lines("volumes"));
   for (const std::string& line : lines("mounts"))
     if (const auto words = words_of(line); !words.empty())
@@ -205,10 +232,10 @@ Result<SshAccess> parse_ssh_target(const std::string& text) {
 }
 
 Result<std::vector<SurveyedNode>> survey_nodes(const std::vector<SshAccess>& nodes,
-                                               const std::stop_token& stop) {
+                                               const std::stop_token& stop, double time_scale) {
   std::vector<std::future<Result<SurveyedNode>>> asked;
   for (const SshAccess& ssh : nodes)
-    asked.push_back(std::async(std::launch::async, [&ssh, &stop] { return survey(ssh, stop); }));
+    asked.push_back(std::async(std::launch::async, [&] { return survey(ssh, time_scale, stop); }));
   std::vector<SurveyedNode> found;
   std::vector<Error> errors;
   for (auto& answer : asked)

@@ -42,7 +42,11 @@ struct SurveyedNode {
   // At which SSH found it; then those of any node that DRBD and Kubernetes know.
   std::vector<std::string> reached;
   std::vector<Replicated> replicated;
-  Pairs volumes;  // device -> where it is mounted, of those that lie on DRBD
+  bool drbd_unread = false;           // DRBD is there, and its state could not be read
+  std::vector<std::string> managers;  // "pacemaker", "drbd-reactor"
+  Nanos survey_took{};
+  Nanos round_trip{};  // of a command that does nothing
+  Pairs volumes;       // device -> where it is mounted, of those that lie on DRBD
   std::map<std::string, std::vector<std::string>> mounts;  // mount unit -> services that it starts
   Pairs backends;  // configuration file -> an address in it, of programs that pass users on
   std::vector<Listener> listeners;
@@ -61,6 +65,6 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers);
 Result<SshAccess> parse_ssh_target(const std::string& text);
 // Asks every node at once, by a program that only reads. Errors are joined, a line for each node.
 Result<std::vector<SurveyedNode>> survey_nodes(const std::vector<SshAccess>& nodes,
-                                               const std::stop_token& stop);
+                                               const std::stop_token& stop, double time_scale = 1);
 
 }  // namespace ernstfall

@@ -3,7 +3,7 @@
 . ../lint/sections.sh
 . ../drbd/secret.sh
 . ../lint/k8s_api.sh
-. ../lint/devices.sh
+. ../lint/any_drbd.sh
 
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived
 # adds it. A second address of a network may move to another node: it is said to be in none.
@@ -39,7 +39,6 @@ mounts() {
 backends() {
   grep -rHoE '([0-9]{1,3}[.]){3}[0-9]{1,3}' /etc/haproxy /etc/nginx /etc/caddy /etc/apache2 /etc/traefik | sort -u | head -n 200 | sed 's/:/ /'
 }
-events2() { $sudo drbdsetup events2 --now --statistics; }
 # "443 nginx.service 0.0.0.0": who waits for users, or for Prometheus' questions, and at which of its addresses.
 listeners() {
   said=$($sudo ss -Hltnp) || return 1
@@ -62,7 +61,8 @@ tell name uname -n
 tell addresses addresses
 tell reached reached
 ! command -v drbdadm >/dev/null || tell resources resources
-[ ! -e /proc/drbd ] || tell events2 events2
+! has_drbd || tell events2 every_resource
+tell managers managers
 if command -v drbdadm >/dev/null; then
   tell volumes volumes
   ! command -v systemctl >/dev/null || tell mounts mounts

@@ -245,6 +245,29 @@ TEST(Draft, FloatingPeersAreFoundByTheirAddresses) {
             "r0 also runs on 2001:db8::13: name every node to `ernstfall init`");
 }
 
+TEST(Draft, ProposesARestartUnlessThatWouldHitOthers) {
+  const auto repair = [](const std::string& said) {
+    const Cluster cluster = cluster_of({surveyed("192.0.2.11", "== name\none\n" + said)},
+                                       {.name = "home", .url = "https://cloud.example.org/"});
+    return cluster.runbook ? join(cluster.runbook->repair.at(0).run, " ") : "";
+  };
+  const std::string nginx = "== listeners\n443 nginx.service *\n";
+  EXPECT_THAT(repair(nginx), HasSubstr("systemctl restart"));
+  EXPECT_THAT(repair(kControl), HasSubstr("kubectl delete pod"));
+  EXPECT_EQ(repair(nginx + "== managers\npacemaker\n"), "");
+  EXPECT_EQ(repair("== listeners\n443 docker.service *\n"), "");
+}
+
+TEST(Draft, ProposesATimeScaleForSlowNodes) {
+  SurveyedNode node = surveyed("192.0.2.11", "== name\none\n");
+  EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 1);
+  node.survey_took = std::chrono::seconds(25);
+  EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 3);
+  node.round_trip = std::chrono::seconds(4);
+  EXPECT_EQ(cluster_of({node}, {.name = "home"}).time_scale, 4);
+  EXPECT_EQ(cluster_of({node}, {.name = "home", .time_scale = 6}).time_scale, 6);
+}
+
 TEST(Draft, TwoNodesOfOneNameAreRefused) {
   const auto draft = draft_cluster(
       {surveyed("192.0.2.11", "== name\ndebian\n"), surveyed("192.0.2.12", "== name\ndebian\n")},
