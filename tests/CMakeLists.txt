@@ -85,6 +85,9 @@ set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration "killed_at mount: 0" same_data altered_block)
 lab_test(lab 260 night night)
+lab_test(lab 480 long_resync in_use long_resync pending)
+lab_test(lab 300 in_use in_use other_resource neighbours repair emergency accept)
+lab_test(lab 130 lived_in_lab lived_in_lab)
 lab_test(lab 120 own_cluster own_cluster)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab

@@ -102,7 +102,7 @@ ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>&
     RemoteCommand command;
     command.argv = {"sh", "-s", std::string(depth_name(depth)), resource,
                     std::to_string(write_seconds)};
-    command.stdin_text = embedded::state_sh;
+    command.stdin_text = with_time_scale(embedded::state_sh, cluster.time_scale);
     const auto result = nodes.remote(name)->exec(command, deadline, stop);
     const std::lock_guard lock(mutex);
     if (!result)

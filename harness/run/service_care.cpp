@@ -19,8 +19,8 @@ constexpr Nanos kStartAfterRepairMax = std::chrono::minutes(3);
 // One failed request is no broken service.
 constexpr int kLeastRequests = 3;
 
-Result<HttpResponse> ask_patiently(const Cluster& cluster, HttpRequest request,
-                                   const std::stop_token& stop) {
+Result<HttpResponse> await_answer(const Cluster& cluster, HttpRequest request,
+                                  const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto http, HttpEngine::start(RunClock{}));
   request.timeout =
       std::max(cluster.scaled(kPatientAnswerMax), cluster.service->timeout.value_or(Nanos()));
@@ -37,7 +37,7 @@ Status served_if_good(const HttpResponse& response, const Judgement& judgement) 
 Status ask_health_page(const Cluster& cluster, const std::stop_token& stop) {
   const HealthRequest& health = cluster.service->health;
   ERNSTFALL_TRY(const HttpResponse page,
-                ask_patiently(cluster, service_request(*cluster.service, health.path), stop));
+                await_answer(cluster, service_request(*cluster.service, health.path), stop));
   return served_if_good(page, judge_page(page, health.contains, health.json));
 }
 
@@ -45,12 +45,12 @@ Status upload_a_file(const Cluster& cluster, const std::string& run_id,
                      const std::stop_token& stop) {
   const std::string folder = run_folder(run_id) + "/";
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
-  ERNSTFALL_TRY(HttpResponse answer, ask_patiently(cluster, request, stop));
+  ERNSTFALL_TRY(HttpResponse answer, await_answer(cluster, request, stop));
   if (answer.completed() && answer.status != 401) {
     request.method = "PUT";
     request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
     request.body = run_id;
-    ERNSTFALL_TRY(answer, ask_patiently(cluster, request, stop));
+    ERNSTFALL_TRY(answer, await_answer(cluster, request, stop));
   }
   return served_if_good(answer, judge_stored(answer));
 }

@@ -133,7 +133,8 @@ Status prepare_run(RunContext& run) {
   run.event(kinds::kSettings,
             read_settings(run.nodes, run.scenario, kubernetes, run.within(seconds(20)), run.stop));
   // From here on faults are undone even if this process dies.
-  ERNSTFALL_TRY(run.keeper, arm_keeper(run.options.program, run.folder, run.options.dead_man));
+  ERNSTFALL_TRY(run.keeper, arm_keeper(run.options.program, run.folder, run.options.dead_man,
+                                       run.cluster.time_scale));
   run.injector.emplace(run.executor, *run.journal, *run.board, run.source, *run.keeper,
                        run.dead_men);
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));

@@ -37,8 +37,10 @@ Result<std::vector<std::string>> pod_nodes(const NodeSet& nodes, const std::stop
   std::string why = "no node has the role \"control\"";
   for (const Node& control : cluster.nodes) {
     if (!control.has_role("control")) continue;
-    const auto answer = exec_script(*nodes.remote(control.name), embedded::pod_nodes_sh,
-                                    {pods.name_space, pods.selector}, deadline, stop);
+    const auto answer =
+        exec_script(*nodes.remote(control.name),
+                    with_time_scale(embedded::pod_nodes_sh, nodes.cluster().time_scale),
+                    {pods.name_space, pods.selector}, deadline, stop);
     if (!answer || !answer->ok()) {
       why = control.name + ": " + (answer ? answer->summary() : answer.error().what);
       continue;
