@@ -48,6 +48,7 @@ TEST_F(SlowNode, ATimeoutAloneProvesNothing) {
 TEST_F(SlowNode, IsAliveIfItsKernelAnswers) {
   shows_only(SignOfLife::port);
   EXPECT_FALSE(seen_down());
+  prod_.takes = 1h;
   EXPECT_FALSE(is_power_cycled());
 }
 

@@ -20,6 +20,8 @@ nodes:
     power: {kind: command, "on": [./power, curie, "on"], "off": [./power, curie, "off"], status: [./power, curie, status]}
 
 drbd: {resource: r0, nodes: [atlas, borg], mount: /srv/cloud, disk: /dev/mapper/data}
+# To predict how long a resync takes, add the slowest line between these nodes to `drbd`, such as
+#   line_rate: 20Mbit
 
 service:
   url: "https://cloud.abc.test/"
@@ -48,6 +50,8 @@ runbook:
     - {name: "start the service on atlas", on: atlas, run: [systemctl, start, "{service}"], timeout: 60s, attempts: 5}
     - {name: "send users to atlas", on: curie, run: [sed, "-i", "s/10[.]77[.]0[.]22/10.77.0.21/g", /etc/haproxy/active], timeout: 20s, attempts: 3}
     - {name: "restart haproxy.service", on: curie, run: [systemctl, restart, haproxy.service], timeout: 20s, attempts: 3}
+  repair:  # proposed: a run restarts the service if users are not served after its undo
+    - {name: "restart the service", on: "{service-node}", run: [systemctl, restart, "{service}"], timeout: 120s, attempts: 1}
 
 # Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
 nights: {faults: never}

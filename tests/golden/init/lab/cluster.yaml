@@ -21,6 +21,8 @@ nodes:
     ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
 
 drbd: {resource: r0, nodes: [prod, mirror], mount: /srv/cloud, disk: /dev/mapper/data}
+# To predict how long a resync takes, add the slowest line between these nodes to `drbd`, such as
+#   line_rate: 20Mbit
 
 # What users call. Without it runs see DRBD and the nodes, and not what users see.
 # service:
