@@ -253,6 +253,7 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
 
 Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
                                const std::stop_token& stop) {
+  Text instead;
   while (true) {
     // Only NodeWentDown has to outlast SSH's own limits; the others gain more from asking again.
     const Nanos ask =
@@ -262,10 +263,12 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
     if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key ||
         seen.error().code == Errc::auth)
       return seen;
+    // A look that the deadline cut short says less than the one before.
+    if (instead.empty() || !deadline.expired() || seen.error().code != Errc::timeout)
+      instead = message_of(seen.error());
     if (deadline.expired())
-      return fail_with(Errc::timeout,
-                       Text(Msg::rec_expected_that,
-                            {inner(describe(observation)), inner(message_of(seen.error()))}));
+      return fail_with(Errc::timeout, Text(Msg::rec_expected_that,
+                                           {inner(describe(observation)), inner(instead)}));
     if (!sleep_until(deadline.at_most(kPollPeriod), stop))
       return fail(Errc::cancelled, "stopped while waiting until {}",
                   describe(observation).english());

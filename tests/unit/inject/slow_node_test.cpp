@@ -80,6 +80,14 @@ TEST_F(SlowNode, ThatGreetsContradictsItsPowerControl) {
   EXPECT_FALSE(sees(PowerIsOff{"prod"}));
 }
 
+TEST_F(SlowNode, IsNotCalledSlowForALookThatHadNoTimeLeft) {
+  prod_.takes = 1ns;
+  const auto seen =
+      executor_.observe(NodeWentDown{"prod", prod_.boot_id()}, Deadline::after(2s), {});
+  ASSERT_FALSE(seen);
+  EXPECT_THAT(seen.error().what, ::testing::HasSubstr("the boot id of before"));
+}
+
 TEST_F(SlowNode, IsSeenBackWithATimeScale) {
   prod_.takes = 11s;
   cluster_.cluster.time_scale = 5;
