@@ -83,9 +83,15 @@ Status write_cluster_files(const LabStore& store, const Topology& topology, doub
   for (const LabNode& node : topology.nodes) cluster.nodes.push_back(cluster_node(store, node));
   if (!topology.drbd_resource.empty())
     cluster.drbd = DrbdConfig{topology.drbd_resource, topology.drbd_members()};
+  if (cluster.drbd) cluster.drbd->line_bits_per_s = topology.replication_bits_per_s().value_or(0);
   if (!topology.service_name.empty()) cluster.service = service_of(store, topology);
   if (cluster.drbd && cluster.serves_from_pods())
     cluster.runbook = pods_runbook(*cluster.service->pods);
+  // A manager such as Pacemaker would take a restart of its unit for a failure.
+  if (cluster.service && (topology.k3s || topology.service_manager.empty())) {
+    if (!cluster.runbook) cluster.runbook.emplace();
+    cluster.runbook->repair = restart_service(*cluster.service);
+  }
   for (const Node& node : cluster.nodes)
     if (node.has_role("monitoring"))
       cluster.prometheus = PrometheusConfig{fmt::format("http://{}:9090", node.address), {}};

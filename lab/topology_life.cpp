@@ -18,12 +18,9 @@ yaml::Format node_of_topology(const Topology& lab) {
 }
 
 void site_rate_key(yaml::Keys& keys, std::string_view key, double& bits_per_s, const char* help) {
-  const auto parse = [&bits_per_s](const std::string& text) -> Status {
-    ERNSTFALL_TRY(bits_per_s, parse_bitrate(text));
-    if (bits_per_s >= 100e3 && bits_per_s <= 1e9) return {};
-    return fail(Errc::usage, "\"{}\"; expected 100kbit to 1Gbit", elide(text, 80));
-  };
-  keys.value(key, "", yaml::quantity("bit|kbit|Mbit|Gbit"), parse, yaml::required(help));
+  keys.bitrate(key, bits_per_s, yaml::required(help));
+  if (bits_per_s > 0 && (bits_per_s < 100e3 || bits_per_s > 1e9))
+    keys.refuse(key, fmt::format("{}: expected 100kbit to 1Gbit", key));
 }
 
 void site_keys(yaml::Keys& keys, LabSite& site, const Topology& lab) {

@@ -37,6 +37,7 @@ test_line() {
   between "ms from prod to load" 0 5 "$(best_ping_ms prod load)"
   between "Mbit/s out" 25 40 "$(best_mbit mirror prod)"
   between "Mbit/s in" 40 60 "$(best_mbit prod mirror)"
+  check "the cluster file has the slower rate" grep -q 'line_rate: "40Mbit"' "$files/cluster.yaml"
   check "mirror's traffic control is free for faults" not_seen mirror 'tc qdisc | grep -E "netem|tbf|ingress|clsact"'
 }
 

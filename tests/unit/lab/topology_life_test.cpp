@@ -31,7 +31,9 @@ TEST(LivedInTopology, TheOwnersClusterHasDefaultTimingsAndAHomeLine) {
 }
 
 TEST(LivedInTopology, StatedValuesWinOverDefaultTimings) {
-  const Topology lab = pair_lab_with("timings: default\nk3s: {server: c, node_grace: 9s}", ", net: {csums-alg: sha1}").value();
+  const Topology lab = pair_lab_with("timings: default\nk3s: {server: c, node_grace: 9s}",
+                                     ", net: {csums-alg: sha1}")
+                           .value();
   EXPECT_EQ(lab.k3s->node_grace, std::chrono::seconds(9));
   EXPECT_THAT(drbd_configuration(lab), HasSubstr("csums-alg sha1;"));
 }
@@ -39,7 +41,10 @@ TEST(LivedInTopology, StatedValuesWinOverDefaultTimings) {
 TEST(LivedInTopology, OnlyLinesBetweenThePairLimitReplication) {
   const auto rate = [](const char* slow, const char* fast) {
     return pair_lab_with(fmt::format("sites: {{x: {{nodes: [{}], out: 2Mbit, in: 1Mbit}},\n"
-                                     "        y: {{nodes: [{}], out: 3Mbit, in: 4Mbit}}}}", slow, fast)).value().replication_bits_per_s();
+                                     "        y: {{nodes: [{}], out: 3Mbit, in: 4Mbit}}}}",
+                                     slow, fast))
+        .value()
+        .replication_bits_per_s();
   };
   EXPECT_EQ(rate("a", "b"), 1e6);
   EXPECT_EQ(rate("c", "b"), 3e6);
