@@ -3,10 +3,6 @@
 # shellcheck disable=SC2154 # sections.sh sets $sudo
 . ./devices.sh
 
-# Its tools may be in a container, as with Piraeus. A module without tools and devices has nothing to lose.
-has_drbd() {
-  drbd_is_there || grep -qs '^/dev/drbd[0-9/]' /proc/mounts || { [ -e /proc/drbd ] && command -v drbdsetup >/dev/null; }
-}
 every_resource() {
   command -v drbdsetup >/dev/null || { echo 'DRBD runs here, but drbdsetup is not installed (package drbd-utils)' >&2; return 1; }
   $sudo drbdsetup events2 --now --statistics

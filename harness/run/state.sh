@@ -4,6 +4,7 @@
 # sorting and choosing to us: it runs beside the service, also on a node that is slow or recovering.
 . ../faults/volume.sh
 . ../drbd/secret.sh
+. ../drbd/present.sh
 
 # The service goes first: to look at a slow node must not be what slows it. Not last: where a processor never rests, the
 # last get a hundredth of it, and we no answer.
@@ -38,23 +39,13 @@ kubernetes_trouble() {
     $1 == "Pod" && $9 != "<none>" {print "pod " $2 "/" $3 " was told to end and has not"}'
 }
 
-# Its tools may be in a container only, and then the answer says that it cannot be read.
-has_drbd() {
-  [ -e /proc/drbd ] || return 1
-  set -- /sys/block/drbd*
-  [ -e "$1" ] || command -v drbdsetup >/dev/null || grep -q '^/dev/drbd' /proc/mounts
-}
-
 # What begins and ends by itself: units that a timer starts, transient ones, and what was mounted on demand or for a running job.
 passing_jobs() {
   timed=$(systemctl list-timers --all --no-legend --no-pager 2>/dev/null | awk '$NF ~ /\.service$/ {print $NF}')
   for unit in $timed; do echo "timer $unit"; done
   for unit in /run/systemd/transient/*; do [ ! -e "$unit" ] || echo "transient ${unit##*/}"; done
   [ "$depth" = fingerprint ] || return 0
-  # shellcheck disable=SC2046 # one word for each mount point
-  set -- $timed $(awk '$1 ~ "^/dev/" && $2 != "/" && $2 !~ "/pods/|^/run/" {print $2}' /proc/mounts)
-  [ $# -gt 0 ] || return 0
-  systemctl show -p Id,Where,SubState,WantedBy,RequiredBy,TriggeredBy,StopWhenUnneeded,InactiveExitTimestampMonotonic -- "$@" 2>/dev/null | awk '
+  systemctl show -p Id,Where,SubState,WantedBy,RequiredBy,TriggeredBy,StopWhenUnneeded,InactiveExitTimestampMonotonic -- $timed '*.mount' 2>/dev/null | awk '
     BEGIN {RS = ""; FS = "\n"}
     {
       split("", unit)

@@ -52,7 +52,8 @@ class Pricing {
     if (!(reach.takes_copies || reach.disturbs_links || may_fail_writes) ||
         std::ranges::none_of(targets, has_copy))
       return;
-    Nanos apart = step.hold + cluster_.scaled(kAroundFault);
+    const auto pause = param_of(type, step, "pause_max");
+    Nanos apart = (pause ? pause->duration() : step.hold) + cluster_.scaled(kAroundFault);
     if (scenario_.attended) apart += scenario_.attended->reaction;
     // What users wrote meanwhile takes as long again at most: the line carries it every day.
     apart *= 2;

@@ -63,8 +63,8 @@ test_other_resource() {
 test_neighbours() {
   start rehearse
   eventually 120 said ' baseline '
-  check "a backup begins and a job fails" on_node load 'truncate -s 8M /var/tmp/disk && mkfs.ext4 -qF /var/tmp/disk && mkdir -p /mnt/usb &&
-    mount -o loop /var/tmp/disk /mnt/usb && systemd-run --unit dump sleep 600 && systemd-run --unit certificate false'
+  check "a backup begins and a job fails" on_node load 'mkdir -p /mnt/usb && mount --bind /var/tmp /mnt/usb &&
+    systemd-run --unit dump sleep 600 && systemd-run --unit certificate false'
   check "the rehearsal passes" ends_with 0
   check "with notes" result '[.notes[].is] | join(" ") | test("dump.service") and test("/mnt/usb") and test("certificate.service")'
 }

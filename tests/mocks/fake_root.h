@@ -41,7 +41,7 @@ class FakeRoot {
     ProcessSpec spec;
     spec.argv = {"sh", "-s"};
     spec.stdin_text = "sudo=\nPATH=" + place("/tools").string() + ":$PATH\n" +
-                      inside(read_file(file).value()) + "\n" + inside(command) + "\n";
+                      inside(with_sourced(file)) + "\n" + inside(command) + "\n";
     const auto ran = run_process(spec, Deadline::after(std::chrono::minutes(1)), {});
     EXPECT_TRUE(ran) << (ran ? "" : to_string(ran.error()));
     if (!ran) return {};
@@ -49,6 +49,14 @@ class FakeRoot {
   }
 
  private:
+  // As it is embedded in the program.
+  static std::string with_sourced(const std::filesystem::path& file) {
+    std::string text;
+    for (const std::string& line : split(read_file(file).value(), '\n'))
+      text +=
+          line.starts_with(". .") ? with_sourced(file.parent_path() / line.substr(2)) : line + "\n";
+    return text;
+  }
   std::filesystem::path place(const std::string& path) const {
     return folder_.path().string() + path;
   }

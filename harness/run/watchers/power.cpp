@@ -22,7 +22,7 @@ bool is_silent(const LiveBoard& board, const std::string& node) {
 Status watch_power(Threads& threads, const Cluster& cluster, LiveBoard& board, SourceId source) {
   for (const Node& node : cluster.nodes) {
     if (!cluster.runs_drbd(node.name) || node.power.kind == PowerConfig::Kind::none) continue;
-    ERNSTFALL_TRY(auto own, make_power(node));  // not shared with the injector
+    ERNSTFALL_TRY(auto own, make_power(node, cluster.time_scale));  // not shared with the injector
     threads.start([&, source, power = std::move(own)](const std::stop_token& stop) {
       while (sleep_until(Deadline::after(kPowerPeriod), stop)) {
         if (!is_silent(board, node.name)) continue;
