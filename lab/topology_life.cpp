@@ -26,7 +26,6 @@ void site_rate_key(yaml::Keys& keys, std::string_view key, double& bits_per_s, c
 void site_keys(yaml::Keys& keys, LabSite& site, const Topology& lab) {
   keys.distinct_words("nodes", site.nodes, node_of_topology(lab),
                       yaml::required("the nodes behind the line"));
-  keys.refuse_empty("nodes", "nodes: the site has none");
   for (const std::string& node : site.nodes)
     if (const LabSite* first = lab.site_of(node); first != &site)
       keys.refuse("nodes", fmt::format("nodes: {} is already at site {}", node, first->name));
