@@ -20,9 +20,13 @@ std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string
       {replicas == 0 ? "end the pod" : "start the pod", control,
        kubectl({"scale", "deployment,statefulset"}, fmt::format("--replicas={}", replicas)),
        seconds(30), 3}};
+  // Pods that were evicted, or rejected after a restart, stay listed however far one scales down.
   if (replicas == 0)
     steps.push_back({"wait for its end", control,
-                     kubectl({"wait", "--for=delete", "pod"}, "--timeout=60s"), seconds(70), 3});
+                     kubectl({"wait", "--for=delete", "pod",
+                              "--field-selector=status.phase!=Failed,status.phase!=Succeeded"},
+                             "--timeout=60s"),
+                     seconds(70), 3});
   return steps;
 }
 

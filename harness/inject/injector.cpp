@@ -24,10 +24,6 @@ Status Injector::plan_undo(const UndoEntry& entry) {
   return journal_.record("undo-planned", undo_to_json(entry));
 }
 
-Status Injector::mark_clean(int id) {
-  return journal_.record("clean", {{"id", id}});
-}
-
 Status Injector::mark_dirty(int id, const std::string& why) {
   return journal_.record("dirty", {{"id", id}, {"why", why}});
 }

@@ -66,7 +66,6 @@ class Injector {
 
   // Journals an undo unrelated to a fault (the runbook's restore steps).
   Status plan_undo(const UndoEntry& entry);
-  Status mark_clean(int id);
   Status mark_dirty(int id, const std::string& why);
   // Records a skipped fault and the reason.
   void skipped(int id, const std::string& fault, const std::string& nodes, const std::string& why);

@@ -114,3 +114,4 @@ MESSAGE(owed_not_undone, "not proven undone: {0}", "nicht nachweislich zurückge
 MESSAGE(owed_never_applied, "{0}: never applied; the timer for its undo may still be on the node", "{0}: nie ausgelöst; der Timer für die Rücknahme kann noch auf dem Knoten sein")
 MESSAGE(owed_undo, "undo {0}", "Rücknahme {0}")
 MESSAGE(why_several_outages, "Users were cut off {0} times during this run; the figure is for one of these outages.", "Benutzer waren in diesem Lauf {0}-mal abgeschnitten; der Wert gilt für einen dieser Ausfälle.")
+MESSAGE(next_runbook_moves_pod, "make the runbook move the pod: by default Kubernetes waits over five minutes, unless you delete it with --force once {0} is off", "das Runbook den Pod verlegen lassen: Kubernetes wartet standardmäßig über fünf Minuten, wenn man ihn nicht mit --force löscht, sobald {0} aus ist")

@@ -56,7 +56,7 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
           .has_value();
   run.traffic->resume_canary();
   // The operator's work is done when users are served again.
-  if (done) run.wait_until_stable(run.within(std::chrono::minutes(2)), stop);
+  if (done) run.wait_until_stable(run.within(kServedAfterRunbookMax), stop);
 }
 
 }  // namespace

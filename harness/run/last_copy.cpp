@@ -44,6 +44,9 @@ class CopyGuard {
         return last_copy_of(resource);
       ERNSTFALL_CHECK(check_primary_has_data(resource, replicas));
     }
+    for (const auto& [name, why] : state_.unreachable)
+      if (reach_.takes_copies && targets_.contains(name))
+        return refuse(fmt::format("{} did not say which resources it holds ({})", name, why));
     for (const auto& [name, node] : state_.nodes)
       if (reach_.takes_copies && targets_.contains(name) && !node.drbd_unreadable.empty())
         return refuse(

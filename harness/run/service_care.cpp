@@ -3,6 +3,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/core/hash.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
@@ -52,7 +53,11 @@ Status upload_a_file(const Cluster& cluster, const std::string& run_id,
     request.body = run_id;
     ERNSTFALL_TRY(answer, await_answer(cluster, request, stop));
   }
-  return served_if_good(answer, judge_stored(answer));
+  ERNSTFALL_CHECK(served_if_good(answer, judge_stored(answer)));
+  request.method = "GET";
+  request.body.clear();
+  ERNSTFALL_TRY(answer, await_answer(cluster, request, stop));
+  return served_if_good(answer, judge_known_file(answer, run_id.size(), sha256_hex(run_id)));
 }
 
 }  // namespace
@@ -60,8 +65,13 @@ Status upload_a_file(const Cluster& cluster, const std::string& run_id,
 ServiceProof prove_service(const Cluster& cluster, const std::string& run_id, ServiceProof wanted,
                            const std::stop_token& stop) {
   if (!cluster.service) return {};
-  return {wanted.health && ask_health_page(cluster, stop).has_value(),
-          wanted.uploads && upload_a_file(cluster, run_id, stop).has_value()};
+  // A hiccup now must not switch off the check at the end.
+  const auto works = [](const auto& ask) {
+    const Status first = ask();
+    return first.has_value() || (first.error().code != Errc::auth && ask().has_value());
+  };
+  return {wanted.health && works([&] { return ask_health_page(cluster, stop); }),
+          wanted.uploads && works([&] { return upload_a_file(cluster, run_id, stop); })};
 }
 
 Nanos ServiceCare::grace() const {

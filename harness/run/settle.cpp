@@ -168,7 +168,14 @@ void restore(RunContext& run) {
 void serve_users(RunContext& run) {
   if (!run.touched || run.emergency) return;
   const Nanos grace = run.volume_is_dead ? Nanos() : run.care->grace();
-  const Text trouble = run.care->ensure_served(Deadline::at(run.last_served + grace), {});
+  Text trouble = run.care->ensure_served(Deadline::at(run.last_served + grace), {});
+  // The scenario's own probes may ask for something else.
+  const TimeNs now = run.clock.now();
+  if (trouble.empty() &&
+      Nanos(now - run.board->service_down_since().value_or(now)) >=
+          run.cluster.scaled(run.scenario.settle_max) &&
+      !run.wait_until_stable(run.within(kStableAfterStopMax + run.scenario.stable), {}))
+    trouble = run.board->service_trouble(run.clock.now(), 0);
   if (!trouble.empty()) declare_emergency(run, trouble);
 }
 

@@ -76,6 +76,9 @@ Status note_what_works(RunContext& run) {
       run.scenario.touches_anything()
           ? prove_service(run.cluster, run.id(), {true, tries_uploads(run)}, run.stop)
           : ServiceProof();
+  if (run.cluster.service && run.scenario.touches_anything() && !works.health && !works.uploads &&
+      !run.stopped())
+    run.progress.warn("`service.health` fails already, so this run cannot repair the service");
   ERNSTFALL_CHECK(run.journal->record("service-answered",
                                       {{"health", works.health}, {"uploads", works.uploads}}));
   ERNSTFALL_TRY(JournalState state, read_journal(run.folder));

@@ -91,6 +91,9 @@ struct LoadSpec {
   std::string place = {};
 };
 
+// After the runbook's last step, the fault stays until users are served, at most this long; scaled.
+inline constexpr Nanos kServedAfterRunbookMax = std::chrono::minutes(2);
+
 // The attended recovery: what a person does, after the time it takes them to react.
 struct Operator : Runbook {
   Nanos reaction{};                // from confirmed fault to the first step

@@ -45,7 +45,10 @@ class Pricing {
     const auto has_copy = [this](const std::string& node) {
       return cluster_.runs_drbd(node) || contains(price_.crash_costs, &CrashCost::node, node);
     };
-    price_.faults_last += step.hold * step.repeat;
+    Nanos hold = step.hold;
+    if (const auto& attended = scenario_.attended)
+      hold = std::max(hold, attended->reaction + cluster_.scaled(kServedAfterRunbookMax));
+    price_.faults_last += hold * step.repeat;
     add_side_effects(step, type, reach);
     const bool may_fail_writes =
         type.traits.has(FaultTrait::volume_full) && step.params.contains("pool");
@@ -53,8 +56,7 @@ class Pricing {
         std::ranges::none_of(targets, has_copy))
       return;
     const auto pause = param_of(type, step, "pause_max");
-    Nanos apart = (pause ? pause->duration() : step.hold) + cluster_.scaled(kAroundFault);
-    if (scenario_.attended) apart += scenario_.attended->reaction;
+    Nanos apart = (pause ? pause->duration() : hold) + cluster_.scaled(kAroundFault);
     // What users wrote meanwhile takes as long again at most: the line carries it every day.
     apart *= 2;
     if (loses_memory(type.node_fate)) apart += cluster_.scaled(scenario_.node_back_max);

@@ -86,6 +86,7 @@ inline SyntheticRun takeover(const Takeover& t = {}) {
     out.unit_started("mirror", 5, "cron.service");
     out.journal("mirror", t.mounted_s, "", "",
                 "EXT4-fs (drbd0): mounted filesystem with ordered data mode", true);
+    out.unit_started("mirror", t.started_s, "mnt-backup.mount");  // no step of the recovery
     out.unit_started("mirror", t.started_s, "apache2.service");
     out.unit_started("mirror", t.answers_s + 9, "later.service");
   }

@@ -108,6 +108,10 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
                     .newest(run_folder, run.scenario.compare_with, cluster.name),
                 environment ? *environment : Environment{}});
   run.report.pending = end.pending;
+  // A resync that is under way needs no repair.
+  if (!end.pending.empty())
+    std::erase_if(run.report.next_steps,
+                  [](const Text& step) { return step.id == Msg::next_redundancy; });
   run.report.accepted_residue = end.accepted;
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);

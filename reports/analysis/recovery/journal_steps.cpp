@@ -101,12 +101,14 @@ bool may_serve(const std::string& unit) {
                                                                "session-", "modprobe@", "getty@"});
 }
 
-bool mounts_replica(const JournalLine& line) {
+// Backups and pods mount things all night.
+bool mounts_replica(const JournalLine& line, const Cluster& cluster) {
   if (line.kernel)
     return has(line.message, "drbd") &&
            (has(line.message, "mounted filesystem") || has(line.message, "Ending clean mount") ||
             has(line.message, "Ending recovery"));
-  return line.id == kUnitStarted && line.unit.ends_with(".mount");
+  return line.id == kUnitStarted && (cluster.drbd ? line.unit == mount_unit(cluster.drbd->mount)
+                                                  : line.unit.ends_with(".mount"));
 }
 
 // Mount and start come after the promotion, if there was one before the service answered.
@@ -136,8 +138,11 @@ FoundStep evicted_by_kubernetes(const StepSearch& search) {
 
 FoundStep mounted_on_node(const StepSearch& search) {
   const RecoveryInput& input = search.run;
+  const auto of_volume = [&](const JournalLine& line) {
+    return mounts_replica(line, input.cluster);
+  };
   if (auto found = find_line(input, after_promotion(search), search.answered_at(), step::kMounted,
-                             true, mounts_replica))
+                             true, of_volume))
     return {found, {}};
   const auto mounts = [](const Argv& run) {
     return std::ranges::any_of(run, [](const std::string& part) {
@@ -155,7 +160,13 @@ FoundStep started_on_node(const StepSearch& search) {
   const std::vector<std::string> named = named_units(input.scenario, input.cluster);
   const auto starts = [&](const JournalLine& line) {
     if (line.id != kUnitStarted || !may_serve(line.unit)) return false;
-    return named.empty() || contains(named, line.unit);
+    if (!named.empty()) return contains(named, line.unit);
+    // A pod waits for units only on a node that was away; elsewhere they are other people's jobs.
+    return !input.cluster.serves_from_pods() ||
+           std::ranges::any_of(input.facts.faults, [&line](const FaultFacts& fault) {
+             return fault.node == line.node && fault.node_fate != NodeFate::stays &&
+                    !fault.traits.has(FaultTrait::node_isolated);
+           });
   };
   constexpr std::string_view kPod = "Observed pod startup";
   const auto pods = [&](const JournalLine& line) { return has(line.message, kPod); };

@@ -55,8 +55,11 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   const TextValue victim = inner(victim_text(report));
   const bool attended_known =
       report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
-  if (report.rto.recovered_by == RecoveredBy::undo ||
-      report.rto.recovered_by == RecoveredBy::nobody)
+  const bool no_takeover = report.rto.recovered_by != RecoveredBy::itself &&
+                           report.rto.recovered_by != RecoveredBy::operator_steps;
+  if (no_takeover && report.attended && cluster.serves_from_pods())
+    report.next_steps.push_back({Msg::next_runbook_moves_pod, {victim}});
+  else if (no_takeover)
     report.next_steps.push_back(
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})

@@ -73,6 +73,8 @@ TEST_F(LastCopy, NodesOutsideOurResourceAreGuardedToo) {
   EXPECT_THAT(answer("node.reboot", "load"), HasSubstr("resource mail"));
   sim_["load"].state_text = "== events2\nsh: drbdsetup: not found\n";
   EXPECT_THAT(answer("node.reboot", "load"), HasSubstr("cannot be read"));
+  sim_["load"].on = false;
+  EXPECT_THAT(answer("node.reboot", "load"), HasSubstr("did not say"));
 }
 
 }  // namespace
