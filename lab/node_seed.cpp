@@ -126,7 +126,7 @@ class NodeSeed {
     cpio_.file("seed/" + path, content, mode);
     list_ += sha256_hex(fmt::format("{:o} {}", mode, content)).substr(0, 16) + " " + path + "\n";
   }
-  Status copy(const std::string& path, const fs::path& from, unsigned mode) {
+  Status copy(const std::string& path, const std::filesystem::path& from, unsigned mode) {
     ERNSTFALL_TRY(const std::string content, read_file(from));
     add(path, content, mode);
     return {};
@@ -135,7 +135,7 @@ class NodeSeed {
   void add_identity(const std::string& path, const std::string& content, unsigned mode = 0644) {
     cpio_.file("identity/" + path, content, mode);
   }
-  Status copy_identity(const std::string& path, const fs::path& from, unsigned mode) {
+  Status copy_identity(const std::string& path, const std::filesystem::path& from, unsigned mode) {
     ERNSTFALL_TRY(const std::string content, read_file(from));
     add_identity(path, content, mode);
     return {};

@@ -58,5 +58,24 @@ TEST(LivedInTopology, AFurtherResourceHasItsOwnDeviceDiskAndPort) {
     EXPECT_THAT(drbd_configuration(lab, 1), HasSubstr(part));
 }
 
+TEST(LivedInTopology, RefusesWhatTheRestOfTheLabCannotCarry) {
+  const auto refusal = [](const std::string& rest, const std::string& in_drbd = "") {
+    const auto lab = pair_lab_with(rest, in_drbd);
+    return !lab && lab.error().code == Errc::usage ? to_string(lab.error()) : "not refused";
+  };
+  const std::string full = "volume: {full_activity_log: true}\n";
+  const std::string managed =
+      "service: {name: s, user: u, address: 10.77.0.20, manager: m.service}";
+  EXPECT_THAT(refusal("machines: libvirt\nsites: {x: {nodes: [b], out: 1Mbit, in: 1Mbit}}"),
+              HasSubstr("sites: not with"));
+  EXPECT_THAT(refusal(full + "timings: default\nservice: {name: s, user: u, ingress: c}"),
+              HasSubstr("this needs 6.4 GiB"));
+  EXPECT_THAT(refusal(full), HasSubstr("volume: needs"));
+  EXPECT_THAT(refusal(full + managed), HasSubstr("full_activity_log: not with"));
+  EXPECT_THAT(refusal(managed, ", others: {db: {primary: a}}"), HasSubstr("no \"others\""));
+  EXPECT_THAT(refusal("neighbours: {users: [c]}"), HasSubstr("users: there is no"));
+  EXPECT_THAT(refusal("neighbours: {pods: true}"), HasSubstr("pods: needs"));
+}
+
 }  // namespace
 }  // namespace ernstfall
