@@ -85,9 +85,10 @@ set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration "killed_at mount: 0" same_data altered_block)
 lab_test(lab 260 night night)
-lab_test(lab 480 long_resync in_use long_resync pending)
-lab_test(lab 300 in_use in_use other_resource neighbours repair emergency accept)
+lab_test(lab 600 in_use in_use other_resource neighbours repair emergency long_resync pending)
 lab_test(lab 130 lived_in_lab lived_in_lab)
+# Their nodes are busy by design, and they measure a line and a rehearsal without outage.
+set_tests_properties(e2e.in_use e2e.lived_in_lab PROPERTIES RUN_SERIAL ON)
 lab_test(lab 120 own_cluster own_cluster)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
@@ -100,6 +101,7 @@ set_tests_properties(e2e.rehearsal PROPERTIES RUN_SERIAL ON)
 set_tests_properties(e2e.check e2e.own_cluster PROPERTIES RUN_SERIAL ON)
 lab_test(long 600 every_fault faults --table ${CMAKE_BINARY_DIR}/faults-tested.md)
 lab_test(long 200 lab_up lab test_killed_lab_up test_two_labs test_overlay)
+lab_test(long 260 accept_residue in_use accept)
 lab_test(long 300 delays lab test_planted_delays)
 lab_test(long 400 killed_at_every_step lab ${two_machines} "kill_at baseline 0" "kill_at inject 0.1" "kill_at inject 0.5" "kill_at hold 0"
          "kill_at hold 4" "kill_at undo 5" "kill_at settle 0.5")

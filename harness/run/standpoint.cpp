@@ -127,8 +127,7 @@ Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
   Standpoint found{std::move(machine), {}, {}};
   for (const auto& [name, node] : state.nodes) {
     const auto boot = node.sections.find("boot");
-    if (cluster.find_node(name)->ssh.transport == Transport::local ||
-        (boot != node.sections.end() && trim(boot->second) == found.machine.boot_id))
+    if (boot != node.sections.end() && trim(boot->second) == found.machine.boot_id)
       found.own_nodes.insert(name);
   }
   for (const std::string& node : cluster.guards.harness_needs)

@@ -16,7 +16,7 @@
 #include "harness/core/lists.h"
 #include "harness/process/process.h"
 #include "lab/lab.h"
-#include "lab/lines/lane.h"
+#include "lab/lines/line_queue.h"
 
 namespace ernstfall {
 namespace {
@@ -40,7 +40,7 @@ Result<Fd> open_tap(const std::string& name) {
   return tap;
 }
 
-Status move_frames(const Fd& from, Lane& lane, const Fd& to, Nanos now) {
+Status move_frames(const Fd& from, LineQueue& lane, const Fd& to, Nanos now) {
   std::array<char, 2048> frame{};  // these taps have no offloads, so no frame exceeds the MTU
   for (int i = 0; i < kFramesPerTick; ++i) {
     const ssize_t size = ::read(from.get(), frame.data(), frame.size());
@@ -114,8 +114,8 @@ Status carry_line(const std::string& lab, const std::string& site_name) {
   ERNSTFALL_TRY(const Fd far, open_tap(site_device("far", topology, *site)));
   ERNSTFALL_CHECK(store.remember_process(site->name + ".line", ::getpid()));
   std::random_device seed;
-  Lane in({site->round_trip / 2, site->in_bits_per_s, site->loss_percent}, seed());
-  Lane out({site->round_trip / 2, site->out_bits_per_s, site->loss_percent}, seed());
+  LineQueue in({site->round_trip / 2, site->in_bits_per_s, site->loss_percent}, seed());
+  LineQueue out({site->round_trip / 2, site->out_bits_per_s, site->loss_percent}, seed());
   const RunClock clock;
   while (true) {
     std::array<pollfd, 2> ends{{{near.get(), POLLIN, 0}, {far.get(), POLLIN, 0}}};

@@ -17,7 +17,7 @@ ends_with() { # EXIT-CODE...
   [[ " $* " == *" $status "* ]] || { say "exit $status"; cat "$work/log" >&3; return 1; }
 }
 said() { grep -qE "$1" "$work/log"; }
-result() { json_has "$work/out" "$1" '{verdict, why, aborted, pending, repairs, emergency, notes, price, resync, rto, finished, ended_by}'; }
+result() { json_has "$work/out" "$1" '{verdict, why, aborted, pending, repairs, emergency, notes, resync, rto, finished, ended_by}'; }
 heals() { "$program" heal "$runs/latest" "$@" >"$work/log" 2>&1 || { cat "$work/log" >&3; return 1; }; }
 is_primary() { on_node "$1" '[ "$(drbdadm role r0)" = Primary/Secondary ] && mountpoint /srv/cloud'; }
 scenario() { sed "${@:2}" "$top/scenarios/$1.yaml" >"$work/$1.yaml"; } # NAME SED-ARGUMENT...
@@ -62,7 +62,7 @@ test_other_resource() {
 
 test_neighbours() {
   start rehearse
-  eventually 120 said ' baseline '
+  eventually 120 said '  baseline  '
   check "a backup begins and a job fails" on_node load 'mkdir -p /mnt/usb && mount --bind /var/tmp /mnt/usb &&
     systemd-run --unit dump sleep 600 && systemd-run --unit certificate false'
   check "the rehearsal passes" ends_with 0
@@ -76,7 +76,7 @@ fill_disk_for_good() {
     systemctl daemon-reload && systemctl restart apache2' || bad "the defect cannot be planted"
   scenario fill-disk-prod -e 's/hold: 30s/hold: 5s/' -e 's/^baseline:.*/baseline: 3s/' -e 's/^settle_max:.*/settle_max: 20s/'
   start run "$work/fill-disk-prod.yaml"
-  eventually 180 said ' hold ' && on_node prod 'touch /run/stuck'
+  eventually 180 said '  hold  ' && on_node prod 'touch /run/stuck'
 }
 
 test_repair() {

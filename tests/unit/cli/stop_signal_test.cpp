@@ -28,6 +28,8 @@ if [ "$n" = "$STOP_AT" ]; then
   sleep 0.1
 fi
 flock -u 9; exec 9>&-
+# The node must look like another machine: the harness never cuts its own power.
+[ "$2" != fingerprint ] || { sed 's|random/boot_id|random/uuid|' | /bin/sh "$@"; exit; }
 exec /bin/NAME "$@"
 )sh";
 constexpr const char* kPower = R"sh(#!/bin/sh

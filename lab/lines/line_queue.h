@@ -1,4 +1,4 @@
-// lane: one direction of a line. Decides when each frame arrives, or that it is lost. Does no I/O.
+// line_queue: one direction of a line. Decides when each frame arrives, or that it is lost. Does no I/O.
 #pragma once
 
 #include <cstdint>
@@ -12,14 +12,14 @@
 
 namespace ernstfall {
 
-class Lane {
+class LineQueue {
  public:
   struct Shape {
     Nanos delay{};
     double bits_per_s = 0;
     double loss_percent = 0;
   };
-  Lane(const Shape& shape, std::uint32_t seed);
+  LineQueue(const Shape& shape, std::uint32_t seed);
 
   void send(std::string_view frame, Nanos now);
   // The oldest frame that has arrived by now.
