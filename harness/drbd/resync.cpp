@@ -16,15 +16,28 @@ constexpr std::uint64_t kDefaultFixedKibPerS = 250;
 // A request with its digest and the answer take about 128 bytes for each block of 4 KiB.
 constexpr std::uint64_t kBytesPerChecksumByte = 32;
 // A resync yields to users' writes and waits for round trips: docs/reference/benchmarks.md.
-constexpr double kWorstShareOfRate = 0.5;
+constexpr double kWorstShareOfRate = 0.4;
 constexpr double kWorstChecksumBytesPerS = 8 << 20;
 
-// The largest, where volumes differ. `drbdsetup show` prints rates as "102400k".
+// The largest, where volumes differ. `drbdsetup show` prints "102400k", or "100s" for sectors.
 std::optional<std::uint64_t> largest_number(const DrbdOptions& options, std::string_view key) {
   std::optional<std::uint64_t> largest;
   for (const std::string& value : options.values(key))
-    largest = std::max(largest, parse_number<std::uint64_t>(value.substr(0, value.find('k'))));
+    largest =
+        std::max(largest, parse_number<std::uint64_t>(value.substr(0, value.find_first_of("ks"))));
   return largest;
+}
+
+// By default DRBD keeps only 50 KiB of requests on their way. Over a distance, comparing blocks is then
+// no faster than sending them.
+bool checksums_save_time(const DrbdOptions& options) {
+  constexpr std::uint64_t kEnoughSectors = 2048;
+  constexpr std::uint64_t kEnoughKibPerS = 10240;
+  return std::ranges::any_of(options.values("csums-alg"),
+                             [](const std::string& name) { return !name.empty(); }) &&
+         (largest_number(options, "c-fill-target") >= kEnoughSectors ||
+          largest_number(options, "c-min-rate") >= kEnoughKibPerS ||
+          options.has("c-plan-ahead", "0"));
 }
 
 Nanos time_to_move(std::uint64_t bytes, double bytes_per_s) {
@@ -66,8 +79,7 @@ CrashResync crash_resync(const std::string& resource, const DrbdNodeState& prima
     // Without a log on disk, every block is suspect.
     resync.bytes += own.has("al-updates", "no") ? size : std::min(size, log_bytes);
   }
-  resync.by_checksums = std::ranges::any_of(own.values("csums-alg"),
-                                            [](const std::string& name) { return !name.empty(); });
+  resync.by_checksums = checksums_save_time(own);
   const std::uint64_t kib_per_s =
       own.has("c-plan-ahead", "0")
           ? largest_number(own, "resync-rate").value_or(kDefaultFixedKibPerS)

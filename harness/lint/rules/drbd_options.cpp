@@ -54,7 +54,7 @@ std::string_view cure_for(const CrashResync& resync, const DrbdOptions& options)
   if (resync.shortest(0) > kLongResync && options.has("c-plan-ahead", "0"))
     return "disk { c-plan-ahead 20; }";
   if (resync.shortest(0) > kLongResync || resync.by_checksums) return "disk { al-extents FEWER; }";
-  return "net { csums-alg sha1; }";
+  return "net { csums-alg sha1; } disk { c-fill-target 1M; }";
 }
 
 void judge_crash_resync(const LintFacts& facts, Look& look) {

@@ -112,6 +112,8 @@ TEST(LintRules, ALongResyncIsCuredByAFastLineChecksumsOrASmallLog) {
   ASSERT_TRUE(small.plant("prod", "drbd", "\t1237;", "\t257;"));
   EXPECT_EQ(judged(small).state, State::passed);
   ASSERT_TRUE(world.plant("prod", "drbd", "csums-alg       \t\"\"", "csums-alg sha1"));
+  EXPECT_EQ(judged(world).state, State::found) << "checksums alone are no faster";
+  ASSERT_TRUE(world.plant("prod", "drbd", "\t100s;", "\t2048s;"));
   EXPECT_EQ(judged(world).state, State::passed);
 }
 

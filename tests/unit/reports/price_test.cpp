@@ -49,10 +49,13 @@ TEST_F(RunPrice, APowerCutCostsTheActivityLog) {
   EXPECT_GT(plain.resync_max, 48min);
   EXPECT_GT(plain.one_copy_max, plain.resync_max);
   const Price cured =
-      price("kill-prod-attended", {cost("r0", "resource r0 { net { csums-alg sha1; } }")});
+      price("kill-prod-attended",
+            {cost("r0", "resource r0 { net { csums-alg sha1; } disk { c-fill-target 2048s; } }")});
   EXPECT_LT(cured.resync_min, 274s);
   EXPECT_GT(cured.resync_max, 274s);
   EXPECT_LT(cured.resync_max, 15min);
+  const CrashCost half_cured = cost("r0", "resource r0 { net { csums-alg sha1; } }");
+  EXPECT_GT(price("kill-prod", {half_cured}).resync_max, 50min);
 }
 
 TEST_F(RunPrice, EveryResourceCountsWithItsOwnSettingsAndSize) {
