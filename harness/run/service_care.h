@@ -28,6 +28,7 @@ class ServiceCare {
   // Why users are not served; empty if they are. Waits until `left_alone`, and then takes the repair
   // steps, which it does only once.
   Text ensure_served(Deadline left_alone, const std::stop_token& stop);
+  bool has_repaired() const { return repaired_; }
   // The service has moved, and may need another repair.
   void allow_another_repair() { repaired_ = false; }
 

@@ -105,7 +105,10 @@ class Settling {
       if (stable && watches_service(run_.scenario))
         run_.last_served = std::chrono::steady_clock::now();
       ease_load(stable);
+      const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
+      // The probes have yet to see the repaired service stable.
+      if (run_.care->has_repaired() != was_repaired) deadline = Deadline::after(patience_);
       if (!replicas_are_done()) continue;
       if (run_.stopped() ? stable || brief.expired() : stable && seen.expired()) break;
       if (deadline.expired()) return Msg::rec_not_stable_again;
