@@ -45,7 +45,7 @@ test_pending() {
   check "it says what is pending" result '.pending | length == 2 and (.[1] | test("resync of r0"))'
   check "users stay on the good copy" is_primary mirror
   mkdir -p "$work/night"
-  sed -e 's/hold: 40s/hold: 2s/' -e 's/^baseline:.*/baseline: 2s/' "$top/scenarios/throttle-home-link.yaml" >"$work/night/throttle.yaml"
+  sed 's/hold: 40s/hold: 2s/' "$top/scenarios/throttle-home-link.yaml" >"$work/night/throttle.yaml"
   start night --scenarios "$work/night"
   check "the next night ends with a verdict" ends_with 0 1
   check "it finished that run before its own" result '(.finished | length) == 1 and (.runs | length) == 1'
