@@ -97,6 +97,7 @@ MESSAGE(conv_silent_sync, "{0} does not report how much is out of sync", "{0} me
 MESSAGE(conv_cut, "the history is truncated; last known state: {0}", "die Aufzeichnung ist vor dem Ende abgeschnitten; zuletzt: {0}")
 MESSAGE(conv_time_unknown, "the time was not recorded", "der Zeitpunkt wurde nicht aufgezeichnet")
 MESSAGE(conv_time, "redundancy was restored at most {0} after the fault", "die Redundanz war höchstens {0} nach der Störung wiederhergestellt")
+MESSAGE(conv_ready_time, "they were Ready again at most {0} after the fault", "sie waren höchstens {0} nach der Störung wieder Ready")
 MESSAGE(conv_kept, "redundancy was never lost", "die Redundanz ging nie verloren")
 MESSAGE(conv_too_late, "{0}; limit {1}", "{0}; Grenze {1}")
 MESSAGE(conv_all_ready, "all {0} Kubernetes nodes are Ready", "alle {0} Kubernetes-Knoten sind Ready")

@@ -85,8 +85,8 @@ NodeEnd judge_node(const DrbdNodeTimeline& node, const Cluster& cluster, TimeNs 
   return end;
 }
 
-void took(const Scenario& scenario, Nanos time, CheckResult& result) {
-  result.message = clauses(result.message, {Msg::conv_time, {duration_value(time)}});
+void took(const Scenario& scenario, Msg what, Nanos time, CheckResult& result) {
+  result.message = clauses(result.message, {what, {duration_value(time)}});
   const auto& allowed = scenario.expect.redundancy_max;
   if (!allowed || time <= *allowed) return;
   result.verdict = Verdict::fail;
@@ -109,7 +109,7 @@ void judge_time(const CheckContext& context, const RunFacts& facts, const DrbdTi
     if (result.verdict == Verdict::pass) result.message = clauses(result.message, Msg::conv_kept);
     return;
   }
-  took(context.scenario, Nanos(*facts.redundancy_at - *facts.effect_at()), result);
+  took(context.scenario, Msg::conv_time, Nanos(*facts.redundancy_at - *facts.effect_at()), result);
 }
 
 // Why a connection was given up, in DRBD's own words.
@@ -163,7 +163,8 @@ CheckResult judge_nodes(const CheckContext& context, const RunFacts& facts) {
     if (ready.kept && !context.cluster.drbd)
       result.message = clauses(result.message, Msg::conv_kept);
     if (ready.back && !context.scenario.soak)
-      took(context.scenario, Nanos(ready.back->at - *facts.effect_at()), result);
+      took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
+           Nanos(ready.back->at - *facts.effect_at()), result);
   }
   return result;
 }

@@ -128,6 +128,21 @@ TEST_F(KubernetesNodes, TakenOutBeforeTheFaultAreNone) {
   EXPECT_THAT(ready.nodes, ::testing::ElementsAre("prod"));
 }
 
+TEST_F(KubernetesNodes, BeingReadyAgainIsNotDrbdsRedundancy) {
+  Cluster cluster = mocks::two_node_cluster();
+  cluster.service->pods = PodSelection{.selector = "app=cloud"};
+  node("prod", 36, "Unknown");
+  node("prod", 60, "True");
+  out_.run_event(90, kinds::kWatchEnded);
+  const History history = out_.finish();
+  Scenario scenario = mocks::kill_prod_scenario(false);
+  scenario.expect.redundancy_max = std::chrono::seconds(1);
+  const std::string said =
+      run_check(*find_check("converged"), {history, cluster, scenario}).message.english();
+  EXPECT_THAT(said, HasSubstr("they were Ready again at most"));
+  EXPECT_THAT(said, ::testing::Not(HasSubstr("redundancy was restored")));
+}
+
 // The verdict of a cluster without DRBD.
 TEST_F(KubernetesNodes, DecideWhetherTheClusterConverged) {
   Cluster cluster = mocks::two_node_cluster();
