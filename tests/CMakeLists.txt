@@ -83,7 +83,8 @@ lab_test(lab 190 lost_data lab test_dead_volume test_lost_files)
 lab_test(part 220 check check host.failed-units drbd.connection upgrade init)
 set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
-lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration "killed_at mount: 0" same_data altered_block)
+lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
+         detaches_briefly same_data altered_block)
 lab_test(lab 260 night night)
 lab_test(lab 600 in_use in_use other_resource neighbours repair emergency long_resync pending)
 lab_test(lab 130 lived_in_lab lived_in_lab)
@@ -111,14 +112,16 @@ foreach(search space delay bandwidth flapping stop_and_resume)
   set_tests_properties(e2e.threshold_${search} PROPERTIES PROCESSORS 1)  # two machines, which wait most of their time
 endforeach()
 lab_test(long 400 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
-         dropped_writes reset pause_limit disconnected reset upgrade reset night_without_standby reset
-         second_unit wrong_mount_unit edited_resource)
+         dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
+         second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload")
+lab_test(long 300 rehearsal_coverage rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs)
+lab_test(long 1200 rehearsal_takeovers rehearsal ${two_machines} "takeovers 20 8")
 lab_test(long 900 rehearsal_interrupted rehearsal ${two_machines} "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
          prod_dies prod_dies_with_the_harness same_data)
 lab_test(long 700 rehearsal_under_load rehearsal ${two_machines} "under_load 20" same_data)
-lab_test(long 400 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs" reset
-         "file_system btrfs" reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
+lab_test(long 400 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
+         finds_altered_file reset "file_system btrfs" has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
 lab_test(long 900 libvirt libvirt)
 lab_test(long 900 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
 lab_test(long 900 quorum quorum)  # skipped without ERNSTFALL_DRBD9

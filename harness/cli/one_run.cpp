@@ -27,6 +27,7 @@ bool is_worse_than_before(const RunReport& report) {
 RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) const {
   RunOptions made = run_options(runs, dead_man, seed);
   made.dry_run = dry_run;
+  made.compare_all = compare_all;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     tell_emergency(on, folder, why, language);

@@ -22,6 +22,7 @@ struct RunRequest {
   std::optional<std::uint64_t> seed;  // none: random
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
+  bool compare_all = false;
   Output output;
 
   RunOptions options(const Cluster& on, const Scenario& scenario) const;  // `on` must outlive them

@@ -63,6 +63,13 @@ class Deadline {
 // Sleeps until `deadline` or until `stop` is requested; true when the deadline was reached.
 bool sleep_until(Deadline deadline, const std::stop_token& stop);
 
+// How many nights it is from a run that long ago until tonight's, both included. They do not begin at
+// the same minute.
+constexpr std::uint64_t nights_spanned(double age_ms) {
+  constexpr std::uint64_t kDayMs = 86'400'000;
+  return (static_cast<std::uint64_t>(age_ms) + kDayMs / 2) / kDayMs + 1;
+}
+
 // "2026-11-23T03:12:05.123Z"
 std::string format_utc(std::chrono::system_clock::time_point time);
 // "20261123T031205Z", for folder names

@@ -21,6 +21,7 @@ void RunContext::event(std::string_view kind, const nlohmann::json& fields) {
 }
 
 void RunContext::abort(const Text& why) {
+  aborted = true;
   progress.warn(why.english());
   event(kinds::kAborted, put_message("why", why, {}));
 }

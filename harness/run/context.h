@@ -60,6 +60,7 @@ struct RunContext {
   std::atomic<int> next_fault_id = 0;
   std::atomic<int> next_step = 0;
   std::atomic<bool> touched = false;
+  std::atomic<bool> aborted = false;
   bool runbook_begun = false;
   bool volume_is_dead = false;
   Redundancy redundancy = {};   // when the wait for it ended

@@ -115,31 +115,6 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
   });
 }
 
-// False when a guard ended it.
-bool hold(RunContext& run, const PlannedStep& planned, int lane,
-          std::optional<Rehearsal>& rehearsal, const std::stop_token& stop) {
-  std::stop_source end;
-  const std::stop_callback forward(stop, [&end] { end.request_stop(); });
-  bool ended = false;
-  std::jthread guard([&](const std::stop_token& done) {
-    while (sleep_until(Deadline::after(kGuardPeriod), done)) {
-      const Text why = guard_trouble(run);
-      if (why.empty()) continue;
-      ended = true;
-      run.abort(Text(Msg::rec_guard, {inner(why)}));
-      end.request_stop();
-      return;
-    }
-  });
-  if (rehearsal)
-    rehearsal->examine_copy(end.get_token());
-  else
-    hold_fault(run, planned, lane, end.get_token());
-  guard.request_stop();
-  guard.join();
-  return !ended;
-}
-
 bool undo_together(RunContext& run, std::vector<Target>& targets) {
   std::atomic<bool> clean = true;
   in_parallel(targets, [&](Target& target) {
@@ -156,6 +131,27 @@ bool undo_together(RunContext& run, std::vector<Target>& targets) {
 }
 
 }  // namespace
+
+bool while_guarded(RunContext& run, const std::stop_token& stop,
+                   const std::function<void(const std::stop_token&)>& work) {
+  std::stop_source end;
+  const std::stop_callback forward(stop, [&end] { end.request_stop(); });
+  bool ended = false;
+  std::jthread guard([&](const std::stop_token& done) {
+    while (sleep_until(Deadline::after(kGuardPeriod), done)) {
+      const Text why = guard_trouble(run);
+      if (why.empty()) continue;
+      ended = true;
+      run.abort(Text(Msg::rec_guard, {inner(why)}));
+      end.request_stop();
+      return;
+    }
+  });
+  work(end.get_token());
+  guard.request_stop();
+  guard.join();
+  return !ended;
+}
 
 Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
   ERNSTFALL_CHECK(check_standpoint(planned, run.plan.standpoint));
@@ -196,6 +192,10 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   if (const auto ready = prepare_together(run, planned, targets, step, stop); !ready) {
     not_applied(run, planned.step.fault, ready.error(), stop);
     end = ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
+  } else if (const Text why = rehearsal ? rehearsal->refusal() : Text(); !why.empty()) {
+    // The run goes on, because the disks can still be compared.
+    targets.front().withdrawn_because = why;
+    end = StepEnd::not_seen;
   } else {
     if (rehearsal) rehearsal->flush_primary();
     apply_together(run, targets, step, stop);
@@ -211,7 +211,10 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   }
   if (end == StepEnd::held) {
     run.progress.note("in effect, and seen to be");
-    if (!hold(run, planned, lane, rehearsal, stop)) end = StepEnd::stopped;
+    const auto hold = [&](const std::stop_token& over) {
+      rehearsal ? rehearsal->examine_copy(over) : hold_fault(run, planned, lane, over);
+    };
+    if (!while_guarded(run, stop, hold)) end = StepEnd::stopped;
     for (const Target& target : targets)
       if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
         not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));

@@ -22,6 +22,9 @@ enum class StepEnd { held, not_seen, stopped, dirty };
 StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                   const std::stop_token& stop);
 Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop);
+// Stops `work` when a stop condition of the scenario is met, and returns false then.
+bool while_guarded(RunContext& run, const std::stop_token& stop,
+                   const std::function<void(const std::stop_token&)>& work);
 void not_applied(RunContext& run, const std::string& fault, const Error& why,
                  const std::stop_token& stop);
 
@@ -32,6 +35,9 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std
 void settle(RunContext& run);       // until the service is stable and redundancy is back
 void restore(RunContext& run);      // the runbook's way back, if that is safe
 void serve_users(RunContext& run);  // repairs the service if need be, or declares an emergency
+
+// rehearsal/compare_phase.cpp. Records what is known about the disks even if it may read nothing.
+void compare_disks(RunContext& run);
 
 // finish.cpp
 void verify(RunContext& run);

@@ -15,6 +15,8 @@ class Progress {
   virtual void phase(std::string_view name, std::string_view text) = 0;  // a new part of the run
   virtual void note(std::string_view text) = 0;
   virtual void warn(std::string_view text) = 0;
+  // How far a long job is, from 0 to 1. An empty text ends it.
+  virtual void advance(double share, std::string_view text) = 0;
   // Sets the board to display; nullptr stops displaying it.
   virtual void watch(const LiveBoard* board) = 0;
 };

@@ -25,6 +25,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
       serve_users(run);
       verify(run);
     }
+    compare_disks(run);
   }
   collect(run);
   const bool interrupted = run.stopped();

@@ -2,7 +2,7 @@
 // history.
 //
 //   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> repair
-//   -> verify -> collect
+//   -> verify -> compare (after a rehearsal) -> collect
 //
 // Whatever happens after the first touch (a failed step, a stop by the user, an error of our own),
 // every fault that was touched is undone and proven before run_scenario() returns.
@@ -34,6 +34,7 @@ struct RunOptions {
   // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
+  bool compare_all = false;  // a rehearsal compares every block in use, however long that takes
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};

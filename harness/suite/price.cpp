@@ -55,8 +55,8 @@ class Pricing {
     if (!(reach.takes_copies || reach.disturbs_links || may_fail_writes) ||
         std::ranges::none_of(targets, has_copy))
       return;
-    const auto pause = param_of(type, step, "pause_max");
-    Nanos apart = (pause ? pause->duration() : hold) + cluster_.scaled(kAroundFault);
+    // A rehearsal takes the copy away only for a moment, however long it lasts.
+    Nanos apart = (rehearses(step) ? Nanos() : hold) + cluster_.scaled(kAroundFault);
     // What users wrote meanwhile takes as long again at most: the line carries it every day.
     apart *= 2;
     if (loses_memory(type.node_fate)) apart += cluster_.scaled(scenario_.node_back_max);

@@ -20,11 +20,12 @@ struct StepKind {
   Msg defect = {};
   Msg advice = {};
 };
+constexpr int kBlocksLevel = 3;
 constexpr std::array<StepKind, 8> kSteps{{
     {"generation", Msg::reh_step_generation, 1, false, Msg::reh_bad_generation,
      Msg::reh_fix_replica},
     {"verify", Msg::reh_step_verify, 2, false},
-    {"blocks", Msg::reh_step_blocks, 3, false, Msg::reh_bad_blocks, Msg::reh_fix_replica},
+    {"blocks", Msg::reh_step_blocks, kBlocksLevel, false, Msg::reh_bad_blocks, Msg::reh_fix_blocks},
     {"copy", Msg::reh_step_copy, 0, true},
     {"mount", Msg::reh_step_mount, 4, true, Msg::reh_bad_mount, Msg::reh_fix_mount},
     {"files", Msg::reh_step_files, 4, true, Msg::reh_bad_files, Msg::reh_fix_replica},
@@ -32,16 +33,19 @@ constexpr std::array<StepKind, 8> kSteps{{
     {"fsck", Msg::reh_step_fsck, 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
 }};
 
-// By step; what the pause cost is under "". A rehearsal begins with its first step, before its fault.
+// By step; what it cost is under "". A rehearsal begins before its fault and ends after it, so it lasts
+// from its first step until the next one's.
 json recorded_steps(const History& history, const FaultFacts& fault) {
   json steps = json::object();
   for (const Event& event : history.events) {
     if (event.kind != kinds::kRehearsalStep && event.kind != kinds::kRehearsalCost) continue;
     json fields = json::parse(event.text, nullptr, false);
     if (json_text_at(fields, {"node"}) != fault.node) continue;
-    if (fault.undone_at && event.at > *fault.undone_at) break;
     const std::string name = json_text_at(fields, {"step"});
-    if (name == kSteps.front().name) steps.clear();
+    if (name == kSteps.front().name) {
+      if (fault.undone_at && event.at > *fault.undone_at) break;
+      steps.clear();
+    }
     fields["at_ns"] = event.at;
     steps[name] = std::move(fields);
   }
@@ -65,13 +69,30 @@ int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
     Verdict verdict = Verdict::pass;
     for (std::size_t i = 0; i < kSteps.size(); ++i)
       if (kSteps[i].level == level) verdict = merge(verdict, steps[i].verdict);
-    if (verdict == Verdict::fail) break;
+    // A copy that mounts says nothing about files that nobody has read.
+    if (verdict == Verdict::fail || (verdict != Verdict::pass && level == kBlocksLevel)) break;
     if (verdict == Verdict::pass) reached = level;
   }
   return reached;
 }
 
+std::optional<DiskCoverage> coverage_from(const json& blocks) {
+  const json& share = json_at(blocks, {"compared_share"});
+  if (!share.is_number()) return std::nullopt;
+  DiskCoverage coverage;
+  coverage.compared_bytes = json_integer_at(blocks, {"compared_bytes"}).value_or(0);
+  coverage.used_bytes = json_integer_at(blocks, {"used_bytes"}).value_or(0);
+  coverage.compared_share = share.get<double>();
+  if (const auto ns = json_integer_at(blocks, {"round_ns"})) coverage.round_ms = to_ms(*ns);
+  for (const json& one : json_at(blocks, {"differences"}))
+    coverage.differences.push_back({json_integer_at(one, {"offset_bytes"}).value_or(0),
+                                    json_integer_at(one, {"bytes"}).value_or(0),
+                                    json_text_at(one, {"file"})});
+  return coverage;
+}
+
 void take_numbers(RehearsalResult& result, const json& steps) {
+  result.coverage = coverage_from(json_at(steps, {"blocks"}));
   if (const auto ns = json_integer_at(steps, {"mount", "took_ns"})) result.mounted_ms = to_ms(*ns);
   if (const auto ns = json_integer_at(steps, {"service", "took_ns"}))
     result.service_up_ms = to_ms(*ns);
@@ -79,17 +100,21 @@ void take_numbers(RehearsalResult& result, const json& steps) {
   if (json_at(steps, {"copy", "paused"}) == false) result.pause_ms = 0;
 }
 
-// As the Primary saw it: from losing the standby until both were in sync again.
+// As the Primary saw it: each time from losing the standby until both were in sync again.
 std::optional<double> pause_ms(const DrbdTimeline& drbd, const FaultFacts& fault) {
   if (!fault.effect_from || !fault.undone_at) return std::nullopt;
   for (const DrbdNodeTimeline& node : drbd.nodes) {
     std::optional<TimeNs> since;
+    TimeNs paused = 0;
     for (const DrbdObservation& seen : node.stream) {
       if (seen.at < *fault.effect_from || seen.state.role != "Primary") continue;
-      const bool in_sync = seen.state.fully_redundant();
-      if (since && in_sync) return to_ms(seen.at - *since);
-      if (!since && !in_sync && seen.at < *fault.undone_at) since = seen.at;
+      if (!seen.state.fully_redundant()) {
+        if (!since && seen.at < *fault.undone_at) since = seen.at;
+      } else if (since) {
+        paused += seen.at - *std::exchange(since, std::nullopt);
+      }
     }
+    if (paused > 0 && !since) return to_ms(paused);
   }
   return std::nullopt;
 }
@@ -125,6 +150,9 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
     result.verdict = Verdict::pass;
     result.summary = {result.service_up_ms ? Msg::reh_could : Msg::reh_data_only,
                       {fault.node, when, proven}};
+    const json& blocks = json_at(steps, {"blocks"});
+    result.summary = clauses(
+        result.summary, blocks.is_null() ? Text(Msg::reh_blocks_none) : message_at(blocks, "what"));
   }
   return result;
 }
@@ -148,6 +176,12 @@ CheckResult judge(const CheckContext& context) {
 
 }  // namespace
 }  // namespace rehearsal_check
+
+std::int64_t DiskCoverage::differing_bytes() const {
+  std::int64_t bytes = 0;
+  for (const Difference& one : differences) bytes += one.bytes;
+  return bytes;
+}
 
 std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts,
                                               const DrbdTimeline& drbd) {

@@ -6,6 +6,22 @@
 
 namespace ernstfall {
 
+// How much of the standby's disk was compared with the Primary's, in this run and earlier ones.
+struct DiskCoverage {
+  struct Difference {
+    std::int64_t offset_bytes = 0;
+    std::int64_t bytes = 0;
+    std::string file;  // empty: not known
+  };
+  std::int64_t compared_bytes = 0;  // in this run
+  std::int64_t used_bytes = 0;
+  double compared_share = 0;
+  std::optional<double> round_ms;  // the age of the oldest comparison, once all was compared
+  std::vector<Difference> differences;
+
+  std::int64_t differing_bytes() const;
+};
+
 struct RehearsalResult {
   struct Step {
     std::string_view name;
@@ -19,10 +35,12 @@ struct RehearsalResult {
   Verdict verdict = Verdict::unknown;
   Text summary;
   std::vector<Step> steps;  // all of them, reached or not
-  int evidence_level = 0;   // the highest of E1 to E4 that passed, below any that failed
+  int evidence_level =
+      0;  // the highest of E1 to E4 that passed, below any that failed; E4 needs E3
+  std::optional<DiskCoverage> coverage;
   std::optional<double> mounted_ms;
   std::optional<double> service_up_ms;
-  std::optional<double> pause_ms;  // with the resync
+  std::optional<double> pause_ms;  // all gaps, with their resyncs
   std::optional<std::int64_t> resync_bytes;
   std::optional<double> predicted_outage_ms;  // set by the report, which knows DRBD's settings
 };

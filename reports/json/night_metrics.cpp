@@ -1,6 +1,7 @@
 // night_metrics: night metrics for Prometheus, as a node exporter text file.
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <map>
 
 #include "harness/core/files.h"
@@ -47,6 +48,22 @@ class MetricsText {
   std::string text_;
 };
 
+// Also of a rehearsal that does not count: its disks were compared all the same.
+void add_coverage(MetricsText& out, const std::vector<RunSummary>& past) {
+  const auto run = std::find_if(past.rbegin(), past.rend(), [](const RunSummary& one) {
+    return one.rehearsal && one.rehearsal->compared_share;
+  });
+  if (run == past.rend()) return;
+  const PastRehearsal& rehearsal = *run->rehearsal;
+  out.family("disks_compared_ratio", "Share of the blocks in use compared within five weeks.");
+  out.value({}, {}, *rehearsal.compared_share);
+  out.family("disks_compared_timestamp_seconds", "Every block in use was compared since then.");
+  if (const auto started = parse_utc(run->started_utc); started && rehearsal.round_ms)
+    out.value({}, {}, *started - *rehearsal.round_ms / 1000);
+  out.family("disks_differing_bytes", "Found to differ between the replicas, and not repaired.");
+  out.value({}, {}, rehearsal.differing_bytes.value_or(0));
+}
+
 }  // namespace
 
 std::string render_night_metrics(const NightReport& night, const std::vector<RunSummary>& past) {
@@ -76,6 +93,7 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
   out.family("scenario_outage_allowed_seconds", "Users may be cut off for so long.");
   for (const auto& [name, run] : newest)
     if (const auto ms = outage_allowed_ms(*run)) out.value("scenario", name, *ms / 1000);
+  add_coverage(out, past);
   return out.text();
 }
 

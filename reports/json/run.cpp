@@ -276,6 +276,22 @@ ReportJson lists_json(const RunReport& report) {
           {"rates", rates_json_of(report)}};
 }
 
+ReportJson difference_json(const DiskCoverage::Difference& difference) {
+  return {{"offset_bytes", difference.offset_bytes},
+          {"bytes", difference.bytes},
+          {"file", difference.file.empty() ? ReportJson() : ReportJson(difference.file)}};
+}
+
+ReportJson coverage_json(const std::optional<DiskCoverage>& coverage) {
+  if (!coverage) return nullptr;
+  return {{"compared_bytes", coverage->compared_bytes},
+          {"used_bytes", coverage->used_bytes},
+          {"compared_share", coverage->compared_share},
+          {"round_ms", or_null(coverage->round_ms)},
+          {"differing_bytes", coverage->differing_bytes()},
+          {"differences", json_list(coverage->differences, difference_json)}};
+}
+
 ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
   ReportJson steps;
   for (const RehearsalResult::Step& step : rehearsal.steps)
@@ -289,6 +305,7 @@ ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
           {"pause_ms", or_null(rehearsal.pause_ms)},
           {"resync_bytes", or_null(rehearsal.resync_bytes)},
           {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
+          {"coverage", coverage_json(rehearsal.coverage)},
           {"steps", std::move(steps)}};
 }
 

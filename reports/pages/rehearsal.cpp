@@ -7,6 +7,17 @@
 
 namespace ernstfall {
 
+Text coverage_text(std::optional<double> compared_share, std::optional<double> round_ms,
+                   std::optional<double> differing_bytes) {
+  if (differing_bytes > 0)
+    return {Msg::reh_compared_differs,
+            {FigureValue{format_bytes(static_cast<std::uint64_t>(*differing_bytes))}}};
+  if (!compared_share) return Msg::unknown;
+  if (round_ms > 0) return {Msg::reh_compared_within, {CountValue{nights_spanned(*round_ms)}}};
+  return {Msg::reh_compared_share,
+          {plain_number(static_cast<std::uint64_t>(100 * *compared_share))}};
+}
+
 Section rehearsal_section(const RehearsalResult& rehearsal) {
   const auto time = [](const std::optional<double>& ms) {
     return !ms ? Text(Msg::unknown) : *ms > 0 ? Text(DurationValue{*ms}) : Text(Msg::no);
@@ -15,14 +26,25 @@ Section rehearsal_section(const RehearsalResult& rehearsal) {
   predicted.note = Msg::reh_predicted_by;
   if (rehearsal.predicted_outage_ms) predicted.line = with_note(predicted.value, predicted.note);
   Cards::Card pause{Msg::reh_pause, time(rehearsal.pause_ms)};
-  if (const auto bytes = rehearsal.resync_bytes)
+  if (const auto bytes = rehearsal.resync_bytes; bytes > 0)
     pause.note = {Msg::reh_resync, {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
   pause.line = with_note(pause.value, pause.note);
+  Cards cards{{predicted, pause}};
+  if (const auto& coverage = rehearsal.coverage) {
+    Cards::Card compared{Msg::reh_compared,
+                         coverage_text(coverage->compared_share, coverage->round_ms,
+                                       static_cast<double>(coverage->differing_bytes()))};
+    compared.note = {
+        Msg::reh_compared_now,
+        {FigureValue{format_bytes(static_cast<std::uint64_t>(coverage->compared_bytes))}}};
+    compared.line = with_note(compared.value, compared.note);
+    cards.cards.push_back(std::move(compared));
+  }
   Conclusions steps;
   for (const RehearsalResult::Step& step : rehearsal.steps)
     steps.conclusions.push_back(
         {tone_of(step.verdict), check_text(step.verdict), step.title, step.what});
-  return {{Msg::reh_title, {rehearsal.node}}, {Cards{{predicted, pause}}, std::move(steps)}};
+  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), std::move(steps)}};
 }
 
 }  // namespace ernstfall

@@ -6,6 +6,8 @@
 
 namespace ernstfall {
 
+Text coverage_text(std::optional<double> compared_share, std::optional<double> round_ms,
+                   std::optional<double> differing_bytes);
 Section rehearsal_section(const RehearsalResult& rehearsal);
 
 }  // namespace ernstfall

@@ -9,6 +9,7 @@
 #include "reports/analysis/trend/chart.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/overview_chart.h"
+#include "reports/pages/rehearsal.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -152,14 +153,17 @@ Section newest_rows(Msg title, Table table, const View& view) {
 Table rehearsals_table(const TrendReport& trend) {
   Table table;
   table.columns = {{Msg::ov_col_started},    {Msg::col_outcome},  {Msg::tr_col_mounted},
-                   {Msg::tr_col_service_up}, {Msg::tr_col_pause}, {Msg::tr_col_predicted}};
+                   {Msg::tr_col_service_up}, {Msg::tr_col_pause}, {Msg::tr_col_predicted},
+                   {Msg::reh_compared}};
   for (const RunSummary& run : trend.rehearsals) {
     const PastRehearsal& found = *run.rehearsal;
     Cell outcome = verdict_cell(run);
     if (found.could_take_over != true) outcome.notes.emplace_back(found.summary);
-    table.rows.push_back({UtcValue{run.started_utc}, std::move(outcome),
-                          time_if_known(found.mounted_ms), time_if_known(found.service_up_ms),
-                          time_if_known(found.pause_ms), time_if_known(found.predicted_outage_ms)});
+    table.rows.push_back(
+        {UtcValue{run.started_utc}, std::move(outcome), time_if_known(found.mounted_ms),
+         time_if_known(found.service_up_ms), time_if_known(found.pause_ms),
+         time_if_known(found.predicted_outage_ms),
+         coverage_text(found.compared_share, found.round_ms, found.differing_bytes)});
   }
   return table;
 }

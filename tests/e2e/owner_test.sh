@@ -15,7 +15,24 @@ pod_is_on() { on_node load "kubectl get pods -l app=cloud --field-selector=statu
 check "all of Kubernetes is well when the lab is up" on_node load '/usr/local/sbin/k3s-health 3'
 check "the pod is where the volume is" pod_is_on prod
 
+# As people run it: BusyBox beside K3s' programs, a short image name, and settings on a second claim.
+plant mirror 'bin=/var/lib/rancher/k3s/data/current/bin; mkdir -p $bin && printf "#!/bin/sh\nexit 1\n" >$bin/tar && chmod +x $bin/tar'
+for node in prod mirror; do plant $node 'mkdir /srv/settings'; done
+plant prod 'echo yes >/srv/settings/configured'
+plant load 'kubectl apply -f - <<END &&
+{apiVersion: v1, kind: PersistentVolume, metadata: {name: settings}, spec: {capacity: {storage: 1Mi}, accessModes: [ReadWriteOnce],
+  local: {path: /srv/settings}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: volume, operator: Exists}]}]}}}}
+---
+{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: settings},
+  spec: {volumeName: settings, storageClassName: "", accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Mi}}}}
+END
+  kubectl patch deployment cloud -p "spec: {template: {spec: {volumes: [{name: settings, persistentVolumeClaim: {claimName: settings}}],
+    containers: [{name: apache, image: \"lab/pod:1\", volumeMounts: [{name: settings, mountPath: /settings}],
+      command: [sh, -c, \"test -e /settings/configured && exec /usr/local/sbin/serve-cloud\"]}]}}}"'
+look_max=120 plant load 'kubectl rollout status deployment cloud --timeout=110s'
 could_take_over
+says 'with 1 other volume copied from the Primary'
+plant mirror 'echo yes >/srv/settings/configured'
 
 "$program" run kill-prod-attended --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>"$work/run.log"
 result=$work/runs/latest/result.json

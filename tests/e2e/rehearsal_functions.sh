@@ -4,8 +4,9 @@ runs=${output:-$work}/rehearsals result=$work/rehearsal.json
 plant() { on_node "$@" || bad "could not be done on $1: $2"; }
 is_standby_again() {
   on_node mirror 'drbdsetup events2 --now r0 | grep "replication:Established peer-disk:UpToDate" && [ "$(drbdadm dstate r0 | cut -d / -f 1)" = UpToDate ] &&
-    ! { cat /proc/mounts; dmsetup ls; losetup -a; lvs; systemctl list-units --all; ls /run /run/systemd/system /dev/mapper /sys/fs/cgroup; } |
-      grep -E "ernstfall-+[0-9a-f]{8}" && [ ! -e /var/lib/ernstfall ] && ! pgrep -x "apache2|opencloud"'
+    ! { cat /proc/mounts; dmsetup ls; losetup -a; lvs; systemctl list-units --all; ls /run /run/udev/rules.d /run/systemd/system /dev/mapper /sys/fs/cgroup; } |
+      grep -E "ernstfall-+[0-9a-f]{8}" && [ ! -e /var/lib/ernstfall ] &&
+    ! dmsetup table | grep snapshot-origin && ! dmsetup info | grep -E "SUSPENDED|INACTIVE" && ! pgrep -x "apache2|opencloud"'
 }
 begin_rehearsal() { # [PARAMETERS]
   local command=(rehearse)

@@ -6,15 +6,36 @@ set -uo pipefail
 . "$(dirname "$0")/lab_functions.sh"
 . "$(dirname "$0")/rehearsal_functions.sh"
 
+never_paused() {
+  check "the result shows no pause" json_has "$result" '.rehearsals[0].pause_ms == 0' .rehearsals
+  check "DRBD saw no event" not_seen mirror 'dmesg | diff /run/dmesg-before - | grep "^>.*drbd"'
+}
+# For the cases after it, mirror's DRBD lies on a disk without device-mapper.
+plain_disk() {
+  plant mirror 'disk=/dev/$(ls /sys/class/block/dm-0/slaves) && drbdadm down r0 && dmsetup remove data &&
+    sed -i "s,/dev/mapper/data,$disk," /etc/drbd.d/r0.res && mkdir -p /etc/systemd/system/drbd-r0.service.d &&
+    printf "[Service]\nExecStartPre=-dmsetup remove data\n" >/etc/systemd/system/drbd-r0.service.d/plain.conf &&
+    systemctl daemon-reload && sync && drbdadm up r0'
+  check "mirror replicates to a plain disk" eventually 120 is_standby_again
+}
+detaches_briefly() {
+  could_take_over
+  says 'except for a moment at each end' .rehearsals[0].steps.copy.what
+  check "both gaps were measured" json_has "$result" '.rehearsals[0].pause_ms > 0' .rehearsals
+  say "pause: $(jq .rehearsals[0].pause_ms "$result") ms"
+}
+
 healthy() {
   "$program" rehearse --lab "$lab" --runs "$runs" --dry-run >"$work/plan" 2>&1
-  check "the dry run names the pause" grep -q 'replication pauses for up to' "$work/plan"
+  check "the dry run says that replication goes on" grep -q 'replication goes on' "$work/plan"
+  plant mirror 'dmesg >/run/dmesg-before'
   # Planted: while somebody holds the disk open, its page cache keeps what was read before the run's files were written.
   plant mirror 'systemd-run --unit=reader sh -c "exec </dev/mapper/data; cat >/dev/null; touch /run/read; exec sleep 900"
     until [ -e /run/read ]; do sleep 0.2; done'
   could_take_over
-  says 'stale pages' .rehearsals[0].steps.copy.what
-  check "the pause was measured" json_has "$result" '.rehearsals[0] | .pause_ms > .service_up_ms and .resync_bytes != null' .rehearsals
+  never_paused
+  says 'all .* in use are equal on both disks'
+  check "the evidence is whole" json_has "$result" '.rehearsals[0] | .evidence_level == 4 and .coverage.compared_share == 1' .rehearsals
   check "mirror was never Primary" not_seen mirror 'dmesg | grep "role( Secondary -> Primary"'
   check "the service wrote nothing to mirror" not_seen mirror 'find /var/log/apache2 /run/apache2 -newer /run/read | grep .'
   check "no run folder holds the password" test -z "$(grep -rlFf "$files/password" "$runs")"
@@ -50,7 +71,7 @@ wrong_mount_unit() {
   says 'srv-cloud.mount mounts /dev/drbd7, which does not exist'
 }
 
-# Reconnecting would apply it, and the Primary would refuse.
+# After plain_disk: attaching would apply it.
 edited_resource() {
   plant mirror 'sed -i "s/protocol C;/& cram-hmac-alg sha1; shared-secret staple;/" /etc/drbd.d/r0.res'
   "$program" rehearse --lab "$lab" --runs "$runs" >"$work/log" 2>&1
@@ -65,13 +86,45 @@ online_verify() {
   says 'found no difference' .rehearsals[0].steps.verify.what
 }
 
+alter_old_file() {
+  plant prod 'head -c 64K /dev/urandom >"/srv/cloud/old: photo"; sync'
+  plant mirror 'disk=$(drbdadm sh-ll-dev r0); blockdev --flushbufs $disk; dd if=/dev/urandom of=$disk bs=512 count=1 oflag=direct,seek_bytes \
+    seek=$(($(debugfs -D -R "bmap \"/old: photo\" 3" $disk) * $(dumpe2fs -h $disk | sed -n "s/^Block size: *//p")))'
+}
 altered_block() {
-  plant prod 'head -c 64K /dev/urandom >/srv/cloud/old; sync'
-  plant mirror 'dd if=/dev/urandom of=/dev/mapper/data bs=512 count=1 oflag=direct,seek_bytes \
-    seek=$(($(debugfs -D -R "bmap /old 3" /dev/mapper/data) * $(dumpe2fs -h /dev/mapper/data | sed -n "s/^Block size: *//p")))'
+  alter_old_file
   rehearse 1
-  says "its disk differs from the Primary's.*although DRBD says UpToDate"
+  says "its disk differs from the Primary's.* in /srv/cloud/old: photo, although DRBD says UpToDate"
   check "the evidence ends at E1" json_has "$result" '.rehearsals[0].evidence_level == 1' .rehearsals
+}
+# After altered_block.
+finding_stays_until_repaired() {
+  rehearse 1 'compare: 4KiB'
+  says '/srv/cloud/old: photo'
+  for node in prod mirror; do plant $node 'sed -i "s/protocol C;/& verify-alg crc32c;/" /etc/drbd.d/r0.res; drbdadm adjust r0'; done
+  plant prod 'dmesg -C; drbdadm verify r0; until dmesg | grep "Online verify *done"; do sleep 1; done'
+  plant mirror 'drbdadm disconnect r0 && drbdadm connect r0'
+  eventually 60 is_standby_again
+  rehearse 0 'compare: 4KiB'
+}
+part_by_part() {
+  rm -f "$runs"/compared-*
+  rehearse 0 'compare: 4MiB'
+  says 'only [0-9]+ % of the .* in use were compared so far'
+  check "the evidence ends at E1" json_has "$result" '.rehearsals[0].evidence_level == 1' .rehearsals
+  rehearse 0 'compare: 1GiB'
+  says 'in use are equal'
+}
+# As after a first sync that was skipped. A file that is only allocated holds no data either.
+free_space_differs() {
+  rm -f "$runs"/compared-*
+  plant prod 'head -c 30M /dev/zero >/srv/cloud/gone; sync'
+  plant mirror 'disk=$(drbdadm sh-ll-dev r0); blockdev --flushbufs $disk; size=$(dumpe2fs -h $disk | sed -n "s/^Block size: *//p")
+    debugfs -D -R "dump_extents -l /gone" $disk | awk "NR > 1 {print \$(NF - 3), \$NF}" | while read -r first count; do
+      dd if=/dev/urandom of=$disk bs=$size seek=$first count=$count conv=fsync || exit; done'
+  plant prod 'rm /srv/cloud/gone; sync; fallocate -l 50M /srv/cloud/reserved; sync'
+  could_take_over
+  says 'in use are equal'
 }
 
 disconnected() {
@@ -84,11 +137,13 @@ disconnected() {
 
 # Cut off so secretly that even DRBD says UpToDate: the disk drops every write from the middle of the baseline on.
 dropped_writes() {
+  plant mirror 'modprobe dm-flakey; dmsetup table data | tee /run/table | dmsetup create below &&
+    echo "0 $(blockdev --getsz /dev/mapper/below) linear /dev/mapper/below 0" | dmsetup load data && dmsetup resume data'
   begin_rehearsal 'compare: 0B'
   eventually 120 on_node prod 'ls /srv/cloud/files/*/ernstfall-*/ledger.webdav-10 && sync'
-  plant mirror 'modprobe dm-flakey; dmsetup table data | tee /run/table | sed "s/linear\(.*\)/flakey\1 0 3600 1 drop_writes/" | dmsetup load data; dmsetup resume data'
+  plant mirror 'sed "s/linear\(.*\)/flakey\1 0 3600 1 drop_writes/" /run/table | dmsetup load below; dmsetup resume below'
   reaches files:
-  plant mirror 'dmsetup load data </run/table; dmsetup resume data'
+  plant mirror 'dmsetup load below </run/table; dmsetup resume below'
   wait "$harness"
   says 'its copy is not current.*acknowledged files are missing.*overwritten file is at version'
 }
@@ -113,6 +168,24 @@ night_without_standby() {
   check "and injects no fault" json_has "$result" '[.runs[].scenario] == ["rehearsal"] and any(.passed_over[]; .reason == "no-standby")'
 }
 
+needs_another_machine() {
+  plant mirror 'printf "%s\n" "[Service]" "ExecStartPre=curl -sS http://10.77.0.11:9000" >/etc/systemd/system/apache2.service.d/store.conf
+    systemctl daemon-reload'
+  rehearse 2
+  says 'not known whether.*it called other machines.*10.77.0.11:9000'
+}
+
+lvm_on_top() {
+  plant prod 'cp -aT /srv/cloud /root/cloud && systemctl stop srv-cloud.mount && wipefs -a /dev/drbd0 && vgcreate top /dev/drbd0 &&
+    lvcreate -n cloud -l 100%FREE top && mkfs.ext4 /dev/top/cloud && sed -i "s|^What=.*|What=/dev/top/cloud|" /etc/systemd/system/srv-cloud.mount &&
+    systemctl daemon-reload && mount /dev/top/cloud /srv/cloud && cp -aT /root/cloud /srv/cloud && systemctl start apache2'
+  plant mirror 'systemd-run --unit=events sh -c "exec udevadm monitor -k -s block >/run/events"'
+  rehearse 2
+  says 'not known whether.*it holds LVM2_member'
+  check "no copy was made" not_seen mirror 'systemctl stop events; grep dm- /run/events'
+  check "the disks were compared all the same" json_has "$result" '.rehearsals[0].evidence_level == 3' .rehearsals
+}
+
 unknown_user() {
   plant mirror ': >/etc/apache2/cloud.htpasswd'
   rehearse 1 'start_max: 10s'
@@ -131,10 +204,43 @@ upgrade() {
 }
 
 slow_service() { plant mirror 'printf "[Service]\nExecStartPre=sleep 50\n" >/etc/systemd/system/apache2.service.d/slow.conf; systemctl daemon-reload; sync'; }
-pause_limit() {
+begin_writer() {
+  plant prod 'cat >/run/writer <<"END"
+use IO::Handle;
+open(my $file, ">", "/srv/cloud/numbers") or die;
+$| = 1;
+for (my $n = 1;; ++$n) {
+  my ($began) = `cat /proc/uptime` =~ /^(\S+)/;
+  syswrite($file, "$n\n") and $file->sync or die;
+  my ($ended) = `cat /proc/uptime` =~ /^(\S+)/;
+  printf "%d %d\n", $n, 1000 * ($ended - $began);
+  select(undef, undef, undef, 0.05);
+}
+END'
+  : >"$work/acknowledged"
+  "$program" lab ssh prod --lab "$lab" -- perl /run/writer >"$work/acknowledged" 2>/dev/null </dev/null &
+  writer=$!
+  eventually 30 test -s "$work/acknowledged" || bad "the writer does not write"
+}
+end_writer() {
+  on_node prod 'pkill -f "^perl /run/writer"'
+  wait "$writer"
+  local worst_ms
+  worst_ms=$(sort -n -k 2 "$work/acknowledged" | tail -n 1 | cut -d ' ' -f 2)
+  check "the worst of $(wc -l <"$work/acknowledged") flushed writes took $worst_ms ms" test "$worst_ms" -lt 1000
+}
+with_writer() { # CASE ARGUMENT...
+  begin_writer
+  "$@"
+  end_writer
+}
+large_upload() {
   slow_service
-  rehearse 2 'pause_max: 8s'
-  says 'may pause for 8 s at most'
+  begin_rehearsal 'room: 8MiB'
+  reaches mount:
+  plant prod 'dd if=/dev/zero of=/srv/cloud/upload bs=1M count=40 oflag=direct; rm /srv/cloud/upload'
+  ends_without_a_verdict
+  says 'copy-on-write file is full'
 }
 
 # The keeper dies too: the node has to help itself.
@@ -165,9 +271,70 @@ in_the_middle() {
   reaches mount:
   eventually 60 on_node mirror 'pgrep -fx "sleep 50"'
 }
+cannot_be_found() {
+  in_the_middle
+  plant mirror 'udevadm trigger -s block; udevadm settle; drbdadm adjust r0'
+  check "no link and no scan leads to the copy" not_seen mirror \
+    'ls -l /dev/disk/by-uuid /dev/disk/by-label | grep dm-[1-9]; links=$?; blkid -c /dev/null | grep -E "ernstfall|loop" || [ $links = 0 ]'
+  check "mirror still replicates" on_node mirror '[ "$(drbdadm dstate r0)" = UpToDate/UpToDate ] && dmsetup table | grep snapshot-origin'
+  go_on
+}
+go_on() {
+  plant mirror 'pkill -fx "sleep 50"; rm /etc/systemd/system/apache2.service.d/slow.conf; systemctl daemon-reload'
+  wait "$harness"
+  check "mirror is a standby again, and nothing is left" is_standby_again
+}
+# What lvextend and lvcreate --snapshot do to the disk meanwhile.
+table_changes() {
+  plant mirror 'dmsetup table data >/run/table'
+  in_the_middle
+  plant mirror 'read -r _ all _ below at </run/table
+    printf "0 8 linear $below $at\n8 $((all - 8)) linear $below $((at + 8))\n" | dmsetup load data && dmsetup resume data'
+  ends_without_a_verdict
+  says "somebody has changed the disk's device-mapper table"
+  check "their table stays" on_node mirror '[ "$(dmsetup table data | wc -l)" = 2 ]'
+}
+# prod loses its power so many seconds after the copy is begun; mirror takes over as a runbook would.
+takeover_after() { # SECONDS
+  local uuid last
+  uuid=$("$program" lab ssh prod --lab "$lab" -- blkid -p -s UUID -o value /dev/drbd0)
+  begin_writer
+  begin_rehearsal
+  reaches inject
+  sleep "$1"
+  "$program" lab power prod off --lab "$lab" >/dev/null
+  kill "$writer"
+  last=$(tail -n 1 "$work/acknowledged" | cut -d ' ' -f 1)
+  check "mirror is promoted without force" eventually 60 on_node mirror 'drbdadm primary r0'
+  check "UUID= mounts the real volume" on_node mirror "mount UUID=$uuid /srv/cloud && findmnt -n -o SOURCE /srv/cloud | grep -x /dev/drbd0"
+  check "all $last flushed writes are there" on_node mirror "[ \"\$(head -n $last /srv/cloud/numbers | cksum)\" = \"\$(seq $last | cksum)\" ]"
+  kill -TERM "$harness" 2>/dev/null
+  "$program" lab power prod on --lab "$lab" >/dev/null
+  rm -f "$work"/10.*
+  check "prod follows mirror, without a split brain" eventually 120 on_node mirror \
+    '[ "$(drbdadm dstate r0 | cut -d / -f 1)" = UpToDate ] && drbdsetup events2 --now r0 | grep "replication:Established peer-disk:UpToDate" && ! dmesg | grep -i split-brain'
+  check "the copy is gone" eventually 60 not_seen mirror 'dmsetup table | grep -E "ernstfall|snapshot"'
+  kill_all_of_the_run
+}
+# The cluster is not as it was, so the run would wait for minutes.
+kill_all_of_the_run() {
+  # shellcheck disable=SC2046 # a list
+  kill -KILL $(pgrep -f "keeper.* $runs/") "$harness" 2>/dev/null
+  wait "$harness" 2>/dev/null
+  rm -rf "$runs"
+}
+takeovers() { # COUNT SECONDS: at random moments within so many seconds
+  local moment
+  for _ in $(seq "$1"); do
+    moment=$((RANDOM % $2)).$((RANDOM % 10))
+    say "prod dies after $moment s"
+    takeover_after "$moment"
+    reset
+  done
+}
 gives_up_the_copy() {
   local began=$SECONDS
-  check "mirror is a standby again" eventually 30 not_seen mirror 'drbdadm cstate r0 | grep StandAlone || dmsetup ls | grep ernstfall'
+  check "mirror has given up the copy" eventually 30 not_seen mirror 'dmsetup table | grep snapshot'
   say "after $((SECONDS - began)) s"
 }
 ends_without_a_verdict() {
@@ -199,9 +366,9 @@ mirror_restarts() {
 network_cut() {
   in_the_middle
   plant mirror 'link=$(ip -o route get 10.77.0.11 | cut -d " " -f 3)
-    systemd-run --collect sh -c "sleep 1; ip link set $link down; sleep 20; dmsetup ls >/run/alone; ip link set $link up"'
+    systemd-run --collect sh -c "sleep 1; ip link set $link down; sleep 20; dmsetup table >/run/alone; ip link set $link up"'
   ends_without_a_verdict
-  check "mirror had removed the copy alone" on_node mirror 'grep data /run/alone && ! grep ernstfall /run/alone'
+  check "mirror had removed the copy alone" on_node mirror '[ -s /run/alone ] && ! grep snapshot /run/alone'
 }
 # Every byte, by other means than the rehearsal's own.
 same_data() {
@@ -230,12 +397,30 @@ file_system() { # TYPE [DEVICE]
     sed -i 's|^Type=.*|Type=$1|; s|^What=.*|What=${2:-/dev/drbd0}|' /etc/systemd/system/srv-cloud.mount && systemctl daemon-reload &&
     mount ${2:-/dev/drbd0} /srv/cloud && cp -aT /root/cloud /srv/cloud && systemctl start apache2"
   could_take_over
-  says "$1 mounted"
+  says "$1 mounted.*in use are equal"
+}
+# After file_system, and by its content, since each file system has its own tools.
+finds_altered_file() { # [PATTERN]
+  plant prod 'yes "an old photo" | head -c 64K >/srv/cloud/photo; sync'
+  plant mirror 'blockdev --flushbufs /dev/mapper/data; at=$(grep -abom 1 "an old photo" /dev/mapper/data | head -n 1 | cut -d : -f 1) &&
+    dd if=/dev/urandom of=/dev/mapper/data bs=512 count=1 oflag=direct seek=$((at / 512))'
+  rehearse 1
+  says "differ ${1:-in /srv/cloud/photo}"
+}
+# On btrfs the kernel would refuse the real volume while a copy with the same id is mounted.
+has_another_id() {
+  local uuid
+  uuid=$("$program" lab ssh prod --lab "$lab" -- findmnt -n -o UUID /srv/cloud)
+  in_the_middle
+  check "mirror's kernel and udev do not know $uuid" not_seen mirror \
+    "udevadm trigger -s block; udevadm settle; [ -z '$uuid' ] || ls -l /sys/fs/btrfs /dev/disk/by-uuid | grep -v dm-0 | grep $uuid"
+  go_on
 }
 luks() {
   for node in prod mirror; do plant $node 'echo test-key >/etc/cloud.key; echo "cloud /dev/drbd0 /etc/cloud.key noauto" >/etc/crypttab'; done
   prepare='cryptsetup -q luksFormat --pbkdf pbkdf2 --pbkdf-force-iterations 1000 /dev/drbd0 /etc/cloud.key &&
     cryptsetup open --key-file /etc/cloud.key /dev/drbd0 cloud' file_system ext4 /dev/mapper/cloud
+  has_another_id
   plant mirror 'echo old-key >/etc/cloud.key'
   rehearse 1
   says 'cloud.key does not unlock it'
@@ -246,15 +431,15 @@ lvm() { # thick | thin
   plant mirror "modprobe loop; truncate -s 1G /root/pv && vgcreate vg \$(losetup -f --show /root/pv) && lvcreate -n data $volume &&
     drbdadm down r0 && sed -i s,/dev/mapper/data,/dev/vg/data, /etc/drbd.d/r0.res && drbdadm create-md r0 && drbdadm up r0"
   eventually 180 is_standby_again
-  plant mirror 'dmesg -C'
+  plant mirror 'dmesg >/run/dmesg-before'
   could_take_over
-  check "the result shows no pause" json_has "$result" '.rehearsals[0].pause_ms == 0' .rehearsals
-  check "nor does the kernel's log" not_seen mirror 'dmesg | grep "conn( Connected"'
+  never_paused
+  check "LVM's link is still there" on_node mirror '[ -b /dev/vg/data ]'
 }
 
 reset() {
   "$program" lab reset --lab "$lab" >"$work/reset.log" 2>&1 || { cat "$work/reset.log"; exit 1; }
-  rm -f "$work"/10.*
+  rm -f "$work"/10.* "$runs"/compared-*
 }
 
 first_on_the_processors # a starved lab has outages of its own

@@ -24,6 +24,7 @@ class QuietProgress final : public Progress {
     const std::lock_guard lock(mutex_);
     warnings_.emplace_back(text);
   }
+  void advance(double /*share*/, std::string_view /*text*/) override {}
   void watch(const LiveBoard*) override {}
   std::vector<std::string> warnings() const {
     const std::lock_guard lock(mutex_);

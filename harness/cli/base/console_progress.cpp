@@ -79,6 +79,15 @@ class ConsoleProgress final : public Progress {
     const std::lock_guard lock(mutex_);
     print_line(fmt::format("{:<10}{}", "!", text));
   }
+  void advance(double share, std::string_view text) override {
+    constexpr int kBarColumns = 24;
+    const std::lock_guard lock(mutex_);
+    const std::string done(static_cast<std::size_t>(share * kBarColumns), '#');
+    bar_ = text.empty() ? "" : fmt::format("[{:-<{}}] {}", done, kBarColumns, text);
+    if (smart_ || bar_.empty() || !next_bar_line_.expired()) return;
+    print_line(fmt::format("{:<10}{}", "", bar_));
+    next_bar_line_ = Deadline::after(std::chrono::seconds(30));
+  }
   void watch(const LiveBoard* board) override {
     const std::lock_guard lock(mutex_);
     erase();
@@ -109,6 +118,7 @@ class ConsoleProgress final : public Progress {
       lines.push_back("  writes acknowledged    " + format_count(board_->acknowledged_writes()));
     constexpr std::size_t kMaxLines = 20;
     if (lines.size() > kMaxLines) lines.resize(kMaxLines);
+    if (!bar_.empty()) lines.push_back("  " + elide(bar_, columns - 3));
     for (const std::string& line : lines) fmt::print(stderr, "{}\n", line);
     drawn_ = lines.size();
     std::fflush(stderr);
@@ -118,6 +128,8 @@ class ConsoleProgress final : public Progress {
   bool colour_;
   std::mutex mutex_;
   const LiveBoard* board_ = nullptr;
+  std::string bar_;
+  Deadline next_bar_line_ = Deadline::after({});  // where nothing can be overprinted
   std::size_t drawn_ = 0;
   SteadyTime begin_ = std::chrono::steady_clock::now();
   std::jthread drawer_;

@@ -144,17 +144,15 @@ Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
     return fail(Errc::usage, "{}: `on` is \"{}\"; expected one node's name, or {{each-standby}}",
                 fault.type.name, fault.step.on);
   const DrbdConfig& drbd = *fault.cluster->drbd;
-  // An LVM snapshot survives a reboot.
+  // containerd's mount of a pod's image survives a reboot.
   const NodeProgram program{embedded::drbd_rehearse_sh, true};
-  const ParamValue& pause = fault.param("pause_max");
   FaultPlan plan = plan_scripts(
-      fault, program,
-      {drbd.resource, drbd.disk, fmt::format("{:.0f}", fault.param("room").number),
-       std::to_string(pause.duration() / std::chrono::seconds(1))},
+      fault, program, {drbd.resource, drbd.disk, fmt::format("{:.0f}", fault.param("room").number)},
       fmt::format(
           "copy {} on {}, mount and check the copy, and start the service on it in a private "
-          "network; without an LVM snapshot, replication pauses for up to {}",
-          drbd.resource, node, pause.text),
+          "network; replication goes on, but a disk outside device-mapper is detached twice, "
+          "briefly",
+          drbd.resource, node),
       "a copy of " + drbd.resource + " is there");
   for (const std::string& peer : drbd.nodes)
     if (peer != node)
@@ -270,27 +268,29 @@ std::vector<FaultType> drbd_faults() {
 
       {.name = "drbd.rehearse",
        .summary = "try a takeover on a copy of a standby's data, without an outage",
-       .params = {{"pause_max", Kind::duration, "90s", false,
-                   "longest pause of replication, where LVM cannot snapshot", between("1s", "1h")},
-                  {"room", Kind::bytes, "256MiB", false,
-                   "for changes to the copy, in memory, and for an LVM snapshot",
+       .params = {{"room", Kind::bytes, "1GiB", false,
+                   "memory for changes to the copy and for what users overwrite meanwhile",
                    between("4KiB", "64GiB")},
-                  {"compare", Kind::bytes, "1GiB", false,
-                   "how much of both disks is hashed; 0B: nothing", between("0B", "16GiB")},
+                  {"compare_time", Kind::duration, "5min", false,
+                   "how long both disks are compared afterwards; 0s: not at all",
+                   between("0s", "24h")},
+                  {"compare", Kind::bytes, "", false, "and how much at most; 0B: nothing"},
                   {"key_file", Kind::text, "", false,
                    "LUKS key on the standby; defaults to the one in /etc/crypttab"},
                   {"service", Kind::boolean, "true", false, "start the service on the copy"},
                   {"start_max", Kind::duration, "60s", false, "how long that may take",
                    between("1s", "1h")},
                   {"port", Kind::integer, "0", false, "where it answers users; 0: find out",
-                   between("0", "65535")}},
+                   between("0", "65535")},
+                  {"pause_max", Kind::duration, "", false,
+                   "has no effect, because replication is not paused", between("1s", "1h")}},
        .precondition = "the node is Secondary, every replica is UpToDate, and no node is upgrading",
        .confirmed_by = "device-mapper has a valid snapshot",
-       .undone_by = "service, mounts and snapshot are removed, and DRBD is reconnected",
+       .undone_by = "service, mounts and snapshot are removed, and DRBD has its disk as before",
        .plan = plan_rehearse,
        .takes = Takes::copy,
        .only_by_name = true,
-       .traits = {FaultTrait::stands_alone, FaultTrait::rehearsal}},
+       .traits = {FaultTrait::rehearsal}},
 
       {.name = "drbd.split-brain",
        .summary = "cut a Secondary off and make it a second Primary",

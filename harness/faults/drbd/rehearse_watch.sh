@@ -1,23 +1,27 @@
 #!/bin/sh
-# rehearse_watch KEEP RESOURCE SECONDS TIME_SCALE ADDRESS...: ends a rehearsal without the harness, which may have died with
-# the Primary. SECONDS is 0 where replication does not pause.
-keep=$1 res=$2 seconds=$3 time_scale=$4
-shift 4
-tick() { IFS=. read -r now _ </proc/uptime; }
-answers() { ping -q -c 1 -w $((3 * time_scale)) "$1" >/dev/null 2>&1; }
-end() {
-  [ -e "$keep/over" ] || echo "$1" >"$keep/over"
-  exec sh "$keep/undo"
+# rehearse_watch watch|look KEEP RESOURCE MARK: ends a rehearsal without the harness, which may have died with the Primary.
+# `look` only prints why it cannot go on.
+keep=$2 res=$3 mark=$4
+
+trouble() {
+  { [ -s "$keep/origin" ] && read -r origin <"$keep/origin" && read -r name <"$keep/name"; } || return 0
+  state=$(drbdsetup events2 --now "$res")
+  case $state in *"resource name:$res role:Secondary"*) ;; *) echo "this node is no longer a standby"; return ;; esac
+  case $state in *" connection:"[!C]* | *" connection:Connecting"*) echo "$res has lost a peer"; return ;; esac
+  case $(dmsetup table "$name") in
+    *" snapshot-origin $origin") ;;
+    *) echo "somebody has changed the disk's device-mapper table, so the copy is invalid"; return ;;
+  esac
+  case $(dmsetup status "$mark"):$(stat -f -c %a "/run/$mark") in
+    *Invalid* | *Overflow* | *:0) echo "the copy-on-write file is full, so the copy is invalid: give it more room" ;;
+  esac
 }
 
-tick
-limit=$((now + seconds))
-# A firewall may drop every ping.
-peers=$(for address; do if answers "$address"; then echo "$address"; fi & done; wait)
+if [ "$1" = look ]; then trouble; exit 0; fi
 while [ -d "$keep" ] && [ ! -e "$keep/over" ]; do
-  tick
-  [ "$seconds" = 0 ] || [ "$now" -lt "$limit" ] || end "replication may pause for $seconds s at most (pause_max)"
-  case $(drbdsetup events2 --now "$res") in *"resource name:$res role:Secondary"*) ;; *) end "this node is no longer a standby" ;; esac
-  for address in $peers; do answers "$address" || end "the peer $address stopped answering"; done
-  sleep 1
+  why=$(trouble)
+  if [ -z "$why" ]; then sleep 1; elif [ ! -e "$keep/over" ]; then echo "$why" >"$keep/over"; fi
 done
+[ -n "$why" ] || [ -e "$keep/detached" ] || exit 0 # whoever ended it is undoing it
+# The undo of a disk that had to be detached waits for the peer, however long that takes.
+while [ -e "$keep/undo" ] && ! { sh "$keep/undo" && sh "$keep/undone"; } >/dev/null 2>&1; do sleep 2; done

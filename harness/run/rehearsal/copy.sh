@@ -10,10 +10,8 @@ one_line() { grep . | head -n "$1" | tr -s '\n\t ' ' '; }
 still_valid() {
   [ ! -e "$keep/over" ] || no "$(cat "$keep/over")"
   [ -d "$room" ] || no "the copy is gone"
-  if dmsetup status | grep -F "$token" | grep -qE 'Invalid|Overflow' || [ "$(stat -f -c %a "$room")" = 0 ]; then
-    no "the copy-on-write file is full, so the copy is invalid: give it more room"
-  fi
-  [ ! -e "$keep/paused" ] || ! values connection connection | grep -qvx StandAlone || no "somebody reconnected $res, so the copy is invalid"
+  why=$(sh "$keep/watch" look "$keep" "$res" "$mark")
+  [ -z "$why" ] || no "$why"
 }
 # Either the undo finds this process and kills it, or this process finds the undo and does not begin.
 step() { # FUNCTION ARGUMENT...
@@ -26,17 +24,12 @@ step() { # FUNCTION ARGUMENT...
   exit $result
 }
 
-method() {
-  if [ -e "$keep/paused" ]; then say paused; else say lvm; fi
-  [ ! -e "$keep/stale-pages" ] || say stale-pages
-}
+method() { if [ -e "$keep/detached" ]; then say detached; else say swapped; fi; }
 
-find_file_system() { # sets $volume and $type
+find_file_system() { # sets $volume
   volume=$copy
   [ ! -e "$copy-open" ] || volume=$copy-open
-  need blkid util-linux
   [ -b "$volume" ] || no "$volume is gone"
-  type=$(blkid -p -s TYPE -o value "$volume")
 }
 crypttab_key() {
   local name source key uuid
@@ -51,21 +44,26 @@ unlock() { # KEY-FILE
   key=${1:-$(crypttab_key)}
   [ -n "$key" ] || no "the volume is encrypted, and neither /etc/crypttab nor key_file names its key"
   [ -r "$key" ] || defect "the key file $key is missing"
-  said=$(without_udev cryptsetup open --key-file "$key" "$copy" "$mark-open" 2>&1) || defect "$key does not unlock it: $(say "$said" | one_line 2)"
+  hide_from_udev || no "udev cannot be told to leave the copy alone"
+  said=$(DM_DISABLE_UDEV=1 cryptsetup open --key-file "$key" "$copy" "$mark-open" 2>&1) || defect "$key does not unlock it: $(say "$said" | one_line 2)"
 }
-mount_copy() { # SUBVOLUME KEY-FILE
+# The kernel knows a btrfs by its id, and would refuse the real one while the copy is mounted. The id cannot be changed while
+# there is a log, which holds nothing from before the Primary's flush.
+give_btrfs_another_id() {
+  need btrfstune btrfs-progs
+  said=$({ btrfs rescue zero-log "$volume" && btrfstune -m "$volume"; } 2>&1) || no "the copy cannot get an id of its own: $(say "$said" | tail -n 1)"
+}
+mount_copy() { # TYPE luks|plain SUBVOLUME KEY-FILE: as describe_volume found them on the Primary
+  type=$1
+  if [ "$2" = luks ]; then unlock "$4"; fi
   find_file_system
-  if [ "$type" = crypto_LUKS ]; then unlock "$2"; find_file_system; fi
   case $type in
-    ext[234]) options=errors=remount-ro ;; # the superblock may ask for a panic
     xfs) options=nouuid ;;
-    btrfs) options=subvol=$1 ;;
-    '') defect "no file system was found on it" ;;
-    *) no "it holds $type; a rehearsal knows ext4, XFS and btrfs" ;;
+    btrfs) options=subvol=$3; give_btrfs_another_id ;;
+    *) options=errors=remount-ro ;; # the superblock may ask for a panic
   esac
   mkdir "$room/copy"
   said=$(mount -t "$type" -o "noatime,nodev,$options" "$volume" "$room/copy" 2>&1) || defect "$(say "${said#*/copy: }" | one_line 1)"
-  say "$type"
 }
 
 # Of recent files of that size: in the run's folder, or without one anywhere, which is slow on a large volume.
@@ -80,7 +78,8 @@ hash_files() { # BYTES [FOLDER]
   [ -z "$where" ] || find "$where" -type f -size "$1c" -mtime -2 -exec sha256sum {} + | tr -d '\134' | cut -c 1-64
 }
 
-check_file_system() {
+check_file_system() { # TYPE
+  type=$1
   end_service
   find_file_system
   findmnt -rn -o TARGET --source "$volume" | tac | while read -r target; do umount "$(env printf %b "$target")"; done

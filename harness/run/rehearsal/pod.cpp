@@ -1,6 +1,8 @@
 // pod: builds the configuration anew from the parts that are known to stay inside a container.
 #include "harness/run/rehearsal/pod.h"
 
+#include <set>
+
 #include "embedded/run.h"
 #include "harness/core/json.h"
 #include "harness/lang/stored.h"
@@ -39,12 +41,40 @@ Argv secret_values(const json& environment) {
 
 }  // namespace
 
+std::string full_image_name(std::string name) {
+  if (name.starts_with("sha256:")) return name;
+  const std::size_t at = name.find('@');
+  const std::string digest = at == std::string::npos ? "" : name.substr(at);
+  name.resize(name.size() - digest.size());
+  std::string registry = name.substr(0, name.find('/'));
+  if (registry != name && (registry.find_first_of(".:") != std::string::npos ||
+                           registry == "localhost" || registry != lower_case(registry)))
+    name.erase(0, registry.size() + 1);
+  else
+    registry = "docker.io";
+  if (registry == "index.docker.io") registry = "docker.io";
+  if (registry == "docker.io" && name.find('/') == std::string::npos) name.insert(0, "library/");
+  // With a digest, the tag does not count.
+  const std::size_t tag = name.find(':');
+  if (!digest.empty()) return registry + "/" + name.substr(0, tag) + digest;
+  return registry + "/" + name + (tag == std::string::npos ? ":latest" : "");
+}
+
+std::size_t other_claims(const std::vector<ConfinedContainer>& containers) {
+  std::set<std::string_view> claims;
+  for (const ConfinedContainer& container : containers)
+    for (const std::string& source : container.sources)
+      if (source.starts_with("claim ")) claims.insert(source);
+  return claims.size();
+}
+
 Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
                                             std::size_t number) {
   const json real = json::parse(config, nullptr, false);
   ConfinedContainer container;
   container.image = json_text_at(real, {"annotations", "io.kubernetes.cri.image-name"});
   if (container.image.empty()) return fail(Errc::protocol, "containerd names no image");
+  container.image = full_image_name(container.image);
   if (is_privileged(real)) return fail_with(Errc::unsupported, Msg::reh_privileged);
   container.secrets = secret_values(json_at(real, {"process", "env"}));
 

@@ -18,6 +18,10 @@ struct ConfinedContainer {
   Argv secrets;        // values that must not be quoted from its log
 };
 
+// As containerd lists it: "opencloudeu/opencloud" is "docker.io/opencloudeu/opencloud:latest".
+std::string full_image_name(std::string name);
+// How many of their volumes are copied from the Primary, and so prove nothing about the standby.
+std::size_t other_claims(const std::vector<ConfinedContainer>& containers);
 // Pure. `mark` is the fault's. Errc::unsupported for a container that could reach DRBD.
 Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
                                             std::size_t number);

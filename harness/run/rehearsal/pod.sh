@@ -12,7 +12,13 @@ container_configs() { # NODE NAMESPACE SELECTOR
   done | grep . || no "containerd runs no container of a pod $3 here"
 }
 
-# For each source of a mount: "path PATH" on any node, or "files TAR" for what the kubelet made for this pod.
+pack() { # KIND SOURCE
+  kib=$(timeout $((20 * time_scale)) du -sk --exclude='*.log' "$2" | cut -f 1)
+  [ -n "$kib" ] && [ "$kib" -le 8192 ] || no "the pod's volume $2 lies outside $mount, and holds more than 8 MiB"
+  say "$1 $(tar -C "${2%/*}" --numeric-owner --exclude='*.pid' --exclude='*.log' -c "./${2##*/}" 2>/dev/null | base64 -w 0)"
+}
+# For each source of a mount: "path PATH" on any node, "files TAR" for what the kubelet made for this pod, or "claim TAR" for
+# another volume, which a standby has not mounted.
 describe_sources() { # MOUNT SOURCE...
   mount=$(readlink -f "$1")
   shift
@@ -24,23 +30,23 @@ describe_sources() { # MOUNT SOURCE...
       continue
     fi
     case $source in
-      */pods/*/volumes/*~csi/* | */pods/*/volumes/*~nfs/* | */pods/*/volumes/*~local-volume/*) no "the pod has a volume outside $mount" ;;
-      */pods/*-*-*/* | */sandboxes/*)
-        [ "$(du -sk --exclude='*.log' "$source" | cut -f 1)" -le 8192 ] || no "the pod's volume ${source##*/} holds more than 8 MiB"
-        say "files $(tar -C "${source%/*}" --numeric-owner --exclude='*.pid' --exclude='*.log' -c "./${source##*/}" 2>/dev/null | base64 -w 0)" ;;
-      *) say "path $source" ;;
+      */pods/*/volumes/*~csi/* | */pods/*/volumes/*~nfs/* | */pods/*/volumes/*~local-volume/*) pack claim "$source" ;;
+      */pods/*-*-*/* | */sandboxes/*) pack files "$source" ;;
+      *) case $(findmnt -nfv -o SOURCE -T "$source") in /dev/drbd* | *:/* | //*) pack claim "$source" ;; *) say "path $source" ;; esac ;;
     esac
   done
 }
 
+# K3s keeps BusyBox beside these two, so its folders must not come into PATH.
+runtime_program() { # NAME PACKAGE
+  (PATH=$kubernetes_data/data/current/bin:$kubernetes_data/bin:$PATH; need "$@"; command -v "$1")
+}
 # Kept for the undo.
 find_runtime() {
-  PATH=$kubernetes_data/data/current/bin:$kubernetes_data/bin:$PATH
-  need runc runc
-  need ctr containerd
-  ln -sf "$(command -v runc)" "$keep/runc"
+  runc=$(runtime_program runc runc) && ctr=$(runtime_program ctr containerd) || exit
+  ln -sf "$runc" "$keep/runc"
   for socket in /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock /run/containerd/containerd.sock; do [ ! -S $socket ] || break; done
-  say "exec timeout $((20 * time_scale)) '$(command -v ctr)' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
+  say "exec timeout $((20 * time_scale)) '$ctr' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
 }
 prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects source N at mounts/N of its bundle
   if [ ! -e "$root" ]; then find_runtime; make_sandbox "$1"; fi
@@ -55,7 +61,7 @@ prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects 
   number=0
   for source; do
     case $source in
-      files*)
+      files* | claim*)
         mkdir "$bundle/files-$number"
         say "${source#* }" | base64 -d | tar -C "$bundle/files-$number" --numeric-owner -xm || no "the pod's files cannot be unpacked"
         source=$(find "$bundle/files-$number" -mindepth 1 -maxdepth 1) ;;

@@ -1,8 +1,9 @@
-// rehearsal: the steps in order. The file system check comes last, because it is the one that may not
-// fit into the pause.
+// rehearsal: the steps in order. The file system check comes last, because it is the one that takes
+// longest, while the copy's room fills.
 #include "harness/run/rehearsal/rehearsal.h"
 
 #include "embedded/run.h"
+#include "harness/core/lists.h"
 #include "harness/faults/node_script.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
@@ -38,16 +39,45 @@ Result<ServedFiles> served_files(const RunContext& run) {
 
 }  // namespace
 
+// The call is part of the script and travels on stdin, so no process list shows it.
+Result<Argv> call_node(const RunContext& run, const CalledNode& node, std::string_view script,
+                       const Argv& call, Deadline deadline, const std::stop_token& stop) {
+  Remote* remote = run.nodes.remote(node.name);
+  if (remote == nullptr) return fail(Errc::refused, "no node is Primary");
+  const RemoteCommand command{
+      {"sh", "-s", "--", node.token, run.cluster.drbd->resource},
+      with_time_scale(node_script({script, true}, shell_quote(call)), run.cluster.time_scale),
+      kMaxAnswerBytes};
+  ERNSTFALL_TRY(ExecResult result, remote->exec(command, deadline, stop));
+  if (result.truncated) return fail_at(Errc::protocol, node.name, "its answer is too long");
+  if (result.ok()) return trim(result.out).empty() ? Argv() : split(trim(result.out), '\n');
+  for (const std::string& secret : node.secrets) result.err = mask_secret(result.err, secret);
+  const bool killed = !result.signal.empty() || result.exit_code > kDefectExitCode;
+  if (killed || trim(result.err).empty()) return fail(Errc::io, "{}", result.summary());
+  return fail(result.exit_code == kDefectExitCode ? Errc::corrupt : Errc::refused, "{}",
+              elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
+}
+
+void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
+                           const Result<Text>& result, nlohmann::json numbers) {
+  if (!result && result.error().code == Errc::cancelled) return;
+  const Text text = result ? *result : message_of(result.error());
+  numbers["node"] = standby;
+  numbers["step"] = step;
+  numbers["verdict"] = result ? "pass" : result.error().code == Errc::corrupt ? "fail" : "unknown";
+  run.event(kinds::kRehearsalStep, put_message("what", text, std::move(numbers)));
+  run.progress.note(fmt::format("{}: {}", step, text.english()));
+}
+
 Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_token stop)
     : run_(run),
       step_(planned.step),
       standby_(planned.plans.front().node),
       token_(planned.plans.front().dead_man->token),
+      primary_(primary_in(run.plan.state)),
       stop_(std::move(stop)),
       deadline_(run.within(step_.hold)) {
-  for (const auto& [name, node] : run.plan.state.nodes)
-    if (node.drbd && node.drbd->role == "Primary") primary_ = name;
-  run.phase("compare", fmt::format("the replicas on {} and {}", primary_, standby_));
+  run.phase("examine", fmt::format("the replicas on {} and {}", primary_, standby_));
   if (run.cluster.service)
     secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
   if (run.cluster.serves_from_pods() && param("service").number != 0)
@@ -58,26 +88,20 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_toke
   const Replicas replicas{on(primary_), on(standby_), *run.cluster.drbd};
   record("generation", compare_generations(replicas));
   record("verify", find_online_verify(replicas));
-  record("blocks", compare_blocks(replicas, static_cast<std::uint64_t>(param("compare").number)));
+  volume_ = replicas.primary(embedded::rehearsal_replicas_sh,
+                             {"describe_volume", replicas.drbd.disk, replicas.drbd.mount});
+  if (volume_ && volume_->size() != 3)
+    volume_ = fail_at(Errc::protocol, primary_, "it does not say what the volume holds");
+  if (!volume_) record("copy", tl::unexpected(volume_.error()));
 }
 
-// The call is part of the script and travels on stdin, so no process list shows it.
+Text Rehearsal::refusal() const {
+  return volume_ ? Text() : message_of(volume_.error());
+}
+
 NodeCall Rehearsal::on(const std::string& node) const {
-  return [this, node](std::string_view script, const Argv& call) -> Result<Argv> {
-    Remote* remote = run_.nodes.remote(node);
-    if (remote == nullptr) return fail(Errc::refused, "no node is Primary");
-    const RemoteCommand command{
-        {"sh", "-s", "--", token_, run_.cluster.drbd->resource},
-        with_time_scale(node_script({script, true}, shell_quote(call)), run_.cluster.time_scale),
-        kMaxAnswerBytes};
-    ERNSTFALL_TRY(ExecResult result, remote->exec(command, deadline_, stop_));
-    if (result.truncated) return fail_at(Errc::protocol, node, "its answer is too long");
-    if (result.ok()) return trim(result.out).empty() ? Argv() : split(trim(result.out), '\n');
-    for (const std::string& secret : secrets_) result.err = mask_secret(result.err, secret);
-    const bool killed = !result.signal.empty() || result.exit_code > kDefectExitCode;
-    if (killed || trim(result.err).empty()) return fail(Errc::io, "{}", result.summary());
-    return fail(result.exit_code == kDefectExitCode ? Errc::corrupt : Errc::refused, "{}",
-                elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
+  return [this, node](std::string_view script, const Argv& call) {
+    return call_node(run_, {node, token_, secrets_}, script, call, deadline_, stop_);
   };
 }
 
@@ -96,13 +120,7 @@ ParamValue Rehearsal::param(std::string_view name) const {
 }
 
 void Rehearsal::record(std::string_view step, const Result<Text>& result, nlohmann::json numbers) {
-  if (!result && result.error().code == Errc::cancelled) return;
-  const Text text = result ? *result : message_of(result.error());
-  numbers["node"] = standby_;
-  numbers["step"] = step;
-  numbers["verdict"] = result ? "pass" : result.error().code == Errc::corrupt ? "fail" : "unknown";
-  run_.event(kinds::kRehearsalStep, put_message("what", text, std::move(numbers)));
-  run_.progress.note(fmt::format("{}: {}", step, text.english()));
+  record_rehearsal_step(run_, standby_, step, result, std::move(numbers));
 }
 
 void Rehearsal::flush_primary() {
@@ -158,20 +176,18 @@ void Rehearsal::take_steps() {
   const TimeNs copied_at = run_.clock.now();
   const auto how = on_copy(embedded::rehearsal_copy_sh, {"method"});
   if (!how) return record("copy", tl::unexpected(how.error()));
-  const bool paused = std::ranges::count(*how, "paused") > 0;
-  record("copy",
-         clauses(paused ? Msg::reh_copy_paused : Msg::reh_copy_lvm,
-                 std::ranges::count(*how, "stale-pages") > 0 ? Msg::reh_stale_pages : Text()),
-         {{"paused", paused}});
+  const bool detached = contains(*how, "detached");
+  record("copy", Text(detached ? Msg::reh_copy_detached : Msg::reh_copy_live),
+         {{"paused", detached}});
 
   const TimeNs began = run_.clock.now();
-  const std::string subvolume = flushed_->empty() ? "/" : flushed_->back();
-  const auto type =
-      on_copy(embedded::rehearsal_copy_sh, {"mount_copy", subvolume, param("key_file").text});
-  if (!type) return record("mount", tl::unexpected(type.error()));
+  const std::string& type = volume_->front();
+  Argv mounting = *volume_;
+  mounting.push_back(param("key_file").text);
+  const auto mounted = on_copy(embedded::rehearsal_copy_sh, {"mount_copy"}, mounting);
+  if (!mounted) return record("mount", tl::unexpected(mounted.error()));
   const TimeNs took = run_.clock.now() - began;
-  record("mount", Text(Msg::reh_mounted, {join(*type, " "), DurationValue{to_ms(took)}}),
-         {{"took_ns", took}});
+  record("mount", Text(Msg::reh_mounted, {type, DurationValue{to_ms(took)}}), {{"took_ns", took}});
 
   const auto history = read_history(run_.folder / "history");
   if (!history) return record("files", fail(Errc::io, "{}", to_string(history.error())));
@@ -180,7 +196,7 @@ void Rehearsal::take_steps() {
   if (start_service(files) && searched) searched = ask_service(files);
   record("files", searched.and_then([&] { return files.judge(copied_at); }));
   record("fsck",
-         on_copy(embedded::rehearsal_copy_sh, {"check_file_system"}).map([](const Argv& by) {
+         on_copy(embedded::rehearsal_copy_sh, {"check_file_system", type}).map([](const Argv& by) {
            return Text(Msg::reh_clean, {join(by, " ")});
          }));
 }
@@ -232,7 +248,9 @@ bool Rehearsal::start_service(const OwedFiles& files) {
                              served.host, served.login, served.folder + file.name, file.sha256}));
     const TimeNs took = run_.clock.now() - began;
     numbers["took_ns"] = took;
-    return Text(Msg::reh_service_up, {DurationValue{to_ms(took)}});
+    const std::size_t claims = other_claims(*containers_);
+    return with_note({Msg::reh_service_up, {DurationValue{to_ms(took)}}},
+                     claims > 0 ? Text(Msg::reh_other_claims, {CountValue{claims}}) : Text());
   }();
   record("service", up, numbers);
   return up.has_value();

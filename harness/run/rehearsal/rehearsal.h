@@ -8,10 +8,23 @@
 
 namespace ernstfall {
 
+struct CalledNode {
+  std::string name;
+  std::string token;  // of the fault
+  Argv secrets = {};  // masked in errors
+};
+// What a NodeCall does in a run.
+Result<Argv> call_node(const RunContext& run, const CalledNode& node, std::string_view script,
+                       const Argv& call, Deadline deadline, const std::stop_token& stop);
+void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
+                           const Result<Text>& result, nlohmann::json numbers);
+
 class Rehearsal {
  public:
-  // Compares the replicas and reads the pod: all that need not happen during the pause.
+  // Asks for all that needs no copy.
   Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_token stop);
+  // Why no copy may be made; empty if one may.
+  Text refusal() const;
   // Right before the copy is made. What was acknowledged until now has to be in it.
   void flush_primary();
   // While the copy is there. Returns at once when something happens to the Primary.
@@ -33,12 +46,13 @@ class Rehearsal {
   const FaultStep& step_;
   const std::string standby_;
   const std::string token_;
-  std::string primary_;
+  const std::string primary_;
   std::stop_token stop_;
   Deadline deadline_;
   Result<std::vector<ConfinedContainer>> containers_;
   Argv secrets_;
-  Result<Argv> flushed_;  // names the subvolume that the Primary has mounted
+  Result<Argv> volume_;  // describe_volume() in replicas.sh
+  Result<Argv> flushed_;
   TimeNs flushed_at_ = 0;
 };
 

@@ -2,6 +2,8 @@
 // returns what it proved; errors are those of NodeCall.
 #pragma once
 
+#include <array>
+
 #include "harness/cluster/cluster.h"
 #include "harness/lang/text.h"
 #include "harness/run/rehearsal/node_call.h"
@@ -14,9 +16,10 @@ struct Replicas {
   DrbdConfig drbd;
 };
 
+// A function of replicas.sh on both at once; the Primary's answer comes first.
+Result<std::array<Argv, 2>> ask_both(const Replicas& replicas, const Argv& call);
 Result<Text> compare_generations(const Replicas& replicas);
 // Starts none: a verify may take hours, and the next reconnect overwrites whatever it marked.
 Result<Text> find_online_verify(const Replicas& replicas);
-Result<Text> compare_blocks(const Replicas& replicas, std::uint64_t budget_bytes);
 
 }  // namespace ernstfall

@@ -19,6 +19,11 @@ make_sandbox() { # MOUNT
   : >"$room/net"
   # Every address is local: the service can listen on its usual one, and what it calls refuses at once.
   unshare --net="$room/net" sh -c 'ip link set lo up && ip route add local default dev lo' || no "no private network can be made here"
+  cat >"$room/calls.pl" <<'EOF'
+. ./outside_calls.pl
+EOF
+  systemd-run --quiet --collect --unit="$mark-service-calls" --property=Type=forking \
+    nsenter --net="$room/net" perl "$room/calls.pl" "$room/calls" "$(uname -n)" || no "nothing would see whom the service calls"
   overlay / "$root" || no "no overlay of / can be made here"
   awk '$3 ~ /^(ext[234]|xfs|btrfs|zfs|f2fs)$/ || $2 == "/run" {print $2}' /proc/mounts | sort -u |
     grep -vE '^/$|^/run/|/(kubelet|docker|containerd|containers)/|[\\,:]' | while read -r other; do
@@ -76,6 +81,11 @@ find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
     done
   done
 }
+# In a real takeover it would have reached them, so its failure proves nothing.
+unless_it_called_others() { # defect|no WHY
+  [ ! -s "$room/calls" ] || no "it called other machines, which the private network does not have ($(head -n 3 "$room/calls" | paste -sd ' ')): $2"
+  "$@"
+}
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS, then as for find_endpoint
   seconds=$1 limit=$(($(date +%s) + $1)) answer=
@@ -85,17 +95,17 @@ start_service() { # SECONDS, then as for find_endpoint
     [ "$answer" = good ] || find_endpoint "$@"
     case $(systemctl show -p ActiveState -p Result -p Job $(cat "$room/units")) in
       *oom-kill*) no "it ran out of memory" ;;
-      *=failed*) defect "$(last_words)" ;;
+      *=failed*) unless_it_called_others defect "$(last_words)" ;;
       *Job=[0-9]*) ;;
       *=activ*) [ "$answer" != good ] || return 0 ;;
-      *) defect "it ended: $(last_words)" ;;
+      *) unless_it_called_others defect "it ended: $(last_words)" ;;
     esac
     sleep 0.2
   done
   case $answer in
-    '' | good | 425 | 50[234]) no "it was still starting after $seconds s (start_max)" ;;
+    '' | good | 425 | 50[234]) unless_it_called_others no "it was still starting after $seconds s (start_max)" ;;
     200) defect "it serves the file with other content" ;;
-    *) defect "it answers HTTP $answer when the user asks for a file" ;;
+    *) unless_it_called_others defect "it answers HTTP $answer when the user asks for a file" ;;
   esac
 }
 hash_served() { # HOST LOGIN PATH...

@@ -31,6 +31,25 @@ constexpr std::pair<const char*, std::optional<double> PastRehearsal::*> kRehear
     {"pause_ms", &PastRehearsal::pause_ms},
     {"predicted_outage_ms", &PastRehearsal::predicted_outage_ms}};
 
+constexpr std::pair<const char*, std::optional<double> PastRehearsal::*> kComparedNumbers[] = {
+    {"compared_share", &PastRehearsal::compared_share},
+    {"round_ms", &PastRehearsal::round_ms},
+    {"differing_bytes", &PastRehearsal::differing_bytes}};
+
+// Of several standbys, the worst counts.
+void take_coverage(PastRehearsal& rehearsal, const Json& result) {
+  for (const Json& standby : objects_of(result, "rehearsals")) {
+    const Json& coverage = json_at(standby, {"coverage"});
+    const auto share = number_of(coverage, "compared_share");
+    if (!share) continue;
+    rehearsal.compared_share = std::min(*share, rehearsal.compared_share.value_or(1));
+    rehearsal.round_ms = std::max(rehearsal.round_ms, number_of(coverage, "round_ms"));
+    rehearsal.differing_bytes =
+        std::max(rehearsal.differing_bytes, number_of(coverage, "differing_bytes"));
+  }
+  if (rehearsal.compared_share < 1) rehearsal.round_ms.reset();
+}
+
 std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
   for (const Json& check : objects_of(result, "checks")) {
     if (text_of(check, "name") != "rehearsal") continue;
@@ -39,6 +58,7 @@ std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
     for (const Json& standby : objects_of(result, "rehearsals"))
       for (const auto& [key, time] : kRehearsedTimes)
         rehearsal.*time = std::max(rehearsal.*time, number_of(standby, key));
+    take_coverage(rehearsal, result);
     rehearsal.summary = text_of(check, "message");
     if (const std::string verdict = text_of(check, "verdict");
         verdict != verdict_name(Verdict::unknown))
@@ -75,6 +95,7 @@ nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& r
   Ordered json{{"could_take_over", nullable(rehearsal->could_take_over)},
                {"summary", rehearsal->summary}};
   for (const auto& [key, time] : kRehearsedTimes) json[key] = nullable((*rehearsal).*time);
+  for (const auto& [key, number] : kComparedNumbers) json[key] = nullable((*rehearsal).*number);
   return json;
 }
 
@@ -85,6 +106,7 @@ std::optional<PastRehearsal> past_rehearsal_from(const Json& json) {
     rehearsal.could_take_over = flag_of(json, "could_take_over");
   rehearsal.summary = text_of(json, "summary");
   for (const auto& [key, time] : kRehearsedTimes) rehearsal.*time = number_of(json, key);
+  for (const auto& [key, number] : kComparedNumbers) rehearsal.*number = number_of(json, key);
   return rehearsal;
 }
 

@@ -189,8 +189,10 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
   bool unknown =
       !valid || facts.aborted.has_value() || report.history_truncated || report.checks.empty();
   for (const CheckResult& check : report.checks) {
-    const bool invariant = invariant_of(check.name) != Invariant::none;
-    if (check.verdict == Verdict::fail && (valid || invariant)) return RunVerdict::violated;
+    // Disks that differ are a finding even if no copy could be made.
+    const bool needs_no_fault =
+        invariant_of(check.name) != Invariant::none || check.name == kRehearsal.name;
+    if (check.verdict == Verdict::fail && (valid || needs_no_fault)) return RunVerdict::violated;
     unknown = unknown || check.verdict != Verdict::pass;
   }
   return unknown ? RunVerdict::inconclusive : RunVerdict::pass;

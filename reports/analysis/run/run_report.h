@@ -230,6 +230,10 @@ struct PastRehearsal {
   std::optional<double> service_up_ms;
   std::optional<double> pause_ms;
   std::optional<double> predicted_outage_ms;
+  // Of the comparison of the disks, as in DiskCoverage.
+  std::optional<double> compared_share;
+  std::optional<double> round_ms;
+  std::optional<double> differing_bytes;
 };
 
 // A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.

@@ -47,6 +47,14 @@ TEST(RehearsalVerdict, AnyDefectFailsItAndEndsTheEvidence) {
   }
 }
 
+TEST(RehearsalVerdict, ClaimsNoMoreThanWasRead) {
+  const RehearsalResult result = rehearsed("blocks", "unknown");
+  EXPECT_EQ(result.verdict, Verdict::pass);
+  EXPECT_EQ(result.evidence_level, 2);
+  EXPECT_THAT(result.summary.english(), HasSubstr("; blocks"));
+  EXPECT_THAT(rehearsed("blocks", "").summary.english(), HasSubstr("files were not compared"));
+}
+
 TEST(RehearsalVerdict, ARequiredStepThatIsMissingIsNoPass) {
   for (const char* step : {"copy", "mount", "files", "service", "fsck"})
     for (const char* verdict : {"", "unknown"})

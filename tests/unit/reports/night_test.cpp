@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/core/files.h"
+#include "reports/analysis/archive/results.h"
 #include "reports/analysis/night/tell.h"
 #include "reports/json/night.h"
 #include "reports/pages/night_words.h"
@@ -363,6 +364,25 @@ TEST(NightRehearsal, AStandbyThatCannotTakeOverIsTheHeadline) {
   EXPECT_EQ(event_of(night), NotifyConfig::Event::bad);
   EXPECT_THAT(night_text(night, Language()), testing::StartsWith("The standby could not"));
   EXPECT_THAT(night_text(night, Language()), HasSubstr("3 files are missing"));
+}
+
+TEST(NightRehearsal, CoverageIsKeptAndReachesTheMetrics) {
+  PastRehearsal found;
+  found.compared_share = 0.25;
+  found.differing_bytes = 4096;
+  std::vector<RunSummary> past{run("rehearsal", 9), run("a", 10)};
+  past[0].rehearsal = past_rehearsal_from(past_rehearsal_json(found));
+  NightReport night;
+  night.cluster = "home";
+  const std::string partly = render_night_metrics(night, past);
+  EXPECT_THAT(partly, HasSubstr("ernstfall_disks_compared_ratio{cluster=\"home\"} 0.25\n"));
+  EXPECT_THAT(partly, HasSubstr("ernstfall_disks_differing_bytes{cluster=\"home\"} 4096\n"));
+  const char* const since = "ernstfall_disks_compared_timestamp_seconds{";
+  EXPECT_THAT(partly, ::testing::Not(HasSubstr(since)));
+  past[0].rehearsal->round_ms = 86'400'000;
+  EXPECT_THAT(render_night_metrics(night, past),
+              HasSubstr(fmt::format("{}cluster=\"home\"}} {}\n", since,
+                                    parse_utc(past[0].started_utc).value() - 86'400)));
 }
 
 TEST(NightRehearsal, AMissingToolIsBadNewsOnlyIfNothingElseRan) {

@@ -1,4 +1,4 @@
-// rehearsal_steps_test: the comparison of two disks, the files that a copy owes, and confined pods.
+// rehearsal_steps_test: the generations of two disks, the files that a copy owes, and confined pods.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -22,56 +22,17 @@ std::string outcome(const Result<Text>& result) {
   return (result.error().code == Errc::corrupt ? "fail: " : "unknown: ") + result.error().what;
 }
 
-class TwoDisks : public ::testing::Test {
- protected:
-  NodeCall node(const std::string& disk) {
-    return [&](std::string_view, const Argv& call) -> Result<Argv> {
-      if (call[0] == "used_ranges") return used_;
-      if (call[0] == "generation") return Argv{disk.substr(0, 1)};
-      if (call[0] == "flush") between_rounds_();
-      Argv hashes;
-      for (std::size_t i = 2; i < call.size(); ++i) {
-        const Argv range = split(call[i], ':');
-        hashes.push_back(sha256_hex(disk.substr(std::stoul(range[0]), std::stoul(range[1]))));
-      }
-      return hashes;
-    };
-  }
-  std::string compare() { return outcome(compare_blocks(replicas_, 1U << 20U)); }
-
-  std::string primary_ = std::string(65536, 'a');
-  std::string standby_ = primary_;
-  Argv used_{"0:32768", "32768:32768", "all"};
-  std::function<void()> between_rounds_ = [] {};
-  Replicas replicas_{node(primary_), node(standby_), {}};
-};
-
-TEST_F(TwoDisks, OneAlteredByteIsFound) {
-  EXPECT_THAT(compare(), StartsWith("pass: all 64.0 KiB"));
-  standby_[40000] = 'b';
-  EXPECT_THAT(compare(), StartsWith("fail: the 32.0 KiB at byte 32768"));
+NodeCall answering(const Argv& lines) {
+  return [lines](std::string_view, const Argv&) { return lines; };
 }
 
-TEST_F(TwoDisks, ABusyBlockIsNoDefectAndHidesNone) {
-  between_rounds_ = [this] { standby_[0] = primary_[0]++; };
-  EXPECT_THAT(compare(), StartsWith("unknown: 4.0 KiB of 64.0 KiB kept changing"));
-  standby_[9000] = 'b';
-  EXPECT_THAT(compare(), StartsWith("fail: the 4.0 KiB at byte 8192"));
-}
-
-TEST_F(TwoDisks, ASampleOrSilenceIsNoProof) {
-  used_ = {"0:32768", "part"};
-  EXPECT_THAT(compare(), StartsWith("unknown: a random sample"));
-  used_.back() = "all";
-  replicas_.standby = [](std::string_view, const Argv&) { return Argv(); };
-  EXPECT_THAT(compare(), StartsWith("unknown"));
-  EXPECT_THAT(outcome(compare_generations(replicas_)), StartsWith("unknown"));
-}
-
-TEST_F(TwoDisks, GenerationsMustAgree) {
-  EXPECT_THAT(outcome(compare_generations(replicas_)), StartsWith("pass"));
-  standby_[0] = 'b';
-  EXPECT_EQ(outcome(compare_generations(replicas_)), "fail: b on the standby, a on the Primary");
+TEST(Generations, MustAgreeAndBeKnown) {
+  const auto with_standby = [](const Argv& lines) {
+    return outcome(compare_generations({answering({"a"}), answering(lines), {}}));
+  };
+  EXPECT_THAT(with_standby({"a"}), StartsWith("pass"));
+  EXPECT_EQ(with_standby({"b"}), "fail: b on the standby, a on the Primary");
+  EXPECT_THAT(with_standby({}), StartsWith("unknown"));
 }
 
 // File and version N were acknowledged at N ns, and the Primary was flushed at 2 ns.
@@ -121,6 +82,23 @@ TEST(ConfinedPod, KeepsItsUserAndNothingOfTheRealNode) {
   EXPECT_THAT(container->config, HasSubstr(R"("uid":1000)"));
   EXPECT_THAT(container->sources, ElementsAre("/real/volume"));
   EXPECT_THAT(container->secrets, ElementsAre("a=b"));
+}
+
+TEST(ConfinedPod, NamesItsImageAsContainerdListsIt) {
+  const std::map<std::string, std::string> names{
+      {"cloud", "docker.io/library/cloud:latest"},
+      {"team/cloud:6.2", "docker.io/team/cloud:6.2"},
+      {"index.docker.io/cloud:1", "docker.io/library/cloud:1"},
+      {"localhost/cloud", "localhost/cloud:latest"},
+      {"store:5000/a/cloud", "store:5000/a/cloud:latest"},
+      {"store.example/cloud:1@sha256:ab", "store.example/cloud@sha256:ab"},
+      {"sha256:ab", "sha256:ab"}};
+  for (const auto& [written, listed] : names) {
+    nlohmann::json config = running_container();
+    config["annotations"]["io.kubernetes.cri.image-name"] = written;
+    EXPECT_EQ(confine_container(config.dump(), "mark", 0).value().image, listed);
+    EXPECT_EQ(full_image_name(listed), listed);
+  }
 }
 
 TEST(ConfinedPod, IsRefusedIfItCouldReachDrbd) {
