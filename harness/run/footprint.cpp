@@ -109,7 +109,8 @@ bool Footprint::may_have_caused(const NodeChange& change) const {
   if (section == "kubernetes") return disturbs_;
   if (section == "other-drbd")
     return disturbs_ && !change.was.empty() && !resource_has_recovered(change);
-  if (section == "dm") return !change.was.empty() && touched(change, {"disk", "drbd", "rehearsal"});
+  // A rehearsal's table cannot outlast the device with our mark that it points to.
+  if (section == "dm") return !change.was.empty() && touched(change, {"disk", "drbd"});
   if (section == "sysctls" && is_tuned_by_kernel(change.name)) return false;
   if (section == "nft" || section == "links" || section == "qdisc" || section == "filters" ||
       section == "sysctls" || section == "masked")

@@ -47,6 +47,7 @@ TEST(RunFootprint, WhatNoFaultCanHaveCausedIsANote) {
            {"drbd.rehearse", "prod", "units", "", "dump.service running"},
            {"drbd.rehearse", "prod", "failed-units", "", "certbot.service"},
            {"drbd.rehearse", "prod", "dm", "", "vg-snap: 0 8 snapshot 253:1 253:2 P 8"},
+           {"drbd.rehearse", "mirror", "dm", "data: 0 8 linear 8:1 0", "data: 0 16 linear 8:1 0"},
            {"drbd.rehearse", "prod", "other-drbd", "db Primary healthy", "db Secondary healthy"},
            {"drbd.rehearse", "load", "kubernetes", "", "Deployment a/b has 0 of 1 replicas"},
            {"net.delay", "prod", "mounts", "", "/dev/sdb1 /mnt/usb ext4 rw"},
