@@ -116,9 +116,9 @@ lab_test(long 400 rehearsal_defects rehearsal ${two_machines} confined full_room
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload")
 lab_test(long 300 rehearsal_coverage rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs)
 lab_test(long 1200 rehearsal_takeovers rehearsal ${two_machines} "takeovers 20 8")
-lab_test(long 900 rehearsal_interrupted rehearsal ${two_machines} "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
+lab_test(long 900 rehearsal_interrupted rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
-         prod_dies prod_dies_with_the_harness same_data)
+         prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies mirror_restarts same_data)
 lab_test(long 700 rehearsal_under_load rehearsal ${two_machines} "under_load 20" same_data)
 lab_test(long 400 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
          finds_altered_file reset "file_system btrfs" has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)

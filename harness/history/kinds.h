@@ -73,8 +73,8 @@ inline constexpr std::string_view kSettings = "run.settings";
 // it is written}],"limit": what was seen beyond it; not with "all": {"source","trouble": "late"
 // with "took_ns" and "alone_ns", or "failing" with "said"}}
 inline constexpr std::string_view kRates = "run.rates";
-// {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, and
-// "wanted": false for a step that the owner left out
+// {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, the
+// coverage of the blocks, and "wanted": false for a step that the owner left out
 inline constexpr std::string_view kRehearsalStep = "rehearsal.step";
 inline constexpr std::string_view kRehearsalCost = "rehearsal.cost";  // {"node","resync_bytes"}
 

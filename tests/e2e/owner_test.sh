@@ -19,7 +19,9 @@ check "the pod is where the volume is" pod_is_on prod
 plant mirror 'bin=/var/lib/rancher/k3s/data/current/bin; mkdir -p $bin && printf "#!/bin/sh\nexit 1\n" >$bin/tar && chmod +x $bin/tar'
 for node in prod mirror; do plant $node 'mkdir /srv/settings'; done
 plant prod 'echo yes >/srv/settings/configured'
-plant load 'kubectl apply -f - <<END &&
+# A refused pod that is still listed would stall the rollout.
+plant load 'kubectl delete pod --field-selector=status.phase=Failed && kubectl apply -f - <<END &&
+---
 {apiVersion: v1, kind: PersistentVolume, metadata: {name: settings}, spec: {capacity: {storage: 1Mi}, accessModes: [ReadWriteOnce],
   local: {path: /srv/settings}, nodeAffinity: {required: {nodeSelectorTerms: [{matchExpressions: [{key: volume, operator: Exists}]}]}}}}
 ---

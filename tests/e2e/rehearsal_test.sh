@@ -176,6 +176,7 @@ needs_another_machine() {
 }
 
 lvm_on_top() {
+  plant prod 'echo "devices { global_filter = [ \"a|drbd|\", \"r|.*|\" ] }" >/etc/lvm/lvmlocal.conf'
   plant prod 'cp -aT /srv/cloud /root/cloud && systemctl stop srv-cloud.mount && wipefs -a /dev/drbd0 && vgcreate top /dev/drbd0 &&
     lvcreate -n cloud -l 100%FREE top && mkfs.ext4 /dev/top/cloud && sed -i "s|^What=.*|What=/dev/top/cloud|" /etc/systemd/system/srv-cloud.mount &&
     systemctl daemon-reload && mount /dev/top/cloud /srv/cloud && cp -aT /root/cloud /srv/cloud && systemctl start apache2'

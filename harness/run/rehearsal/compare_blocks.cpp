@@ -11,9 +11,9 @@ namespace ernstfall {
 namespace {
 
 constexpr std::uint64_t kBlockBytes = 4096;
-constexpr std::uint64_t kPieceBytes = 32U << 20U;
-constexpr std::uint64_t kFirstBatchBytes = 8 * kPieceBytes;
-constexpr std::uint64_t kLargestBatchBytes = 128 * kPieceBytes;
+constexpr std::uint64_t kPieceBytes = 128U << 20U;  // each costs the start of a program
+constexpr std::uint64_t kFirstBatchBytes = 2 * kPieceBytes;
+constexpr std::uint64_t kLargestBatchBytes = 32 * kPieceBytes;
 constexpr std::chrono::seconds kBatchTimeMax{20};
 constexpr std::chrono::seconds kNameFilesMax{120};
 constexpr int kNarrowingRounds = 12;

@@ -4,6 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "harness/core/files.h"
 #include "reports/analysis/archive/results.h"
 #include "reports/analysis/night/tell.h"
