@@ -45,6 +45,14 @@ class StoppedRun {
       node.address = "192.0.2." + std::to_string(i + 1);
       node.roles = roles[i];
       sim_[node.name].state_text = kHealthy;
+      // A rehearsal copies only a file system that it knows.
+      sim_[node.name].script = [](const RemoteCommand& command) {
+        ExecResult result;
+        result.exit_code = 0;
+        if (command.stdin_text.find("\ndescribe_volume ") != std::string::npos)
+          result.out = "ext4\nplain\n/\n";
+        return result;
+      };
       sim_[node.name].witness = [this](const sim::SimNode::Question& question,
                                        const std::stop_token& asker) {
         return heard(question, asker);
@@ -63,6 +71,7 @@ class StoppedRun {
     scenario.settle_max = 1s;
     sim::SimInjection injection(sim_);
     injection.service = Outcome::ok;
+    if (rehearses(step_)) injection.plan.state.nodes["mirror"].drbd.emplace().role = "Primary";
     injection.progress.on_phase = [this](std::string_view) { moment(); };
     reported = injection.run(scenario, 1, stop_.get_token());
     warnings = injection.progress.warnings();
