@@ -133,8 +133,9 @@ void add_rehearse(CLI::App& app, Context& context) {
                                 "prove that the standby could take over, without an outage");
   options->files = {"rehearsal"};
   add_run_options(*command, *options, "read the nodes and print the plan, but change nothing");
-  command->add_flag("--compare-all", options->compare_all,
-                    "compare every block in use on both disks, however long that takes");
+  command->add_flag(
+      "--compare-all", options->compare_all,
+      "compare every block in use on both disks; only `guards.windows` ends it early");
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);
 }

@@ -13,7 +13,6 @@ namespace {
 
 // StandAlone never ends by itself; automation may still be fixing it.
 constexpr Nanos kStandAloneMax = std::chrono::seconds(30);  // scaled
-constexpr Nanos kLongResync = std::chrono::seconds(15);     // scaled
 constexpr Nanos kAskAgainMin = std::chrono::milliseconds(500);
 constexpr Nanos kAskAgainMax = std::chrono::seconds(3);
 constexpr Nanos kTellProgressEvery = std::chrono::seconds(30);
@@ -77,7 +76,7 @@ class RedundancyWatch {
     return !result_.trouble.empty() && !gave_up_connecting(state) && !deadline().expired();
   }
   Deadline deadline() const { return stalled_.at_most(latest_.remaining()); }
-  bool is_long() const { return result_.resync.elapsed() >= cluster_.scaled(kLongResync); }
+  bool is_long() const { return result_.resync.elapsed() >= cluster_.scaled(kLongTransfer); }
   const Redundancy& result() const { return result_; }
 
  private:

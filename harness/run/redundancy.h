@@ -11,7 +11,10 @@
 
 namespace ernstfall {
 
-// How far a resync is, from successive looks at what is left. Pure.
+// From then on the probes ask less often, to spare the nodes and the history.
+inline constexpr Nanos kLongTransfer = std::chrono::seconds(15);  // scaled
+
+// How far a resync or a comparison is, from successive looks at what is left. Pure.
 class ResyncProgress {
  public:
   // Whether less is left than ever since its peak: a line that drops again and again gets nowhere.

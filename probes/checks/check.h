@@ -63,6 +63,8 @@ struct CheckType {
   Invariant invariant = Invariant::none;
   // If set and false, the check is left out instead of unknown, unless the scenario names it.
   bool (*has_data)(const History&) = nullptr;
+  // False: its failure is a finding even if no fault was confirmed, as an invariant's always is.
+  bool needs_fault = true;
 };
 
 std::span<const CheckType* const> all_checks();

@@ -189,7 +189,8 @@ std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunF
   for (const FaultFacts& fault : facts.faults) {
     if (!fault.traits.has(FaultTrait::rehearsal) || fault.skipped) continue;
     RehearsalResult& one = all.emplace_back(rehearsal_check::judge_one(history, facts, fault));
-    if (!one.pause_ms) one.pause_ms = rehearsal_check::pause_ms(drbd, fault);
+    // What DRBD showed counts, whatever the method promises.
+    if (const auto seen = rehearsal_check::pause_ms(drbd, fault)) one.pause_ms = seen;
   }
   return all;
 }
@@ -199,6 +200,7 @@ const CheckType kRehearsal{
     .summary = "a copy of the standby's data mounts, is clean and current, and runs the service",
     .applies = rehearsal_check::applies,
     .judge = rehearsal_check::judge,
+    .needs_fault = false,  // disks may differ although no copy could be made
 };
 
 }  // namespace ernstfall

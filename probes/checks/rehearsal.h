@@ -35,8 +35,8 @@ struct RehearsalResult {
   Verdict verdict = Verdict::unknown;
   Text summary;
   std::vector<Step> steps;  // all of them, reached or not
-  int evidence_level =
-      0;  // the highest of E1 to E4 that passed, below any that failed; E4 needs E3
+  // The highest of E1 to E4 that passed, below any that failed. E4 needs E3.
+  int evidence_level = 0;
   std::optional<DiskCoverage> coverage;
   std::optional<double> mounted_ms;
   std::optional<double> service_up_ms;

@@ -37,6 +37,7 @@ Section rehearsal_section(const RehearsalResult& rehearsal) {
     compared.note = {
         Msg::reh_compared_now,
         {FigureValue{format_bytes(static_cast<std::uint64_t>(coverage->compared_bytes))}}};
+    if (coverage->differing_bytes() > 0) compared.tone = tone_of(Verdict::fail);
     compared.line = with_note(compared.value, compared.note);
     cards.cards.push_back(std::move(compared));
   }

@@ -1,12 +1,12 @@
 #!/bin/sh
 # mapper: wraps the table of a device-mapper device while it is in use, and restores it.
 . ./owners.sh
+. ../device_mapper.sh
 
 # $1 device; $2 target, or "suspend"; $3 module; $4... of the fault
 # Nothing here reads or syncs the device without a time limit: it may hang.
 device=$1 target=$2 module=$3
-dm() { timeout $((20 * time_scale)) dmsetup --noudevsync "$@"; }
-field() { dm info -c --noheadings -o "$1" "$name" 2>/dev/null | tr -d ' '; }
+field() { dm_field "$1" "$name"; }
 find_name() { name=$(dm info -c --noheadings -o name "$device" 2>/dev/null); [ -n "$name" ]; }
 # One block from a place that is not always the same, past every cache.
 read_once() { # SECONDS

@@ -6,6 +6,7 @@
 #
 # A disk whose table cannot be swapped first gets a linear device on top, MARK-disk.
 . ./resource.sh
+. ../device_mapper.sh
 
 # A tmpfs: what is written to the copy may be decrypted data or secrets, and must not reach a disk.
 room=/run/$mark
@@ -25,8 +26,6 @@ find_volume() { # DISK: sets $device and $disk. The name matters only where the 
   no "$res has several volumes, and none is on $1: set drbd.disk in the cluster file"
 }
 
-dm() { timeout $((20 * time_scale)) dmsetup --noudevsync "$@"; }
-dm_field() { dm info -c --noheadings -o "$1" "$2" 2>/dev/null | tr -d ' '; } # FIELD NAME
 dm_number() { dm_field major,minor "$1"; }
 # With this UUID, blkid, udev, btrfs and LVM take a device for one of LVM's internal ones, and never look at its content. Else
 # `mount UUID=` would prefer the copy to DRBD. The table comes from stdin.

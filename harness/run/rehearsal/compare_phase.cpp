@@ -12,7 +12,6 @@ namespace {
 
 constexpr Nanos kCompareCallMax = std::chrono::minutes(10);  // scaled
 constexpr Nanos kCompareAllMax = std::chrono::hours(24 * 30);
-constexpr Nanos kEaseProbesAfter = std::chrono::seconds(15);
 
 class DiskComparison {
  public:
@@ -85,29 +84,27 @@ class DiskComparison {
 
   NodeCall on(const std::string& node, const std::stop_token& stop) const {
     return [this, node, stop](std::string_view script, const Argv& call) {
-      return call_node(run_, {node, planned_.plans.front().dead_man->token}, script, call,
+      return call_node(run_.nodes, {node, planned_.plans.front().dead_man->token}, script, call,
                        run_.within(kCompareCallMax), stop);
     };
   }
 
   void show_progress(std::uint64_t bytes, std::uint64_t all_bytes, Deadline deadline) {
-    const Nanos took = std::chrono::steady_clock::now() - began_;
-    run_.traffic->ease_probes(took > kEaseProbesAfter);
-    if (bytes == 0 || bytes >= all_bytes) return;
-    const double share = static_cast<double>(bytes) / static_cast<double>(all_bytes);
-    const double left_ns = std::min(static_cast<double>(took.count()) * (1 - share) / share,
-                                    static_cast<double>(deadline.remaining().count()));
-    run_.progress.advance(share,
-                          fmt::format("{} of {} compared, about {} left", format_bytes(bytes),
-                                      format_bytes(all_bytes),
-                                      format_roughly(Nanos(static_cast<std::int64_t>(left_ns)))));
+    if (bytes >= all_bytes) return;
+    progress_.take(std::chrono::steady_clock::now(), all_bytes - bytes);
+    run_.traffic->ease_probes(progress_.elapsed() > run_.cluster.scaled(kLongTransfer));
+    if (const auto left = progress_.time_left())
+      run_.progress.advance(static_cast<double>(bytes) / static_cast<double>(all_bytes),
+                            fmt::format("{} of {} compared, about {} left", format_bytes(bytes),
+                                        format_bytes(all_bytes),
+                                        format_roughly(std::min(*left, deadline.remaining()))));
   }
 
   RunContext& run_;
   const PlannedStep& planned_;
   const std::string standby_;
   const std::string primary_ = primary_in(run_.plan.state);
-  const SteadyTime began_ = std::chrono::steady_clock::now();
+  ResyncProgress progress_;
   const std::int64_t began_unix_s_ =
       std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
 };

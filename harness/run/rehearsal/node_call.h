@@ -5,11 +5,21 @@
 
 #include "harness/core/result.h"
 #include "harness/core/text.h"
+#include "harness/inject/executor.h"
 
 namespace ernstfall {
 
 // Returns the lines that it printed. Errc::corrupt: it found a defect, which would fail a real
 // takeover too. Any other error leaves that open. The arguments may hold secrets.
 using NodeCall = std::function<Result<Argv>(std::string_view script, const Argv& call)>;
+
+struct CalledNode {
+  std::string name;
+  std::string token;  // of the fault
+  Argv secrets = {};  // masked in errors
+};
+// What a NodeCall does in a run.
+Result<Argv> call_node(const NodeSet& nodes, const CalledNode& node, std::string_view script,
+                       const Argv& call, Deadline deadline, const std::stop_token& stop);
 
 }  // namespace ernstfall

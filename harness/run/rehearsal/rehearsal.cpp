@@ -4,7 +4,6 @@
 
 #include "embedded/run.h"
 #include "harness/core/lists.h"
-#include "harness/faults/node_script.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/rehearsal/replicas.h"
@@ -13,9 +12,6 @@
 namespace ernstfall {
 namespace {
 
-constexpr int kDefectExitCode = 3;  // copy.sh
-constexpr std::size_t kMaxAnswerBytes = 32U << 20U;
-constexpr std::size_t kMaxReasonBytes = 400;
 constexpr Nanos kAskPrimaryMax = std::chrono::seconds(5);  // scaled
 constexpr Nanos kAskPrimaryPeriod = std::chrono::seconds(1);
 
@@ -38,25 +34,6 @@ Result<ServedFiles> served_files(const RunContext& run) {
 }
 
 }  // namespace
-
-// The call is part of the script and travels on stdin, so no process list shows it.
-Result<Argv> call_node(const RunContext& run, const CalledNode& node, std::string_view script,
-                       const Argv& call, Deadline deadline, const std::stop_token& stop) {
-  Remote* remote = run.nodes.remote(node.name);
-  if (remote == nullptr) return fail(Errc::refused, "no node is Primary");
-  const RemoteCommand command{
-      {"sh", "-s", "--", node.token, run.cluster.drbd->resource},
-      with_time_scale(node_script({script, true}, shell_quote(call)), run.cluster.time_scale),
-      kMaxAnswerBytes};
-  ERNSTFALL_TRY(ExecResult result, remote->exec(command, deadline, stop));
-  if (result.truncated) return fail_at(Errc::protocol, node.name, "its answer is too long");
-  if (result.ok()) return trim(result.out).empty() ? Argv() : split(trim(result.out), '\n');
-  for (const std::string& secret : node.secrets) result.err = mask_secret(result.err, secret);
-  const bool killed = !result.signal.empty() || result.exit_code > kDefectExitCode;
-  if (killed || trim(result.err).empty()) return fail(Errc::io, "{}", result.summary());
-  return fail(result.exit_code == kDefectExitCode ? Errc::corrupt : Errc::refused, "{}",
-              elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
-}
 
 void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
                            const Result<Text>& result, nlohmann::json numbers) {
@@ -101,7 +78,7 @@ Text Rehearsal::refusal() const {
 
 NodeCall Rehearsal::on(const std::string& node) const {
   return [this, node](std::string_view script, const Argv& call) {
-    return call_node(run_, {node, token_, secrets_}, script, call, deadline_, stop_);
+    return call_node(run_.nodes, {node, token_, secrets_}, script, call, deadline_, stop_);
   };
 }
 

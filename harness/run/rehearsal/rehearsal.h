@@ -8,14 +8,6 @@
 
 namespace ernstfall {
 
-struct CalledNode {
-  std::string name;
-  std::string token;  // of the fault
-  Argv secrets = {};  // masked in errors
-};
-// What a NodeCall does in a run.
-Result<Argv> call_node(const RunContext& run, const CalledNode& node, std::string_view script,
-                       const Argv& call, Deadline deadline, const std::stop_token& stop);
 void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
                            const Result<Text>& result, nlohmann::json numbers);
 

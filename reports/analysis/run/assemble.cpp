@@ -189,9 +189,9 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
   bool unknown =
       !valid || facts.aborted.has_value() || report.history_truncated || report.checks.empty();
   for (const CheckResult& check : report.checks) {
-    // Disks that differ are a finding even if no copy could be made.
+    const CheckType* const type = find_check(check.name);
     const bool needs_no_fault =
-        invariant_of(check.name) != Invariant::none || check.name == kRehearsal.name;
+        type != nullptr && (type->invariant != Invariant::none || !type->needs_fault);
     if (check.verdict == Verdict::fail && (valid || needs_no_fault)) return RunVerdict::violated;
     unknown = unknown || check.verdict != Verdict::pass;
   }
