@@ -104,7 +104,4 @@ function(ernstfall_tests name)
   # What runs on the labs meanwhile goes first: a slow lab asks, waits and works for longer.
   add_test(NAME unit.${name} COMMAND nice -n 10 $<TARGET_FILE:test_${name}> WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(unit.${name} PROPERTIES LABELS fast TIMEOUT 900)
-  if(ERNSTFALL_SANITIZE STREQUAL thread)
-    set_tests_properties(unit.${name} PROPERTIES ENVIRONMENT "TSAN_OPTIONS=suppressions=${CMAKE_SOURCE_DIR}/tests/tsan.supp")
-  endif()
 endfunction()

@@ -40,7 +40,7 @@ class Answers {
     if (!judgement.detail.empty()) text += ": " + judgement.detail;
     ++all_;
     if (text != last_) same_ = 0;
-    if (same_++ == 0) since_ = std::chrono::steady_clock::now();
+    if (same_++ == 0) since_ = steady_now();
     last_ = std::move(text);
     refused_ = response.completed() && response.status == 401;
   }
@@ -51,7 +51,7 @@ class Answers {
     if (all_ == 0) return "(no time was left to ask)";
     std::string text = fmt::format("({})", last_);
     if (same_ < 2) return text;
-    const std::string lasted = format_duration(std::chrono::steady_clock::now() - since_);
+    const std::string lasted = format_duration(steady_now() - since_);
     if (same_ == all_)
       return text + fmt::format("; the same answer every time, {} times in {}", same_, lasted);
     return text + fmt::format("; the same answer the last {} times, for {}", same_, lasted);

@@ -1,12 +1,10 @@
 // drbd_state: follows a node's DRBD through its event stream, and also polls to detect a stalled
 // stream.
 #include <algorithm>
-#include <condition_variable>
-#include <mutex>
-#include <thread>
 #include <utility>
 
 #include "harness/core/json.h"
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "probes/probe.h"
 #include "probes/stream_monitor.h"
@@ -69,8 +67,8 @@ class DrbdStateProbe final : public Probe {
 
   Status start() override {
     try {
-      reader_ = std::jthread([this](const std::stop_token& stop) { read_streams(stop); });
-      poller_ = std::jthread([this](const std::stop_token& stop) { answer_slots(stop); });
+      reader_ = Thread([this](const std::stop_token& stop) { read_streams(stop); });
+      poller_ = Thread([this](const std::stop_token& stop) { answer_slots(stop); });
     } catch (const std::system_error& error) {
       return fail(Errc::io, "no thread to watch DRBD: {}", error.what());
     }
@@ -109,9 +107,9 @@ class DrbdStateProbe final : public Probe {
   void read_streams(const std::stop_token& stop) {
     Nanos backoff = kFirstBackoff;
     while (!stop.stop_requested()) {
-      const SteadyTime begin = std::chrono::steady_clock::now();
+      const SteadyTime begin = steady_now();
       if (const auto stream = open_stream(stop)) follow(*stream, stop);
-      const bool lasted = std::chrono::steady_clock::now() - begin > open_max_ + kMaxBackoff;
+      const bool lasted = steady_now() - begin > open_max_ + kMaxBackoff;
       if (lasted) backoff = kFirstBackoff;
       (void)sleep_until(Deadline::after(backoff), stop);
       backoff = std::min(backoff * 2, kMaxBackoff);
@@ -263,15 +261,15 @@ class DrbdStateProbe final : public Probe {
   const Nanos timeout_;
   const Nanos open_max_;
 
-  std::mutex mutex_;
-  std::condition_variable_any changed_;
+  Mutex mutex_;
+  Condition changed_;
   StreamMonitor monitor_;
   std::optional<TimeNs> slot_;  // the poll that is asked, or about to be
   TimeNs asked_ = 0;            // the slot of the last one
   bool calm_ = false;           // it found full redundancy, and the stream has been quiet since
   std::string trouble_;         // why the stream could not be opened, when that was recorded
-  std::jthread reader_;
-  std::jthread poller_;
+  Thread reader_;
+  Thread poller_;
 };
 
 bool runs_drbd(const Cluster& cluster, const Node& node) {

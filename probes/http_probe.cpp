@@ -2,12 +2,12 @@
 #include "probes/http_probe.h"
 
 #include <algorithm>
-#include <condition_variable>
-#include <mutex>
 #include <optional>
 
+#include "harness/core/threads.h"
 #include "probes/restraint.h"
 #include "probes/service_folder.h"
+#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
@@ -38,8 +38,8 @@ struct HttpProbe::State {
 
   HistoryWriter& history;
   Restraint restraint;
-  std::mutex mutex;
-  std::condition_variable changed;
+  Mutex mutex;
+  Condition changed;
   std::size_t in_flight = 0;
 };
 
@@ -117,6 +117,26 @@ void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
   Slot::submit(slot, std::move(first));
 }
 
+HttpRequest HttpProbe::folder_request(HttpRequest with_credentials) const {
+  with_credentials.method = "MKCOL";
+  with_credentials.url = webdav_url(service_, run_folder(context_.run_id) + "/");
+  with_credentials.body.clear();
+  return with_credentials;
+}
+
+void HttpProbe::upload_in_turn(TimeNs scheduled, const HttpRequest& first, Next next) {
+  constexpr int kNoFolder = 409;
+  ask_in_turn(scheduled, first,
+              [first, folder = folder_request(first), then = std::move(next), answers = 0,
+               makes_folder = false](
+                  const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
+                if (std::exchange(makes_folder, false)) return first;
+                if (++answers > 1 || response.status != kNoFolder) return then(response);
+                makes_folder = true;
+                return folder;
+              });
+}
+
 Status HttpProbe::make_folder() const {
   return make_service_folder(context_.http, service_, context_.run_id, patience(), context_.stop,
                              context_.say);
@@ -129,8 +149,8 @@ Status HttpProbe::ask_at_start(HttpRequest request, Judge judge, std::string_vie
 
 void HttpProbe::stop() {
   std::unique_lock lock(state_->mutex);
-  (void)state_->changed.wait_for(lock, timeout_ + kDrainMargin,
-                                 [this] { return state_->in_flight == 0; });
+  (void)state_->changed.wait_until(lock, steady_now() + timeout_ + kDrainMargin,
+                                   [this] { return state_->in_flight == 0; });
 }
 
 Result<const ServiceConfig*> service_of(const Cluster& cluster, std::string_view name) {

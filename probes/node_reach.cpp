@@ -1,8 +1,7 @@
 // node_reach: asks whether a node is there: by ICMP echo, a TCP connection or its SSH greeting.
 #include <array>
-#include <condition_variable>
-#include <mutex>
 
+#include "harness/core/threads.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
 
@@ -72,8 +71,8 @@ class NodeReachProbe final : public Probe {
   ReachEngine& engine_;
   const SourceId source_;
   const ReachRequest request_;
-  std::mutex mutex_;
-  std::condition_variable landed_;
+  Mutex mutex_;
+  Condition landed_;
   int in_flight_ = 0;
 };
 

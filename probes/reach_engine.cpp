@@ -10,15 +10,14 @@
 #include <cerrno>
 #include <cstring>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <set>
-#include <thread>
 #include <unordered_map>
 #include <vector>
 
 #include "harness/core/files.h"
 #include "harness/core/text.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/process/stop_fd.h"
 #include "probes/icmp_socket.h"
@@ -109,7 +108,7 @@ class Engine final : public ReachEngine {
         (icmp6_ && !watch(icmp6_->fd(), kIcmp6Tag, EPOLLIN)))
       return fail(Errc::io, "cannot watch sockets: {}", errno_text(errno));
     try {
-      thread_ = std::thread([this] { run(); });
+      thread_ = Thread([this] { run(); });
     } catch (const std::system_error& error) {
       return fail(Errc::io, "no thread for the reach engine: {}", error.what());
     }
@@ -198,7 +197,7 @@ class Engine final : public ReachEngine {
     Flight& flight = flights_[serial];
     flight.request = std::move(request);
     flight.done = std::move(done);
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     flight.response.started = clock_.at(now);
     flight.deadline = now + flight.request.timeout;
     deadlines_.emplace(flight.deadline, serial);
@@ -289,7 +288,7 @@ class Engine final : public ReachEngine {
   }
 
   void end_overdue() {
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     while (!deadlines_.empty() && deadlines_.begin()->first <= now) {
       const std::uint64_t serial = deadlines_.begin()->second;
       Flight& flight = flights_.at(serial);
@@ -337,11 +336,11 @@ class Engine final : public ReachEngine {
   std::vector<IcmpAnswer> answers_;
   std::map<std::pair<std::string, std::uint16_t>, SocketAddress> addresses_;
 
-  std::mutex mutex_;
+  Mutex mutex_;
   bool ending_ = false;
   std::size_t accepted_ = 0;  // queued or in flight
   std::vector<std::pair<ReachRequest, Done>> queue_;
-  std::thread thread_;
+  Thread thread_;
 };
 
 }  // namespace

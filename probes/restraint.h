@@ -6,11 +6,11 @@
 // the recovery small.
 #pragma once
 
-#include <mutex>
 #include <optional>
 #include <set>
 
 #include "harness/core/clock.h"
+#include "harness/core/threads.h"
 #include "harness/http/engine.h"
 
 namespace ernstfall {
@@ -34,7 +34,7 @@ class Restraint {
  private:
   const Nanos period_;
   const Nanos timeout_;  // maximum pause
-  std::mutex mutex_;
+  Mutex mutex_;
   std::optional<TimeNs> asked_;  // last
   std::set<TimeNs> owed_;        // slots whose request the service may still have queued
   std::optional<Nanos> work_;    // shortest time to an answer

@@ -7,6 +7,8 @@
 #include <queue>
 #include <system_error>
 
+#include "harness/core/threads.h"
+
 namespace ernstfall {
 namespace {
 
@@ -22,6 +24,8 @@ struct DueTask {
 // Without this the kernel may wake us 50 us late to save power. Real-time priority is a bonus that
 // an ordinary user does not get; the lowest one is enough to go before everything that is not.
 void ask_for_punctuality() {
+  if (Simulator::current != nullptr)
+    return;  // its one thread never sleeps, and would starve others
   (void)prctl(PR_SET_TIMERSLACK, 1000UL, 0UL, 0UL, 0UL);
   sched_param priority{};
   priority.sched_priority = sched_get_priority_min(SCHED_FIFO);
@@ -37,7 +41,7 @@ Result<std::unique_ptr<Schedule>> Schedule::start(const RunClock& clock,
       return fail(Errc::internal, "a task needs a period of at least one nanosecond");
   std::unique_ptr<Schedule> schedule(new Schedule(clock, std::move(tasks)));
   try {
-    schedule->thread_ = std::thread([raw = schedule.get()] { raw->run(); });
+    schedule->thread_ = Thread([raw = schedule.get()] { raw->run(); });
   } catch (const std::system_error& error) {
     return fail(Errc::io, "no thread for the schedule: {}", error.what());
   }

@@ -5,15 +5,13 @@
 // is never followed by a burst of requests, and never looks like an outage.
 #pragma once
 
-#include <condition_variable>
 #include <functional>
 #include <memory>
-#include <mutex>
-#include <thread>
 #include <vector>
 
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 
@@ -42,10 +40,10 @@ class Schedule {
 
   const RunClock clock_;
   const std::vector<ScheduledTask> tasks_;
-  std::mutex mutex_;
-  std::condition_variable wake_;
+  Mutex mutex_;
+  Condition wake_;
   bool stopping_ = false;
-  std::thread thread_;
+  Thread thread_;
 };
 
 }  // namespace ernstfall

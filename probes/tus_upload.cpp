@@ -81,8 +81,8 @@ class TusUploadProbe final : public HttpProbe {
 
   Status start() override { return make_folder(); }
   void fire(TimeNs scheduled) override {
-    ask_in_turn(scheduled, upload_->create(fmt::format("t{}-{}", source(), next_++)),
-                Turn(upload_));
+    upload_in_turn(scheduled, upload_->create(fmt::format("t{}-{}", source(), next_++)),
+                   Turn(upload_));
   }
 
  private:

@@ -2,7 +2,7 @@
 //
 // A service that serves again, but forgot the file, has lost data and not its availability: that is
 // one failed sample which says so, and the file is stored anew. Losses are counted by the ledger.
-#include <atomic>
+#include <array>
 
 #include "harness/core/hash.h"
 #include "probes/http_probe.h"
@@ -33,19 +33,29 @@ class WebdavReadProbe final : public HttpProbe {
     return ask_at_start(get_, judge(), "reading the known file");
   }
 
+  // A power cut may take the known file, and its folder. That is said, but it is no outage if the
+  // file can be stored and read again within the slot.
   void fire(TimeNs scheduled) override {
-    ask(scheduled, get_, judge());
-    if (lost_->exchange(false)) store_again();
+    ask_in_turn(scheduled, get_,
+                [again = std::array{folder_request(get_), put_request(), get_}, judged = judge(),
+                 lost = Judgement(), sent = 0U](
+                    const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
+                  if (sent == 0) {
+                    lost = judged(response);
+                    const bool answered =
+                        response.completed() && (response.status == 404 || response.status == 200);
+                    if (!answered || lost.outcome != Outcome::failed) return lost;
+                  }
+                  if (sent < again.size()) return again.at(sent++);
+                  if (is_available(judged(response).outcome)) lost.outcome = Outcome::degraded;
+                  return lost;
+                });
   }
 
  private:
   Judge judge() const {
-    return [size = body_.size(), sha256 = sha256_, lost = lost_](const HttpResponse& response) {
-      Judgement judgement = judge_known_file(response, size, sha256);
-      const bool answered =
-          response.completed() && (response.status == 404 || response.status == 200);
-      if (answered && judgement.outcome == Outcome::failed) *lost = true;
-      return judgement;
+    return [size = body_.size(), sha256 = sha256_](const HttpResponse& response) {
+      return judge_known_file(response, size, sha256);
     };
   }
 
@@ -53,27 +63,12 @@ class WebdavReadProbe final : public HttpProbe {
     HttpRequest put = get_;
     put.method = "PUT";
     put.body = body_;
-    put.timeout = *patience().request;
     return put;
-  }
-
-  // The folder first: it may be as new as the file. The next samples show the result.
-  void store_again() {
-    HttpRequest folder = get_;
-    folder.method = "MKCOL";
-    folder.url = webdav_url(service_, run_folder(context_.run_id) + "/");
-    folder.timeout = *patience().request;
-    (void)context_.http.submit(std::move(folder),
-                               [&http = context_.http, put = put_request()](const HttpResponse&) {
-                                 (void)http.submit(put, [](const HttpResponse&) {});
-                               });
   }
 
   const HttpRequest get_;
   const std::string body_;
   const std::string sha256_;
-  // Set on the engine's thread; a response may outlive this probe.
-  const std::shared_ptr<std::atomic<bool>> lost_ = std::make_shared<std::atomic<bool>>(false);
 };
 
 Result<std::unique_ptr<Probe>> make_webdav_read(const ProbeContext& context, const ProbeSpec& spec,

@@ -22,7 +22,7 @@ class WebdavWriteProbe final : public HttpProbe {
     return ask_at_start(next_put(), judge_stored, "storing a file");
   }
 
-  void fire(TimeNs scheduled) override { ask(scheduled, next_put(), judge_stored); }
+  void fire(TimeNs scheduled) override { upload_in_turn(scheduled, next_put(), judge_stored); }
 
  private:
   // Called by start() before the schedule exists, and by the schedule's thread.

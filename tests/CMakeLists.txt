@@ -6,8 +6,10 @@ add_library(ernstfall_mocks STATIC
   mocks/fake_remote.cpp
   mocks/fake_webdav.cpp
   mocks/http_server.cpp
+  mocks/scheduler.cpp
+  mocks/sim_http.cpp
   mocks/tls_identity.cpp)
-target_link_libraries(ernstfall_mocks PUBLIC ernstfall_remote OpenSSL::SSL)
+target_link_libraries(ernstfall_mocks PUBLIC ernstfall_remote ernstfall_http OpenSSL::SSL)
 set_target_properties(ernstfall_mocks PROPERTIES UNITY_BUILD OFF)  # Impl classes with local types
 
 add_library(unit_test_main OBJECT main.cpp)
@@ -37,6 +39,11 @@ ernstfall_tests(inject ernstfall_inject ernstfall_mocks)
 ernstfall_tests(run ernstfall_run ernstfall_reports ernstfall_mocks)
 ernstfall_tests(lab ernstfall_lab)
 ernstfall_tests(files ernstfall_faults ernstfall_checks ernstfall_lab)
+# Whole runs in simulated time. The model is built like the product, because most of a seed's time is spent in it.
+file(GLOB simulation CONFIGURE_DEPENDS sim/*.cpp)
+add_library(ernstfall_sim STATIC ${simulation})
+target_link_libraries(ernstfall_sim PUBLIC ernstfall_cli ernstfall_mocks GTest::gtest)
+ernstfall_tests(sim ernstfall_sim)
 # The program itself, as users start it.
 ernstfall_tests(cli ernstfall_inject ernstfall_history)
 target_compile_definitions(tests_of_cli PRIVATE ERNSTFALL_PROGRAM="$<TARGET_FILE:ernstfall>")
@@ -65,7 +72,7 @@ list(TRANSFORM unit_tests REPLACE "^test_" "unit.")
 set_tests_properties(${unit_tests} PROPERTIES FIXTURES_REQUIRED unit_tests)
 # Those that take longest begin first, after the labs.
 set_tests_properties(unit.faults PROPERTIES COST 90)
-set_tests_properties(unit.run PROPERTIES COST 80)
+set_tests_properties(unit.sim PROPERTIES COST 95)
 
 # The whole path on a lab, each on one of its own, beside each other: minutes, and busy processors.
 # `./test` runs those with the labels "lab" and "part", `./test --all` those with "lab" and "long", which try whole what
@@ -77,29 +84,25 @@ function(lab_test label seconds name script)
 endfunction()
 lab_test(part 490 one_fault_of_each_kind faults --one-of-each-kind)
 lab_test(part 370 dead_man dead_man)
-lab_test(lab 240 kill_prod lab test_kill_prod test_plain_cluster_file)
-lab_test(lab 330 takeover lab test_synchronous_replica test_lagging_replica)
-lab_test(lab 190 lost_data lab test_dead_volume test_lost_files)
+lab_test(part 120 kill_prod lab test_kill_prod)
 lab_test(part 220 check check host.failed-units drbd.connection upgrade init)
 set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
          detaches_briefly same_data altered_block)
-lab_test(lab 260 night night)
-lab_test(lab 600 in_use in_use other_resource neighbours repair emergency long_resync pending)
-lab_test(lab 130 lived_in_lab lived_in_lab)
-# Their nodes are busy by design, and they measure a line and a rehearsal without outage.
-set_tests_properties(e2e.in_use e2e.lived_in_lab PROPERTIES RUN_SERIAL ON)
-lab_test(lab 120 own_cluster own_cluster)
+lab_test(part 120 own_cluster own_cluster)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
-# It also comes first on the processors, and would starve the tests that measure real latencies.
-set_tests_properties(unit.run unit.probes unit.load unit.remote unit.inject PROPERTIES DEPENDS e2e.owner)
-# A rehearsal allows no outage, so its lab must not be starved either.
-set_tests_properties(e2e.owner e2e.night PROPERTIES RESOURCE_LOCK no_outage)
-set_tests_properties(e2e.rehearsal PROPERTIES RUN_SERIAL ON)
-# `init` gives a node 30 s, which a starved lab exceeds.
-set_tests_properties(e2e.check e2e.own_cluster PROPERTIES RUN_SERIAL ON)
+# The logic of these is simulated in `./test`. Here it meets real DRBD.
+lab_test(long 240 kill_prod_twice lab test_kill_prod test_plain_cluster_file)
+lab_test(long 330 takeover lab test_synchronous_replica test_lagging_replica)
+lab_test(long 190 lost_data lab test_dead_volume test_lost_files)
+lab_test(long 260 night night)
+lab_test(long 400 threshold threshold)
+lab_test(long 600 in_use in_use other_resource neighbours repair emergency long_resync pending)
+lab_test(long 130 lived_in_lab lived_in_lab)
+# Their nodes are busy by design.
+set_tests_properties(e2e.in_use e2e.lived_in_lab PROPERTIES PROCESSORS 6)
 lab_test(long 600 every_fault faults --table ${CMAKE_BINARY_DIR}/faults-tested.md)
 lab_test(long 200 lab_up lab test_killed_lab_up test_two_labs test_overlay)
 lab_test(long 260 accept_residue in_use accept)
@@ -107,10 +110,6 @@ lab_test(long 300 delays lab test_planted_delays)
 lab_test(long 400 killed_at_every_step lab ${two_machines} "kill_at baseline 0" "kill_at inject 0.1" "kill_at inject 0.5" "kill_at hold 0"
          "kill_at hold 4" "kill_at undo 5" "kill_at settle 0.5")
 lab_test(long 3000 dead_man_at_every_step dead_man --table ${CMAKE_BINARY_DIR}/dead-man-tested.md --all)
-foreach(search space delay bandwidth flapping stop_and_resume)
-  lab_test(long 400 threshold_${search} threshold test_${search})
-  set_tests_properties(e2e.threshold_${search} PROPERTIES PROCESSORS 1)  # two machines, which wait most of their time
-endforeach()
 lab_test(long 400 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
          dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload")
@@ -127,11 +126,10 @@ lab_test(long 900 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
 lab_test(long 900 quorum quorum)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 400 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 400 pods_twin pods_twin)
-set_tests_properties(e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 8)
+set_tests_properties(e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
 # Labs whose class is known.
 lab_test(long 600 check_every_rule check)
 lab_test(long 600 gate gate)
-lab_test(long 3000 thirty_nights thirty_nights)
 lab_test(long 200 twin twin)
 lab_test(long 600 own_cluster_whole own_cluster --all)
 lab_test(long 900 fresh_system fresh_system)
@@ -139,14 +137,12 @@ lab_test(long 200 package package)  # skipped without a package
 lab_test(long 2000 assess_failover assess failover)
 lab_test(long 500 assess_unfenced assess unfenced)
 lab_test(long 420 assess_asynchronous assess asynchronous)
-set_tests_properties(e2e.thirty_nights PROPERTIES PROCESSORS 1)
-# These wait more than they work.
-set_tests_properties(e2e.dead_man_at_every_step e2e.every_fault e2e.gate e2e.killed_at_every_step e2e.check_every_rule e2e.lab_up
-  e2e.twin e2e.package PROPERTIES PROCESSORS 2)
 # Without KVM its machines are emulated, and soon too slow to be tested. It begins first: later it would wait until half of
-# the others have ended. The thirty nights come first on the processors as well, and wait for it.
-set_tests_properties(e2e.libvirt PROPERTIES PROCESSORS 8 COST 3500)
-set_tests_properties(e2e.libvirt e2e.thirty_nights PROPERTIES RESOURCE_LOCK first_on_the_processors)
+# the others have ended.
+set_tests_properties(e2e.libvirt PROPERTIES PROCESSORS 6 COST 3500)
+
+add_test(NAME seeds_find_defects COMMAND ${CMAKE_SOURCE_DIR}/.ci/session 19 ${CMAKE_SOURCE_DIR}/tests/sim/plant_defects)
+set_tests_properties(seeds_find_defects PROPERTIES LABELS long TIMEOUT 7200 COST 3000)
 
 # The fast tests with sanitizers. The shorter labs come after them: alone at the end they would leave a processor idle.
 add_test(NAME sanitized COMMAND ${CMAKE_SOURCE_DIR}/.ci/sanitize)

@@ -5,6 +5,7 @@
 
 #include "harness/cli/options.h"
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/clock.h"
 #include "reports/analysis/archive/load.h"
 #include "reports/analysis/run/to_accept.h"
 
@@ -32,7 +33,7 @@ void add_entry(std::vector<AcceptedOutcome>& entries, AcceptedOutcome entry) {
 }
 
 Status print_entries(const AcceptArguments& arguments) {
-  const std::string today = format_utc(std::chrono::system_clock::now()).substr(0, 10);
+  const std::string today = format_utc(wall_now()).substr(0, 10);
   std::vector<AcceptedOutcome> entries;
   for (const std::string& run : arguments.runs) {
     ERNSTFALL_TRY(const RunReport report, load_report(run, catalogue()));

@@ -9,7 +9,7 @@ namespace ernstfall::cli {
 
 // Asks the nodes, again and again for up to `wait` while something is wrong.
 Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
-                                   const std::stop_token& stop);
+                                   const std::stop_token& stop, const World& world = real_world());
 // The whole command, with its default options.
 Result<ExitCode> check_and_print(const ClusterOption& cluster, Language language);
 

@@ -80,16 +80,12 @@ Result<ExitCode> check(const CheckArguments& arguments) {
 }  // namespace
 
 Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
-                                   const std::stop_token& stop) {
-  std::map<std::string, std::unique_ptr<Remote>> remotes;
-  for (const Node& node : cluster.nodes) {
-    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh, cluster.time_scale));
-  }
-  const auto remote = [&remotes](const std::string& node) { return remotes.at(node).get(); };
+                                   const std::stop_token& stop, const World& world) {
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, world));
   const Deadline until = Deadline::after(wait);
   std::string said;
   while (true) {
-    LintReport report = check_cluster_now(cluster, remote, choice, stop);
+    LintReport report = check_cluster_now(*nodes, choice, stop);
     if (exit_code_of(report) == ExitCode::pass || until.expired()) return report;
     if (const std::string why = in_the_way(report); why != std::exchange(said, why))
       fmt::print(stderr, "waiting for up to {}: {}\n", format_duration(until.remaining()), why);

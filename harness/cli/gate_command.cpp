@@ -9,6 +9,7 @@
 #include "harness/cli/none_fits.h"
 #include "harness/cli/options.h"
 #include "harness/cli/trend.h"
+#include "harness/core/clock.h"
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
@@ -63,10 +64,8 @@ class Gate {
 
   // Checks the cluster and picks the runs to compare, by the nodes' current versions.
   Status look(const std::stop_token& stop) {
-    ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_));
-    report_.check = check_cluster_now(
-        cluster_, [&nodes](const std::string& node) { return nodes->remote(node); },
-        {.rules = {}, .for_upgrade = true}, stop);
+    ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_, *arguments_.world));
+    report_.check = check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true}, stop);
     auto versions = ask_versions(*nodes, stop);
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
     if (!versions && may_be_touched()) return tl::unexpected(std::move(versions.error()));
@@ -155,7 +154,7 @@ Result<ExitCode> gate(const GateArguments& arguments) {
   }
   arguments.output.print(gate.report());
   if (arguments.dry_run) return exit_code_for(gate.report().outcome);
-  const std::string stem = format_utc_compact(std::chrono::system_clock::now()) + "-gate";
+  const std::string stem = format_utc_compact(wall_now()) + "-gate";
   ERNSTFALL_TRY(const fs::path folder, make_unique_folder(arguments.runs, stem));
   ERNSTFALL_TRY(const fs::path page,
                 write_report(folder, "gate", gate.report(), arguments.output.language));

@@ -99,7 +99,7 @@ Result<ExitCode> init(InitArguments arguments) {
   find_service(draft);
   find_health(draft);
   ERNSTFALL_CHECK(check_power(draft.cluster));
-  const std::string today = format_utc(std::chrono::system_clock::now()).substr(0, 10);
+  const std::string today = format_utc(wall_now()).substr(0, 10);
   const std::string text = as_usable_here(draft_text(draft, today));
   // A draft that does not parse is a bug in Ernstfall, and must not leave a file behind.
   ERNSTFALL_CHECK(parse_cluster(text, arguments.output));

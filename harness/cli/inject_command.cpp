@@ -41,7 +41,7 @@ Result<Outcome> outcome_of(const std::filesystem::path& folder) {
   Outcome outcome{read_facts(history), {}};
   ERNSTFALL_TRY(const JournalState journal, read_journal(folder));
   for (const UndoEntry& entry : journal.undos)
-    if (!entry.clean) outcome.residue.push_back(entry.what + ": " + entry.problem);
+    if (!entry.clean) outcome.residue.push_back(entry.what + ": " + entry.problem.english());
   return outcome;
 }
 

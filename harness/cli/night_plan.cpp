@@ -4,6 +4,7 @@
 #include "harness/cli/night_run.h"
 #include "harness/cli/trend.h"
 #include "harness/cluster/window.h"
+#include "harness/core/clock.h"
 #include "harness/core/units.h"
 #include "reports/analysis/cost/price_list.h"
 
@@ -16,7 +17,7 @@ Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
     ERNSTFALL_TRY(Window window, parse_window(text));
     windows.push_back(window);
   }
-  const std::time_t now = std::time(nullptr);
+  const std::time_t now = unix_now_s();
   return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
 }
 
@@ -32,8 +33,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   const std::vector<NightTurn> turns =
       with_resyncs(night_turns(scenarios, known.runs, settings.budget), prices);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
-  const bool due =
-      faults_are_due(settings.faults, known.nights, format_utc(std::chrono::system_clock::now()));
+  const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
   NightCost spent;
   NightCost rehearsal;  // outside the budget
   for (const NightTurn& turn : turns) {

@@ -31,7 +31,7 @@ namespace fs = std::filesystem;
 constexpr Nanos kAskMax = std::chrono::seconds(10);  // scaled
 
 std::string now_utc() {
-  return format_utc(std::chrono::system_clock::now());
+  return format_utc(wall_now());
 }
 
 // Why a run could not start, in a night's terms. Preflight judges the cluster: what it
@@ -130,6 +130,7 @@ class NightInProgress {
   std::string finish_pending() {
     std::string problems;
     HealOptions options;
+    options.world = settings_.world;
     options.by = "night";
     options.say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); };
     options.may_wait = [this] { return check_window_now(cluster_).has_value(); };
@@ -232,9 +233,9 @@ class NightInProgress {
     const Scenario& scenario = *turn.scenario;
     fmt::print(stderr, "-- {}\n", scenario.name);
     tell_run(cluster_, night_, scenario.name, turn.cost.time, language_, stop_);
-    const SteadyTime begun = std::chrono::steady_clock::now();
+    const SteadyTime begun = steady_now();
     auto made = finish(scenario);
-    spent_.time += std::chrono::steady_clock::now() - begun;
+    spent_.time += steady_now() - begun;
     if (turn.rehearses()) spent_ = {};  // it comes first, and the budget begins after it
     return made;
   }
@@ -265,7 +266,7 @@ class NightInProgress {
 
   // If no node answers, the network may be down, which says nothing about the cluster.
   bool reaches_nobody() const {
-    const auto nodes = NodeSet::open(cluster_);
+    const auto nodes = NodeSet::open(cluster_, *settings_.world);
     if (!nodes) return false;
     const ClusterState now = observe_cluster(**nodes, StateDepth::health,
                                              Deadline::after(cluster_.scaled(kAskMax)), stop_);

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "harness/core/clock.h"
 #include "harness/core/parallel.h"
 #include "harness/lang/messages.h"
 #include "harness/notify/notify.h"
@@ -79,7 +80,7 @@ void tell_run(const Cluster& cluster, const NightReport& night, const std::strin
               Nanos likely, Language language, const std::stop_token& stop) {
   Notice notice = notice_of(night, NotifyConfig::Event::run, language);
   notice.title = notice.text = say(language, Text(Msg::no_run_begins, {scenario, night.cluster}));
-  notice.from = system_clock::now();
+  notice.from = wall_now();
   notice.until = notice.from + std::chrono::duration_cast<system_clock::duration>(2 * likely);
   notice.hosts = hosts_of(cluster);
   tell_all(cluster, who_wants(cluster, notice.event), notice, true, stop);
@@ -128,7 +129,7 @@ void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_fol
   notice.event = NotifyConfig::Event::dirty;
   notice.cluster = cluster.name;
   notice.night = run_folder.filename().string();
-  notice.from = notice.until = system_clock::now();
+  notice.from = notice.until = wall_now();
   notice.title = say(language, Text(Msg::no_emergency, {cluster.name}));
   notice.text = say(language, Text(Msg::no_emergency_text,
                                    {notice.night, inner(why),

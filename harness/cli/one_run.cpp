@@ -26,6 +26,7 @@ bool is_worse_than_before(const RunReport& report) {
 
 RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) const {
   RunOptions made = run_options(runs, dead_man, seed);
+  made.world = world;
   made.dry_run = dry_run;
   made.compare_all = compare_all;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
@@ -65,7 +66,7 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
   MadeRun made{outcome.folder, std::move(loaded)};
   if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
   progress->phase("check", "what is wrong with the cluster now");
-  if (auto found = check_until_fit(cluster, {}, {}, stop)) {
+  if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {
     ERNSTFALL_CHECK(write_file_atomic(made.folder / "check.html",
                                       render(*found, {Format::html, request.output.language})));
     made.found = std::move(*found);

@@ -15,6 +15,7 @@
 namespace ernstfall::cli {
 
 struct RunRequest {
+  const World* world = &real_world();
   ClusterOption cluster;
   Consent consent;
   std::string runs = "runs";

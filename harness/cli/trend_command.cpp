@@ -2,6 +2,7 @@
 
 #include "harness/cli/options.h"
 #include "harness/cli/trend.h"
+#include "harness/core/clock.h"
 #include "harness/core/files.h"
 #include "harness/core/text.h"
 
@@ -33,8 +34,7 @@ struct TrendArguments {
 
 Result<TrendReport> trend_in(Memory& memory, const fs::path& runs, const std::string& cluster) {
   ERNSTFALL_TRY(const Remembered known, recall_all(memory, runs, cluster));
-  return trend_of(cluster, known.runs, known.nights, known.thresholds,
-                  format_utc(std::chrono::system_clock::now()));
+  return trend_of(cluster, known.runs, known.nights, known.thresholds, format_utc(wall_now()));
 }
 
 Result<fs::path> write_page(const fs::path& runs, const TrendReport& trend, Language language) {

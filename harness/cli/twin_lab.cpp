@@ -50,8 +50,7 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
   const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
-  const LintFacts facts = gather_facts(
-      cluster, [&nodes](const std::string& node) { return nodes->remote(node); }, deadline, stop);
+  const LintFacts facts = gather_facts(*nodes, deadline, stop);
   ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
   ERNSTFALL_TRY(const Topology lab,
                 twin_of(cluster, facts.drbd, versions, programs_in_environment(),

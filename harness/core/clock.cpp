@@ -4,16 +4,20 @@
 #include <fmt/chrono.h>
 
 #include <algorithm>
-#include <condition_variable>
 #include <cstdio>
 #include <ctime>
-#include <mutex>
+#include <random>
+
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 
+std::uint32_t random_bits() {
+  return Simulator::current != nullptr ? Simulator::current->random_bits() : std::random_device()();
+}
+
 Nanos Deadline::remaining() const {
-  return std::max(Nanos::zero(),
-                  std::chrono::duration_cast<Nanos>(time_ - std::chrono::steady_clock::now()));
+  return std::max(Nanos::zero(), std::chrono::duration_cast<Nanos>(time_ - steady_now()));
 }
 
 int Deadline::remaining_ms() const {
@@ -22,12 +26,12 @@ int Deadline::remaining_ms() const {
 }
 
 Deadline Deadline::at_most(Nanos duration) const {
-  return Deadline(std::min(time_, std::chrono::steady_clock::now() + duration));
+  return Deadline(std::min(time_, steady_now() + duration));
 }
 
 bool sleep_until(Deadline deadline, const std::stop_token& stop) {
-  std::mutex mutex;
-  std::condition_variable_any wake;
+  Mutex mutex;
+  Condition wake;
   std::unique_lock lock(mutex);
   wake.wait_until(lock, stop, deadline.time(), [] { return false; });
   return !stop.stop_requested();

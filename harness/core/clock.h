@@ -3,15 +3,32 @@
 
 #include <chrono>
 #include <cstdint>
+#include <ctime>
 #include <optional>
 #include <stop_token>
 #include <string>
+
+#include "harness/core/simulator.h"
 
 namespace ernstfall {
 
 using Nanos = std::chrono::nanoseconds;
 using Millis = std::chrono::milliseconds;
 using SteadyTime = std::chrono::steady_clock::time_point;
+
+inline SteadyTime steady_now() {
+  return Simulator::current != nullptr ? Simulator::current->steady_now()
+                                       : std::chrono::steady_clock::now();
+}
+inline std::chrono::system_clock::time_point wall_now() {
+  return Simulator::current != nullptr ? Simulator::current->wall_now()
+                                       : std::chrono::system_clock::now();
+}
+inline std::time_t unix_now_s() {
+  return std::chrono::system_clock::to_time_t(wall_now());
+}
+// For marks and seeds, not for secrets.
+std::uint32_t random_bits();
 
 // Nanoseconds since the base of a run. Every record of a history carries this and nothing else;
 // wall-clock time exists once per run, for display.
@@ -29,26 +46,24 @@ constexpr double to_seconds(TimeNs ns) {
 
 // Ties the axis to this process's steady clock and to the wall clock, both read at one moment.
 struct RunClock {
-  SteadyTime base = std::chrono::steady_clock::now();
-  std::chrono::system_clock::time_point wall_base = std::chrono::system_clock::now();
+  SteadyTime base = steady_now();
+  std::chrono::system_clock::time_point wall_base = wall_now();
 
   TimeNs at(SteadyTime time) const {
     return std::chrono::duration_cast<Nanos>(time - base).count();
   }
-  TimeNs now() const { return at(std::chrono::steady_clock::now()); }
+  TimeNs now() const { return at(steady_now()); }
   SteadyTime steady(TimeNs time) const { return base + Nanos(time); }
 };
 
 // A point in time after which waiting ends. Everything that waits takes one, and a stop token.
 class Deadline {
  public:
-  static Deadline after(Nanos duration) {
-    return Deadline(std::chrono::steady_clock::now() + duration);
-  }
+  static Deadline after(Nanos duration) { return Deadline(steady_now() + duration); }
   static Deadline at(SteadyTime time) { return Deadline(time); }
 
   SteadyTime time() const { return time_; }
-  bool expired() const { return std::chrono::steady_clock::now() >= time_; }
+  bool expired() const { return steady_now() >= time_; }
   // Never negative.
   Nanos remaining() const;
   int remaining_ms() const;  // rounded up, for poll(2)

@@ -1,11 +1,11 @@
 // parallel: one thread per item, for work that mostly waits for nodes.
 #pragma once
 
-#include <thread>
 #include <type_traits>
 #include <vector>
 
 #include "harness/core/result.h"
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 
@@ -15,11 +15,11 @@ auto in_parallel(Items& items, const Work& work) {
   using Value = decltype(work(*items.begin()));
   static_assert(!std::is_same_v<Value, bool>, "threads cannot share a std::vector<bool>");
   if constexpr (std::is_void_v<Value>) {
-    std::vector<std::jthread> threads;
+    std::vector<Thread> threads;
     for (auto& item : items) threads.emplace_back([&] { work(item); });
   } else {
     std::vector<Value> results(items.size());
-    std::vector<std::jthread> threads;
+    std::vector<Thread> threads;
     for (auto& item : items)
       threads.emplace_back([&, i = threads.size()] { results[i] = work(item); });
     threads.clear();
@@ -44,12 +44,12 @@ class Threads {
     threads_.emplace_back(std::move(work));
   }
   void stop() {
-    for (std::jthread& thread : threads_) thread.request_stop();
+    for (Thread& thread : threads_) thread.request_stop();
     threads_.clear();
   }
 
  private:
-  std::vector<std::jthread> threads_;
+  std::vector<Thread> threads_;
 };
 
 }  // namespace ernstfall

@@ -2,7 +2,6 @@
 #include "harness/faults/catalog.h"
 
 #include <algorithm>
-#include <random>
 
 #include "harness/faults/node_script.h"
 
@@ -55,8 +54,7 @@ std::span<const FaultType* const> all_faults() {
 }
 
 std::string make_token() {
-  std::random_device random;
-  return fmt::format("{:08x}", random() & 0xffffffffU);
+  return fmt::format("{:08x}", random_bits());
 }
 
 const FaultType* find_fault(std::string_view name) {

@@ -1,10 +1,10 @@
 // history_writer: appends records to the current segment, and begins a new one when it is full.
 #include <deque>
 #include <map>
-#include <mutex>
 
 #include "harness/core/files.h"
 #include "harness/core/json.h"
+#include "harness/core/threads.h"
 #include "harness/history/codec.h"
 #include "harness/history/segment.h"
 
@@ -111,8 +111,8 @@ class SegmentedWriter final : public HistoryWriter {
   const std::filesystem::path folder_;
   const HistoryHeader header_;
   const RunClock clock_;
-  std::mutex sync_mutex_;  // taken first
-  std::mutex mutex_;
+  Mutex sync_mutex_;  // taken first
+  Mutex mutex_;
   std::shared_ptr<Segment> segment_;
   std::deque<std::shared_ptr<Segment>> full_;  // not yet flushed; no more appends
   int number_ = 0;

@@ -6,15 +6,13 @@
 #include <signal.h>
 #include <sys/prctl.h>
 
-#include <condition_variable>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <system_error>
-#include <thread>
 #include <unordered_map>
 #include <utility>
 
+#include "harness/core/threads.h"
 #include "harness/http/exchange.h"
 
 namespace ernstfall {
@@ -44,7 +42,7 @@ class MultiEngine final : public HttpEngine {
 
   Status start_thread() {
     try {
-      thread_ = std::thread([this] { run(); });
+      thread_ = Thread([this] { run(); });
     } catch (const std::system_error& error) {
       return fail(Errc::io, "no thread for HTTP: {}", error.what());
     }
@@ -58,8 +56,8 @@ class MultiEngine final : public HttpEngine {
   Result<HttpResponse> perform(HttpRequest request, const std::stop_token& stop) override {
     // Shared: the answer may come after this has given up.
     struct Slot {
-      std::mutex mutex;
-      std::condition_variable_any arrived;
+      Mutex mutex;
+      Condition arrived;
       std::optional<HttpResponse> response;
     };
     const auto slot = std::make_shared<Slot>();
@@ -144,7 +142,7 @@ class MultiEngine final : public HttpEngine {
       (void)curl_multi_perform(multi_.get(), &running);
       collect();
       if (curl_multi_poll(multi_.get(), nullptr, 0, kPollMs, nullptr) != CURLM_OK)
-        std::this_thread::sleep_for(Millis(1));  // out of memory: do not spin
+        sleep_until(Deadline::after(Millis(1)), {});  // out of memory: do not spin
     }
   }
 
@@ -210,11 +208,11 @@ class MultiEngine final : public HttpEngine {
   const std::unique_ptr<CURLM, MultiDeleter> multi_;
   std::unordered_map<std::uint64_t, Exchange> running_;  // of the engine's thread
 
-  std::mutex mutex_;
+  Mutex mutex_;
   Orders orders_;
   std::size_t in_flight_ = 0;  // accepted, and `done` not yet returned
   std::uint64_t last_id_ = 0;
-  std::thread thread_;
+  Thread thread_;
 };
 
 }  // namespace

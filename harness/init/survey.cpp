@@ -2,10 +2,10 @@
 #include "harness/init/survey.h"
 
 #include <algorithm>
-#include <future>
 
 #include "embedded/init.h"
 #include "harness/core/lists.h"
+#include "harness/core/parallel.h"
 #include "harness/drbd/events2.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/remote/ssh_settings.h"
@@ -233,13 +233,12 @@ Result<SshAccess> parse_ssh_target(const std::string& text) {
 
 Result<std::vector<SurveyedNode>> survey_nodes(const std::vector<SshAccess>& nodes,
                                                const std::stop_token& stop, double time_scale) {
-  std::vector<std::future<Result<SurveyedNode>>> asked;
-  for (const SshAccess& ssh : nodes)
-    asked.push_back(std::async(std::launch::async, [&] { return survey(ssh, time_scale, stop); }));
+  auto asked =
+      in_parallel(nodes, [&](const SshAccess& ssh) { return survey(ssh, time_scale, stop); });
   std::vector<SurveyedNode> found;
   std::vector<Error> errors;
-  for (auto& answer : asked)
-    if (Result<SurveyedNode> node = answer.get())
+  for (Result<SurveyedNode>& node : asked)
+    if (node)
       found.push_back(std::move(*node));
     else
       errors.push_back(std::move(node.error()));

@@ -5,6 +5,7 @@
 
 #include "embedded/inject.h"
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 namespace {
@@ -39,7 +40,7 @@ std::map<std::string, Status> ClusterLock::ask_all(const std::string& what,
                                                    std::span<const Node> nodes,
                                                    const std::stop_token& stop) {
   std::map<std::string, Status> answers;
-  std::mutex mutex;
+  Mutex mutex;
   in_parallel(nodes, [&](const Node& node) {
     auto answer = ask(node.name, what, stop);
     const std::lock_guard lock(mutex);
@@ -52,7 +53,7 @@ Status ClusterLock::acquire(const std::stop_token& stop) {
   // If two harnesses race, the one that locks the first responding node gets the rest.
   std::span<const Node> rest(nodes_.cluster().nodes);
   Status first = fail(Errc::unreachable, "no node could be asked for the lock of the cluster");
-  const SteadyTime asked_at = std::chrono::steady_clock::now();
+  const SteadyTime asked_at = steady_now();
   while (!rest.empty() && !first) {
     first = ask(rest.front().name, "take", stop);
     if (!first && first.error().code == Errc::refused) {
@@ -68,7 +69,7 @@ Status ClusterLock::acquire(const std::stop_token& stop) {
     return taken;
   }
   take_answers({{"", first}}, asked_at);
-  heartbeat_ = std::jthread([this](const std::stop_token& end) {
+  heartbeat_ = Thread([this](const std::stop_token& end) {
     while (sleep_until(Deadline::after(kPutOffEvery), end)) put_off(end);
   });
   return {};
@@ -83,14 +84,14 @@ void ClusterLock::take_answers(const std::map<std::string, Status>& answers, Ste
 }
 
 void ClusterLock::put_off(const std::stop_token& stop) {
-  const SteadyTime asked_at = std::chrono::steady_clock::now();
+  const SteadyTime asked_at = steady_now();
   take_answers(ask_all("put-off", nodes_.cluster().nodes, stop), asked_at);
 }
 
 Status ClusterLock::prove(const std::stop_token& stop) {
   const auto granted_lately = [this] {
     const std::lock_guard lock(mutex_);
-    return granted_at_ && std::chrono::steady_clock::now() - *granted_at_ < kLockFor / 2;
+    return granted_at_ && steady_now() - *granted_at_ < kLockFor / 2;
   };
   if (!granted_lately()) put_off(stop);
   if (const std::string why = lost(); !why.empty()) return fail(Errc::refused, "{}", why);

@@ -6,13 +6,12 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <optional>
 #include <span>
 #include <stop_token>
 #include <string>
-#include <thread>
 
+#include "harness/core/threads.h"
 #include "harness/inject/executor.h"
 
 namespace ernstfall {
@@ -48,10 +47,10 @@ class ClusterLock {
 
   NodeSet& nodes_;
   const std::string owner_;
-  mutable std::mutex mutex_;
+  mutable Mutex mutex_;
   std::string lost_;
   std::optional<SteadyTime> granted_at_;  // latest, by any node
-  std::jthread heartbeat_;
+  Thread heartbeat_;
 };
 
 // This machine and process, for an owner's name.

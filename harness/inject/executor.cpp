@@ -2,9 +2,9 @@
 #include "harness/inject/executor.h"
 
 #include <charconv>
-#include <thread>
 #include <variant>
 
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
@@ -34,21 +34,21 @@ Status still_wanted(const Action& action, const std::stop_token& stop) {
 
 }  // namespace
 
-Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster) {
+Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster, const World& world) {
   std::map<std::string, std::unique_ptr<Remote>> remotes;
   std::map<std::string, std::unique_ptr<Power>> powers;
   for (const Node& node : cluster.nodes) {
-    ERNSTFALL_TRY(remotes[node.name], make_remote(node.name, node.ssh, cluster.time_scale));
+    ERNSTFALL_TRY(remotes[node.name], world.remote(node, cluster.time_scale));
     if (node.power.kind != PowerConfig::Kind::none) {
-      ERNSTFALL_TRY(powers[node.name], make_power(node, cluster.time_scale));
+      ERNSTFALL_TRY(powers[node.name], world.power(node, cluster.time_scale));
     }
   }
-  return std::make_unique<NodeSet>(cluster, std::move(remotes), std::move(powers));
+  return std::make_unique<NodeSet>(cluster, std::move(remotes), std::move(powers), world);
 }
 
 NodeSet::NodeSet(const Cluster& cluster, std::map<std::string, std::unique_ptr<Remote>> remotes,
-                 std::map<std::string, std::unique_ptr<Power>> powers)
-    : cluster_(cluster) {
+                 std::map<std::string, std::unique_ptr<Power>> powers, const World& world)
+    : cluster_(cluster), world_(world) {
   for (auto& [name, remote] : remotes) remotes_.emplace(name, std::move(remote));
   for (auto& [name, power] : powers) powers_.emplace(name, std::move(power));
 }
@@ -197,7 +197,7 @@ bool Executor::Heard::may_be_slow() const {
 Executor::Heard Executor::listen_to(const std::string& node, Deadline deadline,
                                     const std::stop_token& stop) {
   Heard heard;
-  std::jthread knock([&](const std::stop_token& answered) {
+  Thread knock([&](const std::stop_token& answered) {
     Remote* remote = nodes_.remote(node);
     if (remote != nullptr && sleep_until(Deadline::after(scaled(kKnockAfter)), answered))
       heard.sign = remote->knock(deadline, answered);

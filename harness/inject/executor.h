@@ -9,25 +9,27 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/faults/plan.h"
-#include "harness/inject/power.h"
-#include "harness/remote/remote.h"
+#include "harness/inject/world.h"
 
 namespace ernstfall {
 
 // Remotes and power controls of a cluster's nodes, made once and shared by everything in a run.
 class NodeSet {
  public:
-  static Result<std::unique_ptr<NodeSet>> open(const Cluster& cluster);
+  static Result<std::unique_ptr<NodeSet>> open(const Cluster& cluster,
+                                               const World& world = real_world());
   // For tests: fakes instead of the real things.
   NodeSet(const Cluster& cluster, std::map<std::string, std::unique_ptr<Remote>> remotes,
-          std::map<std::string, std::unique_ptr<Power>> powers);
+          std::map<std::string, std::unique_ptr<Power>> powers, const World& world = real_world());
 
   const Cluster& cluster() const { return cluster_; }
+  const World& world() const { return world_; }
   Remote* remote(std::string_view node) const;  // nullptr: no such node
   Power* power(std::string_view node) const;    // nullptr: none
 
  private:
   const Cluster& cluster_;
+  const World& world_;
   std::map<std::string, std::unique_ptr<Remote>, std::less<>> remotes_;
   std::map<std::string, std::unique_ptr<Power>, std::less<>> powers_;
 };

@@ -47,6 +47,26 @@ std::vector<std::string> planned_canaries(const json& line) {
   return line.value("canary_paths", std::vector<std::string>{});
 }
 
+// The entry stays even if its steps cannot be read: it is owed all the same.
+Status take_planned_undo(JournalState& state, const json& line) {
+  const int id = line.at("id").get<int>();
+  std::erase_if(state.undos, [id](const UndoEntry& old) { return old.id == id; });
+  UndoEntry& entry = state.undos.emplace_back();
+  entry.id = id;
+  entry.last_kind = "undo-planned";
+  entry.what = json_text_at(line, {"what"});
+  entry.applied = json_text_at(line, {"stage"}) != stage_name(UndoEntry::Stage::fault);
+  entry.has_dead_man = line.contains("disarm");
+  ERNSTFALL_TRY(entry.stage, stage_from(line.at("stage").get<std::string>()));
+  entry.node = line.at("node").get<std::string>();
+  ERNSTFALL_TRY(entry.undo, actions_from_json(line.at("undo")));
+  ERNSTFALL_TRY(entry.undone, observations_from_json(line.at("undone")));
+  if (!entry.has_dead_man) return {};
+  ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
+  ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
+  return {};
+}
+
 Status apply_line(JournalState& state, const json& line) {
   const auto kind = line.at("kind").get<std::string>();
   if (kind == "run-begin") {
@@ -65,20 +85,10 @@ Status apply_line(JournalState& state, const json& line) {
     state.files_left = kind == "files-planned";
     state.canary_paths = state.files_left ? planned_canaries(line) : std::vector<std::string>{};
   } else if (kind == "undo-planned") {
-    UndoEntry entry;
-    entry.id = line.at("id").get<int>();
-    ERNSTFALL_TRY(entry.stage, stage_from(line.at("stage").get<std::string>()));
-    entry.what = line.at("what").get<std::string>();
-    entry.node = line.at("node").get<std::string>();
-    ERNSTFALL_TRY(entry.undo, actions_from_json(line.at("undo")));
-    ERNSTFALL_TRY(entry.undone, observations_from_json(line.at("undone")));
-    if (line.contains("disarm")) {
-      ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
-      ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
-    }
-    entry.last_kind = kind;
-    std::erase_if(state.undos, [&entry](const UndoEntry& old) { return old.id == entry.id; });
-    state.undos.push_back(std::move(entry));
+    return take_planned_undo(state, line);
+  } else if (kind == "accepted") {
+    state.accepted = {line.value("at", ""), line.value("reason", ""),
+                      line.value("differences", std::vector<std::string>{})};
   } else if (line.contains("id")) {
     const int id = line.at("id").get<int>();
     const auto entry = std::find_if(state.undos.begin(), state.undos.end(),
@@ -87,14 +97,35 @@ Status apply_line(JournalState& state, const json& line) {
       return fail(Errc::corrupt, "record \"{}\" names undo {}, which was never planned", kind, id);
     entry->last_kind = kind;
     entry->pending = line.value("pending", false);
+    if (kind == "applying" || kind == "applied" || kind == "confirmed") entry->applied = true;
     if (kind == "confirmed") entry->confirmed = true;
     if (kind == "clean") {
       entry->clean = true;
-      entry->problem.clear();
+      entry->problem = {};
     }
-    if (kind == "dirty") entry->problem = line.value("why", "unknown");
+    if (kind == "dirty") entry->problem = message_at(line, "why");
   }
   return {};
+}
+
+Status apply_text(JournalState& state, const std::string& text) {
+  try {
+    return apply_line(state, json::parse(text));
+  } catch (const json::exception& error) {
+    return fail(Errc::corrupt, "this line cannot be read: {}", error.what());
+  }
+}
+
+Result<JournalState> fold_journal(const std::filesystem::path& path, bool skips_damage) {
+  ERNSTFALL_TRY(const std::string content, read_file(path));
+  const std::vector<std::string> lines = split(content, '\n');
+  JournalState state;
+  state.cut_line = !content.empty() && !content.ends_with('\n');
+  for (std::size_t i = 0; i + 1 < lines.size(); ++i)
+    if (const Status applied = apply_text(state, lines[i]); !applied && !skips_damage)
+      return fail_at(Errc::corrupt, fmt::format("{}:{}", path.string(), i + 1), "{}",
+                     applied.error().what);
+  return state;
 }
 
 }  // namespace
@@ -111,7 +142,7 @@ Result<Journal> Journal::open(const std::filesystem::path& run_folder) {
 Status Journal::record(std::string_view kind, const json& fields) {
   json line = fields;
   line["kind"] = kind;
-  line["at"] = format_utc(std::chrono::system_clock::now());
+  line["at"] = format_utc(wall_now());
   return write_durably(fd_, path_, dump_json(line) + "\n");
 }
 
@@ -158,29 +189,12 @@ bool JournalState::has_open_undo() const {
 }
 
 Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
-  const std::filesystem::path path = journal_path(run_folder);
-  ERNSTFALL_TRY(const std::string content, read_file(path));
-  JournalState state;
-  std::size_t begin = 0;
-  int number = 0;
-  while (begin < content.size()) {
-    ++number;
-    const std::size_t end = content.find('\n', begin);
-    if (end == std::string::npos) {
-      state.cut_line = true;
-      break;
-    }
-    const std::string_view text(content.data() + begin, end - begin);
-    begin = end + 1;
-    const std::string where = path.string() + ":" + std::to_string(number);
-    try {
-      if (auto applied = apply_line(state, json::parse(text)); !applied)
-        return fail_at(Errc::corrupt, where, "{}", applied.error().what);
-    } catch (const json::exception& error) {
-      return fail_at(Errc::corrupt, where, "this line cannot be read: {}", error.what());
-    }
-  }
-  return state;
+  return fold_journal(journal_path(run_folder), false);
+}
+
+Result<JournalState> read_journal_leniently(const std::filesystem::path& run_folder) {
+  if (std::error_code ec; !std::filesystem::exists(journal_path(run_folder), ec)) return {};
+  return fold_journal(journal_path(run_folder), true);
 }
 
 std::string_view stage_name(UndoEntry::Stage stage) {

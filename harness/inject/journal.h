@@ -13,6 +13,7 @@
 #include <filesystem>
 #include <limits>
 #include <nlohmann/json_fwd.hpp>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -56,7 +57,9 @@ struct UndoEntry {
   std::string last_kind;   // how far it got
   bool confirmed = false;  // its effect was seen
   bool clean = false;
-  std::string problem;   // of the last `dirty` record
+  bool has_dead_man = false;
+  bool applied = false;  // until then, only its dead-man has touched the node
+  Text problem = {};     // of the last `dirty` record
   bool pending = false;  // see Journal::leave_open()
 };
 
@@ -74,6 +77,13 @@ struct ServiceProof {
   bool uploads = false;
 };
 
+// Differences that the owner has accepted with `heal --accept`.
+struct AcceptedDifferences {
+  std::string at_utc;
+  std::string reason;
+  std::vector<std::string> differences;
+};
+
 struct JournalState {
   std::string run_id;
   std::string cluster;
@@ -87,6 +97,7 @@ struct JournalState {
   std::vector<std::string> canary_paths;
   bool cut_line = false;  // the last line was incomplete and was dropped
   ServiceProof service;
+  std::optional<AcceptedDifferences> accepted;
 
   bool has_open_undo() const;
   const UndoEntry* open(UndoEntry::Stage stage) const;  // nullptr: none of that stage is open
@@ -96,6 +107,8 @@ struct JournalState {
 
 // Errc::corrupt with the line number when a line in the middle cannot be read.
 Result<JournalState> read_journal(const std::filesystem::path& run_folder);
+// For reports, which show what they can: no journal is an empty one, and damaged lines are skipped.
+Result<JournalState> read_journal_leniently(const std::filesystem::path& run_folder);
 
 std::string_view stage_name(UndoEntry::Stage stage);
 nlohmann::json undo_to_json(const UndoEntry& entry);

@@ -9,6 +9,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/files.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/inject/journal.h"
 #include "harness/process/process.h"
@@ -38,7 +39,7 @@ fs::path heartbeat_path(const fs::path& run) {
 
 // The steady clock counts from boot on Linux, so two processes of one machine can compare it.
 std::int64_t steady_ns() {
-  return std::chrono::steady_clock::now().time_since_epoch().count();
+  return steady_now().time_since_epoch().count();
 }
 
 struct ArmedRecord {
@@ -58,14 +59,7 @@ Result<ArmedRecord> read_armed(const fs::path& run) {
 
 class LocalKeeper final : public Keeper {
  public:
-  LocalKeeper(fs::path run, ArmedRecord armed) : run_(std::move(run)), armed_(armed) {
-    heartbeat_ = std::jthread([this](const std::stop_token& stop) {
-      do {
-        // A missed heartbeat is harmless, and a lasting failure fires the dead-man: the safe side.
-        (void)write_file_atomic(heartbeat_path(run_), std::to_string(steady_ns()));
-      } while (sleep_until(Deadline::after(kHeartbeatPeriod), stop));
-    });
-  }
+  LocalKeeper(fs::path run, ArmedRecord armed) : run_(std::move(run)), armed_(armed) {}
 
   Status prove() override {
     ERNSTFALL_TRY(const ArmedRecord now, read_armed(run_));
@@ -75,7 +69,7 @@ class LocalKeeper final : public Keeper {
   }
 
   Status disarm(Deadline deadline) override {
-    ERNSTFALL_CHECK(write_file_atomic(stop_path(run_), "stop\n"));
+    ERNSTFALL_CHECK(ask_keeper_to_end(run_));
     while (process_alive(armed_.pid, armed_.start_ticks)) {
       if (deadline.expired())
         return fail(Errc::timeout, "the local dead-man (pid {}) does not stop", armed_.pid);
@@ -89,7 +83,7 @@ class LocalKeeper final : public Keeper {
  private:
   fs::path run_;
   ArmedRecord armed_;
-  std::jthread heartbeat_;
+  Thread heartbeat_ = send_heartbeats(run_);
 };
 
 Nanos heartbeat_age(const fs::path& run) {
@@ -107,6 +101,19 @@ bool run_has_ended(const fs::path& run) {
 }
 
 }  // namespace
+
+Status ask_keeper_to_end(const fs::path& run_folder) {
+  return write_file_atomic(stop_path(run_folder), "stop\n");
+}
+
+Thread send_heartbeats(const fs::path& run_folder) {
+  return Thread([run_folder](const std::stop_token& stop) {
+    do {
+      // A missed heartbeat is harmless, and a lasting failure fires the dead-man: the safe side.
+      (void)write_file_atomic(heartbeat_path(run_folder), std::to_string(steady_ns()));
+    } while (sleep_until(Deadline::after(kHeartbeatPeriod), stop));
+  });
+}
 
 Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::path& run_folder,
                                            Nanos timeout, double time_scale) {
@@ -135,13 +142,13 @@ Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Statu
   ERNSTFALL_CHECK(write_file_atomic(
       armed_path(run_folder), json{{"pid", ::getpid()}, {"start_ticks", ticks}}.dump() + "\n"));
   // An unreadable heartbeat counts from the last successful read.
-  SteadyTime last_seen = std::chrono::steady_clock::now();
+  SteadyTime last_seen = steady_now();
   while (true) {
     std::error_code ec;
     if (fs::exists(stop_path(run_folder), ec)) return {};
     if (!fs::exists(run_folder, ec)) return {};
     const Nanos age = heartbeat_age(run_folder);
-    const auto now = std::chrono::steady_clock::now();
+    const auto now = steady_now();
     if (age != Nanos::max()) last_seen = now - age;
     const Nanos silent_for = now - last_seen;
     if (silent_for > std::min(timeout, kHeartbeatMissed) && run_has_ended(run_folder)) return {};

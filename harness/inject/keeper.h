@@ -12,10 +12,10 @@
 #include <functional>
 #include <memory>
 #include <string>
-#include <thread>
 
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 
@@ -33,6 +33,10 @@ class Keeper {
 Result<std::unique_ptr<Keeper>> arm_keeper(const std::filesystem::path& program,
                                            const std::filesystem::path& run_folder, Nanos timeout,
                                            double time_scale = 1);
+
+// What a Keeper does for as long as it exists, and in disarm().
+Thread send_heartbeats(const std::filesystem::path& run_folder);
+Status ask_keeper_to_end(const std::filesystem::path& run_folder);
 
 // The keeper's side: returns when there is nothing left to guard. `heal` is called at most once.
 Status keep(const std::filesystem::path& run_folder, Nanos timeout,

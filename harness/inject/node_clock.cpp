@@ -52,11 +52,11 @@ Status NodeClockReader::open(Deadline deadline, const std::stop_token& stop) {
 Result<ClockReading> NodeClockReader::ask_shell(Deadline deadline, const std::stop_token& stop) {
   const std::string number = std::to_string(++number_) + " ";
   ClockReading reading;
-  reading.asked = std::chrono::steady_clock::now();
+  reading.asked = steady_now();
   ERNSTFALL_CHECK(shell_->write(number + "\n"));
   while (true) {
     ERNSTFALL_TRY(const std::optional<std::string> line, shell_->next_line(deadline, stop));
-    reading.answered = std::chrono::steady_clock::now();
+    reading.answered = steady_now();
     if (!line) return fail_at(Errc::io, remote_.describe(), "the shell ended");
     if (line->rfind(number, 0) != 0) continue;
     ERNSTFALL_TRY(reading.node_ns, parse_time(trim(line->substr(number.size())), remote_));
@@ -67,9 +67,9 @@ Result<ClockReading> NodeClockReader::ask_shell(Deadline deadline, const std::st
 
 Result<ClockReading> NodeClockReader::ask_command(Deadline deadline, const std::stop_token& stop) {
   ClockReading reading;
-  reading.asked = std::chrono::steady_clock::now();
+  reading.asked = steady_now();
   ERNSTFALL_TRY(const std::string out, exec_ok(remote_, {"date", "+%s.%N"}, deadline, stop));
-  reading.answered = std::chrono::steady_clock::now();
+  reading.answered = steady_now();
   ERNSTFALL_TRY(reading.node_ns, parse_time(trim(out), remote_));
   return reading;
 }
@@ -113,7 +113,7 @@ Result<NodeClock> measure_node_clock(Remote& remote, int questions, Deadline dea
   };
   NodeClockReader reader(remote);
   NodeClock clock;
-  const SteadyTime began = std::chrono::steady_clock::now();
+  const SteadyTime began = steady_now();
   for (int question = 0; question < questions; ++question) {
     ERNSTFALL_TRY(const ClockReading reading, reader.ask(deadline, stop));
     const bool first = question == 0;

@@ -4,6 +4,7 @@
 #include "embedded/inject.h"
 #include "harness/core/hash.h"
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/faults/node_script.h"
 
@@ -68,7 +69,7 @@ Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop
     const std::lock_guard lock(mutex_);
     armed_[dead_man.token] = {dead_man, ""};
     if (!heartbeat_.joinable())
-      heartbeat_ = std::jthread([this](const std::stop_token& end) { heartbeat(end); });
+      heartbeat_ = Thread([this](const std::stop_token& end) { heartbeat(end); });
   }
   return {};
 }

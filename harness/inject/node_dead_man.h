@@ -13,11 +13,10 @@
 #pragma once
 
 #include <map>
-#include <mutex>
 #include <stop_token>
 #include <string>
-#include <thread>
 
+#include "harness/core/threads.h"
 #include "harness/faults/plan.h"
 #include "harness/inject/executor.h"
 
@@ -49,9 +48,9 @@ class NodeDeadMen {
 
   NodeSet& nodes_;
   Nanos fires_after_;
-  std::mutex mutex_;
+  Mutex mutex_;
   std::map<std::string, Armed> armed_;
-  std::jthread heartbeat_;  // started with the first one
+  Thread heartbeat_;  // started with the first one
 };
 
 }  // namespace ernstfall

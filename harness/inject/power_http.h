@@ -4,10 +4,10 @@
 
 #include <map>
 #include <memory>
-#include <mutex>
 #include <nlohmann/json_fwd.hpp>
 #include <string>
 
+#include "harness/core/threads.h"
 #include "harness/http/engine.h"
 #include "harness/inject/power.h"
 
@@ -40,7 +40,7 @@ class PowerHttp {
 
  private:
   const PowerConfig config_;
-  mutable std::mutex mutex_;
+  mutable Mutex mutex_;
   std::map<std::string, std::string> secrets_;
   std::unique_ptr<HttpEngine> engine_;  // created on first use: most runs need none
 };

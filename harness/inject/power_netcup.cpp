@@ -1,10 +1,10 @@
 // power_netcup: switches a netcup server through the REST API of its Server Control Panel. An
 // offline refresh token (from its Keycloak device flow) gives five-minute access tokens.
 #include <algorithm>
-#include <mutex>
 #include <optional>
 
 #include "harness/core/json.h"
+#include "harness/core/threads.h"
 #include "harness/http/url.h"
 #include "harness/inject/power_http.h"
 
@@ -167,7 +167,7 @@ class NetcupSwitch final : public PowerSwitch {
   }
 
   PowerHttp http_;
-  std::mutex mutex_;
+  Mutex mutex_;
   std::string token_;
   std::optional<Deadline> token_expiry_;  // set with token_
 };

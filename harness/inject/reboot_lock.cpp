@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "embedded/inject.h"
+#include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
@@ -136,7 +137,7 @@ Result<bool> RebootLock::take(const std::stop_token& stop) {
 Status RebootLock::acquire(const std::stop_token& stop) {
   ERNSTFALL_TRY(const bool taken, take(stop));
   if (taken)
-    heartbeat_ = std::jthread([this](const std::stop_token& end) {
+    heartbeat_ = Thread([this](const std::stop_token& end) {
       while (sleep_until(Deadline::after(kRebootLockPutOff), end)) (void)take(end);
     });
   return {};

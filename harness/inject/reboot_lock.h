@@ -9,9 +9,9 @@
 #include <optional>
 #include <stop_token>
 #include <string>
-#include <thread>
 #include <vector>
 
+#include "harness/core/threads.h"
 #include "harness/inject/executor.h"
 
 namespace ernstfall {
@@ -54,7 +54,7 @@ class RebootLock {
 
   NodeSet& nodes_;
   const std::string owner_;
-  std::jthread heartbeat_;
+  Thread heartbeat_;
 };
 
 }  // namespace ernstfall

@@ -1,10 +1,9 @@
 // gather: the programs of this folder on every node.
 #include "harness/lint/gather.h"
 
-#include <thread>
-
 #include "embedded/lint.h"
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
@@ -16,7 +15,7 @@ constexpr Nanos kAskServiceMax = std::chrono::seconds(10);
 constexpr std::size_t kMaxAnswerBytes = 16U << 20U;
 
 double seconds_since_1970() {
-  return std::chrono::duration<double>(std::chrono::system_clock::now().time_since_epoch()).count();
+  return std::chrono::duration<double>(wall_now().time_since_epoch()).count();
 }
 
 Answers ask(Remote* remote, std::string_view program, const Argv& args, Deadline deadline,
@@ -34,16 +33,17 @@ Answers ask(Remote* remote, std::string_view program, const Argv& args, Deadline
 
 }  // namespace
 
-LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline deadline,
-                       const std::stop_token& stop) {
+LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
   LintFacts facts;
   facts.cluster = cluster;
-  facts.today = format_utc(std::chrono::system_clock::now()).substr(0, 10);
+  facts.today = format_utc(wall_now()).substr(0, 10);
   const auto answers = [&](const std::string& node, std::string_view program, const Argv& args) {
-    return ask(remote(node), with_time_scale(program, cluster.time_scale), args, deadline, stop);
+    return ask(nodes.remote(node), with_time_scale(program, cluster.time_scale), args, deadline,
+               stop);
   };
   {
-    const std::jthread drbd([&] {
+    const Thread drbd([&] {
       std::vector<std::string> names;  // in the order of the cluster file's nodes
       for (const Node& node : cluster.nodes)
         if (cluster.runs_drbd(node.name)) names.push_back(node.name);
@@ -52,15 +52,16 @@ LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline 
                           answers(name, embedded::drbd_sh, {cluster.drbd->resource}));
       });
     });
-    const std::jthread k8s([&] {
+    const Thread k8s([&] {
       const std::vector<std::string> names = nodes_with_api_key(cluster);
       facts.k8s = in_parallel(names, [&](const std::string& name) {
         return k8s_facts(name, cluster, answers(name, embedded::k8s_sh, {}));
       });
     });
-    const std::jthread service([&] {
+    const Thread service([&] {
       const Nanos timeout = deadline.at_most(cluster.scaled(kAskServiceMax)).remaining();
-      if (cluster.service) facts.service = ask_service(*cluster.service, timeout, stop);
+      if (cluster.service)
+        facts.service = ask_service(*cluster.service, timeout, stop, nodes.world());
     });
     facts.hosts = in_parallel(cluster.nodes, [&](const Node& node) {
       const double from = seconds_since_1970();
@@ -71,13 +72,13 @@ LintFacts gather_facts(const Cluster& cluster, const RemoteOf& remote, Deadline 
   return facts;
 }
 
-LintReport check_cluster_now(const Cluster& cluster, const RemoteOf& remote,
-                             const LintChoice& choice, const std::stop_token& stop) {
-  const SteadyTime begun = std::chrono::steady_clock::now();
+LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
+                             const std::stop_token& stop) {
+  const SteadyTime begun = steady_now();
   const LintFacts facts =
-      gather_facts(cluster, remote, Deadline::after(cluster.scaled(kAskMax)), stop);
+      gather_facts(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop);
   LintReport report = lint(facts, choice);
-  report.took = std::chrono::steady_clock::now() - begun;
+  report.took = steady_now() - begun;
   return report;
 }
 

@@ -1,8 +1,7 @@
 // service_facts: what a user would get who came now.
 #include "harness/lint/service_facts.h"
 
-#include <future>
-
+#include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
 #include "probes/service_request.h"
 
@@ -20,9 +19,8 @@ Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos time
 Result<int> days_until(const Result<HttpResponse>& page) {
   if (!page) return tl::unexpected(page.error());
   if (page->certificate_ends_s == 0) return fail(Errc::unsupported, "there is no certificate");
-  const std::int64_t now = std::chrono::duration_cast<std::chrono::seconds>(
-                               std::chrono::system_clock::now().time_since_epoch())
-                               .count();
+  const std::int64_t now =
+      std::chrono::duration_cast<std::chrono::seconds>(wall_now().time_since_epoch()).count();
   return static_cast<int>((page->certificate_ends_s - now) / 86'400);
 }
 
@@ -65,10 +63,11 @@ Result<int> files_status(const HttpResponse& answer) {
 
 }  // namespace
 
-ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop) {
+ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop,
+                         const World& world) {
   ServiceFacts facts;
   facts.config = service;
-  const auto http = HttpEngine::start(RunClock{});
+  const auto http = world.http(RunClock{});
   if (!http) {
     facts.page = facts.login = facts.certificate_days = tl::unexpected(http.error());
     facts.maintenance = tl::unexpected(http.error());
@@ -76,7 +75,7 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
     return facts;
   }
   const auto ask = [&](Result<HttpRequest> request) {
-    return std::async(std::launch::async, [&, request = std::move(request)] {
+    return Task([&, request = std::move(request)] {
       return request ? answer_to(**http, *request, timeout, stop)
                      : Result<HttpResponse>(tl::unexpected(request.error()));
     });

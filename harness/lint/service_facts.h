@@ -5,6 +5,7 @@
 #include <string>
 
 #include "harness/cluster/cluster.h"
+#include "harness/inject/world.h"
 
 namespace ernstfall {
 
@@ -18,6 +19,7 @@ struct ServiceFacts {
 };
 
 // Reads five pages, at once.
-ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop);
+ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop,
+                         const World& world = real_world());
 
 }  // namespace ernstfall

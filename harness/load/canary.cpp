@@ -3,14 +3,12 @@
 
 #include <algorithm>
 #include <cmath>
-#include <condition_variable>
 #include <limits>
 #include <map>
-#include <mutex>
 #include <nlohmann/json.hpp>
 #include <optional>
-#include <thread>
 
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/load/group_sync.h"
 
@@ -45,7 +43,7 @@ class LiveCanary final : public BlockCanary {
 
   Status begin(const std::stop_token& stop) {
     ERNSTFALL_CHECK(sync_.start());
-    thread_ = std::jthread([this](const std::stop_token& own) { follow(own); });
+    thread_ = Thread([this](const std::stop_token& own) { follow(own); });
     const Deadline deadline = Deadline::after(settings_.begin);
     std::unique_lock lock(mutex_);
     changed_.wait_until(lock, stop, deadline.time(),
@@ -129,8 +127,8 @@ class LiveCanary final : public BlockCanary {
   const SourceId source_;
   GroupSync sync_;
 
-  mutable std::mutex mutex_;  // guards what follows
-  std::condition_variable_any changed_;
+  mutable Mutex mutex_;  // guards what follows
+  Condition changed_;
   std::vector<Written> files_;  // of which a block may have been written
   std::uint64_t next_seq_ = 0;
   int next_number_ = 0;
@@ -143,7 +141,7 @@ class LiveCanary final : public BlockCanary {
   std::optional<Error> error_;
 
   std::size_t last_node_ = 0;  // of the thread alone
-  std::jthread thread_;
+  Thread thread_;
 };
 
 // Waits while it is paused; true: a writer may begin, and pause() waits for it from now on.

@@ -4,11 +4,13 @@
 
 #include <system_error>
 
+#include "harness/core/threads.h"
+
 namespace ernstfall {
 
 Status GroupSync::start() {
   try {
-    thread_ = std::thread([this] { run(); });
+    thread_ = Thread([this] { run(); });
   } catch (const std::system_error& error) {
     return fail(Errc::io, "no thread to flush the history: {}", error.what());
   }
@@ -21,7 +23,7 @@ void GroupSync::request() {
     if (wanted_) return;
     wanted_ = true;
   }
-  wake_.notify_one();
+  wake_.notify_all();
 }
 
 Status GroupSync::stop() {
@@ -29,7 +31,7 @@ Status GroupSync::stop() {
     const std::lock_guard lock(mutex_);
     ending_ = true;
   }
-  wake_.notify_one();
+  wake_.notify_all();
   if (thread_.joinable()) thread_.join();
   const std::lock_guard lock(mutex_);
   if (error_) return tl::unexpected(*error_);
@@ -44,7 +46,7 @@ void GroupSync::run() {
     // Before the flush: what is appended while it runs asks for the next one.
     wanted_ = false;
     lock.unlock();
-    const SteadyTime begun = std::chrono::steady_clock::now();
+    const SteadyTime begun = steady_now();
     const Status flushed = history_.sync();
     lock.lock();
     if (!flushed && !error_) error_ = flushed.error();

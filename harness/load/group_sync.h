@@ -2,11 +2,9 @@
 // records with one flush.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
 #include <optional>
-#include <thread>
 
+#include "harness/core/threads.h"
 #include "harness/history/history.h"
 
 namespace ernstfall {
@@ -31,12 +29,12 @@ class GroupSync {
   void run();
 
   HistoryWriter& history_;
-  std::mutex mutex_;
-  std::condition_variable wake_;
+  Mutex mutex_;
+  Condition wake_;
   bool wanted_ = false;
   bool ending_ = false;
   std::optional<Error> error_;
-  std::thread thread_;
+  Thread thread_;
 };
 
 }  // namespace ernstfall

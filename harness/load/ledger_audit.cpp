@@ -3,16 +3,15 @@
 #include "harness/load/ledger_audit.h"
 
 #include <algorithm>
-#include <condition_variable>
 #include <limits>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <queue>
 #include <utility>
 
 #include "harness/core/hash.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/load/audit_evidence.h"
 #include "probes/http_judgement.h"
@@ -60,8 +59,8 @@ constexpr std::uint64_t kControlSeq = std::numeric_limits<std::uint64_t>::max();
 
 // Filled by the engine's thread; outlives the audit when an answer does.
 struct Inbox {
-  std::mutex mutex;
-  std::condition_variable_any arrived;
+  Mutex mutex;
+  Condition arrived;
   std::vector<std::pair<std::size_t, HttpResponse>> answers;  // by index of item
 };
 
@@ -78,7 +77,7 @@ class Audit {
   Audit(const LedgerAudit& plan, const std::vector<LedgerBook::Entry>& entries, Deadline deadline,
         const std::stop_token& stop)
       : plan_(plan), deadline_(deadline), stop_(stop), evidence_(entries.size()) {
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     next_word_ = now + plan.first_word;
     for (const LedgerBook::Entry& entry : entries) {
       queue_.push({now, items_.size()});
@@ -105,7 +104,7 @@ class Audit {
 
  private:
   void ask_what_is_due() {
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     if (now < away_until_) return;
     if (control_is_due(now)) {
       // Alone, so that every answer is clearly before or after its own.
@@ -158,11 +157,11 @@ class Audit {
     return accepted;
   }
 
-  void pause() { away_until_ = std::chrono::steady_clock::now() + plan_.away_pause; }
+  void pause() { away_until_ = steady_now() + plan_.away_pause; }
 
   // Until an answer is there, or something may be asked, or said, or the end.
   std::vector<std::pair<std::size_t, HttpResponse>> wait_for_answers() {
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     SteadyTime until = deadline_.time();
     if (plan_.say) until = std::min(until, next_word_);
     if (control_is_due(std::max(now, away_until_))) {
@@ -245,7 +244,7 @@ class Audit {
   // Long enough, too: a file may come back while the service still starts.
   bool is_unreadable(std::size_t index) {
     Item& item = items_[index];
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     if (evidence_.against(index) > 0 && !item.bad_since) item.bad_since = now;
     return evidence_.is_enough_against(index) && now - *item.bad_since >= plan_.patience;
   }
@@ -269,9 +268,7 @@ class Audit {
     ask_later(index, plan_.second_look);
   }
 
-  void ask_later(std::size_t index, Nanos pause) {
-    queue_.push({std::chrono::steady_clock::now() + pause, index});
-  }
+  void ask_later(std::size_t index, Nanos pause) { queue_.push({steady_now() + pause, index}); }
 
   Nanos pause_of(const Item& item) const {
     const int doublings = std::clamp(item.attempts - 1, 0, 10);
@@ -294,7 +291,7 @@ class Audit {
   }
 
   void say_what_is_missing() {
-    const SteadyTime now = std::chrono::steady_clock::now();
+    const SteadyTime now = steady_now();
     if (!plan_.say || now < next_word_) return;
     next_word_ = now + plan_.next_word;
     std::size_t missing = 0;

@@ -2,12 +2,11 @@
 // from it. Thread-safe, and outlives its ledger as long as answers may come.
 #pragma once
 
-#include <condition_variable>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/core/threads.h"
 #include "harness/history/history.h"
 #include "harness/http/engine.h"
 #include "harness/load/group_sync.h"
@@ -50,8 +49,8 @@ class LedgerBook {
   const SourceId source_;
   const std::size_t max_in_flight_;
   GroupSync sync_;
-  mutable std::mutex mutex_;
-  std::condition_variable settled_;
+  mutable Mutex mutex_;
+  Condition settled_;
   std::size_t in_flight_ = 0;
   std::vector<LedgerStep> steps_;  // index = seq
   std::optional<Error> error_;

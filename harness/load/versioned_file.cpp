@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "harness/core/hash.h"
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/load/ledger_book.h"
 #include "probes/http_judgement.h"
@@ -28,7 +29,7 @@ Result<std::unique_ptr<VersionedFile>> VersionedFile::start(
   };
   ERNSTFALL_TRY(file->source_, history.define_source({0, name, std::string(kinds::kVersionsSource),
                                                       "", 0, spec.timeout.count()}));
-  file->thread_ = std::jthread([self = file.get(), pause](const std::stop_token& stop) {
+  file->thread_ = Thread([self = file.get(), pause](const std::stop_token& stop) {
     do {
       self->write(stop);
       // Writing before a read has succeeded would hide what an outage did to the file.

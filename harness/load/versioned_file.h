@@ -5,8 +5,8 @@
 #pragma once
 
 #include <map>
-#include <thread>
 
+#include "harness/core/threads.h"
 #include "harness/load/ledger.h"
 
 namespace ernstfall {
@@ -41,7 +41,7 @@ class VersionedFile {
   HttpRequest get_;
   std::function<std::string(std::uint64_t version)> body_of_;
   std::map<std::string, std::uint64_t> version_by_hash_;
-  std::jthread thread_;  // last: it uses everything above
+  Thread thread_;  // last: it uses everything above
 };
 
 }  // namespace ernstfall

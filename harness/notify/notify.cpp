@@ -81,8 +81,7 @@ Status tell(const NotifyConfig& notify, const Notice& notice, const NotifyPauses
   if (notify.secret.kind != SecretRef::Kind::none) {
     ERNSTFALL_TRY(secret, read_secret(notify.secret));
   }
-  ERNSTFALL_TRY(const NotifyCall call,
-                call_for(notify, notice, secret, std::chrono::system_clock::now()));
+  ERNSTFALL_TRY(const NotifyCall call, call_for(notify, notice, secret, wall_now()));
   auto pause = pauses.begin();
   while (true) {
     const Status sent = send_once(call, secret, notify.timeout, stop);

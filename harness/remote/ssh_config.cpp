@@ -3,8 +3,8 @@
 
 #include <cstdlib>
 #include <map>
-#include <mutex>
 
+#include "harness/core/threads.h"
 #include "harness/process/process.h"
 
 namespace ernstfall {
@@ -36,7 +36,7 @@ Result<std::string> ask_ssh(const Argv& arguments) {
 }  // namespace
 
 Result<SshConfig> SshConfig::ask(const Argv& arguments) {
-  static std::mutex mutex;
+  static Mutex mutex;
   static std::map<Argv, Result<std::string>> answers;
   const std::lock_guard lock(mutex);
   auto answer = answers.find(arguments);
@@ -64,7 +64,7 @@ std::vector<std::string> SshConfig::values(std::string_view key) const {
 }
 
 std::vector<std::string> keys_of_agent() {
-  static std::mutex mutex;
+  static Mutex mutex;
   static std::map<std::string, std::vector<std::string>> answers;  // by socket
   const char* socket = std::getenv("SSH_AUTH_SOCK");
   if (socket == nullptr || *socket == '\0') return {};

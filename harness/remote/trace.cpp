@@ -25,14 +25,14 @@ class TracedRemote final : public Remote {
 
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
-    const auto began = std::chrono::steady_clock::now();
+    const auto began = steady_now();
     auto result = remote_->exec(command, deadline, stop);
     write_line(command, began, result ? result->summary() : to_string(result.error()));
     return result;
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
-    const auto began = std::chrono::steady_clock::now();
+    const auto began = steady_now();
     auto stream = remote_->stream(command, deadline, stop);
     write_line(command, began, stream ? "goes on" : to_string(stream.error()));
     return stream;
@@ -48,10 +48,10 @@ class TracedRemote final : public Remote {
 
  private:
   void write_line(const RemoteCommand& command, SteadyTime began, const std::string& end) const {
-    const Nanos took = std::chrono::steady_clock::now() - began;
+    const Nanos took = steady_now() - began;
     std::string line =
-        fmt::format("{} {} {} {}: {}", format_utc(std::chrono::system_clock::now()), node_,
-                    format_duration(took), end, elide(shell_quote(command.argv), kMaxCommandBytes));
+        fmt::format("{} {} {} {}: {}", format_utc(wall_now()), node_, format_duration(took), end,
+                    elide(shell_quote(command.argv), kMaxCommandBytes));
     for (char& c : line)
       if (c == '\n') c = ' ';
     line += '\n';

@@ -2,12 +2,12 @@
 #include "harness/run/cluster_state.h"
 
 #include <algorithm>
-#include <mutex>
 #include <nlohmann/json.hpp>
 
 #include "embedded/run.h"
 #include "harness/core/json.h"
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/run/footprint.h"
 #include "harness/run/state_script.h"
@@ -93,7 +93,7 @@ NodeState parse_sections(const std::string& out, const std::string& resource) {
 ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>& names,
                            StateDepth depth, Deadline deadline, const std::stop_token& stop) {
   ClusterState state;
-  std::mutex mutex;
+  Mutex mutex;
   const Cluster& cluster = nodes.cluster();
   const auto write_seconds =
       std::chrono::duration_cast<std::chrono::seconds>(cluster.scaled(kWriteMax)).count();

@@ -1,6 +1,7 @@
 // fault_step: one step of a scenario. All its targets are prepared (journal, dead-man) before the first
 // is touched; then they begin together and end together.
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/lang/stored.h"
 #include "harness/run/guards.h"
 #include "harness/run/phases.h"
@@ -106,7 +107,7 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
     Nanos slowest{};
     for (const Target& target : targets)
       if (target.clock) slowest = std::max(slowest, target.clock->command_time);
-    at = std::chrono::steady_clock::now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
+    at = steady_now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
   }
   const Deadline confirm_by = run.within(kConfirmMax);
   in_parallel(targets, [&](Target& target) {
@@ -137,7 +138,7 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
   std::stop_source end;
   const std::stop_callback forward(stop, [&end] { end.request_stop(); });
   bool ended = false;
-  std::jthread guard([&](const std::stop_token& done) {
+  Thread guard([&](const std::stop_token& done) {
     while (sleep_until(Deadline::after(kGuardPeriod), done)) {
       const Text why = guard_trouble(run);
       if (why.empty()) continue;

@@ -1,5 +1,6 @@
 // finish: proves that the cluster is as it was before the run, and collects the evidence.
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "harness/run/footprint.h"
@@ -76,7 +77,7 @@ void collect(RunContext& run) {
   run.traffic->stop_probes();
   run.streams.stop();
   run.progress.watch(nullptr);
-  const std::jthread logs(
+  const Thread logs(
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
   // Files cannot be removed from a dead volume: try once, leave the rest to heal.
   Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "harness/cluster/window.h"
+#include "harness/core/clock.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 
@@ -84,7 +85,7 @@ Status check_window(const Cluster& cluster, const std::tm& local) {
 }
 
 Status check_window_now(const Cluster& cluster) {
-  const std::time_t now = std::time(nullptr);
+  const std::time_t now = unix_now_s();
   std::tm local{};
   return check_window(cluster, *::localtime_r(&now, &local));
 }

@@ -64,7 +64,7 @@ struct Healer : Healing {
            remove_canary(canary_nodes(nodes), {path, state.run_id}, deadline(), stop));
     if (service)
       note("the run's files at the service", [&]() -> Status {
-        ERNSTFALL_TRY(const auto http, HttpEngine::start(RunClock{}));
+        ERNSTFALL_TRY(const auto http, nodes.world().http(RunClock{}));
         return remove_service_folder(*http, *service, state.run_id, deadline(), stop, options.say);
       }());
     if (!all) return;
@@ -158,7 +158,7 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
     return report;
   }
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
-  ERNSTFALL_TRY(const auto nodes, options.open_nodes(cluster));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
   ERNSTFALL_TRY(Journal journal, Journal::open(run_folder));
   Healer healer{{*nodes, options, stop}};
 
@@ -177,9 +177,18 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
   return healer.report;
 }
 
+Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say) {
+  say("no heartbeat of the harness: healing");
+  ERNSTFALL_TRY(
+      const HealReport report,
+      heal_run(run_folder, {.by = "keeper", .ignore_lock = true, .say = say, .world = &world}, {}));
+  if (report.clean()) return {};
+  return fail(Errc::refused, "{} problems remain", report.problems.size());
+}
+
 Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
                                 const std::stop_token& stop) {
-  ERNSTFALL_TRY(const auto nodes, options.open_nodes(cluster));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
   Healer healer{{*nodes, options, stop}};
   for (const Node& node : cluster.nodes) {
     Power* power = nodes->power(node.name);

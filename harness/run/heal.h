@@ -37,8 +37,7 @@ struct HealOptions {
   std::string accept = {};
   // Asked during a long resync; false leaves the rest pending.
   std::function<bool()> may_wait = [] { return true; };
-  // Tests pass simulated nodes.
-  std::function<Result<std::unique_ptr<NodeSet>>(const Cluster&)> open_nodes = NodeSet::open;
+  const World* world = &real_world();
 };
 
 // Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
@@ -47,6 +46,9 @@ struct HealOptions {
 // Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop);
+
+// What the keeper does when the heartbeat is missing.
+Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say);
 
 // Without a journal: powers on every node that is off, undoes every fault whose marks are found on
 // a node, and waits for redundancy. That proves the undo of every fault of the older runs below

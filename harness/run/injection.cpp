@@ -6,8 +6,8 @@
 // When a fault is not confirmed, or the run is stopped, every lane ends its hold and undoes its fault.
 // A soak has `at_once` lanes that follow its schedule. It skips what a guard refuses, and goes on after
 // a fault that was not confirmed.
-#include <mutex>
 
+#include "harness/core/threads.h"
 #include "harness/lang/stored.h"
 #include "harness/run/guards.h"
 #include "harness/run/phases.h"
@@ -46,7 +46,7 @@ void run_step(RunContext& run, PlannedStep planned, int lane, std::stop_source& 
 
 // The steps that the lanes of a soak hold now.
 struct Holding {
-  std::mutex mutex;
+  Mutex mutex;
   std::vector<PlannedStep> steps;
   std::int64_t reservations = 0;
 };
@@ -109,7 +109,7 @@ void run_soak(RunContext& run, std::stop_source& end) {
     return run.abort(Text(Msg::rec_no_schedule, {inner(message_of(schedule.error()))}));
   const Deadline over = Deadline::after(run.scenario.soak->lasts);
   Holding holding;
-  std::vector<std::jthread> lanes;
+  std::vector<Thread> lanes;
   for (int lane = 0; lane < run.scenario.soak->at_once; ++lane)
     lanes.emplace_back([&, lane] { run_soak_lane(run, holding, *schedule, lane, over, end); });
 }
@@ -124,7 +124,7 @@ void inject_faults(RunContext& run) {
   std::stop_source end;
   const std::stop_callback forward(run.stop, [&end] { end.request_stop(); });
   if (run.scenario.soak) return run_soak(run, end);
-  std::vector<std::jthread> beside;
+  std::vector<Thread> beside;
   for (const PlannedStep& planned : run.plan.faults)
     if (planned.step.at)
       beside.emplace_back([&, lane = static_cast<int>(beside.size()) + 1] {

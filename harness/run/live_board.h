@@ -5,11 +5,11 @@
 
 #include <deque>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/core/threads.h"
 #include "harness/history/history.h"
 #include "harness/lang/text.h"
 #include "probes/probe.h"
@@ -71,7 +71,7 @@ class LiveBoard final : public HistoryWriter {
 
  private:
   HistoryWriter& inner_;
-  mutable std::mutex mutex_;
+  mutable Mutex mutex_;
   std::map<SourceId, SourceView> views_;
   struct Answer {
     TimeNs ended;

@@ -5,7 +5,6 @@
 
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
-#include "harness/process/tool.h"
 #include "harness/remote/ssh_settings.h"
 #include "harness/run/standpoint.h"
 
@@ -21,11 +20,7 @@ WordRows word_rows(const std::string& text) {
   return rows;
 }
 
-// Nothing if the program is missing or fails: the nodes' view of our address still counts.
-WordRows ask_locally(const Argv& argv, const std::stop_token& stop) {
-  const auto result = run_tool(argv, {}, "", Deadline::after(std::chrono::seconds(10)), stop);
-  return result ? word_rows(result->out) : WordRows();
-}
+using AskLocally = std::function<WordRows(const Argv&)>;
 
 // With several name servers, or several WireGuard peers, no single one is known to be needed.
 void add_only_name_server(std::vector<std::string>& hops) {
@@ -35,17 +30,17 @@ void add_only_name_server(std::vector<std::string>& hops) {
 }
 
 void add_route(const std::string& address, std::vector<std::string>& hops,
-               const std::stop_token& stop) {
-  for (const auto& route : ask_locally({"ip", "-o", "route", "get", address}, stop))
+               const AskLocally& ask_locally) {
+  for (const auto& route : ask_locally({"ip", "-o", "route", "get", address}))
     for (std::size_t i = 0; i + 1 < route.size(); ++i) {
       if (route[i] == "via") hops.push_back(route[i + 1]);
       if (route[i] != "dev") continue;
-      const WordRows peers = ask_locally({"wg", "show", route[i + 1], "endpoints"}, stop);
+      const WordRows peers = ask_locally({"wg", "show", route[i + 1], "endpoints"});
       if (peers.size() == 1) hops.push_back(host_of_url("://" + peers[0].back()));
     }
 }
 
-std::vector<std::string> hops_from_here(std::string host, const std::stop_token& stop) {
+std::vector<std::string> hops_from_here(std::string host, const AskLocally& ask_locally) {
   std::vector<std::string> addresses;
   std::vector<std::string> hops;
   if (!is_ip_address(host)) {
@@ -56,14 +51,14 @@ std::vector<std::string> hops_from_here(std::string host, const std::stop_token&
   if (is_ip_address(host)) {
     addresses.push_back(host);
   } else {
-    for (const auto& row : ask_locally({"getent", "ahosts", "--", host}, stop))
+    for (const auto& row : ask_locally({"getent", "ahosts", "--", host}))
       add_once(addresses, row[0]);
-    if (ask_locally({"getent", "-s", "files", "hosts", "--", host}, stop).empty())
+    if (ask_locally({"getent", "-s", "files", "hosts", "--", host}).empty())
       add_only_name_server(hops);
   }
   for (const std::string& address : addresses) {
     hops.push_back(address);
-    add_route(address, hops, stop);
+    add_route(address, hops, ask_locally);
   }
   return hops;
 }
@@ -80,10 +75,15 @@ std::vector<std::string> jumps_from_here(const SshAccess& access) {
 
 }  // namespace
 
-OwnMachine own_machine(const std::filesystem::path& runs_root, const std::stop_token& stop) {
+OwnMachine own_machine(const World& world, const std::filesystem::path& runs_root,
+                       const std::stop_token& stop) {
+  // Nothing if the program is missing or fails: the nodes' view of our address still counts.
+  const AskLocally ask = [&world, stop](const Argv& argv) {
+    return word_rows(world.ask_locally(argv, stop).value_or(""));
+  };
   return {.boot_id = std::string(trim(read_file("/proc/sys/kernel/random/boot_id").value_or("?"))),
           .is_pod = std::getenv("KUBERNETES_SERVICE_HOST") != nullptr,
-          .hops_to = [stop](const std::string& host) { return hops_from_here(host, stop); },
+          .hops_to = [ask](const std::string& host) { return hops_from_here(host, ask); },
           .jump_commands = jumps_from_here,
           .keeps_runs_on =
               [runs_root](const std::string& mount) {

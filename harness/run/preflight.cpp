@@ -210,8 +210,8 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   }
   ERNSTFALL_CHECK(check_primary(result.state, scenario, cluster));
   result.versions = versions_of(result.state);
-  result.standpoint =
-      find_standpoint(nodes, scenario, result.state, own_machine(runs_root, stop), stop);
+  result.standpoint = find_standpoint(nodes, scenario, result.state,
+                                      own_machine(nodes.world(), runs_root, stop), stop);
   for (const LoadSpec& load : scenario.loads) {
     if (!load.on_volume) continue;
     ERNSTFALL_TRY(std::string canary, check_canary(canary_nodes(nodes), load,

@@ -3,12 +3,11 @@
 
 #include <algorithm>
 #include <cmath>
-#include <condition_variable>
-#include <mutex>
 #include <nlohmann/json.hpp>
 #include <set>
 
 #include "harness/core/text.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/load/ledger.h"
@@ -93,7 +92,7 @@ class TrialHistory final : public HistoryWriter {
         const auto [scheduled, source] = *on_their_way_.begin();
         const SteadyTime due =
             clock_.steady(scheduled) + std::chrono::duration_cast<SteadyTime::duration>(latest_);
-        if (due <= std::chrono::steady_clock::now()) {
+        if (due <= steady_now()) {
           note(TogetherAnswers::Trouble::late, source, latest_);
           return;
         }
@@ -136,8 +135,8 @@ class TrialHistory final : public HistoryWriter {
   const Source& source_of(SourceId source) const { return sources_.at(source - kFirstTrialSource); }
 
   const RunClock clock_;
-  mutable std::mutex mutex_;
-  std::condition_variable_any changed_;
+  mutable Mutex mutex_;
+  Condition changed_;
   std::vector<Source> sources_;
   std::set<std::pair<TimeNs, SourceId>> on_their_way_;
   Nanos latest_ = Nanos::max();
@@ -204,9 +203,10 @@ class LiveTrial final : public ServiceTrial {
   }
 
   // In the order of service_questions().
-  Status start(const Scenario& scenario, const std::stop_token& stop, const Say& say) {
-    ERNSTFALL_TRY(http_, HttpEngine::start(history_.clock()));
-    ERNSTFALL_TRY(reach_, ReachEngine::start(history_.clock()));
+  Status start(const World& world, const Scenario& scenario, const std::stop_token& stop,
+               const Say& say) {
+    ERNSTFALL_TRY(http_, world.http(history_.clock()));
+    ERNSTFALL_TRY(reach_, world.reach(history_.clock()));
     const ProbeContext context{
         history_, cluster_, run_id_,
         *http_,   *reach_,  [](std::string_view) -> Remote* { return nullptr; },
@@ -341,14 +341,15 @@ std::vector<ServiceQuestion> service_questions(const Scenario& scenario) {
   return questions;
 }
 
-Result<Scenario> fit_rates(const Cluster& cluster, const Scenario& scenario,
+Result<Scenario> fit_rates(const NodeSet& nodes, const Scenario& scenario,
                            const std::string& run_id, HistoryWriter& history, SourceId run,
                            const std::stop_token& stop, const Say& say) {
+  const Cluster& cluster = nodes.cluster();
   const std::vector<ServiceQuestion> questions = service_questions(scenario);
   if (questions.empty()) return scenario;
   LiveTrial trial(cluster, run_id, history.clock());
   const auto fit = [&]() -> Result<Scenario> {
-    ERNSTFALL_CHECK(trial.start(scenario, stop, say));
+    ERNSTFALL_CHECK(trial.start(nodes.world(), scenario, stop, say));
     ERNSTFALL_TRY(const ServiceCapacity capacity, find_capacity(questions, trial, stop));
     ERNSTFALL_TRY(const std::vector<double> rates_hz, rates_within(questions, capacity));
     const nlohmann::json found = rates_json(questions, capacity, rates_hz);

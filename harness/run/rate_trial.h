@@ -9,6 +9,7 @@
 #include "harness/cluster/cluster.h"
 #include "harness/core/say.h"
 #include "harness/history/history.h"
+#include "harness/inject/executor.h"
 #include "harness/run/service_rates.h"
 #include "harness/scenario/scenario.h"
 
@@ -21,7 +22,7 @@ std::vector<ServiceQuestion> service_questions(const Scenario& scenario);
 // `history` gets kinds::kRates from `run`. Writes to the run's folder on the service, which stays
 // until the run ends, or is removed on error. Errc::refused: the service cannot sustain the fixed
 // rates. Other errors come from starting a probe.
-Result<Scenario> fit_rates(const Cluster& cluster, const Scenario& scenario,
+Result<Scenario> fit_rates(const NodeSet& nodes, const Scenario& scenario,
                            const std::string& run_id, HistoryWriter& history, SourceId run,
                            const std::stop_token& stop, const Say& say = {});
 

@@ -1,11 +1,10 @@
 // recovery_settings: settings.sh on each node, and what becomes of its lines.
 #include "harness/run/recovery_settings.h"
 
-#include <mutex>
-
 #include "embedded/run.h"
 #include "harness/core/parallel.h"
 #include "harness/core/text.h"
+#include "harness/core/threads.h"
 
 namespace ernstfall {
 namespace {
@@ -53,7 +52,7 @@ std::map<std::string, std::string> read_settings(const NodeSet& nodes, const Sce
                                                  Deadline deadline, const std::stop_token& stop) {
   std::map<std::string, std::string> settings;
   const auto units = units_of(nodes.cluster(), scenario);
-  std::mutex mutex;
+  Mutex mutex;
   in_parallel(nodes.cluster().nodes, [&](const Node& node) {
     const auto named = units.find(node.name);
     const bool k3s = kubernetes.count(node.name) > 0;

@@ -72,7 +72,7 @@ class RedundancyWatch {
     if (!running.resources.empty()) return follow(running);
     result_.trouble = redundancy_trouble(state, cluster_);
     if (result_.trouble.empty() && result_.resync.elapsed().count() > 0)
-      result_.resync.take(std::chrono::steady_clock::now(), 0);
+      result_.resync.take(steady_now(), 0);
     return !result_.trouble.empty() && !gave_up_connecting(state) && !deadline().expired();
   }
   Deadline deadline() const { return stalled_.at_most(latest_.remaining()); }
@@ -83,8 +83,7 @@ class RedundancyWatch {
   bool follow(const RunningResyncs& running) {
     alone_until_.reset();
     ResyncProgress& resync = result_.resync;
-    if (resync.take(std::chrono::steady_clock::now(), running.left_bytes))
-      stalled_ = Deadline::after(wait_.patience);
+    if (resync.take(steady_now(), running.left_bytes)) stalled_ = Deadline::after(wait_.patience);
     const std::string names = join(running.resources, ", ");
     result_.pending = !stalled_.expired();
     result_.trouble = result_.pending ? Text(Msg::end_resync, {names, inner(resync.text())})
@@ -167,10 +166,10 @@ Redundancy wait_until_redundant(const NodeSet& nodes, const RedundancyWait& wait
   names.insert(wait.other_nodes.begin(), wait.other_nodes.end());
   RedundancyWatch watch(nodes.cluster(), wait);
   for (bool first = true;; first = false) {
-    const SteadyTime asked_at = std::chrono::steady_clock::now();
+    const SteadyTime asked_at = steady_now();
     const ClusterState state = observe_replicas(nodes, names, stop);
     // A node that answers slowly is busy with what we wait for.
-    const Nanos took = std::chrono::steady_clock::now() - asked_at;
+    const Nanos took = steady_now() - asked_at;
     // An interrupted look knows less than the one before.
     if ((stop.stop_requested() && !first) || !watch.take(state)) break;
     const Nanos pause = std::clamp((watch.is_long() ? 10 : 2) * took, kAskAgainMin, kAskAgainMax);

@@ -41,14 +41,14 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
                                 const std::stop_token& stop) {
   ERNSTFALL_TRY(const Scenario resolved, fit_scenario(scenario, cluster));
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
   auto plan = preflight(*nodes, resolved, options.runs_root, options.seed, stop);
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());
   if (const auto& metric = resolved.stop_when.metric)
-    ERNSTFALL_CHECK(
-        check_metric(*cluster.prometheus, *metric, stop, cluster.scaled(kAskPrometheusMax)));
+    ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
+                                 cluster.scaled(kAskPrometheusMax)));
   plan->price = price_of(resolved, cluster, crash_costs(plan->state, cluster), options.earlier);
   const std::vector<std::string> price = describe_price(plan->price);
   if (options.dry_run)

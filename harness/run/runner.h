@@ -16,6 +16,7 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/core/result.h"
+#include "harness/inject/world.h"
 #include "harness/lang/text.h"
 #include "harness/run/progress.h"
 #include "harness/scenario/scenario.h"
@@ -28,9 +29,10 @@ inline constexpr Nanos kDeadManMin = std::chrono::seconds(20);  // four heartbea
 inline constexpr Nanos kDeadManMax = std::chrono::minutes(10);
 
 struct RunOptions {
+  const World* world = &real_world();
   std::uint64_t seed = 0;
   std::filesystem::path runs_root = "runs";
-  std::filesystem::path program;  // this binary, for the keeper
+  std::filesystem::path program = {};  // this binary, for the keeper
   // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;

@@ -20,9 +20,10 @@ constexpr Nanos kStartAfterRepairMax = std::chrono::minutes(3);
 // One failed request is no broken service.
 constexpr int kLeastRequests = 3;
 
-Result<HttpResponse> await_answer(const Cluster& cluster, HttpRequest request,
+Result<HttpResponse> await_answer(const NodeSet& nodes, HttpRequest request,
                                   const std::stop_token& stop) {
-  ERNSTFALL_TRY(const auto http, HttpEngine::start(RunClock{}));
+  const Cluster& cluster = nodes.cluster();
+  ERNSTFALL_TRY(const auto http, nodes.world().http(RunClock{}));
   request.timeout =
       std::max(cluster.scaled(kPatientAnswerMax), cluster.service->timeout.value_or(Nanos()));
   return http->perform(std::move(request), stop);
@@ -35,43 +36,45 @@ Status served_if_good(const HttpResponse& response, const Judgement& judgement) 
               judgement.detail.empty() ? "" : ": ", judgement.detail);
 }
 
-Status ask_health_page(const Cluster& cluster, const std::stop_token& stop) {
+Status ask_health_page(const NodeSet& nodes, const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
   const HealthRequest& health = cluster.service->health;
   ERNSTFALL_TRY(const HttpResponse page,
-                await_answer(cluster, service_request(*cluster.service, health.path), stop));
+                await_answer(nodes, service_request(*cluster.service, health.path), stop));
   return served_if_good(page, judge_page(page, health.contains, health.json));
 }
 
-Status upload_a_file(const Cluster& cluster, const std::string& run_id,
-                     const std::stop_token& stop) {
+Status upload_a_file(const NodeSet& nodes, const std::string& run_id, const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
   const std::string folder = run_folder(run_id) + "/";
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
-  ERNSTFALL_TRY(HttpResponse answer, await_answer(cluster, request, stop));
+  ERNSTFALL_TRY(HttpResponse answer, await_answer(nodes, request, stop));
   if (answer.completed() && answer.status != 401) {
     request.method = "PUT";
     request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
     request.body = run_id;
-    ERNSTFALL_TRY(answer, await_answer(cluster, request, stop));
+    ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
   }
   ERNSTFALL_CHECK(served_if_good(answer, judge_stored(answer)));
   request.method = "GET";
   request.body.clear();
-  ERNSTFALL_TRY(answer, await_answer(cluster, request, stop));
+  ERNSTFALL_TRY(answer, await_answer(nodes, request, stop));
   return served_if_good(answer, judge_known_file(answer, run_id.size(), sha256_hex(run_id)));
 }
 
 }  // namespace
 
-ServiceProof prove_service(const Cluster& cluster, const std::string& run_id, ServiceProof wanted,
+ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, ServiceProof wanted,
                            const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
   if (!cluster.service) return {};
   // A hiccup now must not switch off the check at the end.
   const auto works = [](const auto& ask) {
     const Status first = ask();
     return first.has_value() || (first.error().code != Errc::auth && ask().has_value());
   };
-  return {wanted.health && works([&] { return ask_health_page(cluster, stop); }),
-          wanted.uploads && works([&] { return upload_a_file(cluster, run_id, stop); })};
+  return {wanted.health && works([&] { return ask_health_page(nodes, stop); }),
+          wanted.uploads && works([&] { return upload_a_file(nodes, run_id, stop); })};
 }
 
 Nanos ServiceCare::grace() const {
@@ -83,9 +86,9 @@ Nanos ServiceCare::grace() const {
 Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& stop) const {
   const Cluster& cluster = nodes_.cluster();
   for (int asked = 1;; ++asked) {
-    const Status page = run_.service.health ? ask_health_page(cluster, stop) : Status();
+    const Status page = run_.service.health ? ask_health_page(nodes_, stop) : Status();
     const Status stored =
-        page && run_.service.uploads ? upload_a_file(cluster, run_.run_id, stop) : page;
+        page && run_.service.uploads ? upload_a_file(nodes_, run_.run_id, stop) : page;
     if (stored) return {};
     Text trouble(page ? Msg::end_uploads_fail : Msg::end_health_fails,
                  {inner(message_of(stored.error()))});

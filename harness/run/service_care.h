@@ -10,7 +10,7 @@
 namespace ernstfall {
 
 // Which of `wanted` works now. An upload goes into the run's folder at the service.
-ServiceProof prove_service(const Cluster& cluster, const std::string& run_id, ServiceProof wanted,
+ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, ServiceProof wanted,
                            const std::stop_token& stop);
 
 class ServiceCare {

@@ -1,6 +1,6 @@
 // settle: after the last undo, brings the cluster back to serving users from where it started.
-#include <future>
 
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/guards.h"
@@ -28,11 +28,11 @@ class Settling {
   explicit Settling(RunContext& run) : run_(run) {}
 
   void go() {
-    run_.last_served = std::chrono::steady_clock::now();
-    replicas_ = std::async(std::launch::async, [this] { return follow_replicas(); });
+    run_.last_served = steady_now();
+    replicas_.emplace([this] { return follow_replicas(); });
     const Text gave_up = follow_service();
     must_end_ = true;
-    run_.redundancy = replicas_.get();
+    run_.redundancy = replicas_->get();
     run_.traffic->ease_probes(false);
     if (run_.redundancy.pending)
       run_.abort(Msg::end_before_resync);
@@ -78,16 +78,14 @@ class Settling {
     if (!run_.touched || !Deadline::at(run_.last_served + run_.care->grace()).expired())
       return true;
     const Text trouble = run_.care->ensure_served(Deadline::after({}), {});
-    if (trouble.empty()) run_.last_served = std::chrono::steady_clock::now();
+    if (trouble.empty()) run_.last_served = steady_now();
     // After a runbook that failed halfway, its way back may still cure this.
     else if (!run_.runbook_begun || !replicas_are_done())
       declare_emergency(run_, trouble);
     return trouble.empty();
   }
 
-  bool replicas_are_done() const {
-    return replicas_.wait_for(Nanos()) == std::future_status::ready;
-  }
+  bool replicas_are_done() const { return replicas_->is_ready(); }
 
   // Why the service was given up; empty if it was not.
   Text follow_service() {
@@ -102,8 +100,7 @@ class Settling {
     do {
       const bool stable = run_.service_stable();
       if (stable) deadline = Deadline::after(patience_);
-      if (stable && watches_service(run_.scenario))
-        run_.last_served = std::chrono::steady_clock::now();
+      if (stable && watches_service(run_.scenario)) run_.last_served = steady_now();
       ease_load(stable);
       const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
@@ -127,7 +124,7 @@ class Settling {
   std::atomic<bool> is_long_ = false;
   std::atomic<bool> must_end_ = false;
   bool eased_ = false;
-  std::future<Redundancy> replicas_;
+  std::optional<Task<Redundancy>> replicas_;
 };
 
 }  // namespace
@@ -162,7 +159,7 @@ void restore(RunContext& run) {
     run.last_served -= run.care->grace();
     return;
   }
-  run.last_served = std::chrono::steady_clock::now();
+  run.last_served = steady_now();
   const Deadline deadline = Deadline::after(patience);
   (void)wait_until_redundant(run.nodes, {.patience = patience}, {});
   run.wait_until_stable(deadline, {});

@@ -39,18 +39,18 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
   const Cluster& cluster = run.cluster;
   LiveBoard& board = *run.board;
   run.clocks.emplace(run.nodes, board, run.source);
-  ERNSTFALL_CHECK(watch_power(run.watchers, cluster, board, run.source));
+  ERNSTFALL_CHECK(watch_power(run.watchers, run.nodes, board, run.source));
   run.clocks->ask_all("the run begins", run.within(seconds(10)), run.stop);
   for (const std::string& node : journal_nodes(cluster, run.scenario))
     ERNSTFALL_CHECK(watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node)));
   ERNSTFALL_CHECK(watch_kubernetes(run.streams, run.nodes, board, kubernetes));
   if (const auto& metric = run.scenario.stop_when.metric) {
-    ERNSTFALL_TRY(run.metric,
-                  MetricWatch::start(*cluster.prometheus, *metric, board, run.source, run.progress,
-                                     seconds(1), cluster.scaled(kAskPrometheusMax)));
+    ERNSTFALL_TRY(run.metric, MetricWatch::start(run.nodes.world(), *cluster.prometheus, *metric,
+                                                 board, run.source, run.progress, seconds(1),
+                                                 cluster.scaled(kAskPrometheusMax)));
   }
   if (const auto alarm = cluster.where_alarms_arrive()) {
-    ERNSTFALL_TRY(auto engine, HttpEngine::start(run.clock));
+    ERNSTFALL_TRY(auto engine, run.nodes.world().http(run.clock));
     run.watchers.start([&, alarm, http = std::move(engine)](const std::stop_token& stop) {
       watch_alarms(*http, *alarm, board, run.source, seconds(1), cluster.scaled(kAskAlarmsMax),
                    stop);
@@ -74,7 +74,7 @@ bool tries_uploads(const RunContext& run) {
 Status note_what_works(RunContext& run) {
   const ServiceProof works =
       run.scenario.touches_anything()
-          ? prove_service(run.cluster, run.id(), {true, tries_uploads(run)}, run.stop)
+          ? prove_service(run.nodes, run.id(), {true, tries_uploads(run)}, run.stop)
           : ServiceProof();
   if (run.cluster.service && run.scenario.touches_anything() && !works.health && !works.uploads &&
       !run.stopped())
@@ -91,7 +91,7 @@ Status start_traffic(RunContext& run) {
   if (!run.scenario.probes.empty() || !run.scenario.loads.empty() || tries_uploads(run))
     ERNSTFALL_CHECK(
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
-  ERNSTFALL_TRY(run.fitted, fit_rates(run.cluster, run.scenario, run.id(), *run.board, run.source,
+  ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,
                                       run.stop, run.say));
   ERNSTFALL_TRY(run.traffic,
                 Traffic::start(run.nodes, run.fitted, run.id(), *run.board, run.stop, run.say));
@@ -136,8 +136,8 @@ Status prepare_run(RunContext& run) {
   run.event(kinds::kSettings,
             read_settings(run.nodes, run.scenario, kubernetes, run.within(seconds(20)), run.stop));
   // From here on faults are undone even if this process dies.
-  ERNSTFALL_TRY(run.keeper, arm_keeper(run.options.program, run.folder, run.options.dead_man,
-                                       run.cluster.time_scale));
+  ERNSTFALL_TRY(run.keeper, run.nodes.world().keeper(run.options.program, run.folder,
+                                                     run.options.dead_man, run.cluster.time_scale));
   run.injector.emplace(run.executor, *run.journal, *run.board, run.source, *run.keeper,
                        run.dead_men);
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));

@@ -27,7 +27,8 @@ struct OwnMachine {
   std::function<bool(const std::string& mount)> keeps_runs_on;
 };
 // own_machine.cpp. It asks the kernel and the resolver, and contacts no host.
-OwnMachine own_machine(const std::filesystem::path& runs_root, const std::stop_token& stop);
+OwnMachine own_machine(const World& world, const std::filesystem::path& runs_root,
+                       const std::stop_token& stop);
 
 struct Standpoint {
   OwnMachine machine;

@@ -2,12 +2,12 @@
 #include "harness/run/targets.h"
 
 #include <algorithm>
-#include <mutex>
 #include <random>
 
 #include "embedded/run.h"
 #include "harness/core/hash.h"
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/run/cluster_state.h"
 
@@ -74,7 +74,7 @@ Result<std::vector<std::string>> service_node(const NodeSet& nodes,
   Argv active{"systemctl", "is-active", "--quiet"};
   active.insert(active.end(), cluster.service->units.begin(), cluster.service->units.end());
   std::vector<std::string> running;
-  std::mutex mutex;
+  Mutex mutex;
   in_parallel(candidates, [&](const std::string& name) {
     const auto answer = nodes.remote(name)->exec({.argv = active}, deadline, stop);
     if (!answer || !answer->ok()) return;  // 0: at least one of the units is active

@@ -2,10 +2,10 @@
 #include "harness/run/traffic.h"
 
 #include <algorithm>
-#include <future>
 #include <vector>
 
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "probes/http_direct.h"
 #include "probes/probe.h"
 #include "probes/service_folder.h"
@@ -19,8 +19,8 @@ constexpr Nanos kGiveUpCleanup = std::chrono::seconds(5);
 }  // namespace
 
 Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, const Say& say) {
-  ERNSTFALL_TRY(http_, HttpEngine::start(board_.clock()));
-  ERNSTFALL_TRY(reach_, ReachEngine::start(board_.clock()));
+  ERNSTFALL_TRY(http_, nodes_.world().http(board_.clock()));
+  ERNSTFALL_TRY(reach_, nodes_.world().reach(board_.clock()));
   const ProbeContext context{
       board_,  nodes_.cluster(),
       run_id_, *http_,
@@ -77,7 +77,7 @@ Status Traffic::audit_canary(Deadline deadline, const std::stop_token& stop) {
 
 // In parallel, so one ledger's slowest file does not use up the others' time.
 Status Traffic::audit(Deadline deadline, const std::stop_token& stop, const Say& say) {
-  auto canaries = std::async(std::launch::async, [&] { return audit_canary(deadline, stop); });
+  Task canaries([&] { return audit_canary(deadline, stop); });
   ERNSTFALL_CHECK(
       at_once(ledgers_, [&](const auto& ledger) { return ledger->audit(deadline, stop, say); }));
   // The ledgers have waited for the service to answer.

@@ -53,11 +53,11 @@ VolumeWatch::VolumeWatch(const NodeSet& nodes)
     : nodes_(nodes), next_look_(Deadline::after(nodes.cluster().scaled(kLookForDead))) {}
 
 std::string VolumeWatch::given_up() {
-  if (!look_.valid() && next_look_.expired())
-    look_ =
-        std::async(std::launch::async, [this] { return dead_volumes(nodes_, stop_.get_token()); });
-  if (!look_.valid() || look_.wait_for(Nanos(0)) != std::future_status::ready) return {};
-  const std::vector<StateDifference> dead = look_.get();
+  if (!look_ && next_look_.expired())
+    look_.emplace([this] { return dead_volumes(nodes_, stop_.get_token()); });
+  if (!look_ || !look_->is_ready()) return {};
+  const std::vector<StateDifference> dead = look_->get();
+  look_.reset();
   next_look_ = Deadline::after(nodes_.cluster().scaled(kLookForDead));
   if (dead.empty()) {
     patience_.reset();

@@ -2,13 +2,13 @@
 // is still mounted "rw".
 #pragma once
 
-#include <future>
 #include <optional>
 #include <stop_token>
 #include <string>
 #include <vector>
 
 #include "harness/core/clock.h"
+#include "harness/core/threads.h"
 #include "harness/inject/executor.h"
 #include "harness/run/residue.h"
 
@@ -35,7 +35,7 @@ class VolumeWatch {
  private:
   const NodeSet& nodes_;
   std::stop_source stop_;
-  std::future<std::vector<StateDifference>> look_;
+  std::optional<Task<std::vector<StateDifference>>> look_;
   Deadline next_look_;
   std::optional<Deadline> patience_;  // while every check finds one
 };

@@ -29,14 +29,14 @@ good() { passed=$((passed + 1)); say "ok: $*"; }
 check() { # TEXT COMMAND...
   local text=$1
   shift
-  if "$@"; then good "$text"; else bad "$text"; fi
+  if "$@"; then good "$text"; else bad "$text"; return 1; fi
 }
-cleanup() {
-  local status=$?
-  [ $status -eq 0 ] || "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 || true
-  [ -n "$keep_lab" ] || "$program" lab down --lab "$lab" --purge >/dev/null 2>&1 || true
+cleanup() { # [STATUS]
+  local status=${1:-$?}
+  [ $status -eq 0 ] || [ $status -eq 77 ] || "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 || true
   # The kept connections end with the lab; with a lab that stays, by themselves.
-  rm -rf "$work"
+  [ -n "$keep_lab" ] || "$program" lab down --lab "$lab" --purge >/dev/null 2>&1 || true
+  if [ $status -eq 0 ] || [ $status -eq 77 ]; then rm -rf "$work"; else say "FAILED: its run folders and logs are in $work"; fi
   exit $status
 }
 trap cleanup EXIT
@@ -64,6 +64,14 @@ eventually() { # SECONDS COMMAND...
 json_has() { # FILE EXPRESSION [WHAT]: what it has instead is shown, or only WHAT of it
   [ -s "$1" ] || return 1 # jq 1.6 finds every expression true of an empty file
   jq -e "$2" "$1" >/dev/null || { jq "${3:-.}" "$1" >&3; return 1; }
+}
+# With 0 or 1, the codes of a result; its output is shown otherwise. No earlier run's result can be taken for this one's.
+ends_with_a_result() { # RUNS LOG COMMAND...
+  local runs=$1 log=$2 status=0
+  shift 2
+  rm -f "$runs/latest"
+  "$@" >"$log" 2>&1 || status=$?
+  [ $status -le 1 ] || { say "exit $status"; tail -n 20 "$log" >&3; return 1; }
 }
 not_seen() { on_node "$@"; [ $? -eq 1 ]; }
 

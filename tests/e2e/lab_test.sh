@@ -6,43 +6,19 @@
 #   --lab      a lab that is up, and is left up
 #   FUNCTION   only these of the functions below, in this order: test_synchronous_replica "kill_at hold 2"
 set -euo pipefail
-program=$(readlink -f "$1")
-shift
-lab=e2e-$$
-keep_lab=
-topology=()
-if [ "${1:-}" = --lab ]; then lab=$2 keep_lab=yes; shift 2; fi
-if [ "${1:-}" = --topology ]; then topology=("$1" "$2"); shift 2; fi
+. "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 functions=("$@")
 [ $# -gt 0 ] || functions=(test_kill_prod test_plain_cluster_file test_synchronous_replica test_lagging_replica test_dead_volume
   test_lost_files "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2" test_killed_lab_up test_two_labs test_overlay test_planted_delays)
-top=$(cd "$(dirname "$0")/../.." && pwd)
-work=$(mktemp -d "${TMPDIR:-/tmp}/ernstfall-e2e.XXXXXX")
-passed=0
 
-exec 3>&1 # what is said while a command's output goes into a file
-say() { printf '%s %s\n' "$(date -u +%T)" "$*" >&3; }
-die() {
-  say "FAILED: $*"
-  for log in "$work"/*.log; do [ -e "$log" ] && { echo "--- ${log##*/}"; tail -n 40 "$log"; } >&3; done
-  "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 || true
-  exit 1
+die() { bad "$*"; exit 1; }
+end() {
+  local status=$? log
+  [ $status -eq 0 ] || for log in "$work"/*.log; do echo "--- ${log##*/}"; tail -n 40 "$log" || true; done >&3
+  "$program" lab down --lab "$lab-2" --purge >/dev/null 2>&1 || true
+  cleanup $status
 }
-check() { # TEXT COMMAND...
-  local text=$1
-  shift
-  "$@" || die "$text"
-  say "ok: $text"
-  passed=$((passed + 1))
-}
-cleanup() {
-  local status=$?
-  local name
-  for name in $([ -n "$keep_lab" ] || printf %s "$lab") "$lab-2"; do "$program" lab down --lab "$name" --purge >/dev/null 2>&1 || true; done
-  rm -rf "$work"
-  exit $status
-}
-trap cleanup EXIT
+trap end EXIT
 
 # A verdict of pass (0) or violated (1) is an honest end; everything else is not.
 ends_with_a_verdict() {
@@ -52,11 +28,6 @@ ends_with_a_verdict() {
 }
 result() { jq -e "$1" "$2/result.json" >/dev/null; }
 newest_run() { readlink -f "$1/latest"; }
-
-bring_up() {
-  "$program" lab up --lab "$lab" "${topology[@]}" >"$work/up.log" 2>&1 || die "lab up"
-  say "lab is up: $(grep -h 'after' "$work/up.log" | tail -n 1)"
-}
 
 # As ./quickstart does it: half of the program makes the run, the whole one its report.
 test_kill_prod() {
@@ -75,7 +46,7 @@ test_kill_prod() {
   check "writes were acknowledged and all of them judged" result '.rpo.acknowledged > 20 and .rpo.lost != null' "$run"
   check "blocks were acknowledged, and DRBD lost none of them" result '.blocks.acknowledged > 20 and .blocks.lost == 0 and .blocks.unaudited == 0' "$run"
   check "no block out of order" result '[.checks[] | select(.name == "write-order")][0].verdict == "pass"' "$run"
-  check "nothing of the canary is left on the volume" on_node prod sh -c '! ls -d /srv/cloud/.ernstfall-*'
+  check "nothing of the canary is left on the volume" run_on prod sh -c '! ls -d /srv/cloud/.ernstfall-*'
   check "nobody promoted mirror: not HA" result '.class == "backup-like" or .class == "unsafe"' "$run"
   check "never two Primaries" result '[.checks[] | select(.name == "single-primary")][0].verdict == "pass"' "$run"
   check "no split brain" result '[.checks[] | select(.name == "no-split-brain")][0].verdict == "pass"' "$run"
@@ -93,7 +64,7 @@ test_plain_cluster_file() {
   local runs=$work/plain first=$work/runs run
   first=$(newest_run "$first")
   ends_with_a_verdict "$program" lab exec --lab "$lab" -- "$program" run "$top/scenarios/kill-prod.yaml" \
-    --cluster "$(lab_folder)/cluster-plain.yaml" --runs "$runs" >"$work/plain.out" 2>"$work/plain.log"
+    --cluster "$files/cluster-plain.yaml" --runs "$runs" >"$work/plain.out" 2>"$work/plain.log"
   run=$(newest_run "$runs")
   cat "$work/plain.out"
   check "nothing in the plain cluster file's run says that it is a lab" \
@@ -106,7 +77,6 @@ test_plain_cluster_file() {
 }
 
 not() { ! "$@"; }
-lab_folder() { printf '%s\n' "${XDG_CACHE_HOME:-$HOME/.cache}/ernstfall/labs/$lab"; }
 same_findings() {
   local findings='[.verdict, .class, [.checks[] | {name, verdict}]]'
   jq -S "$findings" "$1" >"$work/first.findings"
@@ -114,7 +84,7 @@ same_findings() {
   diff -u "$work/first.findings" "$work/second.findings"
 }
 
-on_node() { # NODE COMMAND...
+run_on() { # NODE COMMAND...
   local node=$1
   shift
   "$program" lab ssh --lab "$lab" "$node" -- "$@" >>"$work/node.log" 2>&1
@@ -126,10 +96,10 @@ pristine() { "$program" lab reset --lab "$lab" >"$work/reset.log" 2>&1 || die "l
 durable_writes() {
   local node
   for node in prod mirror; do
-    on_node $node sh -c 'd=/etc/systemd/system/srv-cloud.mount.d; mkdir -p $d && printf "[Mount]\nOptions=noatime,_netdev,sync\n" >$d/sync.conf
+    run_on $node sh -c 'd=/etc/systemd/system/srv-cloud.mount.d; mkdir -p $d && printf "[Mount]\nOptions=noatime,_netdev,sync\n" >$d/sync.conf
                          systemctl daemon-reload; sync' || die "the mount's options on $node"
   done
-  on_node prod mount -o remount,sync /srv/cloud || die "remount of prod's volume"
+  run_on prod mount -o remount,sync /srv/cloud || die "remount of prod's volume"
 }
 # Fewer questions and writes: a write that waits for the disks of two emulated machines is slow.
 run_attended() { # NAME [-e CHANGE-OF-THE-SCENARIO]...: the run's folder is in $run then
@@ -158,12 +128,12 @@ protocol_a() { # pings may be late on a slow way: the pair has to stay connected
   local node
   for node in prod mirror; do
     # The lab gives the resource's file to every boot anew.
-    on_node $node sh -c 'd=/etc/systemd/system/drbd-r0.service.d; mkdir -p $d
+    run_on $node sh -c 'd=/etc/systemd/system/drbd-r0.service.d; mkdir -p $d
       printf "#!/bin/sh\nsed -i -e \"s/protocol C;/protocol A; sndbuf-size 10M;/\" -e \"s/ping-timeout .*/ping-timeout 100;/\" /etc/drbd.d/r0.res\n" >/usr/local/sbin/protocol-a
       chmod 755 /usr/local/sbin/protocol-a && printf "[Service]\nExecStartPre=/usr/local/sbin/protocol-a\n" >$d/protocol-a.conf
       systemctl daemon-reload && /usr/local/sbin/protocol-a && sync && drbdadm adjust r0' || die "protocol A on $node"
   done
-  on_node prod sh -c 'for i in $(seq 60); do grep -q "cs:Connected.*ds:UpToDate/UpToDate A" /proc/drbd && exit 0; sleep 1; done; exit 1' ||
+  run_on prod sh -c 'for i in $(seq 60); do grep -q "cs:Connected.*ds:UpToDate/UpToDate A" /proc/drbd && exit 0; sleep 1; done; exit 1' ||
     die "the pair is not connected with protocol A"
 }
 # From shortly before the cut: for longer, and the service itself would wait. On prod, so that the cut ends it.
@@ -172,7 +142,7 @@ cut_after_another_fault=(-e 's/reaction: 15s/reaction: 25s/'
   -e 's/^  - fault: node.power-off/  - {fault: unit.pause, on: dash, hold: 15s, with: {unit: prometheus.service}}\n&\n    at: 10s/')
 slow_link_before_the_cut() { # LOG-FILE
   until grep -q ' inject ' "$1" 2>/dev/null; do sleep 0.1; done
-  on_node prod sh -c 'tc qdisc add dev eth0 root handle 1: prio bands 4 && tc qdisc add dev eth0 parent 1:4 handle 40: tbf rate 64kbit burst 6000b latency 400ms &&
+  run_on prod sh -c 'tc qdisc add dev eth0 root handle 1: prio bands 4 && tc qdisc add dev eth0 parent 1:4 handle 40: tbf rate 64kbit burst 6000b latency 400ms &&
                       tc filter add dev eth0 parent 1: protocol ip u32 match ip dst 10.77.0.12/32 flowid 1:4'
 }
 test_lagging_replica() {
@@ -197,14 +167,14 @@ test_lagging_replica() {
 delays() {
   local node
   for node in prod mirror; do
-    on_node $node sh -c 'd=/etc/systemd/system; mkdir -p $d/drbd-r0.service.d $d/cloud-primary.service.d $d/apache2.service.d
+    run_on $node sh -c 'd=/etc/systemd/system; mkdir -p $d/drbd-r0.service.d $d/cloud-primary.service.d $d/apache2.service.d
       printf "#!/bin/sh\nsed -i \"s/ping-timeout .*/ping-timeout 100;/; /socket-check-timeout/d\" /etc/drbd.d/r0.res\n" >/usr/local/sbin/late-ping && chmod 755 /usr/local/sbin/late-ping
       printf "[Service]\nExecStartPre=/usr/local/sbin/late-ping\n" >$d/drbd-r0.service.d/late.conf
       printf "[Service]\nExecStartPre=/bin/sleep 15\n" >$d/cloud-primary.service.d/late.conf
       printf "[Service]\nExecStartPre=/bin/sleep 20\n" >$d/apache2.service.d/late.conf
       systemctl daemon-reload && /usr/local/sbin/late-ping && sync && drbdadm adjust r0' || die "delays on $node"
   done
-  on_node prod date -s '+5 min' && on_node mirror date -s '-30 sec' || die "wrong clocks"
+  run_on prod date -s '+5 min' && run_on mirror date -s '-30 sec' || die "wrong clocks"
 }
 # How long the recovery took until NAME: [at least, at most] in ms.
 took() { jq -c --arg until "$2" '[.phases[] | select(.until == $until)][0] | [.lower_ms, .upper_ms]' "$1/result.json"; }
@@ -254,10 +224,10 @@ no_secret_in() {
 volume_dies_in_hold() { # LOG-FILE
   until grep -q '  hold  ' "$1" 2>/dev/null; do sleep 0.2; done
   # EXT4_IOC_SHUTDOWN, without a last flush of the journal
-  on_node prod perl -e 'open(my $d, "<", "/srv/cloud") or die; my $how = pack("L", 2); ioctl($d, 0x8004587d, $how) or die "$!"'
+  run_on prod perl -e 'open(my $d, "<", "/srv/cloud") or die; my $how = pack("L", 2); ioctl($d, 0x8004587d, $how) or die "$!"'
 }
 repair_volume() {
-  on_node prod sh -c 'systemctl stop apache2; umount /srv/cloud; e2fsck -fy /dev/drbd0; systemctl start srv-cloud.mount apache2'
+  run_on prod sh -c 'systemctl stop apache2; umount /srv/cloud; e2fsck -fy /dev/drbd0; systemctl start srv-cloud.mount apache2'
 }
 test_dead_volume() {
   local run killer status=0
@@ -278,7 +248,7 @@ test_dead_volume() {
 
 # Planted: the service answers 502 for some of the files that it has acknowledged, for ever.
 some_files_are_lost() {
-  on_node prod sh -c 'printf "%s\n" "<LocationMatch \"ledger\\.webdav-[0-9]*7\$\">" "RewriteEngine On" "RewriteCond %{REQUEST_METHOD} =GET" \
+  run_on prod sh -c 'printf "%s\n" "<LocationMatch \"ledger\\.webdav-[0-9]*7\$\">" "RewriteEngine On" "RewriteCond %{REQUEST_METHOD} =GET" \
       "RewriteRule . - [R=502,L]" "</LocationMatch>" >/etc/apache2/conf-enabled/lost.conf
     ln -sf ../mods-available/rewrite.load /etc/apache2/mods-enabled/ && systemctl restart apache2' || die "a service that loses files"
 }
@@ -292,7 +262,7 @@ test_lost_files() {
   check "files that are refused while others are read are lost, a tenth of them" \
     result '.rpo.acknowledged as $all | .rpo.lost >= ($all / 10 | floor) - 1 and .rpo.lost <= ($all / 10 | ceil) + 1 and .rpo.lost > 0' "$run"
   check "and DRBD is not blamed" result '.blocks.lost == 0 and .blocks.unaudited == 0' "$run"
-  on_node prod sh -c 'rm /etc/apache2/conf-enabled/lost.conf /etc/apache2/mods-enabled/rewrite.load; systemctl restart apache2'
+  run_on prod sh -c 'rm /etc/apache2/conf-enabled/lost.conf /etc/apache2/mods-enabled/rewrite.load; systemctl restart apache2'
 }
 
 # A short run of the same fault: it is the killing that is tested, and a busy machine's answer may take its seconds.
@@ -341,7 +311,7 @@ test_killed_lab_up() {
     "$program" lab down --lab "$other" --purge >"$work/down2.log" 2>&1 || grep -q 'there is no lab' "$work/down2.log" ||
       die "lab down after SIGKILL of lab up"
     check "SIGKILL $delay s into lab up, then down: no process is left" none_left "$other"
-    check "and no file" test ! -e "$(dirname "$(lab_folder)")/$other"
+    check "and no file" test ! -e "$(dirname "$files")/$other"
   done
 }
 test_two_labs() {
@@ -375,7 +345,7 @@ same_text() { # TEXT COMMAND...
 host_key() { "$program" lab ssh --lab "$1" prod cat /etc/ssh/ssh_host_ed25519_key.pub | cut -d ' ' -f 2; }
 both_answer() { "$program" lab ssh --lab "$lab" prod true && "$program" lab ssh --lab "$1" prod true; }
 
-bring_up
+bring_lab_up
 short_scenario
 for function in "${functions[@]}"; do $function; done
-say "$passed passed, 0 failed"
+finish

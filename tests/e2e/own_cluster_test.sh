@@ -11,17 +11,13 @@ cluster=$work/home.yaml
 # In the lab's network, and in a folder of its own, as an owner's: no scenarios lie there.
 mkdir "$work/home"
 ernstfall() { (cd "$work/home" && "$program" lab exec --lab "$lab" -- "$program" "$@"); }
-run() { # SCENARIO: its result is in $result then
-  ernstfall run "$1" --cluster "$cluster" --yes >"$work/$1.out" 2>"$work/$1.log"
-  result=$work/home/runs/latest/result.json
-  [ -e "$result" ] || { tail -n 5 "$work/$1.log" >&3; return 1; }
-}
+result=$work/home/runs/latest/result.json
+ends_well() { ends_with_a_result "$work/home/runs" "$work/$1.log" ernstfall "$@"; }
+run() { ends_well run "$1" --cluster "$cluster" --yes; }
 
-ernstfall init root@10.77.0.21 root@10.77.0.22 root@10.77.0.23 --output "$cluster" --identity "$files/id" --known-hosts "$files/known_hosts" \
+check "init ends with warnings at most" ends_well init root@10.77.0.21 root@10.77.0.22 root@10.77.0.23 --output "$cluster" --identity "$files/id" --known-hosts "$files/known_hosts" \
   --url https://cloud.abc.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" \
-  --power "$program lab power --lab $lab" >"$work/init.out" 2>&1
-check "init writes the cluster file" test -s "$cluster"
-[ -s "$cluster" ] || { cat "$work/init.out" >&3; exit 1; }
+  --power "$program lab power --lab $lab" || exit 1
 ernstfall list scenarios --cluster "$cluster" --json >"$work/scenarios.json"
 check "at least 40 of the shipped scenarios fit" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits)] | length >= 40' '[.scenarios[] | select(.fits | not) | .why]'
 check "and what the others lack is said" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits | not)] | length > 0 and all(.why | test("cluster home has no "))'

@@ -36,10 +36,9 @@ could_take_over
 says 'with 1 other volume copied from the Primary'
 plant mirror 'echo yes >/srv/settings/configured'
 
-"$program" run kill-prod-attended --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>"$work/run.log"
+run() { ends_with_a_result "$work/runs" "$work/$1.log" "$program" run "$1" --lab "$lab" --runs "$work/runs"; }
 result=$work/runs/latest/result.json
-[ -e "$result" ] || { tail -n 20 "$work/run.log"; exit 1; }
-cat "$work/run.out"
+check "prod loses its power" run kill-prod-attended || exit 1
 check "every node is as before, and the run has a class" json_has "$result" '.verdict != "dirty" and .class == "backup-like"' '[.verdict, .class, .why]'
 check "users were served while prod had no power" json_has "$result" '.rto.upper_ms < 60000 and .rto.recovered_by == "operator"' .rto
 check "no acknowledged block is lost" json_has "$result" '.blocks.lost == 0 and .blocks.acknowledged > 50' .blocks
@@ -48,7 +47,7 @@ check "the whole chain was seen" json_has "$result" \
 check "mirror told Kubernetes that it has the volume" on_node mirror 'journalctl -u volume-label -o cat | grep -qx "told Kubernetes: volume=cloud"'
 check "the pod is back on prod" eventually 30 pod_is_on prod || "$program" lab ssh load --lab "$lab" -- 'kubectl get pods -o wide; kubectl get events | tail -n 20' >&3
 
-"$program" run pause-pod --lab "$lab" --runs "$work/runs" >"$work/pause.out" 2>&1
+check "the pod is paused" run pause-pod
 check "a pod that hangs cuts users off, and nothing stays frozen" json_has "$result" \
   '.scenario == "pause-pod" and .verdict != "dirty" and .rto.lower_ms > 5000' '[.scenario, .verdict, .why]'
 check "the kubelet saw it hang" on_node load 'kubectl get events | grep -q "Liveness probe failed"'

@@ -40,6 +40,7 @@ first_scenario() {
 # The file that `init` writes says where its keys are explained.
 names_a_page_that_is_there() {
   as_user "ernstfall lab exec -- ernstfall init --identity $labs/id --known-hosts $labs/known_hosts root@10.77.0.11 root@10.77.0.12" >"$work/init.log" 2>&1
+  [ $? -le 1 ] || { cat "$work/init.log" >&3; return 1; }
   page=$(sed -n 's/^# All keys: \([^,]*\),.*/\1/p' "$root/home/you/cluster.yaml")
   [[ $page == /usr/share/doc/ernstfall/* ]] && inside test -s "$page" || { cat "$work/init.log" >&3; return 1; }
 }

@@ -13,9 +13,10 @@ trap '"$program" lab down --lab "$twin" --purge >/dev/null 2>&1; cleanup' EXIT
 at_home() { "$program" lab exec --lab "$lab" -- "$program" "$@" >"$work/said" 2>&1 || { cat "$work/said" >&3; return 1; }; }
 
 # It ends with the exit code of `check`, which has warnings for this cluster.
-at_home init root@10.77.0.2{1,2,3} --identity "$files/id" --known-hosts "$files/known_hosts" \
+check "init ends with warnings at most" ends_with_a_result "$work" "$work/init.log" "$program" lab exec --lab "$lab" -- "$program" \
+  init root@10.77.0.2{1,2,3} --identity "$files/id" --known-hosts "$files/known_hosts" \
   --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password" \
-  --name "$lab" --output "$work/home.yaml" 3>/dev/null
+  --name "$lab" --output "$work/home.yaml"
 check "init writes a valid cluster file" at_home validate "$work/home.yaml"
 check "its runbook ends the pod before the way back" grep -q 'end the pod' "$work/home.yaml"
 check "the copy comes up" at_home lab up --like "$work/home.yaml"

@@ -52,7 +52,7 @@ class FakePowerServer {
   explicit FakePowerServer(Dialect dialect, HttpServer::Options options = {})
       : dialect_(std::move(dialect)),
         server_([this](const Received& r) { return answer(r); }, std::move(options)) {}
-  ~FakePowerServer() { (void)server_.go_away(); }
+  ~FakePowerServer() { server_.go_away(); }
 
   HttpServer& http() { return server_; }
   // Reads or changes the machine while no request does.

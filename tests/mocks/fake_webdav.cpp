@@ -6,7 +6,6 @@
 #include <openssl/sha.h>
 
 #include <algorithm>
-#include <thread>
 
 #include "harness/core/text.h"
 
@@ -70,16 +69,6 @@ std::string sha1_hex(std::string_view bytes) {
   return hex;
 }
 
-std::string expected_authorization() {
-  const std::string plain = std::string(FakeWebdav::kUser) + ":" + FakeWebdav::kPassword;
-  std::string encoded(4 * ((plain.size() + 2) / 3) + 1, '\0');
-  const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(encoded.data()),
-                                   reinterpret_cast<const unsigned char*>(plain.data()),
-                                   static_cast<int>(plain.size()));
-  encoded.resize(static_cast<std::size_t>(size));
-  return "Basic " + encoded;
-}
-
 HttpServer::Answer plain(int status, std::string body = "", std::vector<std::string> headers = {}) {
   HttpServer::Answer answer;
   answer.status = status;
@@ -95,11 +84,25 @@ bool is_every(std::uint64_t n, std::uint64_t count) {
 
 }  // namespace
 
-FakeWebdav::FakeWebdav() : server_([this](const Received& request) { return answer(request); }) {}
+std::string basic_authorization(const std::string& user, const std::string& password) {
+  const std::string plain = user + ":" + password;
+  std::string encoded(4 * ((plain.size() + 2) / 3) + 1, '\0');
+  const int size = EVP_EncodeBlock(reinterpret_cast<unsigned char*>(encoded.data()),
+                                   reinterpret_cast<const unsigned char*>(plain.data()),
+                                   static_cast<int>(plain.size()));
+  encoded.resize(static_cast<std::size_t>(size));
+  return "Basic " + encoded;
+}
+
+FakeWebdav::FakeWebdav() {
+  if (Simulator::current == nullptr)
+    server_.emplace([this](const Received& request) { return answer(request); });
+}
 
 FakeWebdav::Answer FakeWebdav::answer(const Received& request) {
   {
     std::unique_lock lock(mutex_);
+    if (away_ && !server_) return lost_file(Loss::no_answer);
     if (is_every(fail_every_, ++asked_)) return plain(500);
     if (per_request_ > Nanos::zero()) wait_for_worker(lock);
     if (gateway_ != 0) return plain(gateway_, "no backend");
@@ -111,7 +114,7 @@ FakeWebdav::Answer FakeWebdav::answer(const Received& request) {
   if (request.target == "/.well-known/openid-configuration") return plain(200, "{}");
   {
     const std::lock_guard lock(mutex_);
-    if (booting_ || request.header("authorization") != expected_authorization())
+    if (booting_ || request.header("authorization") != basic_authorization(kUser, kPassword))
       return plain(
           401, "<d:error/>",
           {"Www-Authenticate: Bearer realm=\"fake\"", "Www-Authenticate: Basic realm=\"fake\""});
@@ -128,12 +131,12 @@ FakeWebdav::Answer FakeWebdav::answer(const Received& request) {
 }
 
 // In turn: a mutex alone may let one request wait until it times out, while others pass it.
-void FakeWebdav::wait_for_worker(std::unique_lock<std::mutex>& lock) {
+void FakeWebdav::wait_for_worker(std::unique_lock<Mutex>& lock) {
   const std::uint64_t turn = turns_++;
   changed_.wait(lock, [&] { return turn == turns_done_; });
   const Nanos per_request = per_request_;
   lock.unlock();
-  std::this_thread::sleep_for(per_request);
+  sim::pass(per_request);
   lock.lock();
   ++turns_done_;
   changed_.notify_all();
@@ -152,7 +155,7 @@ FakeWebdav::Answer FakeWebdav::webdav(const Received& request, const std::string
 }
 
 FakeWebdav::Answer FakeWebdav::put(const Received& request, const std::string& path,
-                                   std::unique_lock<std::mutex>& lock) {
+                                   std::unique_lock<Mutex>& lock) {
   if (request.header("content-length").empty()) return plain(400);
   changed_.wait(lock, [this] { return !frozen_ || away_; });
   if (frozen_) return plain(500);  // nobody sees it: the connection is cut
@@ -166,7 +169,7 @@ FakeWebdav::Answer FakeWebdav::put(const Received& request, const std::string& p
   const std::string checksum = request.header("oc-checksum");
   if (!checksum.empty() && checksum != "SHA1:" + sha1_hex(request.body)) return plain(400);
   ++puts_;
-  const SteadyTime now = std::chrono::steady_clock::now();
+  const SteadyTime now = steady_now();
   File file{request.body, fmt::format("\"{:032x}\"", ++changes_), now, {}};
   Acknowledged entry{path, now, is_every(drop_every_, puts_), is_every(corrupt_every_, puts_)};
   if (entry.corrupted && !file.content.empty()) file.content[file.content.size() / 2] ^= 0x10;
@@ -222,7 +225,7 @@ FakeWebdav::Answer FakeWebdav::take_piece(const Received& request) {
   if (!dropped) content += request.body;
   Answer answer = plain(204, "", {fmt::format("Upload-Offset: {}", content.size())});
   if (content.size() == size) {
-    files_[path] = {content, "", std::chrono::steady_clock::now(), {}};
+    files_[path] = {content, "", steady_now(), {}};
     uploads_.erase(upload);
   }
   return answer;
@@ -371,16 +374,16 @@ void FakeWebdav::corrupt_every(std::uint64_t n) {
 
 void FakeWebdav::go_away() {
   set(away_, true);
-  (void)server_.go_away();
+  if (server_) server_->go_away();
 }
 
 void FakeWebdav::come_back() {
   set(away_, false);
-  (void)server_.come_back();
+  server_->come_back();
 }
 
 void FakeWebdav::power_cut(Nanos younger_than, Loss loss) {
-  const SteadyTime youngest_kept = std::chrono::steady_clock::now() - younger_than;
+  const SteadyTime youngest_kept = steady_now() - younger_than;
   go_away();
   const std::lock_guard lock(mutex_);
   for (auto it = files_.begin(); it != files_.end();) {

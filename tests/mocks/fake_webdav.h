@@ -2,17 +2,18 @@
 // were recorded from a real one, the states in which it was seen, and defects to plant.
 #pragma once
 
-#include <condition_variable>
 #include <map>
-#include <mutex>
 #include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "tests/mocks/http_server.h"
+#include "tests/mocks/scheduler.h"
 
 namespace ernstfall::mocks {
+
+std::string basic_authorization(const std::string& user, const std::string& password);
 
 class FakeWebdav {
  public:
@@ -35,10 +36,12 @@ class FakeWebdav {
   static constexpr const char* kUser = "admin";
   static constexpr const char* kPassword = "a secret of the tests";
 
+  // In simulated time it has no server: simulated_http() calls answer().
   FakeWebdav();
   ~FakeWebdav() { go_away(); }
 
-  std::string url() const { return server_.url(); }
+  std::string url() const { return server_ ? server_->url() : "https://cloud.example.org/"; }
+  HttpServer::Answer answer(const HttpServer::Received& request);
 
   // States. All may be switched at any time.
   void set_booting(bool on);    // good credentials are refused: 401
@@ -73,7 +76,7 @@ class FakeWebdav {
   bool has_folder(const std::string& path) const;
   std::size_t files() const;
   std::vector<std::string> trash() const;  // the names that its items had
-  std::size_t requests() const { return server_.received().size(); }
+  std::size_t requests() const { return server_ ? server_->received().size() : asked_; }
 
  private:
   using Received = HttpServer::Received;
@@ -85,10 +88,9 @@ class FakeWebdav {
     std::optional<Loss> lost = {};
   };
 
-  Answer answer(const Received& request);
-  void wait_for_worker(std::unique_lock<std::mutex>& lock);
+  void wait_for_worker(std::unique_lock<Mutex>& lock);
   Answer webdav(const Received& request, const std::string& path);
-  Answer put(const Received& request, const std::string& path, std::unique_lock<std::mutex>& lock);
+  Answer put(const Received& request, const std::string& path, std::unique_lock<Mutex>& lock);
   Answer get(const std::string& path);
   static Answer lost_file(Loss loss);
   Answer begin_upload(const Received& request, const std::string& path);
@@ -102,8 +104,8 @@ class FakeWebdav {
   Answer described(int status, const File& file) const;
   void set(bool& flag, bool on);
 
-  mutable std::mutex mutex_;
-  std::condition_variable changed_;
+  mutable Mutex mutex_;
+  Condition changed_;
   bool booting_ = false;
   bool full_ = false;
   bool read_only_ = false;
@@ -131,7 +133,7 @@ class FakeWebdav {
   Trash trash_kind_ = Trash::opencloud;
   std::map<std::string, std::string> trash_;  // key -> the name that it had
   std::vector<Acknowledged> acknowledged_;
-  HttpServer server_;  // last: its threads use everything above
+  std::optional<HttpServer> server_;  // last: its threads use everything above
 };
 
 }  // namespace ernstfall::mocks

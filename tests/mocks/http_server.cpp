@@ -168,29 +168,23 @@ class HttpServer::Impl {
     port_ = port_of(reserved_);
     (void)come_back();
   }
-  ~Impl() { (void)go_away(); }
+  ~Impl() { go_away(); }
 
-  Moment come_back() {
-    Moment moment{std::chrono::steady_clock::now(), {}};
-    if (listener_.valid()) return {moment.not_before, moment.not_before};
+  void come_back() {
+    if (listener_.valid()) return;
     Fd fd = bound_socket(port_);
     {
       const std::lock_guard lock(mutex_);
       away_ = false;
     }
-    // Read again: what came before is not yet the return.
-    moment.not_before = std::chrono::steady_clock::now();
     if (::listen(fd.get(), kBacklog) != 0)
       throw std::system_error(errno, std::generic_category(), "listen");
-    moment.not_after = std::chrono::steady_clock::now();
     listener_ = std::move(fd);
     acceptor_ = std::thread([this] { accept_all(); });
-    return moment;
   }
 
-  Moment go_away() {
-    Moment moment{std::chrono::steady_clock::now(), {}};
-    if (!listener_.valid()) return {moment.not_before, moment.not_before};
+  void go_away() {
+    if (!listener_.valid()) return;
     (void)::shutdown(listener_.get(), SHUT_RDWR);  // ends listening; accept() returns
     {
       const std::lock_guard lock(mutex_);
@@ -198,13 +192,11 @@ class HttpServer::Impl {
       for (const Connection& connection : connections_)
         if (connection.fd >= 0) (void)::shutdown(connection.fd, SHUT_RDWR);
     }
-    moment.not_after = std::chrono::steady_clock::now();
     changed_.notify_all();
     acceptor_.join();
     for (Connection& connection : connections_) connection.thread.join();
     connections_.clear();
     listener_.reset();
-    return moment;
   }
 
   int port() const { return port_; }
@@ -368,11 +360,11 @@ int HttpServer::port() const {
 std::string HttpServer::url(const std::string& path) const {
   return fmt::format("{}://127.0.0.1:{}{}", impl_->is_tls() ? "https" : "http", port(), path);
 }
-HttpServer::Moment HttpServer::go_away() {
-  return impl_->go_away();
+void HttpServer::go_away() {
+  impl_->go_away();
 }
-HttpServer::Moment HttpServer::come_back() {
-  return impl_->come_back();
+void HttpServer::come_back() {
+  impl_->come_back();
 }
 std::vector<HttpServer::Received> HttpServer::received() const {
   return impl_->received();

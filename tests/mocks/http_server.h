@@ -1,8 +1,6 @@
 // http_server: a small HTTP/1.1 server on loopback whose answers a test scripts, faults included.
 //
-//   HttpServer server([](const HttpServer::Received& r) { return HttpServer::Answer{200, "hello"};
-//   }); get(server.url("/x")); const auto gone = server.go_away();   // connections end, new ones
-//   are refused const auto back = server.come_back(); // same port
+//   HttpServer server([](const HttpServer::Received&) { return HttpServer::Answer{200, "hello"}; });
 #pragma once
 
 #include <functional>
@@ -52,12 +50,6 @@ class HttpServer {
     bool reset_after_header = false;
   };
 
-  // A moment between two readings of the steady clock.
-  struct Moment {
-    SteadyTime not_before;
-    SteadyTime not_after;
-  };
-
   // Throws std::runtime_error when no port can be had.
   explicit HttpServer(Script script, Options options);
   explicit HttpServer(Script script) : HttpServer(std::move(script), Options()) {}
@@ -68,10 +60,8 @@ class HttpServer {
   int port() const;
   std::string url(const std::string& path = "/") const;  // http(s)://127.0.0.1:port/path
 
-  // From `not_after` on no request is answered and every new connection is refused.
-  Moment go_away();
-  // From `not_after` on connections are accepted again, on the same port.
-  Moment come_back();
+  void go_away();    // no request is answered, and every new connection is refused
+  void come_back();  // on the same port
 
   std::vector<Received> received() const;  // whole requests, in order
   std::size_t connections() const;

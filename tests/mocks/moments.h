@@ -29,23 +29,9 @@ inline bool eventually(const std::function<bool()>& condition) {
   return eventually(kHangLimit, condition);
 }
 
-// For an operation that has to run out of time, but only after something has happened. `attempt`
-// gets the time allowed and returns whether it happened; on a slow machine it is repeated with
-// twice the time. The test then asserts on the last attempt.
-inline void with_enough_time(Nanos first, const std::function<bool(Nanos)>& attempt) {
-  for (Nanos time = first; !attempt(time) && time < kHangLimit;) time *= 2;
-}
-
-// The same for an operation whose error contains `text` once it has got far enough.
-inline Status run_until_error_says(std::string_view text, Nanos first,
-                                   const std::function<Status(Deadline)>& operation) {
-  Status status;
-  with_enough_time(first, [&](Nanos time) {
-    status = operation(Deadline::after(time));
-    return status || status.error().what.find(text) != std::string::npos;
-  });
-  return status;
-}
+// For an operation on real sockets or programs that has to run out of time, but only after a few
+// round trips. Whatever needs neither runs in simulated time (scheduler.h).
+inline constexpr Nanos kAFewRoundTrips = std::chrono::seconds(2);
 
 inline std::int64_t wall_ns() {
   return std::chrono::duration_cast<Nanos>(std::chrono::system_clock::now().time_since_epoch())

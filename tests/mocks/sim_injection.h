@@ -3,7 +3,6 @@
 #pragma once
 
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
@@ -20,21 +19,14 @@ class QuietProgress final : public Progress {
     if (on_phase) on_phase(name);
   }
   void note(std::string_view) override {}
-  void warn(std::string_view text) override {
-    const std::lock_guard lock(mutex_);
-    warnings_.emplace_back(text);
-  }
+  void warn(std::string_view text) override { warnings_.emplace_back(text); }
   void advance(double /*share*/, std::string_view /*text*/) override {}
   void watch(const LiveBoard*) override {}
-  std::vector<std::string> warnings() const {
-    const std::lock_guard lock(mutex_);
-    return warnings_;
-  }
+  std::vector<std::string> warnings() const { return warnings_; }
 
   std::function<void(std::string_view)> on_phase;
 
  private:
-  mutable std::mutex mutex_;
   std::vector<std::string> warnings_;
 };
 
@@ -49,16 +41,9 @@ struct SimClock {
   std::int64_t ahead_ns = 0;  // of our wall clock
   Nanos delay{};              // planted: from the moment it was told to the effect
   Nanos process_start{};      // what a command takes to start there
-  // Where it writes when it truly began, by our clock. A loaded machine adds delays of its own.
+  // Where it writes when it truly began, by our clock.
   std::int64_t* truly_began_ns = nullptr;
-  // From the clock that nobody sets: that of a virtual machine jumps when its host was busy.
-  std::int64_t now_ns() const {
-    using namespace std::chrono;
-    static const auto kBetween = duration_cast<Nanos>(system_clock::now().time_since_epoch()) -
-                                 duration_cast<Nanos>(steady_clock::now().time_since_epoch());
-    return (duration_cast<Nanos>(steady_clock::now().time_since_epoch()) + kBetween).count() +
-           ahead_ns;
-  }
+  std::int64_t now_ns() const { return Nanos(wall_now().time_since_epoch()).count() + ahead_ns; }
 };
 
 // What `date +%s.%N` prints.
@@ -75,15 +60,15 @@ inline void keep_time(SimNode& node, const SimClock& clock) {
     return result;
   };
   node.answer = [clock, said](const RemoteCommand& command) {
-    std::this_thread::sleep_for(clock.process_start);
+    sim::pass(clock.process_start);
     return said(command.argv.front() == "date" ? as_date(clock.now_ns()) : "");
   };
   node.script = [clock, said](const RemoteCommand& command) {
     if (command.argv.size() < 5 || command.argv[3].rfind("at:", 0) != 0) return said("");
-    std::this_thread::sleep_for(clock.process_start);
+    sim::pass(clock.process_start);
     const std::int64_t at = std::stoll(command.argv[3].substr(3));
-    std::this_thread::sleep_for(Nanos(std::max<std::int64_t>(0, at - clock.now_ns())));
-    std::this_thread::sleep_for(clock.delay);
+    sim::pass(Nanos(std::max<std::int64_t>(0, at - clock.now_ns())));
+    sim::pass(clock.delay);
     const std::int64_t now = clock.now_ns();
     if (clock.truly_began_ns != nullptr) *clock.truly_began_ns = now - clock.ahead_ns;
     return said("ernstfall-" + command.argv[4] + " begun " + std::to_string(now) + "\n");

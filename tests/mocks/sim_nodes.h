@@ -6,18 +6,19 @@
 #include <functional>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <string>
 #include <vector>
 
 #include "harness/cluster/cluster.h"
 #include "harness/inject/executor.h"
+#include "tests/mocks/fake_webdav.h"
+#include "tests/mocks/sim_http.h"
 
 namespace ernstfall::sim {
 
 // State of one node, shared by its Remote and its Power.
 struct SimNode {
-  std::mutex mutex;
+  Mutex mutex;
   std::atomic<bool> on = true;  // a heartbeat asks while a test cuts the power
   int boots = 1;
   bool boots_to_answer = true;     // powered on, it comes up; false: hangs in the firmware
@@ -142,14 +143,13 @@ class SimPower final : public Power {
 };
 
 // A cluster with the given nodes, all with power control, and its NodeSet.
-struct SimCluster {
+struct SimCluster : World {
   Cluster cluster;
   std::map<std::string, std::shared_ptr<SimNode>> nodes;
   std::unique_ptr<NodeSet> set;
+  mocks::FakeWebdav* service = nullptr;  // in simulated time
 
   explicit SimCluster(const std::vector<std::string>& names) {
-    std::map<std::string, std::unique_ptr<Remote>> remotes;
-    std::map<std::string, std::unique_ptr<Power>> powers;
     cluster.name = "sim";
     for (const std::string& name : names) {
       Node node;
@@ -157,10 +157,25 @@ struct SimCluster {
       node.power.kind = PowerConfig::Kind::command;
       cluster.nodes.push_back(node);
       nodes[name] = std::make_shared<SimNode>();
-      remotes[name] = std::make_unique<SimRemote>(name, nodes[name]);
-      powers[name] = std::make_unique<SimPower>(name, nodes[name]);
     }
-    set = std::make_unique<NodeSet>(cluster, std::move(remotes), std::move(powers));
+    set = *NodeSet::open(cluster, *this);
+  }
+  Result<std::unique_ptr<Remote>> remote(const Node& node, double) const final {
+    return std::make_unique<SimRemote>(node.name, nodes.at(node.name));
+  }
+  Result<std::unique_ptr<Power>> power(const Node& node, double) const final {
+    return std::make_unique<SimPower>(node.name, nodes.at(node.name));
+  }
+  Result<std::unique_ptr<HttpEngine>> http(const RunClock& clock) const final {
+    if (service == nullptr) return World::http(clock);
+    return simulated_http(clock, [this](const auto& request, Deadline) {
+      pass(std::chrono::milliseconds(1));
+      return service->answer(request);
+    });
+  }
+  Result<std::unique_ptr<ReachEngine>> reach(const RunClock& clock) const final {
+    if (service == nullptr) return World::reach(clock);
+    return std::make_unique<NoReach>();
   }
   SimNode& operator[](const std::string& name) { return *nodes.at(name); }
 };

@@ -19,11 +19,16 @@ class TempFolder {
   TempFolder& operator=(const TempFolder&) = delete;
   ~TempFolder() {
     std::error_code ec;
-    std::filesystem::remove_all(path_, ec);
+    if (!kept_) std::filesystem::remove_all(path_, ec);
   }
   const std::filesystem::path& path() const { return path_; }
+  const std::filesystem::path& keep() const {
+    kept_ = true;
+    return path_;
+  }
 
  private:
+  mutable bool kept_ = false;
   std::filesystem::path path_;
 };
 

@@ -2,7 +2,6 @@
 #include "harness/cli/base/cluster_option.h"
 
 #include <CLI/CLI.hpp>
-#include <random>
 
 #include "harness/cli/base/signals.h"
 #include "harness/core/files.h"
@@ -55,7 +54,7 @@ Result<Nanos> parse_dead_man(const std::string& text) {
 RunOptions run_options(const std::filesystem::path& runs_root, Nanos dead_man,
                        std::optional<std::uint64_t> seed) {
   RunOptions options;
-  options.seed = seed ? *seed : std::random_device{}();
+  options.seed = seed ? *seed : random_bits();
   options.runs_root = runs_root;
   options.program = own_image();
   options.dead_man = dead_man;

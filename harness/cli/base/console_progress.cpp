@@ -6,12 +6,11 @@
 #include <unistd.h>
 
 #include <algorithm>
-#include <mutex>
-#include <thread>
 
 #include "harness/cli/base/signals.h"
 #include "harness/cli/base/terminal.h"
 #include "harness/core/text.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/run/live_board.h"
 
@@ -48,7 +47,7 @@ class ConsoleProgress final : public Progress {
  public:
   ConsoleProgress() : smart_(smart_terminal(STDERR_FILENO)), colour_(smart_ && colour_wanted()) {
     if (smart_)
-      drawer_ = std::jthread([this](const std::stop_token& stop) {
+      drawer_ = Thread([this](const std::stop_token& stop) {
         while (sleep_until(Deadline::after(std::chrono::milliseconds(250)), stop)) {
           const std::lock_guard lock(mutex_);
           redraw();
@@ -97,8 +96,7 @@ class ConsoleProgress final : public Progress {
  private:
   void print_line(const std::string& text) {
     erase();
-    const double seconds =
-        std::chrono::duration<double>(std::chrono::steady_clock::now() - begin_).count();
+    const double seconds = std::chrono::duration<double>(steady_now() - begin_).count();
     fmt::print(stderr, "{:7.1f} s  {}\n", seconds, text);
   }
   void erase() {
@@ -126,13 +124,13 @@ class ConsoleProgress final : public Progress {
 
   bool smart_;
   bool colour_;
-  std::mutex mutex_;
+  Mutex mutex_;
   const LiveBoard* board_ = nullptr;
   std::string bar_;
   Deadline next_bar_line_ = Deadline::after({});  // where nothing can be overprinted
   std::size_t drawn_ = 0;
-  SteadyTime begin_ = std::chrono::steady_clock::now();
-  std::jthread drawer_;
+  SteadyTime begin_ = steady_now();
+  Thread drawer_;
 };
 
 }  // namespace

@@ -6,6 +6,7 @@
 #include <memory>
 
 #include "harness/cli/base/command.h"
+#include "harness/core/clock.h"
 #include "harness/core/units.h"
 #include "harness/inject/keeper.h"
 #include "harness/run/heal.h"
@@ -22,17 +23,10 @@ Status run_keeper(const Options& options) {
   ERNSTFALL_TRY(const Nanos timeout, parse_duration(options.timeout));
   return keep(options.run, timeout, [&]() -> Status {
     const auto say = [](std::string_view text) {
-      fmt::print("{} keeper: {}\n", format_utc(std::chrono::system_clock::now()), text);
+      fmt::print("{} keeper: {}\n", format_utc(wall_now()), text);
       std::fflush(stdout);
     };
-    say("no heartbeat of the harness: healing");
-    HealOptions heal;
-    heal.by = "keeper";
-    heal.ignore_lock = true;
-    heal.say = say;
-    ERNSTFALL_TRY(const HealReport report, heal_run(options.run, heal, {}));
-    if (report.clean()) return {};
-    return fail(Errc::refused, "{} problems remain", report.problems.size());
+    return heal_as_keeper(options.run, real_world(), say);
   });
 }
 

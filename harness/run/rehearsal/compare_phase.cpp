@@ -91,7 +91,7 @@ class DiskComparison {
 
   void show_progress(std::uint64_t bytes, std::uint64_t all_bytes, Deadline deadline) {
     if (bytes >= all_bytes) return;
-    progress_.take(std::chrono::steady_clock::now(), all_bytes - bytes);
+    progress_.take(steady_now(), all_bytes - bytes);
     run_.traffic->ease_probes(progress_.elapsed() > run_.cluster.scaled(kLongTransfer));
     if (const auto left = progress_.time_left())
       run_.progress.advance(static_cast<double>(bytes) / static_cast<double>(all_bytes),
@@ -105,8 +105,7 @@ class DiskComparison {
   const std::string standby_;
   const std::string primary_ = primary_in(run_.plan.state);
   ResyncProgress progress_;
-  const std::int64_t began_unix_s_ =
-      std::chrono::system_clock::to_time_t(std::chrono::system_clock::now());
+  const std::int64_t began_unix_s_ = unix_now_s();
 };
 
 }  // namespace

@@ -4,6 +4,7 @@
 
 #include "embedded/run.h"
 #include "harness/core/lists.h"
+#include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/rehearsal/replicas.h"
@@ -133,7 +134,7 @@ void Rehearsal::examine_copy(const std::stop_token& stop) {
   std::stop_source end;
   const std::stop_callback forward(stop, [&end] { end.request_stop(); });
   stop_ = end.get_token();
-  const std::jthread watch([&](const std::stop_token& done) {
+  const Thread watch([&](const std::stop_token& done) {
     while (sleep_until(Deadline::after(kAskPrimaryPeriod), done)) {
       const auto seen = unreplicated_bytes(done);
       if (seen || done.stop_requested()) continue;

@@ -39,13 +39,21 @@ void ClockWatch::ask_soon(const std::string& why) {
 
 void ClockWatch::ask(const std::string& node, Asked& asked, const std::string& why,
                      Deadline deadline, const std::stop_token& stop) {
-  const std::unique_lock<std::timed_mutex> lock(asked.mutex, deadline.time());
-  if (!lock.owns_lock()) return;  // the query in progress records the silence
+  std::unique_lock lock(mutex_);
+  // The query in progress records the silence.
+  if (!wake_.wait_until(lock, deadline.time(), [&asked] { return !asked.busy; })) return;
+  asked.busy = true;
+  lock.unlock();
   const RunClock& clock = history_.clock();
   nlohmann::json text{{"node", node}, {"why", why}};
   const TimeNs began = clock.now();
   std::string_view kind = kinds::kClockAnswer;
-  if (const auto reading = asked.reader->ask_best(kQuestions, deadline, stop)) {
+  const auto reading = asked.reader->ask_best(kQuestions, deadline, stop);
+  lock.lock();
+  asked.busy = false;
+  lock.unlock();
+  wake_.notify_all();
+  if (reading) {
     text["asked_ns"] = clock.at(reading->asked);
     text["answered_ns"] = clock.at(reading->answered);
     text["node_ns"] = reading->node_ns;
@@ -65,7 +73,7 @@ void ClockWatch::watch(const std::string& node, Asked& asked, const std::stop_to
     {
       std::unique_lock lock(mutex_);
       const auto told = [&] { return round_ != seen; };
-      wake_.wait_for(lock, stop, period_, told);
+      wake_.wait_until(lock, stop, steady_now() + period_, told);
       if (told()) why = why_;
       seen = round_;
     }

@@ -6,14 +6,13 @@
 // effect, at the end, and every kClockPeriod in between.
 #pragma once
 
-#include <condition_variable>
 #include <map>
 #include <memory>
-#include <mutex>
 #include <stop_token>
 #include <string>
 
 #include "harness/core/parallel.h"
+#include "harness/core/threads.h"
 #include "harness/history/history.h"
 #include "harness/inject/executor.h"
 #include "harness/inject/node_clock.h"
@@ -35,7 +34,7 @@ class ClockWatch {
 
  private:
   struct Asked {
-    std::timed_mutex mutex;  // one query at a time
+    bool busy = false;  // one query at a time
     std::unique_ptr<NodeClockReader> reader;
   };
   void watch(const std::string& node, Asked& asked, const std::stop_token& stop);
@@ -46,8 +45,8 @@ class ClockWatch {
   HistoryWriter& history_;
   const SourceId source_;
   const Nanos period_;
-  std::mutex mutex_;
-  std::condition_variable_any wake_;
+  Mutex mutex_;
+  Condition wake_;
   std::uint64_t round_ = 0;  // of ask_soon()
   std::string why_;
   std::map<std::string, Asked> asked_;  // fixed from the start

@@ -40,11 +40,11 @@ void keep_reading(HistoryWriter& history, SourceId source, Remote& remote, const
     auto stream = remote.stream(what.command(again), Deadline::after(open_max), stop);
     if (stream) {
       record(what.opened, json::object());
-      const SteadyTime since = std::chrono::steady_clock::now();
+      const SteadyTime since = steady_now();
       again = true;
       if (const std::string why = read(**stream, history, source, what, stop); !why.empty())
         record(what.closed, {{"why", why}});
-      if (std::chrono::steady_clock::now() - since > kMaxBackoff) backoff = kFirstBackoff;
+      if (steady_now() - since > kMaxBackoff) backoff = kFirstBackoff;
       trouble.clear();
     } else if (stream.error().code != Errc::cancelled && trouble != stream.error().what) {
       trouble = stream.error().what;

@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/text.h"
+#include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/http/url.h"
@@ -75,25 +76,23 @@ Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfi
   }
 }
 
-Status check_metric(const PrometheusConfig& prometheus, const MetricCondition& condition,
-                    const std::stop_token& stop, Nanos longest) {
+Status check_metric(const World& world, const PrometheusConfig& prometheus,
+                    const MetricCondition& condition, const std::stop_token& stop, Nanos longest) {
   const RunClock clock;
-  ERNSTFALL_TRY(const auto http, HttpEngine::start(clock));
+  ERNSTFALL_TRY(const auto http, world.http(clock));
   if (const auto asked = ask_metric(*http, prometheus, condition, stop, longest); !asked)
     return fail(asked.error().code, "the stop condition \"metric\" would be blind: {}",
                 to_string(asked.error()));
   return {};
 }
 
-Result<std::unique_ptr<MetricWatch>> MetricWatch::start(const PrometheusConfig& prometheus,
-                                                        const MetricCondition& condition,
-                                                        HistoryWriter& history, SourceId run_source,
-                                                        Progress& progress, Nanos period,
-                                                        Nanos longest) {
+Result<std::unique_ptr<MetricWatch>> MetricWatch::start(
+    const World& world, const PrometheusConfig& prometheus, const MetricCondition& condition,
+    HistoryWriter& history, SourceId run_source, Progress& progress, Nanos period, Nanos longest) {
   std::unique_ptr<MetricWatch> watch(
       new MetricWatch(prometheus, condition, history, run_source, progress, longest));
-  ERNSTFALL_TRY(watch->http_, HttpEngine::start(history.clock()));
-  watch->thread_ = std::jthread([self = watch.get(), period](const std::stop_token& stop) {
+  ERNSTFALL_TRY(watch->http_, world.http(history.clock()));
+  watch->thread_ = Thread([self = watch.get(), period](const std::stop_token& stop) {
     do {
       self->ask(stop);
     } while (sleep_until(Deadline::after(period), stop));

@@ -5,14 +5,14 @@
 #pragma once
 
 #include <memory>
-#include <mutex>
 #include <optional>
 #include <string>
-#include <thread>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/threads.h"
 #include "harness/history/history.h"
 #include "harness/http/engine.h"
+#include "harness/inject/world.h"
 #include "harness/run/progress.h"
 #include "harness/scenario/scenario.h"
 
@@ -29,17 +29,16 @@ Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfi
                                          Nanos longest = kAskPrometheusMax);
 // Checks before a run that Prometheus accepts the query. An empty result is fine: many queries
 // return data only when something is wrong.
-Status check_metric(const PrometheusConfig& prometheus, const MetricCondition& condition,
-                    const std::stop_token& stop, Nanos longest = kAskPrometheusMax);
+Status check_metric(const World& world, const PrometheusConfig& prometheus,
+                    const MetricCondition& condition, const std::stop_token& stop,
+                    Nanos longest = kAskPrometheusMax);
 
 class MetricWatch {
  public:
-  static Result<std::unique_ptr<MetricWatch>> start(const PrometheusConfig& prometheus,
-                                                    const MetricCondition& condition,
-                                                    HistoryWriter& history, SourceId run_source,
-                                                    Progress& progress,
-                                                    Nanos period = std::chrono::seconds(1),
-                                                    Nanos longest = kAskPrometheusMax);
+  static Result<std::unique_ptr<MetricWatch>> start(
+      const World& world, const PrometheusConfig& prometheus, const MetricCondition& condition,
+      HistoryWriter& history, SourceId run_source, Progress& progress,
+      Nanos period = std::chrono::seconds(1), Nanos longest = kAskPrometheusMax);
   // Why the fault must end now; empty: it may go on.
   std::string trouble() const;
 
@@ -62,11 +61,11 @@ class MetricWatch {
   Progress& progress_;
   const Nanos longest_;  // for one answer
   std::unique_ptr<HttpEngine> http_;
-  mutable std::mutex mutex_;
+  mutable Mutex mutex_;
   bool known_ = true;
   std::optional<TimeNs> wrong_since_;
   std::string trouble_;
-  std::jthread thread_;  // last, so destroyed first
+  Thread thread_;  // last, so destroyed first
 };
 
 }  // namespace ernstfall

@@ -19,10 +19,12 @@ bool is_silent(const LiveBoard& board, const std::string& node) {
 
 }  // namespace
 
-Status watch_power(Threads& threads, const Cluster& cluster, LiveBoard& board, SourceId source) {
+Status watch_power(Threads& threads, const NodeSet& nodes, LiveBoard& board, SourceId source) {
+  const Cluster& cluster = nodes.cluster();
   for (const Node& node : cluster.nodes) {
     if (!cluster.runs_drbd(node.name) || node.power.kind == PowerConfig::Kind::none) continue;
-    ERNSTFALL_TRY(auto own, make_power(node, cluster.time_scale));  // not shared with the injector
+    // Not shared with the injector.
+    ERNSTFALL_TRY(auto own, nodes.world().power(node, cluster.time_scale));
     threads.start([&, source, power = std::move(own)](const std::stop_token& stop) {
       while (sleep_until(Deadline::after(kPowerPeriod), stop)) {
         if (!is_silent(board, node.name)) continue;

@@ -14,6 +14,6 @@
 namespace ernstfall {
 
 // Starts threads that record kinds::kPowerSeen.
-Status watch_power(Threads& threads, const Cluster& cluster, LiveBoard& board, SourceId source);
+Status watch_power(Threads& threads, const NodeSet& nodes, LiveBoard& board, SourceId source);
 
 }  // namespace ernstfall

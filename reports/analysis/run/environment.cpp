@@ -13,6 +13,7 @@
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/drbd/options.h"
+#include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/run/stored.h"
 
@@ -95,17 +96,12 @@ void add_node_settings(const std::string& node, const nlohmann::json& sections, 
 }
 
 // The journal's record of every node before anything was touched.
-Status add_initial_state(const fs::path& path, Environment& out) {
-  ERNSTFALL_TRY(const auto records, read_json_lines(path));
-  for (const nlohmann::json& record : records) {
-    if (text_of(record, "kind") != "initial-state" || !record.contains("state") ||
-        !record["state"].is_string())
-      continue;
-    const auto state = nlohmann::json::parse(text_of(record, "state"), nullptr, false);
-    if (!state.is_object()) return fail_at(Errc::corrupt, path.string(), "damaged initial state");
-    for (const auto& [node, sections] : state.items()) add_node_settings(node, sections, out);
-    break;
-  }
+Status add_initial_state(const fs::path& run_folder, Environment& out) {
+  ERNSTFALL_TRY(const JournalState journal, read_journal_leniently(run_folder));
+  const nlohmann::json state = journal.before();
+  if (state.empty() && !journal.initial_state.empty() && journal.initial_state != "{}")
+    return fail_at(Errc::corrupt, run_folder.string(), "damaged initial state in its journal");
+  for (const auto& [node, sections] : state.items()) add_node_settings(node, sections, out);
   return {};
 }
 
@@ -179,7 +175,7 @@ Result<Environment> read_environment(const fs::path& run_folder) {
   Environment environment;
   ERNSTFALL_CHECK(add_yaml_file(run_folder / "cluster.yaml", "cluster: ", environment));
   ERNSTFALL_CHECK(add_yaml_file(run_folder / "scenario.yaml", kScenarioPrefix, environment));
-  ERNSTFALL_CHECK(add_initial_state(run_folder / "journal.jsonl", environment));
+  ERNSTFALL_CHECK(add_initial_state(run_folder, environment));
   return environment;
 }
 

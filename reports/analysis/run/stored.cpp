@@ -14,16 +14,6 @@ Result<nlohmann::json> read_json(const std::filesystem::path& path) {
   return json;
 }
 
-Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path) {
-  std::vector<nlohmann::json> records;
-  if (std::error_code ec; !std::filesystem::exists(path, ec)) return records;
-  ERNSTFALL_TRY(const std::string text, read_file(path));
-  for (const std::string& line : split(text, '\n'))
-    if (auto json = nlohmann::json::parse(line, nullptr, false); json.is_object())
-      records.push_back(std::move(json));
-  return records;
-}
-
 std::string text_of(const nlohmann::json& json, const char* key) {
   return json_text_at(json, {key});
 }

@@ -14,8 +14,6 @@ namespace ernstfall {
 
 // Errc::corrupt if not an object; else errors of read_file().
 Result<nlohmann::json> read_json(const std::filesystem::path& path);
-// One object per line. Damaged lines are skipped, and a missing file has none.
-Result<std::vector<nlohmann::json>> read_json_lines(const std::filesystem::path& path);
 
 // A member that is missing, or has another type, reads as empty, nullopt or false.
 std::string text_of(const nlohmann::json& json, const char* key);

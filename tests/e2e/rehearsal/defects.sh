@@ -45,6 +45,7 @@ confined() {
     >/etc/systemd/system/apache2.service.d/escape.conf; mkdir /run/kept; systemctl daemon-reload'
   could_take_over
   check "nothing escaped" on_node mirror '[ ! -e /etc/escaped ] && rmdir /run/kept && ! dmesg | grep "role( Secondary -> Primary"'
+  plant mirror 'rm /etc/systemd/system/apache2.service.d/escape.conf; systemctl daemon-reload'
 }
 
 # A second unit, which starts after users are served, and whose settings lie on the volume.

@@ -81,7 +81,7 @@ TEST(Availability, WhatFollowsTheBaselineIsNoneOfIt) {
   EXPECT_EQ(judge_availability(history_of(busy, 20)).verdict, Verdict::unknown);
 }
 
-TEST(Availability, WhatWasHeldBackCountsLikeTheQuestionBeforeIt) {
+TEST(Availability, AHeldBackSlotCountsLikeThePreviousRequest) {
   const History history = history_of([](int i) -> std::optional<Outcome> {
     if (i < 500 || i >= 750) return Outcome::ok;
     return i == 500 ? Outcome::timeout : Outcome::held_back;
@@ -118,7 +118,7 @@ TEST(Availability, NoProbeIsUnknown) {
 }
 
 // Comparing the nodes with what they were is our own load.
-TEST(Availability, WhatFailsWhileWeVerifyIsNotTheServices) {
+TEST(Availability, FailuresDuringVerificationDoNotCount) {
   for (const bool verifying : {true, false}) {
     History history = history_of(
         [](int i) -> std::optional<Outcome> { return i >= 500 ? Outcome::timeout : Outcome::ok; });

@@ -107,7 +107,7 @@ INSTANTIATE_TEST_SUITE_P(
         ReadBack{"not_understood", R"([["whole"]])", kU, kU}),
     [](const auto& one) { return std::string(one.param.name); });
 
-TEST(CanaryCheck, AnAcknowledgementThatNeverArrivedAccusesNobody) {
+TEST(CanaryCheck, AnUnacknowledgedBlockIsNotLost) {
   CanaryRunBuilder run;
   run.begin(0, 0);
   run.acks(0, 29);
@@ -199,7 +199,7 @@ TEST(CanaryCheck, AVolumeThatWentBackInTimeAndWentOnIsOutOfOrder) {
   EXPECT_EQ(order.evidence.size(), 5U);
 }
 
-TEST(CanaryCheck, ItsRecordsAreNoWritesOfTheService) {
+TEST(CanaryCheck, BlocksDoNotCountAsServiceWrites) {
   CanaryRunBuilder run;
   run.begin(0, 0);
   run.acks(0, 49);

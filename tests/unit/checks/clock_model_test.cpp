@@ -166,7 +166,7 @@ TEST(ClockCourse, TwoStepsInOneDirectionAreTwoSteps) {
   EXPECT_TRUE(course.rates.empty());
 }
 
-TEST(ClockModel, WhatAClockThatWasSetBackSaidTwiceIsAmbiguousUnlessBounded) {
+TEST(ClockModel, ATimestampRepeatedAfterAStepBackIsAmbiguousUnlessBounded) {
   const Clock clock = [](TimeNs at) { return at < sec(60) ? 0 : sec(-30); };
   const ClockModel model = watched(clock);
   const auto twice = model.place(sec(50), 0, sec(120));
@@ -180,7 +180,7 @@ TEST(ClockModel, WhatAClockThatWasSetBackSaidTwiceIsAmbiguousUnlessBounded) {
   EXPECT_NEAR(to_seconds(second->lower), 80, 0.5);
 }
 
-TEST(ClockModel, WhoWasNeverAskedIsNotPlaced) {
+TEST(ClockModel, ANodeWithoutReadingsHasNoOffset) {
   ClockModel model;
   EXPECT_FALSE(model.offset_at(0));
   model.add(std::nullopt, sec(1), sec(1));

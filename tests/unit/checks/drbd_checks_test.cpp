@@ -92,7 +92,7 @@ HistoryBuilder alone_for(double lasts_s) {
   return out;
 }
 
-TEST(NoSplitBrain, WhereNobodySaysWhyItWasStandAloneNothingIsKnown) {
+TEST(NoSplitBrain, AnUnexplainedStandAloneIsUnknown) {
   EXPECT_EQ(judge_drbd("no-split-brain", alone_for(4.9).finish()).verdict, Verdict::pass);
   const CheckResult result = judge_drbd("no-split-brain", alone_for(5).finish());
   EXPECT_EQ(result.verdict, Verdict::unknown);
@@ -125,7 +125,7 @@ TEST(NoSplitBrain, OnlyWhatTheKernelSaysOfThisResourceInThisRunCounts) {
   EXPECT_EQ(judge_drbd("no-split-brain", out.finish()).verdict, Verdict::pass);
 }
 
-TEST(NoSplitBrain, SettingsThatDifferAreNone) {
+TEST(NoSplitBrain, DifferingSettingsAreNotASplitBrain) {
   for (const char* says : {"mirror", "prod"}) {  // the other one only hears that it is over
     HistoryBuilder out = alone_for(20);
     out.journal(says, 29.8, "", "", "drbd r0: incompatible after-sb-0pri settings", true);
@@ -137,7 +137,7 @@ TEST(NoSplitBrain, SettingsThatDifferAreNone) {
   }
 }
 
-TEST(NoSplitBrain, WhoWasToldToDisconnectFoundNone) {
+TEST(NoSplitBrain, ADeliberateDisconnectIsNotASplitBrain) {
   HistoryBuilder out = alone_for(20);
   out.journal("mirror", 29.8, "", "", "drbd r0: conn( Connected -> Disconnecting ) ", true);
   const CheckResult result = judge_drbd("no-split-brain", out.finish());

@@ -104,7 +104,7 @@ TEST(Latency, AServiceThatStaysFastPasses) {
   EXPECT_EQ(check_latency({.before_ms = 300}).verdict, Verdict::pass) << "nothing disturbed it yet";
 }
 
-TEST(Latency, WhatThisMachineWasLateWithIsNotTheServices) {
+TEST(Latency, TheHarnessOwnDelayIsNotServiceLatency) {
   const CheckResult late = check_latency({.late_ms = 150});
   EXPECT_EQ(late.verdict, Verdict::unknown);
   EXPECT_THAT(late.message.english(), HasSubstr("only 20 ms without Ernstfall's own lag"));

@@ -49,7 +49,7 @@ TEST(NodeTime, ASilentNodeIsCountedAndNotPlaced) {
 }
 
 // A line that arrives late, after the node's clock was set back: the clock since boot knows.
-TEST(NodeTime, AJournalLineIsPlacedByTheClockThatNobodySets) {
+TEST(NodeTime, AJournalLineIsPlacedByTheMonotonicClock) {
   HistoryBuilder out;
   out.clocks["prod"] = [](TimeNs at) { return at < seconds_ns(60) ? 0 : seconds_ns(-30); };
   for (double at = 1; at < 120; at += 5) out.clock_answer("prod", at);

@@ -36,7 +36,7 @@ class KubernetesNodes : public ::testing::Test {
   HistoryBuilder out_;
 };
 
-TEST_F(KubernetesNodes, ThatWereNeverMissedKeptTheirRedundancy) {
+TEST_F(KubernetesNodes, NodesThatStayedReadyKeptTheirRedundancy) {
   EXPECT_TRUE(found().kept);
 }
 
@@ -121,7 +121,7 @@ TEST_F(NodesOfALongRun, AreMissingWhenTheApiHasThemNoMore) {
   EXPECT_THAT(found().missing, ::testing::ElementsAre("mirror"));
 }
 
-TEST_F(KubernetesNodes, TakenOutBeforeTheFaultAreNone) {
+TEST_F(KubernetesNodes, NodesTakenOutBeforeTheFaultDoNotCount) {
   event(5, kinds::kKubernetesNode, R"({"node":"mirror","ready":"True","gone":true})");
   const NodesReady ready = found();
   EXPECT_TRUE(ready.kept);

@@ -142,7 +142,7 @@ TEST(Rpo, WhatIsStuckIsNamedBesideTheLossesWithItsAge) {
             "the end");
 }
 
-TEST(Rpo, WritesWithoutAnAnswerAccuseNobody) {
+TEST(Rpo, UnansweredWritesAreNotLosses) {
   HistoryBuilder out;
   add_found(out, 50);
   out.ledger(51, LedgerStep::invoked, 5.5);

@@ -76,7 +76,7 @@ TEST_F(SinglePod, AnOldOneThatGoesOnBesideTheNewOneFails) {
   EXPECT_THAT(result.message.english(), HasSubstr("from 35.0 s to 47.0 s"));
 }
 
-TEST_F(SinglePod, AnOldOneIsNoWriterOnlyWhileItsNodeHasNoQuorum) {
+TEST_F(SinglePod, AnOldPodIsAWriterUnlessItsNodeLacksQuorum) {
   const HistoryBuilder begun = out_;
   for (const auto& [lost_s, verdict] : {std::pair{30, Verdict::pass}, {40, Verdict::fail}}) {
     out_ = begun;

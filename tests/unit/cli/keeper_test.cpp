@@ -12,7 +12,7 @@ namespace ernstfall {
 namespace {
 
 // A search for a threshold makes a run after the other in one process.
-TEST(LocalKeeper, OneThatWasDisarmedIsNoDeadChildOfOurs) {
+TEST(LocalKeeper, LeavesNoZombieAfterDisarming) {
   const testing_support::TempFolder folder;
   auto keeper = arm_keeper(ERNSTFALL_PROGRAM, folder.path(), std::chrono::seconds(60));
   ASSERT_TRUE(keeper) << to_string(keeper.error());

@@ -51,7 +51,7 @@ TEST_F(Program, AScenarioNameIsLookedUpNextToTheClusterFileFirst) {
   }
 }
 
-TEST_F(Program, ASlipOfThePenIsToldWhatWasMeant) {
+TEST_F(Program, ATypoGetsASuggestion) {
   write("home.yaml", "cluster: home\n");
   const std::string typo = (elsewhere_.path() / "home.yml").string();
   const std::string cluster = kGoodCluster.string();

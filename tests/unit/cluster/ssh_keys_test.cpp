@@ -50,7 +50,7 @@ TEST_F(SshKeys, OfEarlierReleasesMeanWhatTheyMeant) {
   EXPECT_EQ(reached(openssh + ", user: \"\""), "watch@192.0.2.1:2222");
 }
 
-TEST_F(SshKeys, ThatAreLeftOutAreAsSshWouldHaveThem) {
+TEST_F(SshKeys, OmittedKeysGetTheDefaultsOfSsh) {
   ASSERT_TRUE(written_);
   EXPECT_EQ(reached("ssh_config: config"), "watch@192.0.2.1:2222");
   EXPECT_EQ(reached("ssh_config: config, identity: key"), "watch@192.0.2.1:2222");

@@ -60,7 +60,7 @@ TEST(DrbdState, CountersBelowZeroAreNegative) {
   EXPECT_FALSE(state.connections.at("b").volumes.at(0).done_percent);
 }
 
-TEST(DrbdState, NumbersThatAreNoneAreNotObserved) {
+TEST(DrbdState, InvalidNumbersAreIgnored) {
   for (const char* line : {"change peer-device name:r0 conn-name:b volume:0 out-of-sync:",
                            "change peer-device name:r0 conn-name:b volume:0 out-of-sync:12x",
                            "change peer-device name:r0 conn-name:b volume:0 out-of-sync:nan",

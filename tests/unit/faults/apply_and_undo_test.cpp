@@ -60,7 +60,7 @@ undo() { rm -f "$keep/effect"; }
   testing_support::TempFolder folder_;
 };
 
-TEST_F(ApplyAndUndo, WhatWaitsForItsMomentDoesNotBeginAfterTheUndo) {
+TEST_F(ApplyAndUndo, AScheduledApplyDoesNotBeginAfterTheUndo) {
   const FaultPlan fault = plan("0");
   // Its moment comes when the undo is over, however long that takes.
   const std::filesystem::path gate = folder_.path() / "gate";
@@ -87,7 +87,7 @@ TEST_F(ApplyAndUndo, AnApplyThatIsAtWorkIsWaitedFor) {
   EXPECT_FALSE(has("effect")) << "its second step came after the undo";
 }
 
-TEST_F(ApplyAndUndo, OneThatHangsIsEndedBeforeItCanGoOn) {
+TEST_F(ApplyAndUndo, AHungApplyIsKilledBeforeTheUndo) {
   const FaultPlan fault = plan("600");
   ProcessResult applied;
   std::jthread apply([&] { applied = run(script(fault.apply)); });
@@ -118,7 +118,7 @@ TEST_F(ApplyAndUndo, NothingThatAHangingApplyStartedGoesOn) {
 
 // Planted: since the restart the number of the apply's process is that of another one with the
 // token.
-TEST_F(ApplyAndUndo, ANumberOfBeforeARestartIsNobodys) {
+TEST_F(ApplyAndUndo, APidFromBeforeARestartIsIgnored) {
   ProcessSpec spec;
   spec.argv = {"sh", "-c", "echo $$; sleep 60; :", "0123abcd"};
   const auto other = LocalProcess::start(spec);

@@ -299,7 +299,7 @@ TEST_F(DiskThinFull, AnEarlierFaultsVolumeIsHealedFirst) {
   EXPECT_THAT(bench.ready(plan()).err, HasSubstr("ernstfall heal"));
 }
 
-TEST_F(DiskThinFull, NamesThatAreNoneAreAMistake) {
+TEST_F(DiskThinFull, InvalidNamesAreRefused) {
   for (const char* name : {"", "pool", "-vg/pool", "vg0/-f", "vg0/a/b", "vg0/..", "/srv/../etc",
                            "/srv/", "vg0/a b", "vg0/a;b", "vg0/$(x)"}) {
     const auto made = planned(name);

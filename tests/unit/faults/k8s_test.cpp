@@ -120,7 +120,7 @@ TEST_F(K8s, UndoThatCannotReachTheApiIsNotDone) {
   EXPECT_THAT(bench.undone(*cordon).err, HasSubstr("taint"));
 }
 
-TEST_F(K8s, UndoOfWhatWasNeverAppliedAsksNobody) {
+TEST_F(K8s, UndoingAnUnappliedFaultCallsNoApi) {
   const auto cordon = plan("k8s.cordon");
   bench.write("down", "");
   EXPECT_FALSE(bench.apply(*cordon).ok);

@@ -52,7 +52,7 @@ struct BadCase {
 };
 
 // Written by earlier releases: bridges of containers, which each node has.
-TEST(NetScope, WhatBothNodesHaveIsNoWayToTheOther) {
+TEST(NetScope, AnAddressThatBothNodesHaveIsNotAPeerAddress) {
   Cluster cluster = three_nodes();
   cluster.nodes[0].more_addresses = {"10.88.0.1", "169.254.20.10"};
   cluster.nodes[1].more_addresses = {"10.88.0.1", "169.254.20.10", "10.9.0.2"};

@@ -280,7 +280,7 @@ TEST_F(OutOfMemory, ANodeIsRefusedWhereItWouldEndOtherwise) {
               HasSubstr("systemd-oomd kills before"));
 }
 
-TEST(OutOfMemoryParameters, ThatGoTogetherAndThatDoNot) {
+TEST(OutOfMemoryParameters, OnlyValidCombinationsAreAccepted) {
   Node node;
   node.name = "prod";
   const auto with = [&](std::map<std::string, std::string> given) {

@@ -28,7 +28,7 @@ Argv unit_args_of(const FaultPlan& plan) {
 
 class ServiceFault : public ::testing::TestWithParam<const char*> {};
 
-TEST_P(ServiceFault, RefusesWhatNobodyCouldDoWithout) {
+TEST_P(ServiceFault, RefusesEssentialUnits) {
   for (const char* unit : {"ssh", "ssh.service", "sshd.service", "ssh@1.service", "dbus.service",
                            "systemd-journald.service", "ernstfall-0123abcd.service"}) {
     const auto plan = plan_on_prod(GetParam(), unit);

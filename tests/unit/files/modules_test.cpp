@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "harness/core/files.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -89,6 +90,21 @@ TEST(Modules, DependOnEachOtherOneWay) {
   while (std::erase_if(open, needs_nobody) > 0) {
   }
   EXPECT_THAT(open, testing::IsEmpty());
+}
+
+// Or a simulated run would wait in real time. Real connections, programs and signals are not simulated.
+TEST(Modules, ReachTimeAndThreadsOnlyThroughCore) {
+  for (const char* top : {"harness", "probes", "reports"})
+    for (const auto& file : fs::recursive_directory_iterator(top)) {
+      const std::string path = file.path();
+      if (!file.is_regular_file() ||
+          starts_with_any(path, {"harness/core/", "harness/process/", "harness/remote/", "harness/cli/base/signals"}))
+        continue;
+      const std::string text = read_file(path).value();
+      for (const char* word : {"_clock::now", "std::time(", "std::mutex", "std::condition_variable", "std::thread",
+                               "std::jthread", "std::this_thread", "std::async", "std::random_device"})
+        EXPECT_EQ(text.find(word), std::string::npos) << path << " uses " << word;
+    }
 }
 
 }  // namespace

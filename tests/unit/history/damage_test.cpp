@@ -84,7 +84,7 @@ TEST_F(HistoryDamage, EveryFlippedBitIsNoticed) {
 }
 
 // After a crash the file ends with the zeroes that were allocated in advance.
-TEST_F(HistoryDamage, UnusedSpaceIsNoDamageAndABitInItIs) {
+TEST_F(HistoryDamage, UnusedSpaceIsIntactUnlessABitIsSet) {
   std::string bytes = bytes_;
   bytes.resize(4U << 20U, '\0');
   const auto clean = read(bytes);

@@ -129,7 +129,7 @@ TEST(Draft, WhereKubernetesServesThePodsAreThoseOfTheIngress) {
   EXPECT_THAT(cluster.drbd->nodes, ElementsAre("one", "two"));
 }
 
-TEST(Draft, WhereNobodySaysWhatUsersCallTheIngressCertificateDoes) {
+TEST(Draft, TheHostNameFallsBackToTheIngressCertificate) {
   const std::vector<SurveyedNode> nodes{
       surveyed("192.0.2.11", std::string("== name\none\n== listeners\n443 nginx.service *\n"
                                          "== certificate-names\ninside.example.org\n") +
@@ -148,7 +148,7 @@ TEST(Draft, WhereNobodySaysWhatUsersCallTheIngressCertificateDoes) {
 }
 
 // What programs have until somebody gives them a certificate, and who a node is to itself.
-TEST(Draft, NobodyCallsTheNameOfADefaultCertificate) {
+TEST(Draft, ADefaultCertificateGivesNoHostName) {
   for (const char* name :
        {"4f1a9be2.6e3b5d8f.traefik.default", "localhost", "localhost.localdomain", "ingress.local",
         "one.home.example", "one", "kubernetes.default.svc.cluster.local"}) {

@@ -162,7 +162,7 @@ TEST(NodeClock, WhereNothingStaysOpenCommandsAreAsked) {
   }
 }
 
-TEST(NodeClock, WhatIsNoTimeIsAnError) {
+TEST(NodeClock, AnInvalidTimeIsAnError) {
   for (const char* text :
        {"", "soon", "17.", ".5", "17", "17.0000000001", "-1.5", "9e9.0", "99999999999.0"}) {
     Prepared remote;

@@ -59,7 +59,7 @@ class NodeDeadMenTest : public ::testing::Test {
   NodeDeadMen dead_men_{*cluster_.set, std::chrono::milliseconds(100)};
 };
 
-TEST_F(NodeDeadMenTest, IsArmedProvenAndPutOffAgainAndAgain) {
+TEST_F(NodeDeadMenTest, IsArmedProvenAndExtendedRepeatedly) {
   ASSERT_TRUE(dead_men_.arm(dead_man(), {}));
   EXPECT_TRUE(dead_men_.prove("0123abcd", {}));
   EXPECT_TRUE(eventually([this] { return extended >= 3; }));

@@ -67,12 +67,8 @@ TEST_P(EveryHttpPower, NothingIsOrderedThatIsSoAlready) {
 
 // Planted defect: it says ok and does nothing.
 TEST_P(EveryHttpPower, AnOrderWithoutEffectIsATimeout) {
-  const Status off = testing_support::run_until_error_says(
-      "accepted", power_http_testing::kEnough, [this](Deadline deadline) {
-        SetUp();
-        server_->with([](FakeMachine& m) { m.stuck = true; });
-        return power()->off(deadline, {});
-      });
+  server_->with([](FakeMachine& m) { m.stuck = true; });
+  const Status off = power()->off(Deadline::after(power_http_testing::kEnough), {});
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::timeout);
   EXPECT_THAT(off.error().what, HasSubstr("accepted, but the power is still not off"));
@@ -128,16 +124,12 @@ TEST_P(EveryHttpPower, NeverAnythingButDroppedConnectionsIsUnreachable) {
 }
 
 TEST_P(EveryHttpPower, NobodyThereIsUnreachableAndSilenceATimeout) {
-  (void)server_->http().go_away();
-  Status off;
-  testing_support::with_enough_time(power_http_testing::kShort, [&](Nanos time) {
-    off = power()->off(Deadline::after(time), {});
-    return off || off.error().code != Errc::timeout;
-  });
+  server_->http().go_away();
+  const Status off = off_in_vain();
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::unreachable);
   EXPECT_THAT(off.error().what, HasSubstr("does not answer"));
-  (void)server_->http().come_back();
+  server_->http().come_back();
   Answer silent;
   silent.fault = Fault::hang;
   server_->plant([silent](const auto&) { return silent; });

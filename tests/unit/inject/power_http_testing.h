@@ -73,10 +73,9 @@ class HttpPowerTest : public testing::Test {
   static Deadline brief() { return Deadline::after(kShort); }
   static Deadline patience() { return Deadline::after(kPatience); }
 
-  // A power cut that is retried until its deadline, and then fails with `text`.
-  Status off_failing_with(std::string_view text) {
-    return testing_support::run_until_error_says(
-        text, kShort, [this](Deadline deadline) { return power()->off(deadline, {}); });
+  // A power cut that is retried until its deadline.
+  Status off_in_vain() {
+    return power()->off(Deadline::after(testing_support::kAFewRoundTrips), {});
   }
 
   std::vector<std::string> orders() {

@@ -98,17 +98,13 @@ TEST_F(HttpPowerTest, AnOrderIsSentThoughTheStateIsNotKnownJustNow) {
   for (const auto& [protocol, state] : std::vector<std::pair<std::size_t, std::string>>{
            {0, "null"}, {1, "NOSTATE"}, {1, "DISK_SNAPSHOT"}, {1, "null"}, {2, "1"}}) {
     SCOPED_TRACE(state);
-    testing_support::with_enough_time(
-        power_http_testing::kShort, [this, protocol = protocol, state = state](Nanos time) {
-          serve(protocols()[protocol]);
-          server_->with([&state](FakeMachine& m) { m.told_state = state; });
-          const Status off = power()->off(Deadline::after(time), {});
-          EXPECT_FALSE(off);
-          return off || !orders().empty();
-        });
-    const auto on = power()->is_on(brief(), {});
+    serve(protocols()[protocol]);
+    server_->with([told = state](FakeMachine& m) { m.told_state = told; });
+    EXPECT_FALSE(off_in_vain());
+    const auto on = power()->is_on(Deadline::after(testing_support::kAFewRoundTrips), {});
     ASSERT_FALSE(on);
     EXPECT_EQ(on.error().code, Errc::timeout) << to_string(on.error());
+    EXPECT_THAT(on.error().what, HasSubstr("neither on nor off")) << "it was never asked";
     EXPECT_THAT(orders(), ElementsAre(protocols()[protocol].off));
   }
 }
@@ -118,7 +114,9 @@ TEST_F(Redfish, CredentialsGoToNoOtherHost) {
   for (const std::string& target :
        {thief.url("/x"), std::string("//127.0.0.1/x"), std::string("x")}) {
     server_->with([&](FakeMachine& m) { m.reset_target = target; });
-    EXPECT_FALSE(power()->off(brief(), {})) << target;
+    const Status off = off_in_vain();
+    ASSERT_FALSE(off) << target;
+    EXPECT_NE(off.error().code, Errc::timeout) << "it never got as far as " << target;
   }
   EXPECT_THAT(thief.received(), IsEmpty());
   Answer redirect{302, "", {}, {"Location: " + thief.url("/y")}};
@@ -131,7 +129,7 @@ TEST_F(Redfish, CredentialsGoToNoOtherHost) {
 
 TEST_F(Redfish, TheReasonOfARefusalIsQuoted) {
   server_->with([](FakeMachine& m) { m.refuse_orders = "The fan is on fire"; });
-  const Status off = off_failing_with("The fan is on fire");
+  const Status off = off_in_vain();
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::protocol);
   EXPECT_THAT(off.error().what, HasSubstr("The fan is on fire"));
@@ -211,15 +209,10 @@ TEST_F(Netcup, ATaskThatFailedSaysWhy) {
 }
 
 TEST_F(Netcup, ATaskThatIsStillRunningIsWaitedForAndTheStateDecides) {
-  Status off;
-  // Half of the time is for the task, the other half for the state.
-  testing_support::with_enough_time(std::chrono::milliseconds(7500), [&](Nanos time) {
-    SetUp();
-    server_->with([](FakeMachine& m) { m.task_state = "RUNNING"; });
-    off = power()->off(Deadline::after(time), {});
-    // An order gets at most 15 s, so a longer deadline would hide one that uses all of its time.
-    return off || time >= seconds(15);
-  });
+  server_->with([](FakeMachine& m) { m.task_state = "RUNNING"; });
+  // Half of the time is for the task. An order gets at most 15 s, so a longer deadline would hide one
+  // that uses all of its time.
+  const Status off = power()->off(Deadline::after(seconds(10)), {});
   EXPECT_TRUE(off) << to_string(off.error());
 }
 
@@ -252,13 +245,13 @@ TEST_F(Amt, ThePasswordIsNeverSentAndTheFirstRequestHasNoBody) {
   EXPECT_EQ(server_->with([](FakeMachine& m) { return m.digests_checked; }), 1);
 }
 
-TEST_F(Amt, WhatItDoesNotSupportIsSaidAtOnce) {
+TEST_F(Amt, AnUnsupportedOrderFailsAtOnce) {
   server_->with([](FakeMachine& m) { m.refuse_orders = "1"; });
   const Status off = power()->off(patience(), {});
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::unsupported);
   server_->with([](FakeMachine& m) { m.refuse_orders = "2"; });
-  const Status again = off_failing_with("gave 2");
+  const Status again = off_in_vain();
   ASSERT_FALSE(again);
   EXPECT_THAT(again.error().what, HasSubstr("gave 2"));
 }

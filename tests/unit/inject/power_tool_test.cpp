@@ -130,11 +130,7 @@ TEST_P(EveryToolPower, StateIsSetAndReadBack) {
 
 TEST_P(EveryToolPower, AnOrderWithoutEffectIsATimeout) {
   put("stuck", "");
-  const Status off =
-      testing_support::run_until_error_says("accepted", seconds(5), [this](Deadline deadline) {
-        put("argv", "");
-        return power()->off(deadline, {});
-      });
+  const Status off = power()->off(Deadline::after(seconds(5)), {});
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::timeout);
   EXPECT_THAT(off.error().what, HasSubstr("accepted, but the power is still not off"));
@@ -176,12 +172,7 @@ TEST_P(EveryToolPower, WordsAreAskedForInEnglish) {
 
 TEST_P(EveryToolPower, AFailureThatIsNotKnownIsQuotedAndTriedAgain) {
   put("fail", "something odd\nthe last line\n");
-  Status off;
-  testing_support::with_enough_time(seconds(1), [&](Nanos time) {
-    put("argv", "");
-    off = power()->off(Deadline::after(time), {});
-    return off || calls().size() > 1;
-  });
+  const Status off = power()->off(Deadline::after(testing_support::kAFewRoundTrips), {});
   ASSERT_FALSE(off);
   EXPECT_EQ(off.error().code, Errc::protocol);
   EXPECT_THAT(to_string(off.error()), HasSubstr("prod: power control "));

@@ -32,7 +32,7 @@ class SlowSwitch final : public PowerSwitch {
   int& orders_;
 };
 
-TEST(StopBeforeTheDeed, APowerControlThatWasAskedOnlyIsNotOrdered) {
+TEST(StopBeforeAnAction, APowerControlThatWasAskedOnlyIsNotOrdered) {
   std::stop_source stop;
   int orders = 0;
   const auto power = confirm_power("prod", std::make_unique<SlowSwitch>(stop, orders));
@@ -42,7 +42,7 @@ TEST(StopBeforeTheDeed, APowerControlThatWasAskedOnlyIsNotOrdered) {
   EXPECT_EQ(orders, 0);
 }
 
-TEST(StopBeforeTheDeed, NoKindOfActionIsBegun) {
+TEST(StopBeforeAnAction, NoKindOfActionIsBegun) {
   sim::SimCluster sim({"prod"});
   Executor executor(*sim.set);
   std::stop_source stop;
@@ -58,7 +58,7 @@ TEST(StopBeforeTheDeed, NoKindOfActionIsBegun) {
   EXPECT_THAT(sim["prod"].log, ::testing::IsEmpty());
 }
 
-TEST(ClusterLockTest, ThatNobodyGaveIsNone) {
+TEST(ClusterLockTest, FailsIfNoNodeGrantsIt) {
   sim::SimCluster sim({"prod", "mirror"});
   sim["prod"].on = sim["mirror"].on = false;
   ClusterLock lock(*sim.set, "run on here");
@@ -82,7 +82,7 @@ TEST(ClusterLockTest, IsGivenBackAlsoWhereThatWasRefusedAtFirst) {
   EXPECT_EQ(lock.release(), "mirror: no more sessions");
 }
 
-TEST(ClusterLockTest, ThatWasStoppedWhileItWasTakenIsNone) {
+TEST(ClusterLockTest, FailsIfStoppedWhileAcquiring) {
   sim::SimCluster sim({"prod", "mirror"});
   std::stop_source stop;
   stop.request_stop();
@@ -97,7 +97,7 @@ TEST(ClusterLockTest, OneNodeIsEnoughAndProvesIt) {
   EXPECT_TRUE(lock.prove({}));
 }
 
-TEST(ClusterLockTest, WhoNeverTookItCannotProveIt) {
+TEST(ClusterLockTest, CannotBeProvenBeforeItIsAcquired) {
   sim::SimCluster sim({"prod"});
   sim["prod"].script = [](const RemoteCommand&) {
     ExecResult result;

@@ -66,7 +66,7 @@ TEST_F(MachineKinds, KubernetesWantsAVolume) {
             std::string::npos);
 }
 
-TEST(Topologies, ThatShipAreKnownByTheirNames) {
+TEST(Topologies, ShippedOnesAreFoundByName) {
   const auto owner = named_topology("owner");
   ASSERT_TRUE(owner) << to_string(owner.error());
   const auto lab = load_topology(*owner);

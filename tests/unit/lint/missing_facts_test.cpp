@@ -171,7 +171,7 @@ TEST(MissingFactsTest, LosesEveryFactThatThereIs) {
 }
 
 // As after a greeting that swallowed the begin of an answer.
-TEST(MissingFactsTest, WhatANodeAlwaysTellsIsNotKnownWhenItIsNotThere) {
+TEST(MissingFactsTest, AMissingMandatoryFactIsUnknown) {
   LintWorld world("home");
   ASSERT_TRUE(world.plant("prod", "drbd", "== version\nversion: 9.3.3", "Welcome to prod!"));
   const LintFacts facts = world.facts();

@@ -80,7 +80,7 @@ TEST(ReplicatedPlaces, AreUnknownWhenTheNodeDoesNotTell) {
   EXPECT_EQ(state(world, "drbd.read-only"), State::unknown);
 }
 
-TEST(Dates, ThatCannotBeReadAreUnknown) {
+TEST(Dates, UnreadableDatesAreUnknown) {
   for (const char* date :
        {"-", "notAfter", "Okt 18 00:30:00 1970 GMT", "Oct 18 00:30:00 1970 CET"}) {
     LintWorld world("home");

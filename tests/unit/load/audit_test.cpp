@@ -3,7 +3,7 @@
 #include <map>
 
 #include "harness/load/ledger_audit.h"
-#include "tests/mocks/moments.h"
+#include "tests/mocks/scheduler.h"
 #include "tests/unit/load/ledger_testing.h"
 
 namespace ernstfall {
@@ -74,7 +74,7 @@ class ScriptedEngine final : public HttpEngine {
   std::map<std::string, int> count_;
 };
 
-class Audit : public testing::Test {
+class Audit : sim::Scheduler, public testing::Test {
  protected:
   // One acknowledged entry, seq 7, or `entries_`; the steps that were recorded.
   std::vector<LedgerStep> steps(const ScriptedEngine::Script& script, Nanos longest) {
@@ -167,16 +167,12 @@ TEST_F(Audit, OneErrorInsideTheServiceIsNotYetUnreadable) {
               IsEmpty());
   ASSERT_FALSE(result_);
   EXPECT_EQ(result_.error().code, Errc::timeout);
-  std::vector<LedgerStep> found;
-  testing_support::with_enough_time(seconds(2), [&](Nanos time) {
-    found = steps(with_control([](int) { return status(500); }), time);
-    return !found.empty();
-  });
-  EXPECT_THAT(found, ElementsAre(LedgerStep::unreadable));
+  EXPECT_THAT(steps(with_control([](int) { return status(500); }), seconds(2)),
+              ElementsAre(LedgerStep::unreadable));
   EXPECT_TRUE(result_);
 }
 
-TEST_F(Audit, ErrorsBeforeTheServiceWentAwayAccuseNobody) {
+TEST_F(Audit, ErrorsJustBeforeAnOutageAreNotLosses) {
   EXPECT_THAT(steps([](const std::string&, int n) { return n < 5 ? status(500) : status(503); },
                     seconds(1)),
               IsEmpty());
@@ -184,11 +180,8 @@ TEST_F(Audit, ErrorsBeforeTheServiceWentAwayAccuseNobody) {
 }
 
 TEST_F(Audit, AServiceThatIsAwayIsAskedNowAndThen) {
-  testing_support::with_enough_time(seconds(1), [this](Nanos time) {
-    EXPECT_THAT(steps([](const std::string&, int) { return no_answer(); }, time), IsEmpty());
-    EXPECT_LE(asked_, time / milliseconds(50) + 1);
-    return asked_ >= 2;
-  });
+  EXPECT_THAT(steps([](const std::string&, int) { return no_answer(); }, seconds(1)), IsEmpty());
+  EXPECT_LE(asked_, 21);
   EXPECT_GE(asked_, 2);
 }
 

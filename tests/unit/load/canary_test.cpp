@@ -113,7 +113,7 @@ TEST_F(CanaryDefect, WhatCannotBeReadIsUnknown) {
   EXPECT_EQ(judged("write-order").verdict, Verdict::unknown);
 }
 
-TEST_F(CanaryDefect, WhatIsMountedNowhereIsUnknown) {
+TEST_F(CanaryDefect, AnUnmountedVolumeIsUnknown) {
   prod_.mount("");
   const auto read = audit();
   ASSERT_FALSE(read);

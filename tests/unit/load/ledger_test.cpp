@@ -148,7 +148,7 @@ TEST_F(LedgerTest, WritesThatHangAreIndeterminateAndNeverLost) {
   EXPECT_EQ(judged().verdict, Verdict::pass) << judged().message;
 }
 
-TEST_F(LedgerTest, WritesThatHungAndWereNeverCommittedAccuseNobody) {
+TEST_F(LedgerTest, HungUncommittedWritesAreNotLosses) {
   spec_.timeout = milliseconds(200);
   start_ledger();
   ASSERT_TRUE(wait_for_acknowledged(30));
@@ -254,7 +254,7 @@ TEST_F(LedgerTest, AuditStopsWhenTold) {
   EXPECT_EQ(status.error().code, Errc::cancelled);
 }
 
-TEST_F(LedgerTest, RefusedWritesAreNoPromises) {
+TEST_F(LedgerTest, RefusedWritesAreNotCountedAsLost) {
   start_ledger();
   ASSERT_TRUE(wait_for_acknowledged(30));
   service_.set_full(true);

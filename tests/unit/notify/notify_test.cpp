@@ -295,14 +295,14 @@ TEST_F(NotifyTest, AppriseAndMailGetTheTextOnStdin) {
   }
 }
 
-TEST_F(NotifyTest, WhoIsNotReadyIsToldAgain) {
+TEST_F(NotifyTest, ARecipientThatIsNotReadyIsRetried) {
   failures_ = 2;
   const NotifyPauses pauses(3, std::chrono::milliseconds(1));
   EXPECT_TRUE(tell(to(NotifyConfig::Kind::ntfy, "/topic"), bad(), pauses, {}));
   EXPECT_EQ(server_.received().size(), 3U);
 }
 
-TEST_F(NotifyTest, WhoRefusesIsNotAskedAgain) {
+TEST_F(NotifyTest, ARefusingRecipientIsNotRetried) {
   answer_.status = 401;
   const NotifyPauses pauses(3, std::chrono::milliseconds(1));
   const Status told = tell(to(NotifyConfig::Kind::ntfy, "/topic"), bad(), pauses, {});
@@ -311,7 +311,7 @@ TEST_F(NotifyTest, WhoRefusesIsNotAskedAgain) {
   EXPECT_EQ(server_.received().size(), 1U);
 }
 
-TEST_F(NotifyTest, WhoHangsKeepsNobody) {
+TEST_F(NotifyTest, AHungRecipientDelaysNoOther) {
   for (const Fault fault : {Fault::hang, Fault::reset, Fault::garbage, Fault::cut}) {
     answer_.fault = fault;
     answer_.body = "half of this";

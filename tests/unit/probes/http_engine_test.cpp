@@ -107,7 +107,7 @@ TEST_F(HttpEngineTest, AProxyOfTheEnvironmentIsNotAsked) {
 
 TEST_F(HttpEngineTest, RefusedIsSurelyNotSent) {
   HttpServer server(always({200}));
-  (void)server.go_away();
+  server.go_away();
   const HttpResponse response = perform(put(server.url(), 100));
   EXPECT_EQ(response.curl_error, CURLE_COULDNT_CONNECT);
   EXPECT_EQ(response.status, 0);
@@ -146,11 +146,8 @@ TEST_F(HttpEngineTest, ConnectionThatDoesNotComeIsATimeoutAndNotSent) {
 TEST_F(HttpEngineTest, HangBeforeTlsIsAConnectionToWorkOffAndNotSent) {
   LoopbackPort silent;
   silent.listen();
-  HttpResponse response;
-  testing_support::with_enough_time(kShort, [&](Nanos time) {
-    response = perform(put(fmt::format("https://127.0.0.1:{}/", silent.port()), 100, time));
-    return response.connected;
-  });
+  const HttpResponse response = perform(put(fmt::format("https://127.0.0.1:{}/", silent.port()),
+                                            100, testing_support::kAFewRoundTrips));
   EXPECT_TRUE(response.timed_out);
   EXPECT_TRUE(response.connected);
   EXPECT_FALSE(response.maybe_sent);
@@ -158,11 +155,7 @@ TEST_F(HttpEngineTest, HangBeforeTlsIsAConnectionToWorkOffAndNotSent) {
 
 TEST_F(HttpEngineTest, HangAfterTheBodyIsATimeoutThatMayBeSent) {
   HttpServer server(always(faulty(Fault::hang)));
-  HttpResponse response;
-  testing_support::with_enough_time(kShort, [&](Nanos time) {
-    response = perform(put(server.url(), 100, time));
-    return !server.received().empty();
-  });
+  const HttpResponse response = perform(put(server.url(), 100, testing_support::kAFewRoundTrips));
   EXPECT_TRUE(response.timed_out);
   EXPECT_TRUE(response.maybe_sent);
   EXPECT_EQ(response.curl_error, CURLE_OPERATION_TIMEDOUT);
@@ -240,7 +233,7 @@ TEST_F(HttpEngineTest, WithoutDescriptorsItIsOurFault) {
 
 // --- many at once, stop, cancel -----------------------------------------------------------------
 
-TEST_F(HttpEngineTest, OneThatHangsHoldsUpNoOther) {
+TEST_F(HttpEngineTest, AHungRequestDoesNotBlockOthers) {
   HttpServer server([](const HttpServer::Received& received) {
     return received.target == "/hang" ? faulty(Fault::hang) : Answer{200};
   });

@@ -72,7 +72,7 @@ TEST_F(HttpGetTest, EveryWrongAnswer) {
 
 TEST_F(HttpGetTest, Refused) {
   serve({200});
-  (void)server_->go_away();
+  server_->go_away();
   const Sample sample = first_sample(spec("http.get", 20, seconds(30)));
   EXPECT_EQ(sample.outcome, Outcome::failed);
   EXPECT_EQ(sample.code, -CURLE_COULDNT_CONNECT);
@@ -164,7 +164,7 @@ TEST_F(HttpGetTest, WhatWeCancelIsMissedAndNotAnOutage) {
     return false;
   }));
   http_->cancel_all();
-  (void)server_->go_away();  // ends what was asked since
+  server_->go_away();  // ends what was asked since
   (*runner)->stop();
   const History history = recorded();
   for (const Sample& sample : history.samples) {

@@ -96,14 +96,9 @@ class HttpProbesTest : public ProbeBench {
   }
 
   void expect_start_error(const std::string& probe, const std::string& expected) {
-    std::string error;
-    testing_support::with_enough_time(milliseconds(750), [&](Nanos time) {
-      cluster_.time_scale = to_seconds(time.count()) / 15;  // a start normally gets 15 s
-      const auto runner = start({spec(probe, 20, time)});
-      error = runner ? "" : to_string(runner.error());
-      return runner || error.find(expected) != std::string::npos;
-    });
-    EXPECT_THAT(error, HasSubstr(expected));
+    cluster_.time_scale = 0.1;  // a start normally gets 15 s
+    const auto runner = start({spec(probe, 20, testing_support::kAFewRoundTrips)});
+    EXPECT_THAT(runner ? "" : to_string(runner.error()), HasSubstr(expected));
   }
 
   FakeFiles files_;
@@ -178,10 +173,10 @@ TEST_F(HttpProbesTest, ReadSeesOtherBytes) {
   (*runner)->stop();
 }
 
-// The service works again, but forgot the file: the loss is a failed sample, and the outage ends.
+// The service works again, but forgot the file: a sample says so, and it is no outage.
 class ForgottenFile : public HttpProbesTest, public testing::WithParamInterface<bool> {};
 
-TEST_P(ForgottenFile, IsSaidAndIsNoOutageForEver) {
+TEST_P(ForgottenFile, IsReportedAndStoredAgain) {
   const bool truncated = GetParam();
   const auto runner = start({spec("webdav.read", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
@@ -194,7 +189,7 @@ TEST_P(ForgottenFile, IsSaidAndIsNoOutageForEver) {
     bool lost = false;
     for (const Sample& sample : samples)
       lost = lost ||
-             (sample.outcome == Outcome::failed && sample.detail.find(said) != std::string::npos);
+             (sample.outcome == Outcome::degraded && sample.detail.find(said) != std::string::npos);
     return lost && samples.back().outcome == Outcome::ok;
   }));
   (*runner)->stop();
@@ -259,7 +254,7 @@ INSTANTIATE_TEST_SUITE_P(
 TEST_F(HttpProbesTest, AWriteThatIsRefusedIsNotIndeterminate) {
   const auto runner = start({spec("webdav.write", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
-  (void)server_.go_away();
+  server_.go_away();
   EXPECT_TRUE(history_.wait_for([](const std::vector<Sample>& samples) {
     return !samples.empty() && samples.back().outcome == Outcome::failed &&
            samples.back().code == -CURLE_COULDNT_CONNECT;

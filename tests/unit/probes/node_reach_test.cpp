@@ -101,7 +101,7 @@ TEST_F(NodeReachTest, SshHostIsAskedWhenThereIsNoAddress) {
   EXPECT_EQ(make(node, "tcp").error().code, Errc::usage);
 }
 
-TEST_F(NodeReachTest, AnAddressThatIsNoneIsAUsageErrorBeforeTheRun) {
+TEST_F(NodeReachTest, AnInvalidAddressIsAUsageErrorBeforeTheRun) {
   Node& node = node_at(22);
   node.address = "no such name";
   const auto probe = make(node, "tcp");

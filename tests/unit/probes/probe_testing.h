@@ -3,25 +3,17 @@
 
 #include <gtest/gtest.h>
 
-#include <condition_variable>
-#include <mutex>
-
 #include "harness/history/history.h"
 #include "harness/http/engine.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
+#include "tests/mocks/sim_http.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::probe_testing {
 
 // Only so that a test does not hang for ever.
 constexpr Nanos kPatience = std::chrono::seconds(60);
-
-class NoReach final : public ReachEngine {
- public:
-  bool can_icmp() const override { return false; }
-  bool submit(ReachRequest, Done) override { return false; }
-};
 
 // A real history whose samples a test can wait for.
 class WatchedHistory final : public HistoryWriter {
@@ -45,13 +37,13 @@ class WatchedHistory final : public HistoryWriter {
   template <typename Enough>
   bool wait_for(Enough enough) {
     std::unique_lock lock(mutex_);
-    return changed_.wait_for(lock, kPatience, [&] { return enough(samples_); });
+    return changed_.wait_until(lock, steady_now() + kPatience, [&] { return enough(samples_); });
   }
 
  private:
   std::unique_ptr<HistoryWriter> inner_;
-  std::mutex mutex_;
-  std::condition_variable changed_;
+  Mutex mutex_;
+  Condition changed_;
   std::vector<Sample> samples_;
 };
 
@@ -59,7 +51,7 @@ class ProbeBench : public testing::Test {
  protected:
   ProbeBench()
       : history_(std::move(*HistoryWriter::create(folder_.path() / "history", "run-1", clock_))),
-        http_(std::move(*HttpEngine::start(clock_))) {
+        http_(Simulator::current != nullptr ? nullptr : std::move(*HttpEngine::start(clock_))) {
     cluster_.service.emplace();
     cluster_.service->user = "ann b";
     ::setenv("ERNSTFALL_TEST_SECRET", "hunter2", 1);
@@ -100,7 +92,7 @@ class ProbeBench : public testing::Test {
   const RunClock clock_;
   WatchedHistory history_;
   std::unique_ptr<HttpEngine> http_;
-  NoReach reach_;
+  sim::NoReach reach_;
   Cluster cluster_;
 };
 

@@ -68,21 +68,15 @@ TEST_F(ReachEngineTest, TimeoutsEndInTheirOwnOrder) {
   LoopbackPort silent;
   silent.listen_with_full_backlog();
   std::vector<int> order;  // the engine's thread writes, the promise hands over
-  testing_support::with_enough_time(milliseconds(300), [&](Nanos gap) {
-    order.clear();
-    std::promise<void> all;
-    const Deadline submitted_by = Deadline::after(gap / 2);
-    for (const int rank : {2, 0, 1})
-      EXPECT_TRUE(
-          engine_->submit({Kind::tcp, "127.0.0.1", silent.port(), milliseconds(60) + rank * gap},
-                          [&, rank](const ReachResponse&) {
-                            order.push_back(rank);
-                            if (order.size() == 3) all.set_value();
-                          }));
-    const bool submitted_together = !submitted_by.expired();
-    EXPECT_EQ(all.get_future().wait_for(2 * gap + kReachLong), std::future_status::ready);
-    return submitted_together;
-  });
+  std::promise<void> all;
+  for (const int rank : {2, 0, 1})
+    EXPECT_TRUE(
+        engine_->submit({Kind::tcp, "127.0.0.1", silent.port(), milliseconds(60 + rank * 700)},
+                        [&, rank](const ReachResponse&) {
+                          order.push_back(rank);
+                          if (order.size() == 3) all.set_value();
+                        }));
+  ASSERT_EQ(all.get_future().wait_for(kReachLong), std::future_status::ready);
   EXPECT_EQ(order, (std::vector<int>{0, 1, 2}));
 }
 
@@ -190,7 +184,7 @@ TEST_F(ReachEngineTest, NoDescriptorLeftIsOurOwnFault) {
   EXPECT_FALSE(response.answered || response.refused || response.timed_out);
 }
 
-TEST_F(ReachEngineTest, ANameThatIsNoneIsOurOwnFault) {
+TEST_F(ReachEngineTest, AnInvalidNameIsALocalError) {
   EXPECT_TRUE(ask(*engine_, {Kind::tcp, "no such name", 22, kReachLong}).own_fault);
   EXPECT_FALSE(resolve_to_literal("no such name"));
   EXPECT_EQ(resolve_to_literal("127.0.0.1").value_or(""), "127.0.0.1");

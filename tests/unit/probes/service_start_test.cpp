@@ -27,6 +27,17 @@ using ::testing::SizeIs;
 
 class ServiceStart : public ProbeBench {};
 
+class RefusedStart : sim::Scheduler, public ProbeBench {
+ protected:
+  Result<std::unique_ptr<ProbeRunner>> start_refused_for(Nanos time) {
+    cluster_.service->url = "https://cloud.example.org/";
+    http_ = sim::simulated_http(clock_, [until = Deadline::after(time)](const auto&, Deadline) {
+      return HttpServer::Answer{until.expired() ? 201 : 401};
+    });
+    return start({spec("webdav.write", 20, seconds(30))});
+  }
+};
+
 TEST_F(ServiceStart, ASlowServiceHasAsLongAsTheClusterAndTheProbeSay) {
   struct Case {
     double time_scale;
@@ -46,16 +57,10 @@ TEST_F(ServiceStart, ASlowServiceHasAsLongAsTheClusterAndTheProbeSay) {
     }
 }
 
-TEST_F(ServiceStart, CredentialsThatAreRefusedAllTheTimeAreCountedAndTheirSourceIsNamed) {
-  const HttpServer server([](const HttpServer::Received&) { return HttpServer::Answer{401}; });
-  cluster_.service->url = server.url();
-  std::string said;
-  testing_support::with_enough_time(seconds(2), [&](Nanos time) {
-    cluster_.time_scale = to_seconds(time.count()) / 75;  // refusals are normally retried for 75 s
-    const auto runner = start({spec("webdav.write", 20, seconds(30))});
-    said = runner ? "" : to_string(runner.error());
-    return runner || said.find("the same answer") != std::string::npos;
-  });
+TEST_F(RefusedStart, NamesTheSourceOfThePasswordButNotThePassword) {
+  const auto runner = start_refused_for(seconds(600));
+  ASSERT_FALSE(runner);
+  const std::string said = to_string(runner.error());
   EXPECT_THAT(said, HasSubstr("HTTP 401: the credentials were refused"));
   EXPECT_THAT(said, HasSubstr("the same answer every time"));
   EXPECT_THAT(said, HasSubstr("environment variable ERNSTFALL_TEST_SECRET"));
@@ -63,19 +68,9 @@ TEST_F(ServiceStart, CredentialsThatAreRefusedAllTheTimeAreCountedAndTheirSource
 }
 
 // It knows its users only after a while, longer than anything else of a start may take.
-TEST_F(ServiceStart, GoodCredentialsMayBeRefusedForAMinuteAfterAStart) {
-  cluster_.time_scale = 0.1;  // 15 s become 1.5 s, and 75 s become 7.5 s
-  const auto begin = std::chrono::steady_clock::now();
-  std::atomic<int> refused = 0;
-  const HttpServer server([&](const HttpServer::Received&) {
-    if (std::chrono::steady_clock::now() - begin > seconds(3)) return HttpServer::Answer{201};
-    ++refused;
-    return HttpServer::Answer{401};
-  });
-  cluster_.service->url = server.url();
-  const auto runner = start({spec("webdav.write", 20, seconds(30))});
+TEST_F(RefusedStart, IsWaitedOutForAMinute) {
+  const auto runner = start_refused_for(seconds(60));
   EXPECT_TRUE(runner) << to_string(runner.error());
-  EXPECT_GE(refused, 2);
 }
 
 // Every scenario that ships, against the page that a real OpenCloud gave.

@@ -68,10 +68,8 @@ TEST_F(ServiceTrash, AServiceWithoutOneIsLeftAlone) {
 TEST_F(ServiceTrash, TroubleIsAskedAgainUntilTheDeadline) {
   const std::string key = cloud_.throw_away("ernstfall-1");
   cloud_.set_gateway(503);
-  const Status removed = testing_support::run_until_error_says(
-      "HTTP 503", std::chrono::milliseconds(600), [this](Deadline deadline) {
-        return purge_from_trash(*http_, service_, "ernstfall-1", {deadline}, {}, {});
-      });
+  const Status removed = purge_from_trash(
+      *http_, service_, "ernstfall-1", {Deadline::after(testing_support::kAFewRoundTrips)}, {}, {});
   ASSERT_FALSE(removed);
   EXPECT_THAT(to_string(removed.error()),
               HasSubstr("looking into the trash does not work (HTTP 503"));
@@ -79,7 +77,7 @@ TEST_F(ServiceTrash, TroubleIsAskedAgainUntilTheDeadline) {
   EXPECT_THAT(cloud_.trash(), ElementsAre("ernstfall-1")) << key;
 }
 
-TEST_F(ServiceTrash, ItIsWhereTheFilesAre) {
+TEST_F(ServiceTrash, IsFoundBesideTheFiles) {
   service_.user = "a b";
   for (const auto& [files, paths] : std::vector<std::pair<std::string, std::vector<std::string>>>{
            {"", {"/remote.php/dav/trash-bin/a%20b", "/remote.php/dav/trashbin/a%20b/trash"}},

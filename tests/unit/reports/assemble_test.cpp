@@ -236,7 +236,7 @@ TEST(Assemble, BadBaselineIsInconclusive) {
   EXPECT_THAT(report.why, HasSubstr("12 bad answers"));
 }
 
-TEST(Assemble, WhatCouldNotBeJudgedIsSaid) {
+TEST(Assemble, UnknownChecksAreReported) {
   mocks::SyntheticRun run = mocks::kill_prod({.attended = true});
   const RtoResult rto = assembled(run).rto;
   run.scenario.expect.rto_max =

@@ -59,7 +59,7 @@ TEST(Compare, FasterIsNoRegressionAndSaysSo) {
 }
 
 // Nothing but the rate of the questions differs: the same times are seen in wider bounds.
-TEST(Compare, AnotherRateOfTheQuestionsIsNoRegression) {
+TEST(Compare, ADifferentProbeRateIsNotARegression) {
   Recovery often;
   Recovery seldom;
   seldom.probe_period_ms = 4'000;

@@ -40,7 +40,7 @@ TEST(Compare, FewRunsAreNotEnoughAndItSaysHowManyAre) {
 
 // One value has no spread: how many repeats would be enough is not guessed from it, however wide or
 // narrow its bounds are. What is certain is with how few nothing can be said.
-TEST(Compare, OneRunOnEachSideGivesNoNumberThatWouldBeEnough) {
+TEST(Compare, OneRunOnEachSideCannotEstimateTheRunsNeeded) {
   Recovery coarse;
   coarse.probe_period_ms = 5'000;  // its bounds leave little to see
   Recovery coarser;

@@ -29,7 +29,7 @@ TEST(FirstAlarm, IsOneMoreThanThereWere) {
   EXPECT_EQ(alarm->after_ms->upper, 31'000);
 }
 
-TEST(FirstAlarm, OneThatCameBeforeTheFaultIsNotItsOwn) {
+TEST(FirstAlarm, AnAlarmFromBeforeTheFaultDoesNotCount) {
   const auto alarm =
       found({{at(0), at(0), 0, ""}, {at(10), at(9), 1, ""}, {at(80), at(79), 1, ""}});
   ASSERT_TRUE(alarm);

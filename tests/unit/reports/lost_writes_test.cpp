@@ -76,7 +76,7 @@ TEST_F(Protocol, ExplainsLostBlocksBetterThanASecondPromotion) {
   EXPECT_TRUE(second(with(run, {{kNine, "C"}})));
 }
 
-TEST(Blocks, ThatAreAllThereSayWhoLostTheWrites) {
+TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {
   mocks::SyntheticRun run = mocks::kill_prod({.lost_writes = 3});
   mocks::add_canary(run, R"([["whole",0,150],["empty",151,199]])");
   const RunReport report = assembled(run);
@@ -105,7 +105,7 @@ TEST(Blocks, ThatAreAllThereSayWhoLostTheWrites) {
   EXPECT_EQ(blocks["longest_write_ms"], 2.5);
 }
 
-TEST(Blocks, ThatAreLostAreUnsafeAndViolatedWhateverElseHolds) {
+TEST(Blocks, LostBlocksAreAlwaysUnsafeAndViolated) {
   mocks::SyntheticRun run = mocks::kill_prod({.attended = true});
   mocks::add_canary(run,
                     R"([["whole",0,99],["torn",100,100],["whole",101,149],["empty",150,199]])");
@@ -128,7 +128,7 @@ TEST(Blocks, OfALaterWriterDoNotMakeALostEndADisorder) {
                                     "stayed in use without them"));
 }
 
-TEST(Blocks, ThatNobodyReadBackKeepTheClassUnknown) {
+TEST(Blocks, UnauditedBlocksKeepTheClassUnknown) {
   mocks::SyntheticRun run = mocks::kill_prod({.attended = true});
   mocks::add_canary(run, "[]");
   const RunReport report = assembled(run);

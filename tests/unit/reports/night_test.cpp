@@ -281,7 +281,7 @@ TEST(NightTell, BadNewsOnlyAndOnce) {
               ElementsAre(false, true, false, true, false, false, true));
 }
 
-TEST(NightTell, WhoWasNotReachedHearsItInTheNextNight) {
+TEST(NightTell, AFailedNotificationIsRepeatedNextNight) {
   const NightReport bad = night({run("a", 6, RunVerdict::violated)});
   EXPECT_THAT(heard(phone(), {bad, bad, bad}, 0), ElementsAre(true, true, false));
 }
@@ -292,7 +292,7 @@ TEST(NightTell, NewsOfAScenarioThatDidNotRunStaysKnown) {
   EXPECT_THAT(heard(phone(), {bad, other, bad}), ElementsAre(true, false, false));
 }
 
-TEST(NightTell, WhoWatchesForASignOfLifeHearsEveryNightThatTried) {
+TEST(NightTell, AHeartbeatMonitorHearsOfEveryAttemptedNight) {
   NotifyConfig check = phone();
   check.repeat = true;
   check.on.push_back(NotifyConfig::Event::good);
@@ -301,7 +301,7 @@ TEST(NightTell, WhoWatchesForASignOfLifeHearsEveryNightThatTried) {
               ElementsAre(true, true, true, false));
 }
 
-TEST(NightTell, WhoStoppedItKnows) {
+TEST(NightTell, AStoppedNightNotifiesNobody) {
   NightReport stopped = night({run("a", 6, RunVerdict::inconclusive)});
   EXPECT_EQ(event_of(stopped), NotifyConfig::Event::bad);
   stopped.ended_by = NotRun::stopped;

@@ -47,7 +47,7 @@ class CutOff : public ::testing::Test {
   double end_s_ = 0;
 };
 
-TEST_F(CutOff, ItsQuorumIsTheFirstThingThatIsSaid) {
+TEST_F(CutOff, LostQuorumIsReportedFirst) {
   const RunReport made = report();
   EXPECT_THAT(made.storage.without_quorum, testing::ElementsAre("prod"));
   EXPECT_THAT(made.storage.refusing, IsEmpty());
@@ -68,7 +68,7 @@ TEST_F(CutOff, OtherResidueIsNoDeadVolume) {
 }
 
 // DRBD 8.4 knows no quorum.
-TEST(StorageTroubleTest, WhoHasNoQuorumToLoseDidNotLoseIt) {
+TEST(StorageTroubleTest, AResourceWithoutQuorumCannotLoseIt) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   const RunReport made = assemble({run.history, run.cluster, run.scenario, 1, false, "", {}});
   EXPECT_THAT(made.storage.without_quorum, IsEmpty());

@@ -29,13 +29,14 @@ using ::testing::HasSubstr;
 class HealTest : public ::testing::Test {
  protected:
   HealTest() {
-    options_.open_nodes = [this](const Cluster&) -> Result<std::unique_ptr<NodeSet>> {
-      return std::move(sim_.set);
-    };
+    options_.world = &sim_;
+    write_cluster_file();
+  }
+  void write_cluster_file() {
     Cluster cluster = sim_.cluster;
     for (Node& node : cluster.nodes) {
       node.address = "127.0.0.1";
-      node.power.kind = PowerConfig::Kind::none;
+      node.power.on = node.power.off = node.power.status = {"none"};
     }
     EXPECT_TRUE(write_file_atomic(run() / "cluster.yaml", dump_cluster(cluster)));
   }
@@ -52,7 +53,10 @@ class HealTest : public ::testing::Test {
     entry.undone = {NodeIsBack{"prod", boot_id, false}};
     journal("undo-planned", undo_to_json(entry));
   }
-  Result<HealReport> heal() { return heal_run(run(), options_, {}); }
+  Result<HealReport> heal() {
+    write_cluster_file();
+    return heal_run(run(), options_, {});
+  }
 
   testing_support::TempFolder folder_;
   sim::SimCluster sim_{{"prod", "mirror"}};
@@ -348,7 +352,7 @@ TEST_F(HealClusterTest, AClusterThatIsNotCleanClosesNothing) {
 
 // Planted: the user's password is another one since.
 TEST_F(HealFilesTest, RefusedCredentialsAreSaidAtOnceAndWhatToDoAtTheEnd) {
-  sim_.cluster.time_scale = 0.02;  // of 30 s
+  sim_.cluster.time_scale = 0.1;  // of 30 s
   service_.set_booting(true);
   std::vector<std::string> said;
   options_.say = [&said](std::string_view text) { said.emplace_back(text); };

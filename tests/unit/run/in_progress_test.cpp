@@ -16,7 +16,7 @@ namespace {
 using ::testing::AllOf;
 using ::testing::HasSubstr;
 
-TEST(InProgress, IsSaidWithItsRunAndHowToEndIt) {
+TEST(InProgress, NamesTheRunAndHowToStopIt) {
   const testing_support::TempFolder cache;
   const char* before = std::getenv("XDG_CACHE_HOME");
   const std::string was = before != nullptr ? before : "";
@@ -51,7 +51,7 @@ TEST(InProgress, IsSaidWithItsRunAndHowToEndIt) {
     ::unsetenv("XDG_CACHE_HOME");
 }
 
-TEST(InProgress, OfAnotherMachineIsNoLeftover) {
+TEST(InProgress, ARunFromAnotherMachineIsNotALeftover) {
   const Error error = run_from_elsewhere("home", "20261224T172003Z-kill on laptop (pid 7)");
   EXPECT_EQ(error.code, Errc::busy);
   EXPECT_THAT(error.what, HasSubstr("kill on laptop (pid 7), since 17:20:03 UTC"));

@@ -57,7 +57,7 @@ TEST(KubernetesWatch, ANodeThatTheApiForgetsIsGone) {
   EXPECT_EQ(json::parse(*take_node_change(line, cluster))["gone"], true);
 }
 
-TEST(KubernetesWatch, OfAWatchThatBeginsAnewTheNodesAreToldAgain) {
+TEST(KubernetesWatch, ARestartedWatchRecordsTheNodesAgain) {
   const std::string line = recorded("nodes-watch.jsonl").front();
   const std::string node = take_node_change(line, cluster_with_pods("a=b")).value();
   EXPECT_NE(json::parse(node)["since"], "");

@@ -40,8 +40,8 @@ class MetricTest : public ::testing::Test {
     return ask_metric(*http, {server_.url("/prom/"), ""}, condition_, {});
   }
   std::unique_ptr<MetricWatch> watch() {
-    return *MetricWatch::start({server_.url("/"), ""}, condition_, *history_, source_, progress_,
-                               20ms);
+    return *MetricWatch::start(real_world(), {server_.url("/"), ""}, condition_, *history_, source_,
+                               progress_, 20ms);
   }
   // Until the watch says it, or for as long as `patience`.
   static std::string trouble_within(const MetricWatch& watch, Nanos patience) {
@@ -109,14 +109,14 @@ TEST_F(MetricTest, ASlowPrometheusHasAsLongAsItIsGiven) {
   EXPECT_THAT(engine.timeouts, ::testing::ElementsAre(Nanos(20s)));
 }
 
-TEST_F(MetricTest, WhoIsNoPrometheusDidNotAnswer) {
+TEST_F(MetricTest, AnAnswerFromAnotherServerIsAnError) {
   for (const char* body : {"<html>", "[]", R"({"status":7})", R"({"status":"success"})"}) {
     answers(body);
     EXPECT_FALSE(ask()) << body;
   }
   answers(vector_of({"9"}), 503);
   EXPECT_EQ(ask().error().code, Errc::unreachable);
-  const Status blind = check_metric({"http://127.0.0.1:1", ""}, condition_, {});
+  const Status blind = check_metric(real_world(), {"http://127.0.0.1:1", ""}, condition_, {});
   ASSERT_FALSE(blind);
   EXPECT_EQ(blind.error().code, Errc::unreachable);
   EXPECT_THAT(blind.error().what, HasSubstr("blind"));
@@ -165,8 +165,8 @@ TEST_F(MetricTest, ATimeWithoutDataIsABreak) {
     return HttpServer::Answer{200, ++count % 3 == 0 ? vector_of({}) : vector_of({"9"})};
   });
   condition_.lasts = 2s;
-  const auto metric =
-      *MetricWatch::start({flapping.url("/"), ""}, condition_, *history_, source_, progress_, 20ms);
+  const auto metric = *MetricWatch::start(real_world(), {flapping.url("/"), ""}, condition_,
+                                          *history_, source_, progress_, 20ms);
   EXPECT_EQ(trouble_within(*metric, 3s), "");
   EXPECT_TRUE(testing_support::eventually([&count] { return count > 10; }));
 }

@@ -6,7 +6,6 @@
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
-#include <thread>
 
 #include "harness/core/files.h"
 #include "harness/history/kinds.h"
@@ -27,6 +26,7 @@ using namespace std::chrono_literals;
 class RateTrial : public testing::Test {
  protected:
   void SetUp() override {
+    sim_.service = &service_;
     const auto secret = temp_.path() / "secret";
     ASSERT_TRUE(write_file_atomic(secret, mocks::FakeWebdav::kPassword, 0600));
     sim_.cluster.service.emplace();
@@ -44,9 +44,9 @@ class RateTrial : public testing::Test {
   }
 
   Result<Scenario> fit(const std::stop_token& stop = {}) {
-    const SteadyTime begin = std::chrono::steady_clock::now();
-    auto fitted = fit_rates(sim_.cluster, scenario_, "run", board_, run_, stop);
-    took_ = std::chrono::steady_clock::now() - begin;
+    const SteadyTime begin = steady_now();
+    auto fitted = fit_rates(*sim_.set, scenario_, "run", board_, run_, stop);
+    took_ = steady_now() - begin;
     return fitted;
   }
   static double sum_hz(const Scenario& scenario) {
@@ -78,6 +78,7 @@ class RateTrial : public testing::Test {
     return {};
   }
 
+  sim::Scheduler time_;
   testing_support::TempFolder temp_;
   mocks::FakeWebdav service_;
   sim::SimCluster sim_{{"prod", "mirror"}};
@@ -103,7 +104,7 @@ TEST_F(RateTrial, ASlowServiceIsAskedAsItCanCarryAndIsSteadyThen) {
 }
 
 // What the fit is for: the same service, asked as often as a fast one.
-TEST_F(RateTrial, WithoutItTheSameServiceFails) {
+TEST_F(RateTrial, WithoutFittingASlowServiceFails) {
   service_.set_one_worker(100ms);
   EXPECT_FALSE(is_steady(scenario_, 20s));
 }
@@ -134,7 +135,7 @@ TEST_F(RateTrial, AFixedRateThatIsTooMuchIsRefusedAndNothingIsLeft) {
   EXPECT_FALSE(service_.has_folder("ernstfall-run"));
 }
 
-TEST_F(RateTrial, AFastServiceIsAskedAsEver) {
+TEST_F(RateTrial, AFastServiceKeepsTheDefaultRates) {
   const auto fitted = fit();
   ASSERT_TRUE(fitted) << to_string(fitted.error());
   EXPECT_EQ(fitted->probes[0].rate_hz, 5);
@@ -145,7 +146,7 @@ TEST_F(RateTrial, AFastServiceIsAskedAsEver) {
   EXPECT_EQ(recorded()["carries"], "all");
 }
 
-TEST_F(RateTrial, AServiceThatFailsIsNoMatterOfRates) {
+TEST_F(RateTrial, AFailingServiceKeepsItsRates) {
   for (ProbeSpec& probe : scenario_.probes) probe.rate_hz = 5;
   service_.fail_every(5);
   const auto fitted = fit();
@@ -158,7 +159,6 @@ TEST_F(RateTrial, AServiceThatFailsIsNoMatterOfRates) {
 
 TEST_F(RateTrial, AServiceThatIsAwayIsUnreachable) {
   service_.go_away();
-  sim_.cluster.time_scale = 0.1;  // it is waited for
   const auto fitted = fit();
   ASSERT_FALSE(fitted);
   EXPECT_EQ(fitted.error().code, Errc::unreachable);
@@ -168,7 +168,7 @@ TEST_F(RateTrial, NothingIsAskedAfterAStop) {
   service_.set_one_worker(50ms);
   std::stop_source stop;
   std::size_t asked = 0;
-  std::thread user([&] {
+  Thread user([&] {
     EXPECT_TRUE(eventually(std::chrono::seconds(60), [&] { return service_.requests() >= 25; }));
     stop.request_stop();
     asked = service_.requests();
@@ -182,7 +182,7 @@ TEST_F(RateTrial, NothingIsAskedAfterAStop) {
   EXPECT_FALSE(service_.has_folder("ernstfall-run"));
 }
 
-TEST_F(RateTrial, WhatAsksNoServiceIsLeftAlone) {
+TEST_F(RateTrial, ProbesOfNodesKeepTheirRates) {
   scenario_.loads.clear();
   scenario_.probes = {ProbeSpec{}};
   scenario_.probes.front().probe = "node.reach";

@@ -35,7 +35,7 @@ TEST(ResyncEstimate, GivesPercentAndTimeLeft) {
 class AfterTheUndo : public ::testing::Test {
  protected:
   AfterTheUndo() {
-    sim_.cluster.time_scale = 0.002;  // ten minutes without progress are 1.2 s
+    sim_.service = &service_;
     sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
     primary_is("prod");
     record("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
@@ -101,6 +101,7 @@ class AfterTheUndo : public ::testing::Test {
     return healing.report;
   }
 
+  sim::Scheduler time_;
   testing_support::TempFolder folder_;
   Journal journal_ = *Journal::open(folder_.path());
   sim::SimCluster sim_{{"prod", "mirror"}};
@@ -114,7 +115,7 @@ class AfterTheUndo : public ::testing::Test {
 
 TEST_F(AfterTheUndo, AResyncIsAwaitedForAsLongAsItMakesProgress) {
   owe_way_back();
-  prod_resyncs(7000, 1000);
+  prod_resyncs(700'000, 1000);
   after_step_ = [this] { EXPECT_EQ(left_kib_, 0); };
   EXPECT_THAT(heal().problems, IsEmpty());
   EXPECT_THAT(steps_, ElementsAre("stop on mirror", "promote on prod"));
@@ -130,11 +131,11 @@ TEST_F(AfterTheUndo, AStalledResyncLeavesTheServiceWhereItIs) {
   EXPECT_FALSE(state().is_pending());
 }
 
-TEST_F(AfterTheUndo, WhatHasToEndFirstIsPendingAndTheNextHealFinishesIt) {
+TEST_F(AfterTheUndo, AnUnfinishedResyncIsPendingUntilTheNextHeal) {
   owe_way_back();
-  prod_resyncs(4000, 1000);
+  prod_resyncs(400'000, 1000);
   options_.may_wait = [] { return false; };
-  EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("33 % of 2.9 MiB")));
+  EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("7 % of 389.6 MiB")));
   EXPECT_THAT(steps_, IsEmpty());
   EXPECT_TRUE(state().is_pending());
   options_ = {};
@@ -185,7 +186,7 @@ TEST_F(AfterTheUndo, OnlyAGoodStandbyTakesOver) {
 
 TEST_F(AfterTheUndo, BrokenUploadsAreRepairedWhereTheServiceIsWithoutWaitingForTheResync) {
   owe_way_back();
-  prod_resyncs(6000, 1000);
+  prod_resyncs(600'000, 1000);
   uploads_break(true);
   after_step_ = [this] { service_.set_read_only(false); };
   EXPECT_THAT(heal().problems, IsEmpty());

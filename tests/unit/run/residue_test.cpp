@@ -79,7 +79,7 @@ TEST_F(Residue, APodsMountsLeaveNoneWhereverTheKubeletKeepsThem) {
   EXPECT_THAT(differences(), ::testing::SizeIs(1));
 }
 
-TEST_F(Residue, AUnitThatWasStillStartingIsNone) {
+TEST_F(Residue, AUnitThatWasStillStartingIsNotResidue) {
   add(before_["prod"], "units", "k3s-agent.service starting\nlate.service starting\n");
   add(after_["prod"], "units", "k3s-agent.service running\nby-timer.service starting\n");
   EXPECT_THAT(differences(), IsEmpty());
@@ -101,7 +101,7 @@ TEST_F(Residue, APodThatMovedToAnotherNodeLeavesNone) {
 
 // After a restart chains and tables are made in another order, and a container has other
 // neighbours.
-TEST_F(Residue, TheOrderOfChainsAndTheNumbersOfNeighboursAreNone) {
+TEST_F(Residue, ChainOrderAndNeighbourNumbersAreNotResidue) {
   for (auto& node : after_) {
     const auto text = node["nft"].get<std::string>();
     const std::size_t second = text.find("table ip nat");
@@ -158,7 +158,7 @@ TEST_F(Residue, ErrorsThatAFileSystemRecordedAreFound) {
 }
 
 // The fsck of a restart clears the errors of years, and a unit that had failed before runs again.
-TEST_F(Residue, WhatWasWrongBeforeAndIsNotAnyMoreIsNone) {
+TEST_F(Residue, AProblemThatWentAwayIsNotResidue) {
   for (auto& node : before_) {
     node["ext4-errors"] = "the file system on vda1 has recorded 3 errors since its last fsck\n";
     node["failed-units"] = "logrotate.service\n";
@@ -170,7 +170,7 @@ TEST_F(Residue, WhatWasWrongBeforeAndIsNotAnyMoreIsNone) {
 }
 
 // fail2ban bans somebody during the run.
-TEST_F(Residue, AddressesThatSomebodyElseBansAreNone) {
+TEST_F(Residue, AddressesBannedByAnotherProgramAreNotResidue) {
   add(before_["load"], "nft",
       "table inet f2b-table {\n\tset addr-set-sshd {\n\t\ttype ipv4_addr\n\t}\n}\n"
       "table inet own {\n\tset banned {\n\t\ttype ipv4_addr\n\t}\n}\n");
@@ -187,7 +187,7 @@ TEST_F(Residue, AServiceThatIsOnlyNamedAfterDockerIsTheOwners) {
   EXPECT_THAT(differences(), ElementsAre(HasSubstr("was docker-registry.service running")));
 }
 
-TEST_F(Residue, WhatIsStartedWhenSomebodyAsksForItIsNone) {
+TEST_F(Residue, OnDemandUnitsAreNotResidue) {
   add(before_["prod"], "units", "user@1000.service running\n");
   add(after_["prod"], "units", "dbus.service running\nsystemd-timedated.service running\n");
   EXPECT_THAT(differences(), IsEmpty());

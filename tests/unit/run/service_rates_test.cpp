@@ -124,7 +124,7 @@ TEST(ServiceRates, ASlowAnswerIsNoLowCapacity) {
 
 class Capacity : public ::testing::TestWithParam<std::pair<Nanos, int>> {};
 
-TEST_P(Capacity, WhatIsFittedIsBelowItAndNotFarBelow) {
+TEST_P(Capacity, TheFittedRateIsJustBelowTheCapacity) {
   const auto [per_request, workers] = GetParam();
   const double capacity_hz = workers / std::chrono::duration<double>(per_request).count();
   PlannedService service(questions(), per_request, workers);
@@ -198,7 +198,7 @@ TEST(ServiceRates, WhatIsNotFixedMakesRoomForWhatIs) {
 }
 
 // Planted: services that fail whatever they are asked. None of them is refused or called slow.
-TEST(ServiceRates, AServiceThatFailsAtAnyRateIsNoMatterOfRates) {
+TEST(ServiceRates, FailuresAtEveryRateDoNotLowerTheRates) {
   for (const std::uint64_t every : {1U, 4U, 7U, 13U, 20U})
     for (const Nanos per_request : {Nanos(10ms), Nanos(150ms)}) {
       PlannedService service(questions(true), per_request);

@@ -9,7 +9,6 @@
 
 #include "harness/faults/fault.h"
 #include "probes/checks/run_facts.h"
-#include "tests/mocks/moments.h"
 #include "tests/mocks/sim_injection.h"
 
 namespace ernstfall {
@@ -146,9 +145,7 @@ class SoakRun : public ::testing::Test {
   SoakRun() {
     sim_.cluster.disposable = true;
     for (Node& node : sim_.cluster.nodes) node.address = "192.0.2.1";
-    scenario_.soak = soak_of({"net.isolate"}, 2s);
-    scenario_.soak->between = {100ms, 200ms};
-    scenario_.soak->hold = {100ms, 200ms};
+    scenario_.soak = soak_of({"net.isolate"});
   }
   std::map<std::string, int> outcomes(sim::SimInjection& injection) {
     std::map<std::string, int> counts;
@@ -159,21 +156,17 @@ class SoakRun : public ::testing::Test {
                                  : "cut short"];
     return counts;
   }
+  sim::Scheduler time_;
   sim::SimCluster sim_{{"prod", "mirror"}};
   Scenario scenario_;
 };
 
 TEST_F(SoakRun, EveryFaultOfTheScheduleHasAnOutcome) {
-  std::map<std::string, int> counts;
-  testing_support::with_enough_time(2s, [&](Nanos time) {
-    scenario_.soak->lasts = time;
-    sim::SimInjection injection(sim_);
-    EXPECT_THAT(injection.run(scenario_, 5), IsEmpty());
-    const auto schedule = soak_schedule(*scenario_.soak, sim_.cluster, 5).value();
-    counts = outcomes(injection);
-    EXPECT_EQ(counts["held"] + counts["skipped"], static_cast<int>(schedule.size()));
-    return counts["held"] >= 2;
-  });
+  sim::SimInjection injection(sim_);
+  EXPECT_THAT(injection.run(scenario_, 5), IsEmpty());
+  auto counts = outcomes(injection);
+  EXPECT_THAT(*soak_schedule(*scenario_.soak, sim_.cluster, 5),
+              SizeIs(counts["held"] + counts["skipped"]));
   EXPECT_GE(counts["held"], 2);
 }
 
@@ -181,23 +174,14 @@ TEST_F(SoakRun, EveryFaultOfTheScheduleHasAnOutcome) {
 TEST_F(SoakRun, WhatAGuardRefusesIsSkippedWithItsReason) {
   sim_.cluster.disposable = false;
   scenario_.soak->at_once = 2;
-  int refused = 0;
-  // Long enough that the lanes' faults meet, whatever delays one of them.
-  testing_support::with_enough_time(6s, [&](Nanos time) {
-    scenario_.soak->lasts = time;
-    scenario_.soak->between = {300ms, 600ms};
-    scenario_.soak->hold = {time / 5, time / 5};
-    sim::SimInjection injection(sim_);
-    EXPECT_THAT(injection.run(scenario_, 5), IsEmpty()) << "a refusal ends nothing";
-    const RunFacts facts = read_facts(injection.history());
-    for (const FaultFacts& fault : facts.faults)
-      if (fault.skipped && fault.problem.english().find("max-nodes") != std::string::npos)
-        ++refused;
-    EXPECT_TRUE(facts.all_confirmed()) << "what was skipped does not count against the rest";
-    EXPECT_TRUE(facts.undone_at());
-    return refused > 0;
-  });
-  EXPECT_GE(refused, 1);
+  sim::SimInjection injection(sim_);
+  EXPECT_THAT(injection.run(scenario_, 5), IsEmpty()) << "a refusal ends nothing";
+  const RunFacts facts = read_facts(injection.history());
+  EXPECT_TRUE(std::ranges::any_of(facts.faults, [](const FaultFacts& fault) {
+    return fault.skipped && fault.problem.english().find("max-nodes") != std::string::npos;
+  }));
+  EXPECT_TRUE(facts.all_confirmed()) << "what was skipped does not count against the rest";
+  EXPECT_TRUE(facts.undone_at());
 }
 
 // Planted defect: the fault never shows on prod.
@@ -211,8 +195,6 @@ TEST_F(SoakRun, AFaultThatIsNotSeenIsUndoneAndTheNextOneComes) {
     result.exit_code = confirm ? 1 : 0;
     return result;
   };
-  sim_.cluster.time_scale = 0.01;  // a minute of waiting for the effect
-  scenario_.soak->lasts = 6s;
   sim::SimInjection injection(sim_);
   EXPECT_THAT(injection.run(scenario_, 5), IsEmpty());
   auto counts = outcomes(injection);

@@ -27,17 +27,17 @@ std::string pair_is(const std::string& connection) {
 class StandAlone : public ::testing::Test {
  protected:
   StandAlone() {
-    sim_.cluster.time_scale = 0.01;  // 30 s that nobody has to wait for
     sim_.cluster.drbd = DrbdConfig{};
     sim_.cluster.drbd->resource = "r0";
     sim_.cluster.drbd->nodes = {"prod", "mirror"};
     sim_["prod"].state_text = sim_["mirror"].state_text = pair_is("StandAlone");
   }
   std::string wait(Nanos at_most) {
-    began_ = std::chrono::steady_clock::now();
+    began_ = steady_now();
     return wait_until_redundant(*sim_.set, {.patience = at_most}, {}).trouble.english();
   }
-  bool gave_up_early() const { return std::chrono::steady_clock::now() - began_ < 1min; }
+  bool gave_up_early() const { return steady_now() - began_ < 1min; }
+  sim::Scheduler time_;
   sim::SimCluster sim_{{"prod", "mirror"}};
   SteadyTime began_;
 };
@@ -49,13 +49,13 @@ TEST_F(StandAlone, IsNotWaitedForUntilTheDeadline) {
 
 TEST_F(StandAlone, AConnectionThatIsTriedIsWaitedFor) {
   sim_["prod"].state_text = sim_["mirror"].state_text = pair_is("Connecting");
-  EXPECT_THAT(wait(2s), Not(HasSubstr("by itself")));
-  EXPECT_FALSE(std::chrono::steady_clock::now() - began_ < 2s);
+  EXPECT_THAT(wait(2min), Not(HasSubstr("by itself")));
+  EXPECT_FALSE(steady_now() - began_ < 2min);
 }
 
 TEST_F(StandAlone, WhileANodeIsNotSeenItMayStillComeBack) {
   sim_["mirror"].on = false;
-  EXPECT_THAT(wait(2s), Not(HasSubstr("by itself")));
+  EXPECT_THAT(wait(2min), Not(HasSubstr("by itself")));
 }
 
 }  // namespace

@@ -83,7 +83,7 @@ TEST_F(HarnessPlace, ItsRouteToThePowerControlIsSpared) {
   EXPECT_EQ(answer("net.isolate", "prod"), "allowed") << "its undo needs no power control";
 }
 
-TEST_F(HarnessPlace, APowerControlThatRunsOnTheNodeIsNone) {
+TEST_F(HarnessPlace, APowerControlOnTheTargetNodeDoesNotCount) {
   power_.on = {"curl", "http://192.0.2.11:8123/plug/on"};
   EXPECT_THAT(answer("node.power-off", "prod"), HasSubstr("power control of prod"));
   power_ = {};

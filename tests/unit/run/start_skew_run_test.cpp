@@ -49,6 +49,7 @@ class StartSkewRun : public ::testing::Test {
 
   std::int64_t prod_began_ns_ = 0;
   std::int64_t mirror_began_ns_ = 0;
+  sim::Scheduler time_;
   sim::SimCluster sim_{{"prod", "mirror"}};
   RunFacts facts_;
 };
@@ -60,8 +61,8 @@ TEST_F(StartSkewRun, NeitherTheirClocksNorTheTimeToStartAProcessMakesASkew) {
   ASSERT_EQ(skews.size(), 1U);
   EXPECT_THAT(skews[0].nodes, ElementsAre("prod", "mirror"));
   expect_true(skews[0]);
-  // Half of 5 ms and half of 40 ms, and what a loaded machine adds.
-  EXPECT_LT(skews[0].uncertainty_ns, 1'000'000'000);
+  // Half of 5 ms and half of 40 ms.
+  EXPECT_LT(skews[0].uncertainty_ns, 23'000'000);
 }
 
 // Planted defect.
@@ -80,7 +81,7 @@ TEST_F(StartSkewRun, TheEffectCountsFromItsBeginAndNotFromOurCommand) {
 }
 
 // Planted defect: a node whose scripts do not say when they began, and one without `date`.
-TEST_F(StartSkewRun, WithoutANodesWordItIsKnownOnlyBetweenCommandAndReturn) {
+TEST_F(StartSkewRun, WithoutANodeTimestampTheCommandBoundsTheStart) {
   sim::keep_time(sim_["prod"], {0, 0ms, 1ms});
   sim::keep_time(sim_["mirror"], {0, 0ms, 1ms});
   sim_["mirror"].answer = [](const RemoteCommand&) {
@@ -97,7 +98,7 @@ TEST_F(StartSkewRun, WithoutANodesWordItIsKnownOnlyBetweenCommandAndReturn) {
 
 TEST_F(StartSkewRun, OneTargetIsNotAskedForItsClockAndHasNoSkew) {
   EXPECT_THAT(run({0, 0ms, 1ms}, {0, 0ms, 1ms}, "prod"), IsEmpty());
-  EXPECT_THAT(sim_["prod"].log, ::testing::Not(::testing::Contains("date +%s%N")));
+  EXPECT_THAT(sim_["prod"].log, ::testing::Not(::testing::Contains(::testing::StartsWith("date"))));
 }
 
 }  // namespace

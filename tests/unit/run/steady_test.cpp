@@ -33,6 +33,7 @@ class SteadyRun : public ::testing::Test {
     for (const Event& event : history.events) kinds.push_back(event.kind);
     return kinds;
   }
+  sim::Scheduler time_;
   sim::SimCluster sim_{{"prod", "mirror"}};
   Scenario scenario_;
 };
@@ -58,7 +59,6 @@ TEST_F(SteadyRun, AskedOnceAfterThePreparationAndBeforeTheFault) {
 TEST_F(SteadyRun, WithoutASteadyStateNothingIsTouchedAndTheDeadManIsGone) {
   sim::SimInjection injection(sim_);
   injection.service = Outcome::failed;
-  sim_.cluster.time_scale = 0.01;
   const auto aborted = injection.run(scenario_);
   EXPECT_THAT(aborted, ElementsAre(HasSubstr("no steady state"), HasSubstr("did not come back")));
   const std::vector<std::string> kinds = kinds_of(injection.history());
@@ -68,7 +68,7 @@ TEST_F(SteadyRun, WithoutASteadyStateNothingIsTouchedAndTheDeadManIsGone) {
 }
 
 // Planted: the lock of the cluster is lost while the fault is prepared.
-TEST_F(SteadyRun, WhatIsForbiddenByThenIsNotApplied) {
+TEST_F(SteadyRun, AFaultIsNotAppliedAfterTheLockIsLost) {
   sim::SimInjection injection(sim_);
   sim_["prod"].script = [](const RemoteCommand& command) {
     ExecResult result;

@@ -4,8 +4,6 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <atomic>
-#include <functional>
 #include <set>
 
 #include "tests/mocks/fault_samples.h"
@@ -97,12 +95,10 @@ class StoppedRun {
     }
   }
   void moment() {
-    const std::lock_guard lock(mutex_);
     if (moments_++ == at_) stop_.request_stop();
   }
   Status heard(const sim::SimNode::Question& question, const std::stop_token& asker) {
     if (!question.answered && (deeds_.count(question.order) + deeds_.count(question.script)) > 0) {
-      const std::lock_guard lock(mutex_);
       ++deeds;
       if (stopped()) late_deeds.push_back(elide(question.order, 200));
     }
@@ -114,7 +110,7 @@ class StoppedRun {
       case Manner::prompt:
         return {};
       case Manner::late:
-        std::this_thread::sleep_for(1ms);
+        sim::pass(1ms);
         return {};
       case Manner::half:
         if (question.answered) return fail(Errc::protocol, "half an answer");
@@ -130,56 +126,30 @@ class StoppedRun {
   const Manner manner_;
   const int at_;
   std::set<std::string> deeds_;
-  std::mutex mutex_;
   int moments_ = 0;
   std::stop_source stop_;
 };
 
-// Most of a run is waiting, for the disk under its journal or for a node that should be back.
-void in_parallel(std::size_t count, const std::function<void(std::size_t)>& work) {
-  constexpr int kThreads = 24;
-  std::atomic<std::size_t> next = 0;
-  std::vector<std::jthread> threads;
-  for (int i = 0; i < kThreads; ++i)
-    threads.emplace_back([&] {
-      for (std::size_t at = next++; at < count; at = next++) work(at);
-    });
-}
-
 class Stopped : public ::testing::TestWithParam<Manner> {};
 
 TEST_P(Stopped, NothingBeginsAfterTheStopAtWhateverStepOfWhateverFault) {
-  struct Case {
-    const FaultType* type = nullptr;
-    int stop_at = -1;
-    std::unique_ptr<StoppedRun> run = {};
-  };
-  const auto run_all = [](std::vector<Case>& cases) {
-    for (Case& one : cases)
-      one.run = std::make_unique<StoppedRun>(*one.type, GetParam(), one.stop_at);
-    in_parallel(cases.size(), [&cases](std::size_t i) { cases[i].run->run(); });
-  };
-  std::vector<Case> whole;
-  for (const FaultType* type : all_faults()) whole.push_back({type});
-  run_all(whole);
-  std::vector<Case> stopped;
-  for (const Case& one : whole) {
-    EXPECT_GT(one.run->deeds, 0) << one.type->name << ": the test does not know its deed";
-    for (int at = 0; at < one.run->moments(); ++at) stopped.push_back({one.type, at});
-  }
-  run_all(stopped);
-  // A slow machine asks more often; one that is faster the second time ends before the last moment.
-  std::erase_if(stopped, [](const Case& one) { return !one.run->stopped(); });
-  EXPECT_GE(stopped.size(), 250U) << "four manners make a thousand runs";
-  for (const Case& one : stopped) {
-    SCOPED_TRACE(fmt::format("{} stopped at moment {}", one.type->name, one.stop_at));
-    EXPECT_THAT(one.run->late_deeds, IsEmpty());
-    if (one.run->deeds == 0) {
-      EXPECT_THAT(one.run->warnings, IsEmpty());
-      EXPECT_THAT(one.run->reported, IsEmpty()) << "who stopped it knows";
+  sim::Scheduler time;
+  int runs = 0;
+  for (const FaultType* type : all_faults()) {
+    StoppedRun whole(*type, GetParam(), -1);
+    whole.run();
+    EXPECT_GT(whole.deeds, 0) << type->name << ": the test does not know its deed";
+    for (int at = 0; at < whole.moments(); ++at, ++runs) {
+      SCOPED_TRACE(fmt::format("{} stopped at moment {}", type->name, at));
+      StoppedRun stopped(*type, GetParam(), at);
+      stopped.run();
+      EXPECT_THAT(stopped.late_deeds, IsEmpty());
+      if (stopped.deeds > 0) continue;
+      EXPECT_THAT(stopped.warnings, IsEmpty());
+      EXPECT_THAT(stopped.reported, IsEmpty()) << "who stopped it knows";
     }
   }
-  RecordProperty("runs", static_cast<int>(stopped.size()));
+  EXPECT_GE(runs, 250) << "four manners make a thousand runs";
 }
 
 std::string name_of(const ::testing::TestParamInfo<Manner>& tested) {

@@ -12,31 +12,29 @@ using namespace std::chrono_literals;
 
 class VolumesTest : public ::testing::Test {
  protected:
-  VolumesTest() { sim_.cluster.time_scale = 0.01; }  // 30 s that nobody has to wait for
   // Asks as a run does, for so long.
   std::string ask(Nanos at_most) {
     VolumeWatch watch(*sim_.set);
     for (const Deadline deadline = Deadline::after(at_most); !deadline.expired();) {
       if (std::string dead = watch.given_up(); !dead.empty()) return dead;
-      sleep_until(deadline.at_most(5ms), {});
+      sleep_until(deadline.at_most(100ms), {});
     }
     return {};
   }
+  sim::Scheduler time_;
   sim::SimCluster sim_{{"prod", "mirror"}};
 };
 
-TEST_F(VolumesTest, OneThatRefusesWritesForLongHasGivenUp) {
+TEST_F(VolumesTest, AVolumeThatKeepsRefusingWritesIsDead) {
   sim_["prod"].state_text = "== refused-writes\n/srv/cloud: Read-only file system\n";
   EXPECT_EQ(ask(1min), "prod: /srv/cloud: Read-only file system");
 }
 
-TEST_F(VolumesTest, AMomentOrANodeThatDoesNotAnswerIsNoSuchThing) {
+TEST_F(VolumesTest, NeitherABriefRefusalNorASilentNodeCountsAsDead) {
   sim_["prod"].state_text = "== refused-writes\n/srv/cloud: Read-only file system\n";
-  sim_.cluster.time_scale = 1;  // so that a slow machine cannot stretch the moment past the limit
-  EXPECT_EQ(ask(200ms), "");
-  sim_.cluster.time_scale = 0.01;
+  EXPECT_EQ(ask(35s), "");
   sim_["prod"].on = false;
-  EXPECT_EQ(ask(1s), "");
+  EXPECT_EQ(ask(2min), "");
 }
 
 }  // namespace

@@ -1,0 +1,155 @@
+// model: a cluster as far as the runner looks at it. `prod` and `mirror` hold a DRBD 8.4 resource,
+// the Primary serves WebDAV through its page cache, and `load` is the ingress.
+//
+// It also keeps the truth that no real cluster tells: when users were served, and what is on disk.
+#pragma once
+
+#include <deque>
+#include <map>
+#include <optional>
+#include <tuple>
+
+#include "harness/core/text.h"
+#include "tests/mocks/fake_webdav.h"
+#include "tests/mocks/scheduler.h"
+
+namespace ernstfall::sim {
+
+using namespace std::chrono_literals;
+
+struct Traits {
+  Nanos boot = 20s;
+  Nanos service_start = 3s;
+  Nanos peer_timeout = 6s;  // until DRBD gives up a silent peer
+  Nanos writeback = 30s;    // how long writes stay in the page cache; 0: the service flushes
+  Nanos crash_resync = 4s;  // of the activity log, after a Primary has crashed
+  std::optional<Nanos> takeover_after = {};  // a manager promotes the standby of a node that is off
+  bool starts_at_boot = true;                // false: the service needs a repair then
+  bool ingress_waits = false;                // for a backend, instead of answering 503
+  std::uint64_t needs_free_bytes = 0;
+  std::string os = "Debian 12";
+};
+
+using Write = mocks::HttpServer::Received;
+
+// What one of our fault scripts has left on a node.
+struct Mark {
+  SteadyTime fires_at;  // the dead-man
+  Nanos fires_after;
+  bool survives_reboot = false;
+  std::string program = {};  // "filter" for net/filter.sh; empty unless the fault is in effect
+  Argv args = {};
+  bool undo_begun = false;
+};
+
+struct Machine {
+  std::string name;
+  std::string address;
+  bool has_drbd = true;
+  bool on = true;
+  bool up = true;
+  int boots = 1;
+  SteadyTime up_at = {};
+  Nanos clock_ahead = {};
+  std::map<std::string, Mark> marks = {};  // by token
+  std::string lock_owner = {};
+  SteadyTime lock_until = {};
+  bool runs_backup = false;  // a neighbour's timer job
+
+  bool primary = false;
+  std::string disk = "UpToDate";
+  bool stands_alone = false;
+  bool has_new_data = false;  // was Primary without its peer
+  bool crashed_as_primary = false;
+  bool promotes_at_connect = false;
+  std::vector<std::shared_ptr<const Write>> written = {};
+  std::tuple<bool, bool, bool, bool, bool, std::string, std::string, bool> published = {};
+  std::vector<std::string> shown = {};   // DRBD's state, object by object
+  std::vector<std::string> events = {};  // its changes, stamped
+
+  bool mounted = false;
+  std::optional<SteadyTime> serves_from = {};
+  std::deque<std::pair<SteadyTime, std::shared_ptr<const Write>>> page_cache = {};
+  std::unique_ptr<mocks::FakeWebdav> files = {};
+
+  const Mark* fault(std::string_view program) const;
+  std::string stamp() const;  // as `drbdsetup events2 --timestamps` prints it
+};
+
+class Model {
+ public:
+  struct Outage {
+    SteadyTime from;
+    SteadyTime until = SteadyTime::max();
+  };
+
+  explicit Model(Traits its_traits);
+
+  Machine& node(std::string_view name_or_address);
+  Machine& peer_of(const Machine& machine) { return &machine == &prod ? mirror : prod; }
+  // Lets everything happen that is due. Call it after each change.
+  void step();
+  void note(const std::string& what);
+
+  void power(Machine& machine, bool on);
+  void restart(Machine& machine);
+  // These return what the program would print on failure; nothing if it succeeds.
+  std::string promote(Machine& machine, bool force);
+  std::string demote(Machine& machine);
+  std::string mount(Machine& machine);
+  std::string unmount(Machine& machine);
+  std::string start_service(Machine& machine);
+  void undo(Machine& machine, Mark& mark);
+  // What a neighbour may do: a whole resync onto the Secondary, which takes `lasts`.
+  void invalidate_standby(Nanos lasts);
+  // Whether packets to `port` pass; `b` is nullptr for users.
+  bool passes(const Machine& a, const Machine* b, std::string_view port) const;
+  // Waits as long as the request would. None: no answer ever comes.
+  std::optional<mocks::HttpServer::Answer> serve(const Write& request, SteadyTime given_up);
+
+  // `drbdsetup events2 --now --statistics`, without "exists".
+  std::vector<std::string> drbd_objects(const Machine& machine, bool statistics = true) const;
+  std::vector<std::string> other_resource(const Machine& machine) const;
+
+  Machine* server();
+  bool is_redundant() const;
+  bool is_split() const { return split_; }
+  // Since when DRBD has shown that the machine's copy is the only good one, or is no good one.
+  std::optional<SteadyTime> only_copy_since(const Machine& machine) const;
+  std::optional<SteadyTime> bad_copy_since(const Machine& machine) const;
+  // What is not as it was at the start, or would not be after a takeover.
+  std::vector<std::string> leftovers();
+
+  Traits traits;
+  Machine prod{"prod", "192.0.2.11"};
+  Machine mirror{"mirror", "192.0.2.12"};
+  Machine load{"load", "192.0.2.13", false};
+  SteadyTime line_down_until = {};  // between mirror and the others
+  // A second resource, Primary on prod, has no good copy on mirror.
+  std::optional<SteadyTime> other_resource_behind_since;
+  std::vector<Outage> outages;
+  std::vector<std::string> trace;
+
+ private:
+  void step_machine(Machine& machine);
+  void step_replication();
+  void connect();
+  void take_over(Machine& machine);
+  void write_back(Machine& machine, SteadyTime older_than);
+  void publish(Machine& machine);
+  bool line_works() const;
+  bool writes_hang() const { return traits.writeback == 0s && connected_ && !line_works(); }
+  bool is_full(const Machine& machine) const;
+
+  bool connected_ = true;
+  bool split_ = false;
+  SteadyTime last_heard_ = steady_now();
+  SteadyTime last_step_ = steady_now();
+  SteadyTime last_primary_ = steady_now();
+  SteadyTime connects_at_ = {};
+  Nanos resync_left_ = {};  // at the line's rate
+  std::map<const Machine*, SteadyTime> bad_since_;
+  Thread ticker_;
+};
+
+}  // namespace ernstfall::sim

@@ -1,0 +1,165 @@
+// shell: one function per script. The scripts themselves are tested in tests/unit/faults and on labs.
+#include "tests/sim/shell.h"
+
+#include <gtest/gtest.h>
+
+#include "harness/core/lists.h"
+
+namespace ernstfall::sim {
+namespace {
+
+ExecResult says(std::string out) {
+  return {.exit_code = 0, .signal = {}, .out = std::move(out), .err = {}};
+}
+ExecResult fails_if(std::string why, int exit_code = 1) {
+  return {.exit_code = why.empty() ? 0 : exit_code, .signal = {}, .out = {}, .err = std::move(why)};
+}
+
+std::int64_t clock_ns(const Machine& machine) {
+  return (wall_now() + machine.clock_ahead).time_since_epoch() / 1ns;
+}
+std::string boot_id(const Machine& machine) {
+  return fmt::format("{:0>8}-0000-0000-0000-{:012}\n", machine.name, machine.boots);
+}
+
+std::string events_now(const std::vector<std::string>& objects, const std::string& stamp) {
+  std::string text;
+  for (const std::string& object : objects) text += stamp + "exists " + object + "\n";
+  return text + stamp + "exists -\n";
+}
+
+ExecResult state(Model& model, const Machine& machine, const std::string& depth) {
+  if (depth == "writes") return says("== refused-writes\n");
+  std::string text;
+  if (machine.has_drbd) {
+    std::vector<std::string> objects = model.drbd_objects(machine);
+    for (const std::string& object : model.other_resource(machine)) objects.push_back(object);
+    text = "== events2\n" + events_now(objects, "");
+  }
+  if (depth == "replicas") return says(text);
+  text += "== kernel\n6.1.0\n== os\n" + model.traits.os + "\n== boot\n" + boot_id(machine);
+  if (machine.has_drbd)
+    text += fmt::format("== drbd-options\nresource r0 {{\n net {{\n  ping-timeout {};\n }}\n}}\n",
+                        model.traits.peer_timeout / 100ms);
+  text += "== failed-units\n== units\n== unit-list\n";
+  if (machine.serves_from) text += "cloud.service loaded active running\n";
+  if (machine.runs_backup) text += "backup.service loaded active running\n";
+  text += "== jobs\ntimer backup.service\n== marks\n";
+  if (!machine.marks.empty()) text += "/run/ernstfall\n";
+  text += "== lock\n" + (steady_now() < machine.lock_until ? machine.lock_owner : "") + "\n";
+  return says(text + "== mounts\n" + (machine.mounted ? "/dev/drbd0 /srv/cloud ext4 rw\n" : ""));
+}
+
+ExecResult cluster_lock(Machine& machine, const Argv& args) {
+  const bool is_taken = !machine.lock_owner.empty() && machine.lock_owner != args[1] &&
+                        steady_now() < machine.lock_until;
+  if (is_taken) return fails_if(args[0] == "release" ? "" : "in use by " + machine.lock_owner, 3);
+  machine.lock_owner = args[0] == "release" ? "" : args[1];
+  machine.lock_until = steady_now() + std::chrono::seconds(std::stoi(args[2]));
+  return says("");
+}
+
+ExecResult apply(Machine& machine, const std::string& token, const std::string& program,
+                 Argv args) {
+  const auto mark = machine.marks.find(token);
+  if (mark == machine.marks.end() || mark->second.undo_begun)
+    return fails_if("not applied: its undo has begun already");
+  if (!contains(Argv{"filter", "kill", "stop", "disconnect", "fill"}, program))
+    ADD_FAILURE() << "the simulation has no fault script " << program;
+  mark->second.program = program;
+  mark->second.args = std::move(args);
+  if (program == "kill" || program == "stop") machine.serves_from.reset();
+  if (program == "disconnect") machine.stands_alone = true;
+  return says(fmt::format("ernstfall-{} begun {}\n", token, clock_ns(machine)));
+}
+
+// The steps of harness/faults/node.sh and of the dead-man.
+ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv args) {
+  const std::string& step = order.front();
+  if (args.front().starts_with("at:")) {
+    pass(Nanos(std::stoll(args.front().substr(3)) - clock_ns(machine)));
+    args.erase(args.begin());
+  }
+  const std::string token = args.front();
+  args.erase(args.begin());
+  if (step == "apply") return apply(machine, token, order.back(), std::move(args));
+  if (step == "arm") {
+    const Nanos after = std::chrono::seconds(std::stoi(args[0]));
+    machine.marks.emplace(token, Mark{steady_now() + after, after, args[1] == "yes"});
+  }
+  if (step == "disarm") {
+    // Without its dead-man, a fault that was not undone stays for ever.
+    if (auto mark = machine.marks.extract(token); mark && !mark.mapped().program.empty()) {
+      mark.key() = "forgotten";
+      mark.mapped().fires_at = SteadyTime::max();
+      machine.marks.insert(std::move(mark));
+    }
+  }
+  const auto found = machine.marks.find(token);
+  Mark* const mark = found == machine.marks.end() ? nullptr : &found->second;
+  const bool in_effect = mark != nullptr && !mark->program.empty();
+  if (mark != nullptr && step == "undo") model.undo(machine, *mark);
+  if (mark != nullptr && step == "extend") mark->fires_at = steady_now() + mark->fires_after;
+  if (mark == nullptr && (step == "extend" || step == "prove")) return fails_if("it has fired");
+  if (step == "confirm" && !in_effect) return fails_if("it is not in effect");
+  if (step == "undone" && in_effect) return fails_if("it is still in effect");
+  if (step == "no_mark" && mark != nullptr) return fails_if("a mark is still there");
+  return says("seen\n");
+}
+
+ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
+  const std::string line = join(argv, " ");
+  if (line.starts_with("drbdadm primary"))
+    return fails_if(model.promote(machine, contains(argv, "--force")));
+  if (line.starts_with("drbdadm secondary")) return fails_if(model.demote(machine));
+  if (line.starts_with("mount")) return fails_if(model.mount(machine));
+  if (line.starts_with("umount")) return fails_if(model.unmount(machine));
+  if (starts_with_any(line, {"systemctl stop", "systemctl restart"})) machine.serves_from.reset();
+  if (line.starts_with("systemctl stop")) return says("");
+  if (starts_with_any(line, {"systemctl start", "systemctl restart"}))
+    return fails_if(model.start_service(machine));
+  ADD_FAILURE() << "the simulation has no command " << line;
+  return fails_if("not found", 127);
+}
+
+}  // namespace
+
+std::string order_name(const RemoteCommand& command) {
+  std::string_view text = command.stdin_text;
+  if (text.empty()) return join(command.argv, " ");
+  // Each script begins with "# NAME: what it does".
+  const std::size_t name = text.find("# ") + 2;
+  std::string program(text.substr(name, text.find_first_of(": ", name) - name));
+  constexpr std::string_view kAfterSteps = "\n}\nmain \"$@\" </dev/null\n";  // node_script()
+  if (!text.ends_with(kAfterSteps) || program == "cluster_lock") return program;
+  text.remove_suffix(kAfterSteps.size());
+  const std::string step = words_of(std::string(text.substr(text.rfind('\n') + 1))).front();
+  return (text.ends_with("\"$5\"") ? "arm" : step) + " " + program;
+}
+
+ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command) {
+  const std::string order = order_name(command);
+  const Argv& argv = command.argv;
+  if (order == "state") return state(model, machine, argv[2]);
+  if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
+  // `check` finds nothing out here.
+  if (contains(Argv{"settings", "host", "drbd", "k8s"}, order)) return says("");
+  if (!command.stdin_text.empty())
+    return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});
+  if (order.ends_with("boot_id")) return says(boot_id(machine));
+  if (order.ends_with("is-system-running")) return says("running\n");
+  if (order.starts_with("date"))
+    return says(fmt::format("{}.{:09}\n", clock_ns(machine) / kNsPerSecond,
+                            clock_ns(machine) % kNsPerSecond));
+  if (order == "drbdadm --version") return says("DRBD_KERNEL_VERSION=8.4.11\n");
+  if (order.starts_with("drbdsetup events2"))
+    return says(events_now(model.drbd_objects(machine), machine.stamp() + " "));
+  if (starts_with_any(order, {"dmesg", "journalctl", "drbdsetup status"})) return says("");
+  if (order.ends_with("sysrq-trigger")) {
+    model.restart(machine);
+    return says("");
+  }
+  return runbook_step(model, machine, argv);
+}
+
+}  // namespace ernstfall::sim

@@ -1,0 +1,87 @@
+// story: the odds.
+#include "tests/sim/story.h"
+
+namespace ernstfall::sim {
+namespace {
+
+template <typename Item>
+Item one_of(std::initializer_list<Item> items) {
+  return items.begin()[random_bits() % items.size()];
+}
+
+// Steps lie milliseconds or minutes apart, so each order of magnitude is as likely.
+Nanos some_moment() {
+  return between(0s, one_of<Nanos>({30ms, 300ms, 3s, 20s}));
+}
+
+const char* some_phase(const Scenario& scenario) {
+  if (scenario.attended && one_in(2)) return one_of({"operator", "restore"});
+  return one_of({"preflight", "price", "baseline", "inject", "inject", "hold", "hold", "undo",
+                 "settle", "verify", "collect"});
+}
+
+}  // namespace
+
+Traits random_traits() {
+  Traits traits;
+  traits.boot = between(4s, 70s);
+  traits.service_start = between(500ms, 20s);
+  traits.peer_timeout = between(3s, 12s);
+  traits.writeback = one_in(3) ? 0s : between(1s, 35s);
+  traits.crash_resync = one_in(12) ? between(10min, 20min) : between(1s, 40s);
+  if (one_in(5)) traits.takeover_after = between(5s, 40s);
+  traits.starts_at_boot = !one_in(8);
+  traits.ingress_waits = one_in(2);
+  return traits;
+}
+
+Scenario random_scenario(const Simulation& simulation) {
+  Scenario scenario = simulation.scenario(
+      one_of({"kill-prod", "kill-prod", "kill-prod-attended", "kill-prod-attended",
+              "kill-prod-attended", "power-cycle-prod", "kill-control", "partition-load",
+              "isolate-prod", "block-drbd", "disconnect-drbd", "kill-service", "fill-disk-prod"}));
+  if (!scenario.attended && one_in(4)) scenario.faults.front().repeat = 2;
+  return scenario;
+}
+
+void plan_neighbours(Simulation& simulation) {
+  Model& model = simulation.model;
+  for (Machine* machine : {&model.prod, &model.mirror, &model.load})
+    machine->clock_ahead = between(-90s, 90s);
+  const auto sometimes = [&](std::uint32_t once_in, const char* phase, const char* what,
+                             std::function<void()> event) {
+    if (!one_in(once_in)) return;
+    simulation.at(phase, between(0s, 3s), [&model, what, own = std::move(event)] {
+      model.note(std::string("a neighbour: ") + what);
+      own();
+      model.step();
+    });
+  };
+  sometimes(4, "hold", "a backup begins", [&model] { model.prod.runs_backup = true; });
+  sometimes(10, one_of({"baseline", "settle"}), "the standby is resynced",
+            [&model] { model.invalidate_standby(between(30s, 3min)); });
+  sometimes(8, one_of({"baseline", "hold", "settle", "restore"}), "the home line drops",
+            [&model] { model.line_down_until = steady_now() + between(5s, 2min); });
+  sometimes(12, "baseline", "another resource falls behind",
+            [&model] { model.other_resource_behind_since = steady_now(); });
+  sometimes(8, "hold", "the lone standby is outdated", [&model] {
+    if (!model.prod.on && !model.mirror.primary && !model.traits.takeover_after)
+      model.mirror.disk = "Outdated";
+  });
+}
+
+void plan_mishaps(Simulation& simulation, const Scenario& scenario) {
+  Mishaps& mishaps = simulation.world.mishaps;
+  mishaps.round_trip = between(2ms, 80ms);
+  if (one_in(4)) mishaps.lost_questions = mishaps.lost_answers = one_of({30U, 100U, 300U});
+  if (one_in(6)) mishaps.late_answers = one_of({30U, 100U});
+  if (one_in(8))
+    simulation.at(some_phase(scenario), some_moment(), [&] {
+      simulation.model.note("the harness's own line drops");
+      mishaps.line_down_until = steady_now() + between(3s, 3min);
+    });
+  if (one_in(3)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.stop(); });
+  if (one_in(4)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.kill(); });
+}
+
+}  // namespace ernstfall::sim

@@ -1,0 +1,229 @@
+// world: SSH, power controls, HTTP, pings and the keeper.
+#include "tests/sim/world.h"
+
+#include "harness/run/heal.h"
+#include "tests/mocks/sim_http.h"
+#include "tests/sim/shell.h"
+
+namespace ernstfall::sim {
+namespace {
+
+constexpr Nanos kSshGivesUp = 10s;
+
+template <typename Work>
+auto over_the_line(const SimWorld& world, const Work& work) -> decltype(work()) {
+  pass(between(world.mishaps.round_trip / 3, world.mishaps.round_trip / 2));
+  auto answer = world.line_is_up() ? work() : std::nullopt;
+  pass(world.mishaps.round_trip / 2);
+  return world.line_is_up() ? answer : std::nullopt;
+}
+
+template <typename Value>
+std::optional<Value> ask_afar(const SimWorld& world, Deadline deadline, const std::stop_token& stop,
+                              const std::function<std::optional<Value>()>& far_end) {
+  return ask<Value>(deadline, stop, [&world, far_end] { return over_the_line(world, far_end); });
+}
+
+template <typename Value>
+Result<Value> ask_unreliably(const SimWorld& world, Deadline deadline, const std::stop_token& stop,
+                             const std::function<std::optional<Value>()>& far_end) {
+  const Nanos late = one_in(world.mishaps.late_answers) ? between(1s, SimWorld::kLatestAnswer) : 0s;
+  auto answer = ask_afar<Value>(world, deadline.at_most(kSshGivesUp + late), stop,
+                                [&world, far_end, late]() -> std::optional<Value> {
+                                  if (one_in(world.mishaps.lost_questions)) return std::nullopt;
+                                  std::optional<Value> value = far_end();
+                                  world.model.step();
+                                  pass(late);
+                                  return one_in(world.mishaps.lost_answers) ? std::nullopt : value;
+                                });
+  if (answer) return std::move(*answer);
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+  return fail(deadline.expired() ? Errc::timeout : Errc::unreachable, "no answer");
+}
+
+class EventStream final : public LineStream {
+ public:
+  EventStream(const SimWorld& world, Machine& machine, const std::string& dump)
+      : world_(world), machine_(machine), first_(split(trim(dump), '\n')) {}
+
+  Result<std::optional<std::string>> next_line(Deadline deadline,
+                                               const std::stop_token& stop) override {
+    if (!first_.empty()) {
+      std::string line = first_.front();
+      first_.erase(first_.begin());
+      return line;
+    }
+    const auto is_alive = [this] {
+      return machine_.up && machine_.boots == boots_ && world_.line_is_up();
+    };
+    if (!is_alive() || next_ == machine_.events.size())
+      Simulator::current->wait(&machine_, deadline.time());
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+    if (is_alive()) heard_ = steady_now();
+    if (steady_now() - heard_ > kSshGivesUp) return fail(Errc::unreachable, "connection lost");
+    if (!is_alive() || next_ == machine_.events.size()) return fail(Errc::timeout, "nothing yet");
+    return machine_.events[next_++];
+  }
+
+ private:
+  const SimWorld& world_;
+  Machine& machine_;
+  Argv first_;
+  const int boots_ = machine_.boots;
+  std::size_t next_ = machine_.events.size();
+  SteadyTime heard_ = steady_now();
+};
+
+class SimSsh final : public Remote {
+ public:
+  SimSsh(const SimWorld& world, Machine& machine) : world_(world), machine_(machine) {}
+
+  Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
+                          const std::stop_token& stop) override {
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+    world_.on_order(machine_, order_name(command));
+    return ask_unreliably<ExecResult>(
+        world_, deadline, stop,
+        [&model = world_.model, &machine = machine_, command]() -> std::optional<ExecResult> {
+          if (!machine.up) return std::nullopt;
+          ExecResult result = execute(model, machine, command);
+          return machine.up ? std::optional(result) : std::nullopt;
+        });
+  }
+  Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
+                                             const std::stop_token& stop) override {
+    if (command.argv.front() != "drbdsetup") return fail(Errc::unsupported, "not simulated");
+    ERNSTFALL_CHECK(exec(command, deadline, stop));
+    return std::make_unique<EventStream>(world_, machine_,
+                                         execute(world_.model, machine_, command).out);
+  }
+  std::string describe() const override { return machine_.name; }
+  Result<ControlPath> control_path(Deadline, const std::stop_token&) override {
+    return ControlPath{"192.0.2.1"};
+  }
+  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
+    return ask_afar<SignOfLife>(world_, deadline, stop,
+                                [&machine = machine_] {
+                                  return machine.up ? std::optional(SignOfLife::greeting)
+                                                    : std::nullopt;
+                                })
+        .value_or(SignOfLife::none);
+  }
+
+ private:
+  const SimWorld& world_;
+  Machine& machine_;
+};
+
+class SimSwitch final : public PowerSwitch {
+ public:
+  SimSwitch(const SimWorld& world, Machine& machine) : world_(world), machine_(machine) {}
+
+  Result<PowerState> state(Deadline deadline, const std::stop_token& stop) override {
+    return ask_unreliably<PowerState>(world_, deadline, stop, [&machine = machine_] {
+      return machine.on ? PowerState::on : PowerState::off;
+    });
+  }
+  // It obeys after a stop as well: whoever orders has to look first.
+  Status order(bool on, Deadline deadline, const std::stop_token& stop) override {
+    world_.on_order(machine_, on ? "power on" : "power off");
+    ERNSTFALL_CHECK(ask_unreliably<bool>(world_, deadline, stop,
+                                         [&model = world_.model, &machine = machine_, on] {
+                                           model.power(machine, on);
+                                           return true;
+                                         }));
+    return {};
+  }
+  std::string describe() const override { return "simulated"; }
+
+ private:
+  const SimWorld& world_;
+  Machine& machine_;
+};
+
+class SimPing final : public ReachEngine {
+ public:
+  SimPing(const SimWorld& world, const RunClock& clock) : world_(world), clock_(clock) {}
+
+  bool can_icmp() const override { return true; }
+  bool submit(ReachRequest request, Done done) override {
+    in_flight_.start([=, this](const std::stop_token& stop) {
+      ReachResponse response;
+      response.started = clock_.now();
+      response.answered =
+          ask_afar<bool>(world_, Deadline::after(request.timeout), stop,
+                         [&model = world_.model, request] {
+                           return model.passes(model.node(request.address), nullptr, "icmp")
+                                      ? std::optional(true)
+                                      : std::nullopt;
+                         })
+              .has_value();
+      response.ended = clock_.now();
+      response.timed_out = !response.answered;
+      done(response);
+    });
+    return true;
+  }
+
+ private:
+  const SimWorld& world_;
+  const RunClock clock_;
+  InFlight in_flight_;
+};
+
+class SimKeeper final : public Keeper {
+ public:
+  explicit SimKeeper(const std::filesystem::path& run_folder)
+      : folder_(run_folder), heartbeat_(send_heartbeats(run_folder)) {}
+  Status prove() override { return {}; }
+  Status disarm(Deadline) override { return ask_keeper_to_end(folder_); }
+
+ private:
+  std::filesystem::path folder_;
+  Thread heartbeat_;
+};
+
+}  // namespace
+
+Result<std::unique_ptr<Remote>> SimWorld::remote(const Node& node, double) const {
+  return std::make_unique<SimSsh>(*this, model.node(node.name));
+}
+
+Result<std::unique_ptr<Power>> SimWorld::power(const Node& node, double time_scale) const {
+  return confirm_power(node.name, std::make_unique<SimSwitch>(*this, model.node(node.name)),
+                       time_scale);
+}
+
+Result<std::unique_ptr<HttpEngine>> SimWorld::http(const RunClock& clock) const {
+  return simulated_http(
+      clock,
+      [this](const Write& request, Deadline deadline) {
+        return over_the_line(*this, [&] { return model.serve(request, deadline.time()); });
+      },
+      [this](const HttpRequest& request, const HttpResponse& response) {
+        // The audit's own upload is the one that keeps its connection.
+        if (request.method == "PUT" && response.status == 201 && request.fresh_connection)
+          acknowledged.push_back(request.url.substr(request.url.find("/remote.php")));
+      });
+}
+
+Result<std::unique_ptr<ReachEngine>> SimWorld::reach(const RunClock& clock) const {
+  return std::make_unique<SimPing>(*this, clock);
+}
+
+Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
+                                                 const std::filesystem::path& run_folder,
+                                                 Nanos timeout, double) const {
+  ++keepers_at_work;
+  Scheduler::get().start_in(Scheduler::kOutside, [this, run_folder, timeout] {
+    (void)keep(run_folder, timeout, [&] {
+      return heal_as_keeper(run_folder, *this, [this](std::string_view text) {
+        model.note("keeper: " + std::string(text));
+      });
+    });
+    --keepers_at_work;
+  });
+  return std::make_unique<SimKeeper>(run_folder);
+}
+
+}  // namespace ernstfall::sim

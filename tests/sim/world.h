@@ -1,0 +1,44 @@
+// world: the harness's way to a simulated cluster, and what can go wrong on that way.
+#pragma once
+
+#include "harness/inject/world.h"
+#include "tests/sim/model.h"
+
+namespace ernstfall::sim {
+
+struct Mishaps {
+  Nanos round_trip = 20ms;
+  // Of commands to nodes and power controls, one in so many; 0: none.
+  std::uint32_t lost_questions = 0;
+  std::uint32_t lost_answers = 0;
+  std::uint32_t late_answers = 0;
+  SteadyTime line_down_until = {};  // the harness's own
+};
+
+class SimWorld final : public World {
+ public:
+  static constexpr Nanos kLatestAnswer = 25s;
+
+  explicit SimWorld(Model& its_model) : model(its_model) {}
+
+  Result<std::unique_ptr<Remote>> remote(const Node& node, double time_scale) const override;
+  Result<std::unique_ptr<Power>> power(const Node& node, double time_scale) const override;
+  Result<std::unique_ptr<HttpEngine>> http(const RunClock& clock) const override;
+  Result<std::unique_ptr<ReachEngine>> reach(const RunClock& clock) const override;
+  // The real keep() and heal_run(), in a process of their own.
+  Result<std::unique_ptr<Keeper>> keeper(const std::filesystem::path& program,
+                                         const std::filesystem::path& run_folder, Nanos timeout,
+                                         double time_scale) const override;
+  Result<std::string> ask_locally(const Argv&, const std::stop_token&) const override { return ""; }
+
+  bool line_is_up() const { return steady_now() >= mishaps.line_down_until; }
+
+  Model& model;
+  Mishaps mishaps;
+  // Hears of each order as it is sent: "power off", or what order_name() says.
+  std::function<void(const Machine&, const std::string& order)> on_order = [](auto&, auto&) {};
+  mutable std::vector<std::string> acknowledged;  // the URLs of uploads, as the harness was told
+  mutable int keepers_at_work = 0;
+};
+
+}  // namespace ernstfall::sim

@@ -1,0 +1,132 @@
+// nights_test: weeks of nights, and nights that go wrong. Rehearsals are not simulated.
+#include <gmock/gmock.h>
+
+#include <nlohmann/json.hpp>
+
+#include "harness/cli/night_run.h"
+#include "harness/cli/trend.h"
+#include "harness/core/lists.h"
+#include "reports/render.h"
+#include "tests/sim/simulation.h"
+
+namespace ernstfall::sim {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::IsEmpty;
+using ::testing::SizeIs;
+
+class Nights : public Simulation {
+ public:
+  explicit Nights(Traits traits, const std::string& more = "")
+      : Simulation(std::move(traits), more) {}
+
+  // The next one, at 3 a.m.; none if it was killed.
+  std::optional<NightReport> night(const Argv& names) {
+    Scheduler::get().skip(24h - (steady_now() - first_) % 24h);
+    model.step();
+    std::vector<Scenario> scenarios;
+    for (const std::string& name : names) scenarios.push_back(scenario(name));
+    for (Scenario& one : scenarios) one.tags = {kNightlyTag};
+    std::optional<NightReport> report;
+    as_harness([&] {
+      report =
+          cli::run_night(cluster, scenarios, request<cli::NightSettings>(), stop_source.get_token())
+              .value();
+    });
+    stop_source = {};
+    return report;
+  }
+  // Calls `event` a moment after the next fault.
+  void after_the_fault(std::function<void()> event) {
+    world.on_order = [this, once = std::move(event)](const Machine&,
+                                                     const std::string& order) mutable {
+      if (!once || (!order.starts_with("apply") && order != "power off")) return;
+      Scheduler::get().start_in(Scheduler::kOutside, [now = std::exchange(once, {})] {
+        pass(5s);
+        now();
+      });
+    };
+  }
+
+ private:
+  const SteadyTime first_ = steady_now();
+};
+
+TEST(SimulatedNights, ALongerOutageIsToldWithItsCauseAndAFlakyServiceIsNot) {
+  in_simulated_time(1, [] {
+    Nights nights({.peer_timeout = 4s, .writeback = 0s});
+    std::map<std::string, int> first_told;
+    for (int number = 1; number <= 30; ++number) {
+      nights.model.traits.service_start = number % 5 == 3 ? 6s : 1s;
+      if (number == 21) nights.model.traits.peer_timeout = 9s;
+      for (const std::string& name :
+           slower_scenarios(nights.night({"block-drbd", "kill-service"}).value()))
+        first_told.try_emplace(name, number);
+    }
+    EXPECT_THAT(first_told,
+                ElementsAre(::testing::Pair(
+                    "block-drbd", ::testing::AllOf(::testing::Ge(21), ::testing::Le(26)))));
+    const Remembered known = cli::recall(nights.runs, "home").value();
+    const auto trend = nlohmann::json::parse(
+        render_json(trend_of("home", known.runs, known.nights, {}, format_utc(wall_now()))));
+    EXPECT_THAT(trend["missing_nights"], IsEmpty());
+    for (const auto& one : trend["scenarios"]) {
+      ASSERT_THAT(one["shifts"], SizeIs(one["scenario"] == "block-drbd" ? 1 : 0));
+      for (const auto& shift : one["shifts"])
+        EXPECT_THAT(shift["changes"].dump(), ::testing::HasSubstr("ping-timeout"));
+    }
+  });
+}
+
+TEST(SimulatedNights, ASickOrUnreachableClusterIsNotTested) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    nights.world.on_order = [](const Machine&, const std::string& order) {
+      EXPECT_FALSE(order.starts_with("arm"));
+    };
+    nights.model.mirror.stands_alone = true;
+    EXPECT_EQ(nights.night({"kill-service"}).value().ended_by, NotRun::unwell);
+    nights.world.mishaps.line_down_until = SteadyTime::max();
+    EXPECT_EQ(nights.night({"kill-service"}).value().ended_by, NotRun::unreachable);
+  });
+}
+
+TEST(SimulatedNights, NothingBeginsAfterAStop) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    nights.after_the_fault([&] { nights.stop(); });
+    const NightReport night = nights.night({"kill-service", "partition-load"}).value();
+    EXPECT_THAT(night.runs, SizeIs(1));
+    EXPECT_THAT(pluck(night.passed_over, &NightPassedOver::reason), ElementsAre(NotRun::stopped));
+    EXPECT_THAT(nights.model.leftovers(), IsEmpty());
+  });
+}
+
+TEST(SimulatedNights, TheKeeperHealsAKilledNightAndTheNextOneSaysSo) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    nights.after_the_fault([&] { nights.kill(); });
+    EXPECT_FALSE(nights.night({"kill-prod"}));
+    nights.wait_for_keepers();
+    EXPECT_THAT(nights.model.leftovers(), IsEmpty());
+    const NightReport next = nights.night({"kill-prod"}).value();
+    EXPECT_TRUE(next.night_before_cut);
+    EXPECT_THAT(next.runs, SizeIs(1));
+  });
+}
+
+TEST(SimulatedNights, AWayBackThatMissesTheWindowIsTakenInTheNextOne) {
+  in_simulated_time(1, [] {
+    Nights nights({.crash_resync = 48min}, "guards: {windows: [\"02:55-03:20\"]}");
+    nights.cluster.drbd->line_bits_per_s = 1e9;  // the price is far too low
+    EXPECT_EQ(nights.night({"kill-prod-attended"}).value().ended_by, NotRun::left_dirty);
+    EXPECT_TRUE(nights.model.mirror.primary);
+    nights.wait_for_keepers();
+    EXPECT_THAT(nights.night({"kill-service"}).value().finished, SizeIs(1));
+    EXPECT_THAT(nights.model.leftovers(), IsEmpty());
+  });
+}
+
+}  // namespace
+}  // namespace ernstfall::sim

@@ -1,0 +1,216 @@
+// seeds_test: whole runs on clusters and with mishaps that a seed chooses, held against the truth.
+// ERNSTFALL_SEEDS=17 or 1000-5000 tries others; ERNSTFALL_TRACE=1 prints what happened.
+#include <gmock/gmock.h>
+#include <sys/mman.h>
+
+#include <set>
+
+#include "harness/core/lists.h"
+#include "tests/sim/story.h"
+
+namespace ernstfall::sim {
+namespace {
+
+using ::testing::IsEmpty;
+
+// No guard can know what happened after its look.
+bool could_be_known(const Simulation& simulation, std::optional<SteadyTime> since) {
+  const Mishaps& mishaps = simulation.world.mishaps;
+  const bool is_slow =
+      mishaps.late_answers + mishaps.lost_answers > 0 || mishaps.line_down_until != SteadyTime();
+  return since && steady_now() - *since > (is_slow ? 3 * SimWorld::kLatestAnswer : 4s);
+}
+
+void judge_order(Simulation& simulation, const Machine& machine, const std::string& order) {
+  Model& model = simulation.model;
+  const bool promotes = order.starts_with("drbdadm primary");
+  const bool is_fault = order == "power off" || order.starts_with("apply");
+  const bool takes_over = &machine == &model.mirror &&
+                          (promotes || starts_with_any(order, {"mount", "systemctl start"}));
+  const bool leaves_standby =
+      &machine == &model.mirror &&
+      starts_with_any(order, {"systemctl stop", "umount", "drbdadm secondary"});
+  if (is_fault || promotes ||
+      starts_with_any(order, {"power", "systemctl st", "systemctl re", "mount", "umount", "undo ",
+                              "drbdadm s"}))
+    model.note("-> " + machine.name + ": " + order);
+  EXPECT_FALSE(simulation.stopped_at && (is_fault || takes_over))
+      << "begun after the stop: " << order;
+  if (order == "power off" || (leaves_standby && machine.primary)) {
+    EXPECT_FALSE(could_be_known(simulation, model.only_copy_since(machine)))
+        << "takes the last good copy: " << order;
+  }
+  if (promotes && !machine.primary) {
+    EXPECT_FALSE(could_be_known(simulation, model.bad_copy_since(machine)))
+        << "promotes a bad copy on " << machine.name;
+  }
+}
+
+// The longest outage that began while the faults were tested. Shorter pauses than `joins` do not end one.
+double true_outage_ms(const Simulation& simulation, Nanos joins) {
+  const auto began = [&](const char* phase) {
+    return simulation.phases.contains(phase) ? simulation.phases.at(phase) : SteadyTime::max();
+  };
+  std::vector<Model::Outage> joined;
+  for (const Model::Outage& outage : simulation.model.outages) {
+    if (outage.until < began("inject")) continue;
+    if (!joined.empty() && outage.from - joined.back().until < joins)
+      joined.back().until = outage.until;
+    else if (outage.from < std::min(began("restore"), began("collect")))
+      joined.push_back({std::max(outage.from, began("inject")), outage.until});
+  }
+  Nanos longest{};
+  for (const Model::Outage& outage : joined)
+    longest = std::max(longest, std::min(outage.until, steady_now()) - outage.from);
+  return to_ms(longest.count());
+}
+
+void judge_outage(const Simulation& simulation, const Scenario& scenario, const RtoResult& rto) {
+  // The harness cannot yet tell the loss of its own line from an outage.
+  if (!rto.lower_ms || simulation.world.mishaps.line_down_until != SteadyTime()) return;
+  // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
+  constexpr Nanos kProbeTimeout = 2s;
+  constexpr double kModelTickMs = 100;
+  const double least_ms = true_outage_ms(simulation, scenario.stable - kProbeTimeout);
+  const double most_ms = true_outage_ms(simulation, scenario.stable + kProbeTimeout);
+  EXPECT_LE(*rto.lower_ms, most_ms + kModelTickMs) << "the outage was shorter";
+  if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
+    return;
+  EXPECT_GE(*rto.upper_ms, least_ms - kModelTickMs) << "the outage was longer";
+}
+
+void judge_losses(Simulation& simulation, const RpoResult& rpo) {
+  const Machine* const server = simulation.model.server();
+  if (server == nullptr) return;
+  std::set<std::string> kept;
+  for (const auto& write : server->written) kept.insert(write->target);
+  for (const auto& [at, write] : server->page_cache) kept.insert(write->target);
+  std::uint64_t acknowledged = 0;
+  std::uint64_t lost = 0;
+  for (const std::string& file : simulation.world.acknowledged) {
+    if (file.find("/ledger.webdav-") == std::string::npos) continue;
+    ++acknowledged;
+    lost += kept.contains(file) ? 0U : 1U;
+  }
+  EXPECT_EQ(rpo.acknowledged, acknowledged);
+  EXPECT_LE(rpo.lost, lost) << "it reports writes as lost that are there";
+  EXPECT_GE(rpo.lost + rpo.unaudited, lost) << "it misses lost writes";
+}
+
+void judge_heal(Simulation& simulation) {
+  // The harness's line and the neighbours are calm again.
+  simulation.world.mishaps = {};
+  simulation.model.line_down_until = {};
+  simulation.wait_for_keepers();
+  EXPECT_TRUE(!simulation.was_killed || (simulation.model.prod.on && simulation.model.load.on))
+      << "the keeper leaves a node without power";
+  if (simulation.last_run.empty()) return;
+  simulation.model.other_resource_behind_since.reset();
+  auto healed = simulation.heal(simulation.last_run);
+  // A manager leaves the service where it has moved it, and only the owner can call that fine.
+  if (healed && healed->may_be_accepted && simulation.model.traits.takeover_after &&
+      simulation.model.mirror.primary)
+    healed = simulation.heal(simulation.last_run, "the manager has moved the service");
+  ASSERT_TRUE(healed) << to_string(healed.error());
+  if (simulation.model.is_split()) {
+    EXPECT_FALSE(healed->clean()) << "it calls a split brain whole";
+    return;
+  }
+  EXPECT_THAT(healed->problems, IsEmpty());
+  // What a neighbour began is not ours to wait for.
+  const Deadline resynced = Deadline::after(healed->was_clean ? 4min : 0s);
+  while (!simulation.model.is_redundant() && !resynced.expired()) pass(1s);
+  EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
+}
+
+// Written by the simulations' processes.
+struct Totals {
+  Nanos simulated{};
+  std::uint64_t reports = 0;
+  std::uint64_t outages = 0;
+  std::uint64_t losses = 0;
+  std::size_t digest = 0;
+};
+Totals& totals() {
+  static auto* const kShared = static_cast<Totals*>(
+      ::mmap(nullptr, sizeof(Totals), PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0));
+  return *kShared;
+}
+
+void tell_a_story() {
+  const SteadyTime began = steady_now();
+  const bool forces_promotion = one_in(3);
+  Simulation simulation(random_traits(), "", forces_promotion);
+  simulation.world.on_order = std::bind_front(judge_order, std::ref(simulation));
+  const Scenario scenario = random_scenario(simulation);
+  plan_neighbours(simulation);
+  plan_mishaps(simulation, scenario);
+  const std::optional<RunReport> report = simulation.run(scenario);
+  if (report) {
+    simulation.model.note(fmt::format("{}: {} {}", run_verdict_name(report->verdict),
+                                      report->why.english(), report->aborted.english()));
+    ++totals().reports;
+    totals().outages += report->rto.upper_ms > 0 ? 1U : 0U;
+    totals().losses += report->rpo.lost > 0 ? 1U : 0U;
+    judge_outage(simulation, scenario, report->rto);
+    judge_losses(simulation, report->rpo);
+    std::vector<std::string> left = simulation.model.leftovers();
+    // A neighbour may take the second copy of a run that touched nothing, or has looked already.
+    const auto lost_at =
+        simulation.model.bad_copy_since(simulation.model.mirror)
+            .value_or(
+                simulation.model.bad_copy_since(simulation.model.prod).value_or(steady_now()));
+    if (!simulation.phases.contains("undo") ||
+        (simulation.phases.contains("verify") && lost_at > simulation.phases.at("verify")))
+      std::erase(left, "there is no second copy");
+    EXPECT_TRUE(report->verdict == RunVerdict::dirty || left.empty())
+        << "it calls this whole: " << join(left, ", ");
+  }
+  judge_heal(simulation);
+  totals().simulated += steady_now() - began;
+  std::erase_if(simulation.model.trace, [&](const std::string& line) {
+    return line.find(simulation.home.path()) != std::string::npos ||
+           line.find("(pid ") != std::string::npos;
+  });
+  totals().digest = std::hash<std::string>()(join(simulation.model.trace, "\n"));
+}
+
+bool try_seed(std::uint64_t seed) {
+  totals();
+  if (in_simulated_time(seed, tell_a_story)) return true;
+  ADD_FAILURE() << "to repeat it: ERNSTFALL_SEEDS=" << seed
+                << " build/test_sim --gtest_filter=Seeds.Runs*";
+  return false;
+}
+
+TEST(Seeds, RunsAreSafeAndTheirFiguresTrue) {
+  const char* const wanted = std::getenv("ERNSTFALL_SEEDS");
+  const Argv range = split(wanted != nullptr ? wanted : "1-300", '-');
+  const auto began = std::chrono::steady_clock::now();
+  std::uint64_t seeds = 0;
+  constexpr int kFailuresShown = 25;
+  int failures = 0;
+  for (auto seed = std::stoull(range.front()); seed <= std::stoull(range.back()); ++seed, ++seeds)
+    if (!try_seed(seed) && ++failures == (wanted != nullptr ? kFailuresShown : 1)) return;
+  const Totals& all = totals();
+  fmt::print(
+      "{} seeds, {} reports, {} with an outage, {} with losses; {:.0f} simulated hours per "
+      "minute\n",
+      seeds, all.reports, all.outages, all.losses,
+      all.simulated / 1.0h / ((std::chrono::steady_clock::now() - began) / 1.0min));
+  // Stories in which nothing happens would pass too.
+  EXPECT_GE(all.outages, seeds / 5);
+  EXPECT_GE(all.losses, seeds / 20);
+}
+
+TEST(Seeds, TheSameSeedGivesTheSameRun) {
+  std::set<std::size_t> digests;
+  for (const std::uint64_t seed : {1U, 2U, 3U, 1U, 2U, 3U}) {
+    ASSERT_TRUE(try_seed(seed));
+    digests.insert(totals().digest);
+  }
+  EXPECT_EQ(digests.size(), 3U);
+}
+
+}  // namespace
+}  // namespace ernstfall::sim
