@@ -21,7 +21,8 @@ void add_exit_code_help(CLI::App& app, Context& /*context*/) {
       {"inject", "0 confirmed and undone, 2 not confirmed" + dirty},
       {"night", verdict},
       {"recheck", verdict},
-      {"rehearse", "0 the standby could take over, 1 it could not or users noticed, 2 unknown" + dirty},
+      {"rehearse",
+       "0 the standby could take over, 1 it could not or users noticed, 2 unknown" + dirty},
       {"run", verdict},
   };
   for (CLI::App* command : app.get_subcommands({})) {

@@ -50,6 +50,23 @@ Status check_may_return(const ClusterState& state, const std::string& home) {
   return not_current(home, replica);
 }
 
+// `mount` and `umount` fail if their work is done already: after a lost answer, when the way back
+// begins again after a crash, or when the takeover never got as far as mounting.
+bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::stop_token& stop) {
+  const Argv& argv = step.argv;
+  const std::string program = std::filesystem::path(argv.front()).filename();
+  if ((program != "mount" && program != "umount") || !argv.back().starts_with('/') ||
+      join(argv, " ").find("remount") != std::string::npos)
+    return false;
+  Argv find{"findmnt", argv.back()};
+  const bool names_device =
+      program == "mount" && argv.size() > 2 && argv.end()[-2].starts_with("/dev/");
+  if (names_device) find = {"findmnt", "--source", argv.end()[-2], "--mountpoint", argv.back()};
+  const auto found = nodes.remote(step.node)->exec(
+      {find}, Deadline::after(nodes.cluster().scaled(step.timeout)), stop);
+  return found && found->signal.empty() && found->exit_code == (program == "mount" ? 0 : 1);
+}
+
 Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::string home,
                            Nanos patience, const StepReport& report) {
   const std::set<std::string> members = drbd_nodes(nodes.cluster(), {});
@@ -117,7 +134,8 @@ Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
   Executor executor(nodes);
   for (const RemoteAction& step : steps) {
     report(step, "begin", "");
-    const auto status = executor.perform(step, stop);
+    auto status = executor.perform(step, stop);
+    if (!status && is_done_already(nodes, step, stop)) status = "";
     report(step, status ? "done" : "failed", status ? std::string() : to_string(status.error()));
     ERNSTFALL_CHECK(status);
   }

@@ -196,7 +196,7 @@ std::string Model::demote(Machine& machine) {
 
 std::string Model::mount(Machine& machine) {
   if (!machine.primary) return "Wrong medium type";
-  if (std::exchange(machine.mounted, true)) return {};
+  if (std::exchange(machine.mounted, true)) return "already mounted";
   machine.files = std::make_unique<mocks::FakeWebdav>();
   for (const auto& write : (machine.disk == "UpToDate" ? machine : peer_of(machine)).written)
     machine.files->answer(*write);
@@ -204,6 +204,7 @@ std::string Model::mount(Machine& machine) {
 }
 
 std::string Model::unmount(Machine& machine) {
+  if (!machine.mounted) return "not mounted";
   if (machine.serves_from) return "target is busy";
   write_back(machine, SteadyTime::max());
   machine.mounted = false;

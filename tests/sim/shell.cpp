@@ -112,6 +112,7 @@ ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
   if (line.starts_with("drbdadm primary"))
     return fails_if(model.promote(machine, contains(argv, "--force")));
   if (line.starts_with("drbdadm secondary")) return fails_if(model.demote(machine));
+  if (line.starts_with("findmnt")) return {machine.mounted ? 0 : 1, "", "", ""};
   if (line.starts_with("mount")) return fails_if(model.mount(machine));
   if (line.starts_with("umount")) return fails_if(model.unmount(machine));
   if (starts_with_any(line, {"systemctl stop", "systemctl restart"})) machine.serves_from.reset();

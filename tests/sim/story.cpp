@@ -11,11 +11,11 @@ Item one_of(std::initializer_list<Item> items) {
 
 // Steps lie milliseconds or minutes apart, so each order of magnitude is as likely.
 Nanos some_moment() {
-  return between(0s, one_of<Nanos>({30ms, 300ms, 3s, 20s}));
+  return between(0s, one_of<Nanos>({30ms, 100ms, 300ms, 3s, 20s}));
 }
 
 const char* some_phase(const Scenario& scenario) {
-  if (scenario.attended && one_in(2)) return one_of({"operator", "restore"});
+  if (scenario.attended && !one_in(3)) return one_of({"operator", "restore"});
   return one_of({"preflight", "price", "baseline", "inject", "inject", "hold", "hold", "undo",
                  "settle", "verify", "collect"});
 }

@@ -98,11 +98,13 @@ TEST(Modules, ReachTimeAndThreadsOnlyThroughCore) {
     for (const auto& file : fs::recursive_directory_iterator(top)) {
       const std::string path = file.path();
       if (!file.is_regular_file() ||
-          starts_with_any(path, {"harness/core/", "harness/process/", "harness/remote/", "harness/cli/base/signals"}))
+          starts_with_any(path, {"harness/core/", "harness/process/", "harness/remote/",
+                                 "harness/cli/base/signals"}))
         continue;
       const std::string text = read_file(path).value();
-      for (const char* word : {"_clock::now", "std::time(", "std::mutex", "std::condition_variable", "std::thread",
-                               "std::jthread", "std::this_thread", "std::async", "std::random_device"})
+      for (const char* word :
+           {"_clock::now", "std::time(", "std::mutex", "std::condition_variable", "std::thread",
+            "std::jthread", "std::this_thread", "std::async", "std::random_device"})
         EXPECT_EQ(text.find(word), std::string::npos) << path << " uses " << word;
     }
 }

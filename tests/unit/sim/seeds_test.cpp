@@ -118,7 +118,8 @@ void judge_heal(Simulation& simulation) {
   }
   EXPECT_THAT(healed->problems, IsEmpty());
   // What a neighbour began is not ours to wait for.
-  const Deadline resynced = Deadline::after(healed->was_clean ? 4min : 0s);
+  const Deadline resynced =
+      Deadline::after(contains(healed->done, "redundancy restored") ? 0s : 4min);
   while (!simulation.model.is_redundant() && !resynced.expired()) pass(1s);
   EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
 }
