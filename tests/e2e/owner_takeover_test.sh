@@ -12,9 +12,9 @@ unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 
 run_shows() { # SCENARIO EXPRESSION
-  rm -rf "$work/runs"
-  "$program" run "$top/lab/topologies/owner/takeover-scenarios/$1.yaml" --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>&1
-  json_has "$work/runs/latest/result.json" ".verdict != \"dirty\" and $2" '[.verdict, .class, .why]'
+  ends_with_a_result "$work/runs" "$work/$1.log" \
+    "$program" run "$top/lab/topologies/owner/takeover-scenarios/$1.yaml" --lab "$lab" --runs "$work/runs" &&
+    json_has "$work/runs/latest/result.json" "$2" '[.verdict, .class, .why]'
 }
 could_take_over
 check "mirror takes over from a prod that is cut off" run_shows isolate-prod '.class == "ha" and .rto.recovered_by == "itself"'
