@@ -21,17 +21,15 @@ Status follow_cluster_file(const Cluster& cluster, NightSettings& settings,
                            std::vector<Scenario>& scenarios) {
   const NightsConfig config = cluster.nights.value_or(NightsConfig());
   settings.faults = config.faults;
-  const auto rehearses = [](const Scenario& one) {
-    return one.name == kNightRehearsal && is_rehearsal(one);
-  };
   // A twin's standby says nothing about the real one.
   if (!config.rehearse || settings.on_twin) {
-    std::erase_if(scenarios, rehearses);
+    std::erase_if(scenarios, is_night_rehearsal);
   } else if (std::ranges::count(scenarios, kNightRehearsal, &Scenario::name) == 0) {
     ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
     if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
   }
-  if (config.faults == NightsConfig::Faults::never && std::ranges::none_of(scenarios, rehearses))
+  if (config.faults == NightsConfig::Faults::never &&
+      std::ranges::none_of(scenarios, is_night_rehearsal))
     return fail_at(Errc::usage, cluster.source.string(),
                    "nothing to run: nights.faults is never, and the rehearsal {}",
                    config.rehearse ? "does not fit this cluster" : "is turned off");

@@ -166,7 +166,7 @@ class HttpServer::Impl {
       : script_(std::move(script)), options_(std::move(options)), reserved_(bound_socket(0)) {
     if (options_.tls) tls_ = tls_context(*options_.tls);
     port_ = port_of(reserved_);
-    (void)come_back();
+    come_back();
   }
   ~Impl() { go_away(); }
 

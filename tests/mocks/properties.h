@@ -34,6 +34,32 @@ inline rc::Gen<std::string> a_word() {
       rc::gen::elementOf(std::string("abcdefghijklmnopqrstuvwxyz0123456789-"))));
 }
 
+// These pick a value at once, inside a property.
+inline std::size_t number_in(std::size_t least, std::size_t most) {
+  return *rc::gen::resize(rc::kNominalSize, rc::gen::inRange(least, most + 1));
+}
+inline bool chance(double share) {
+  return static_cast<double>(number_in(0, 99)) < share * 100;
+}
+template <typename T>
+T any_of(const std::vector<T>& all) {
+  return *rc::gen::elementOf(all);
+}
+inline std::string text_from(const std::string& alphabet, std::size_t most, std::size_t least = 0) {
+  return *rc::gen::container<std::string>(number_in(least, most), rc::gen::elementOf(alphabet));
+}
+// After what happens to answers: cut off, bytes lost, doubled or changed.
+inline std::string damaged(std::string text) {
+  for (std::size_t times = number_in(1, 3); times > 0 && !text.empty(); --times) {
+    const std::size_t at = number_in(0, text.size() - 1);
+    const std::string part = text.substr(at, number_in(1, 12));
+    const std::string byte(1, static_cast<char>(number_in(0, 255)));
+    const auto instead = any_of<std::string>({"", part + part, byte + part.substr(1)});
+    text = chance(0.25) ? text.substr(0, at) : text.replace(at, part.size(), instead);
+  }
+  return text;
+}
+
 // The same text as it may come in from a pipe or socket: cut anywhere, also into nothing.
 inline std::vector<std::string> cut_anywhere(const std::string& text) {
   const auto place =

@@ -59,8 +59,9 @@ class Scheduler : public Simulator {
   std::vector<void*> spare_stacks_;
   Fiber* running_ = &fibers_.emplace_back();
   Fiber* ended_ = nullptr;  // its stack is in use until the next one runs
-  const void* own_stack_ = nullptr;
-  std::size_t own_stack_bytes_ = 0;
+  // For the address sanitizer.
+  [[maybe_unused]] const void* own_stack_ = nullptr;
+  [[maybe_unused]] std::size_t own_stack_bytes_ = 0;
   Process last_process_ = kOutside;
 };
 

@@ -28,7 +28,7 @@ Nanos holds_of(const Scenario& scenario) {
 }
 
 bool is_nightly(const Scenario& scenario) {
-  if (scenario.name == kNightRehearsal && is_rehearsal(scenario)) return true;
+  if (is_night_rehearsal(scenario)) return true;
   return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
 }
 

@@ -22,6 +22,9 @@ namespace ernstfall {
 
 inline constexpr const char* kNightlyTag = "nightly";
 inline constexpr const char* kNightRehearsal = "rehearsal";  // the scenario's name
+inline bool is_night_rehearsal(const Scenario& scenario) {
+  return scenario.name == kNightRehearsal && is_rehearsal(scenario);
+}
 
 // The limits of one night.
 struct NightBudget {
@@ -60,7 +63,7 @@ struct NightTurn {
   bool measured = false;   // from its runs
   std::string last_proof;  // when, as it is today (proof.h); empty: never
 
-  bool rehearses() const { return scenario->name == kNightRehearsal && is_rehearsal(*scenario); }
+  bool rehearses() const { return is_night_rehearsal(*scenario); }
 };
 
 // Pure. `past`: runs of this cluster, the oldest first.

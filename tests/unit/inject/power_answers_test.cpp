@@ -7,13 +7,12 @@
 
 #include "harness/inject/power.h"
 #include "tests/mocks/http_server.h"
-#include "tests/mocks/random_input.h"
+#include "tests/mocks/properties.h"
 
 namespace ernstfall {
 namespace {
 
 using mocks::HttpServer;
-using mocks::Random;
 using AnyJson = nlohmann::ordered_json;
 using Kind = PowerConfig::Kind;
 
@@ -38,16 +37,17 @@ class PowerAnswers : public testing::Test {
   }
 
   // Other members beside and before what is asked for, in any order.
-  static std::string with_noise(Random& random, const std::string& name, const AnyJson& value) {
+  static std::string with_noise(const std::string& name, const AnyJson& value) {
     AnyJson all = AnyJson::object();
-    const std::size_t place = random.number(0, 4);
+    const std::size_t place = testing_support::number_in(0, 4);
     for (std::size_t i = 0; i < 5; ++i) {
       if (i == place) all[name] = value;
-      const AnyJson other = random.chance(0.5) ? AnyJson(random.text("OnOff{}\"\\\n", 6))
-                                               : AnyJson{{name, "On"}, {"deep", {1, nullptr}}};
-      all["x" + random.text("abc@.#", 5)] = other;
+      const AnyJson other = testing_support::chance(0.5)
+                                ? AnyJson(testing_support::text_from("OnOff{}\"\\\n", 6))
+                                : AnyJson{{name, "On"}, {"deep", {1, nullptr}}};
+      all["x" + testing_support::text_from("abc@.#", 5)] = other;
     }
-    return all.dump(random.chance(0.5) ? 2 : -1);
+    return all.dump(testing_support::chance(0.5) ? 2 : -1);
   }
 
   // Legal answers mean what they say. A broken one is refused, or still says so.
@@ -56,23 +56,23 @@ class PowerAnswers : public testing::Test {
                     Write write) {
     std::vector<std::string> words;
     for (const auto& [word, state] : states) words.push_back(word);
-    mocks::for_each_seed(120, [&](Random& random) {
-      const std::string word = random.one_of(words);
-      const std::string body = write(random, word);
+    EXPECT_TRUE(rc::check([&] {
+      const std::string word = testing_support::any_of(words);
+      const std::string body = write(word);
       const auto state = read(control, body);
-      ASSERT_TRUE(state) << to_string(state.error()) << "\n" << body;
-      EXPECT_EQ(*state, states.at(word)) << body;
-      const std::string broken = random.broken(body);
+      RC_ASSERT(state.has_value());
+      RC_ASSERT(*state == states.at(word));
+      const std::string broken = testing_support::damaged(body);
       const auto from_broken = read(control, broken);
       if (!from_broken) {
-        EXPECT_EQ(to_string(from_broken.error()).find('\n'), std::string::npos);
+        RC_ASSERT(to_string(from_broken.error()).find('\n') == std::string::npos);
         return;
       }
       bool said = false;
       for (const auto& [known, means] : states)
         said = said || (means == *from_broken && broken.find(known) != std::string::npos);
-      EXPECT_TRUE(said) << broken;
-    });
+      RC_ASSERT(said);
+    }));
   }
 
   std::mutex mutex_;
@@ -97,33 +97,31 @@ TEST_F(PowerAnswers, Redfish) {
                 {"PoweringOff", PowerState::changing},
                 {"Paused", PowerState::on},
                 {"null", PowerState::changing}},
-               [](Random& random, const std::string& word) {
-                 return with_noise(random, "PowerState",
-                                   word == "null" ? AnyJson() : AnyJson(word));
+               [](const std::string& word) {
+                 return with_noise("PowerState", word == "null" ? AnyJson() : AnyJson(word));
                });
 }
 
 // A system that is described in any broken way is cut off by ForceOff, or not at all.
 TEST_F(PowerAnswers, RedfishOrdersNothingElseThanAPowerCut) {
   const auto control = make_redfish_switch(config_);
-  mocks::for_each_seed(120, [&](Random& random) {
+  EXPECT_TRUE(rc::check([&] {
     AnyJson reset{{"target", "/reset"}};
     const AnyJson types{"On", "GracefulShutdown", "ForceOff", "PushPowerButton"};
-    if (random.chance(0.5)) reset["ResetType@Redfish.AllowableValues"] = types;
-    if (random.chance(0.5)) reset["@Redfish.ActionInfo"] = "/info";
+    if (testing_support::chance(0.5)) reset["ResetType@Redfish.AllowableValues"] = types;
+    if (testing_support::chance(0.5)) reset["@Redfish.ActionInfo"] = "/info";
     const AnyJson all{
         {"Actions", {{"#ComputerSystem.Reset", reset}}},
         {"Parameters", AnyJson::array({{{"Name", "ResetType"}, {"AllowableValues", types}}})}};
     {
       const std::lock_guard lock(mutex_);
-      body_ = random.chance(0.3) ? all.dump() : random.broken(all.dump());
+      body_ = testing_support::chance(0.3) ? all.dump() : testing_support::damaged(all.dump());
       orders_.clear();
     }
     (void)control->order(false, soon(), {});
     const std::lock_guard lock(mutex_);
-    for (const std::string& order : orders_)
-      EXPECT_EQ(order, R"({"ResetType":"ForceOff"})") << body_;
-  });
+    for (const std::string& order : orders_) RC_ASSERT(order == (R"({"ResetType":"ForceOff"})"));
+  }));
 }
 
 // Netcup's OpenAPI, ServerState.
@@ -138,9 +136,9 @@ TEST_F(PowerAnswers, Netcup) {
                 {"SHUTDOWN", PowerState::changing},
                 {"NOSTATE", PowerState::changing},
                 {"DISK_SNAPSHOT", PowerState::changing}},
-               [](Random& random, const std::string& word) {
-                 const AnyJson live = AnyJson::parse(with_noise(random, "state", AnyJson(word)));
-                 AnyJson server = AnyJson::parse(with_noise(random, "serverLiveInfo", live));
+               [](const std::string& word) {
+                 const AnyJson live = AnyJson::parse(with_noise("state", AnyJson(word)));
+                 AnyJson server = AnyJson::parse(with_noise("serverLiveInfo", live));
                  server["id"] = 4711;
                  return server.dump();
                });
@@ -155,11 +153,11 @@ TEST_F(PowerAnswers, Amt) {
                 {">13<", PowerState::off},
                 {">1<", PowerState::changing},
                 {">10<", PowerState::changing}},
-               [](Random& random, const std::string& word) {
-                 const std::string p = random.one_of<std::string>({"g:", "", "h-1:"});
-                 const std::string space = random.text(" \r\n\t", 3);
+               [](const std::string& word) {
+                 const std::string p = testing_support::any_of<std::string>({"g:", "", "h-1:"});
+                 const std::string space = testing_support::text_from(" \r\n\t", 3);
                  std::string body = "<?xml version=\"1.0\"?><a:Envelope><a:Body>";
-                 for (std::size_t n = random.number(0, 3); n > 0; --n)
+                 for (std::size_t n = testing_support::number_in(0, 3); n > 0; --n)
                    body += fmt::format(
                        "{0}<{1}AvailableRequestedPowerStates>5</{1}"
                        "AvailableRequestedPowerStates>",

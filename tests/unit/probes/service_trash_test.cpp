@@ -7,7 +7,7 @@
 #include "probes/service_request.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/moments.h"
-#include "tests/mocks/random_input.h"
+#include "tests/mocks/properties.h"
 
 namespace ernstfall {
 namespace {
@@ -100,14 +100,14 @@ std::string escaped(const std::string& text) {
 // RFC 4918, 13 and 14: any prefix for a namespace, white space between elements, a href that is a path
 // or a URL, percent-encoded more than it has to be.
 TEST(TrashListing, EveryItemOfTheNameIsFoundAndNeverTheTrashItself) {
-  mocks::for_each_seed(400, [](mocks::Random& random) {
-    const std::string name = "ernstfall-" + random.text("0123456789TZ-", 20, 1);
-    const std::string dav = random.one_of<std::string>({"d:", "D:", "", "lp1:"});
-    const std::string property = random.one_of<std::string>(
+  EXPECT_TRUE(rc::check([&] {
+    const std::string name = "ernstfall-" + testing_support::text_from("0123456789TZ-", 20, 1);
+    const std::string dav = testing_support::any_of<std::string>({"d:", "D:", "", "lp1:"});
+    const std::string property = testing_support::any_of<std::string>(
         {"oc:trashbin-original-filename", "nc:trashbin-filename", "x1:trashbin-original-filename"});
-    const std::string root = random.one_of<std::string>(
+    const std::string root = testing_support::any_of<std::string>(
         {"/remote.php/dav/trash-bin/admin", "https://c.example/dav/spaces/trash-bin/1$2"});
-    const std::string space = random.text(" \n\t", 3);
+    const std::string space = testing_support::text_from(" \n\t", 3);
     const auto item = [&](const std::string& href, const std::string& was) {
       return fmt::format(
           "{2}<{0}response>{2}<{0}href>{1}</{0}href><{0}propstat><{0}prop><{3}>{4}</{3}>"
@@ -116,25 +116,26 @@ TEST(TrashListing, EveryItemOfTheNameIsFoundAndNeverTheTrashItself) {
     };
     std::vector<std::string> keys;
     std::string xml = fmt::format("<{}multistatus>", dav) + item(root + "/", "");
-    for (std::size_t items = random.number(0, 6); items > 0; --items) {
-      const std::string key = random.text("abcdef0123456789-:&$ ", 20, 1) + "k";
+    for (std::size_t items = testing_support::number_in(0, 6); items > 0; --items) {
+      const std::string key = testing_support::text_from("abcdef0123456789-:&$ ", 20, 1) + "k";
       std::string href = root + "/";
       for (const char c : key)
-        href += c == ' ' || random.chance(0.2) ? fmt::format("%{:02x}", static_cast<unsigned>(c))
-                                               : std::string(1, c);
-      const bool ours = random.chance(0.5);
-      xml += item(href + (random.chance(0.5) ? "/" : ""), ours ? name : name.substr(1) + "<&x");
+        href += c == ' ' || testing_support::chance(0.2)
+                    ? fmt::format("%{:02x}", static_cast<unsigned>(c))
+                    : std::string(1, c);
+      const bool ours = testing_support::chance(0.5);
+      xml += item(href + (testing_support::chance(0.5) ? "/" : ""),
+                  ours ? name : name.substr(1) + "<&x");
       if (ours) keys.push_back(key);
     }
     for (const char* trap : {"/..", "/.", "/%2e%2e", "/a%2Fb", "/%", "/%zz"})
-      if (random.chance(0.3)) xml += item(root + trap, name);
+      if (testing_support::chance(0.3)) xml += item(root + trap, name);
     xml += space + fmt::format("</{}multistatus>", dav);
-    EXPECT_EQ(find_in_trash(xml, name), keys) << xml;
+    RC_ASSERT(find_in_trash(xml, name) == keys);
     // What is broken may be read in part: never more than a name of one part.
-    for (const std::string& key : find_in_trash(random.broken(xml), name))
-      EXPECT_TRUE(!key.empty() && key != "." && key != ".." && key.find('/') == std::string::npos)
-          << key;
-  });
+    for (const std::string& key : find_in_trash(testing_support::damaged(xml), name))
+      RC_ASSERT(!key.empty() && key != "." && key != ".." && key.find('/') == std::string::npos);
+  }));
 }
 
 }  // namespace

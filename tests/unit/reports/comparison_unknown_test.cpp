@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/lang/messages.h"
 #include "reports/analysis/compare/comparison.h"
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"

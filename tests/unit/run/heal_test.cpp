@@ -58,6 +58,7 @@ class HealTest : public ::testing::Test {
     return heal_run(run(), options_, {});
   }
 
+  sim::Scheduler time_;
   testing_support::TempFolder folder_;
   sim::SimCluster sim_{{"prod", "mirror"}};
   HealOptions options_;
@@ -233,6 +234,7 @@ class HealFilesTest : public HealTest {
  protected:
   void SetUp() override {
     sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
+    sim_.service = &service_;
     sim_.cluster.service.emplace();
     sim_.cluster.service->url = service_.url();
     sim_.cluster.service->user = mocks::FakeWebdav::kUser;
@@ -241,7 +243,7 @@ class HealFilesTest : public HealTest {
     sim_.cluster.service->password = {SecretRef::Kind::file, secret.string()};
     journal("run-begin", {{"run_id", "r"}, {"cluster", "sim"}});
     journal("files-planned", {{"canary_paths", {"/srv/cloud", "/srv/mail"}}});
-    const auto http = HttpEngine::start(RunClock{});
+    const auto http = sim_.http(RunClock{});
     ASSERT_TRUE(http);
     ASSERT_TRUE(make_service_folder(**http, *sim_.cluster.service, "r",
                                     {Deadline::after(std::chrono::seconds(30))}, {}));
@@ -352,7 +354,6 @@ TEST_F(HealClusterTest, AClusterThatIsNotCleanClosesNothing) {
 
 // Planted: the user's password is another one since.
 TEST_F(HealFilesTest, RefusedCredentialsAreSaidAtOnceAndWhatToDoAtTheEnd) {
-  sim_.cluster.time_scale = 0.1;  // of 30 s
   service_.set_booting(true);
   std::vector<std::string> said;
   options_.say = [&said](std::string_view text) { said.emplace_back(text); };

@@ -6,13 +6,12 @@
 
 #include "harness/run/watchers/metric.h"
 #include "tests/mocks/http_server.h"
-#include "tests/mocks/random_input.h"
+#include "tests/mocks/properties.h"
 
 namespace ernstfall {
 namespace {
 
 using mocks::HttpServer;
-using mocks::Random;
 
 // Prometheus' "HTTP API": sample values are strings, as its util/jsonutil writes them: with an exponent
 // where they are very large or small, NaN and Inf by name. A native histogram has no "value".
@@ -34,17 +33,18 @@ TEST(MetricAnswers, TheWorstSeriesIsFoundAndWhatIsBrokenIsRefused) {
   const std::vector<std::pair<std::string, double>> values{{"0", 0},           {"-1.5", -1.5},
                                                            {"1e+21", 1e21},    {"1e-07", 1e-07},
                                                            {"+Inf", INFINITY}, {"-Inf", -INFINITY}};
-  mocks::for_each_seed(150, [&](Random& random) {
+  EXPECT_TRUE(rc::check([&] {
     MetricCondition condition;
     condition.query = "up";
-    condition.above = random.chance(0.5);
+    condition.above = testing_support::chance(0.5);
     std::vector<double> seen;
     std::string series;
-    for (std::size_t n = random.number(0, 5); n > 0; --n) {
-      const auto& [text, value] = random.one_of(values);
-      const bool is_number = random.chance(0.8);
-      const std::string shown = random.chance(0.5) ? R"("histogram":[1700000000.1,{"count":"3"}])"
-                                                   : R"("value":[1700000000.1,"NaN"])";
+    for (std::size_t n = testing_support::number_in(0, 5); n > 0; --n) {
+      const auto [text, value] = testing_support::any_of(values);
+      const bool is_number = testing_support::chance(0.8);
+      const std::string shown = testing_support::chance(0.5)
+                                    ? R"("histogram":[1700000000.1,{"count":"3"}])"
+                                    : R"("value":[1700000000.1,"NaN"])";
       series += std::string(series.empty() ? "" : ",") + R"({"metric":{"a":"}\""},)" +
                 (is_number ? R"("value":[1700000000,")" + text + R"("])" : shown) + "}";
       if (is_number) seen.push_back(value);
@@ -53,15 +53,15 @@ TEST(MetricAnswers, TheWorstSeriesIsFoundAndWhatIsBrokenIsRefused) {
                               series + R"(]},"warnings":["w"]})";
     answer(legal);
     const auto worst = ask_metric(**http, prometheus, condition, {}, std::chrono::seconds(20));
-    ASSERT_TRUE(worst) << to_string(worst.error()) << "\n" << legal;
-    ASSERT_EQ(worst->has_value(), !seen.empty()) << legal;
+    RC_ASSERT(worst.has_value());
+    RC_ASSERT(worst->has_value() == (!seen.empty()));
     if (*worst) {
       const auto [least, most] = std::minmax_element(seen.begin(), seen.end());
-      EXPECT_EQ(**worst, condition.above ? *most : *least) << legal;
+      RC_ASSERT(**worst == (condition.above ? *most : *least));
     }
-    answer(random.broken(legal));
+    answer(testing_support::damaged(legal));
     (void)ask_metric(**http, prometheus, condition, {}, std::chrono::seconds(20));
-  });
+  }));
 }
 
 }  // namespace

@@ -39,8 +39,7 @@ class Nights : public Simulation {
   }
   // Calls `event` a moment after the next fault.
   void after_the_fault(std::function<void()> event) {
-    world.on_order = [this, once = std::move(event)](const Machine&,
-                                                     const std::string& order) mutable {
+    world.on_order = [once = std::move(event)](const Machine&, const std::string& order) mutable {
       if (!once || (!order.starts_with("apply") && order != "power off")) return;
       Scheduler::get().start_in(Scheduler::kOutside, [now = std::exchange(once, {})] {
         pass(5s);

@@ -9,7 +9,6 @@
 namespace ernstfall::sim {
 namespace {
 
-using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
 TEST(SimulatedRun, TheWayBackWaitsForAResyncOf48Minutes) {
