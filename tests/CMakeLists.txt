@@ -72,7 +72,7 @@ list(TRANSFORM unit_tests REPLACE "^test_" "unit.")
 set_tests_properties(${unit_tests} PROPERTIES FIXTURES_REQUIRED unit_tests)
 # Those that take longest begin first, after the labs.
 set_tests_properties(unit.faults PROPERTIES COST 90)
-set_tests_properties(unit.sim PROPERTIES COST 95)
+set_tests_properties(unit.sim PROPERTIES COST 95 TIMEOUT 2400)
 
 # The whole path on a lab, each on one of its own, beside each other: minutes, and busy processors.
 # `./test` runs those with the labels "lab" and "part", `./test --all` those with "lab" and "long", which try whole what
@@ -93,6 +93,8 @@ lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configurati
 lab_test(part 120 own_cluster own_cluster)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
+# It also comes first on the processors, and would starve the tests that use real sockets and programs.
+set_tests_properties(unit.run unit.probes unit.load unit.remote unit.inject PROPERTIES DEPENDS e2e.owner)
 # The logic of these is simulated in `./test`. Here it meets real DRBD.
 lab_test(long 240 kill_prod_twice lab test_kill_prod test_plain_cluster_file)
 lab_test(long 330 takeover lab test_synchronous_replica test_lagging_replica)

@@ -19,6 +19,9 @@
 #else
 #define TELL_SANITIZER(call)
 #endif
+#ifdef __SANITIZE_THREAD__
+#include <sanitizer/tsan_interface.h>
+#endif
 
 namespace ernstfall::sim {
 namespace {
@@ -112,6 +115,12 @@ void Scheduler::switch_to_next() {
   TELL_SANITIZER(start_switch_fiber(from == ended_ ? nullptr : &sanitizer_state,
                                     running_->stack != nullptr ? running_->stack : own_stack_,
                                     running_->stack != nullptr ? kStackBytes : own_stack_bytes_));
+#ifdef __SANITIZE_THREAD__
+  from->for_thread_sanitizer = __tsan_get_current_fiber();
+  if (running_->for_thread_sanitizer == nullptr)
+    running_->for_thread_sanitizer = __tsan_create_fiber(0);
+  __tsan_switch_to_fiber(running_->for_thread_sanitizer, 0);
+#endif
   ::swapcontext(&from->context, &running_->context);
   arrive(sanitizer_state);
 }
@@ -121,6 +130,9 @@ void Scheduler::arrive([[maybe_unused]] void* sanitizer_state) {
   TELL_SANITIZER(finish_switch_fiber(sanitizer_state, own_stack_ == nullptr ? &own_stack_ : nullptr,
                                      own_stack_ == nullptr ? &own_stack_bytes_ : nullptr));
   if (ended_ == nullptr) return;
+#ifdef __SANITIZE_THREAD__
+  __tsan_destroy_fiber(ended_->for_thread_sanitizer);
+#endif
   spare_stacks_.push_back(ended_->stack);
   fibers_.remove_if([this](const Fiber& one) { return &one == ended_; });
   ended_ = nullptr;

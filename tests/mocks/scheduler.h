@@ -46,6 +46,7 @@ class Scheduler : public Simulator {
     std::int64_t until_ns = 0;
     void* stack = nullptr;  // nullptr: the caller's own
     ucontext_t context = {};
+    void* for_thread_sanitizer = nullptr;
   };
 
   static void enter();

@@ -14,7 +14,7 @@
 namespace ernstfall::sim {
 namespace {
 
-constexpr unsigned kRealSecondsMax = 600;
+constexpr unsigned kRealSecondsMax = 1200;
 constexpr Nanos kHarnessMax = 72h;
 
 constexpr std::string_view kCluster = R"(cluster: home
