@@ -117,24 +117,28 @@ void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
   Slot::submit(slot, std::move(first));
 }
 
-HttpRequest HttpProbe::folder_request(HttpRequest with_credentials) const {
-  with_credentials.method = "MKCOL";
-  with_credentials.url = webdav_url(service_, run_folder(context_.run_id) + "/");
-  with_credentials.body.clear();
-  return with_credentials;
+HttpRequest folder_request(HttpRequest like, std::string url) {
+  like.method = "MKCOL";
+  like.url = std::move(url);
+  like.body.clear();
+  return like;
 }
 
-void HttpProbe::upload_in_turn(TimeNs scheduled, const HttpRequest& first, Next next) {
+std::string HttpProbe::folder_url() const {
+  return webdav_url(service_, run_folder(context_.run_id) + "/");
+}
+
+void HttpProbe::upload_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
   constexpr int kNoFolder = 409;
-  ask_in_turn(scheduled, first,
-              [first, folder = folder_request(first), then = std::move(next), answers = 0,
-               makes_folder = false](
-                  const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
-                if (std::exchange(makes_folder, false)) return first;
-                if (++answers > 1 || response.status != kNoFolder) return then(response);
-                makes_folder = true;
-                return folder;
-              });
+  Next mending = [first, folder = folder_url(), then = std::move(next), answers = 0,
+                  makes_folder = false](
+                     const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
+    if (std::exchange(makes_folder, false)) return first;
+    if (++answers > 1 || response.status != kNoFolder) return then(response);
+    makes_folder = true;
+    return folder_request(first, folder);
+  };
+  ask_in_turn(scheduled, std::move(first), std::move(mending));
 }
 
 Status HttpProbe::make_folder() const {

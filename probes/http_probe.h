@@ -27,14 +27,14 @@ class HttpProbe : public Probe {
   void stop() override;
 
  protected:
-  HttpRequest folder_request(HttpRequest with_credentials) const;  // MKCOL of the run's
+  std::string folder_url() const;  // the run's, at the service
   // `request` gets the probe's timeout.
   void ask(TimeNs scheduled, HttpRequest request, Judge judge);
   // Sequential requests that share the timeout. `next` receives every response.
   void ask_in_turn(TimeNs scheduled, HttpRequest first, Next next);
   // The same for an upload. A power cut may take the run's folder, which is as new as its files: then
   // the slot makes it again and repeats `first`, so that our own folder adds nothing to an outage.
-  void upload_in_turn(TimeNs scheduled, const HttpRequest& first, Next next);
+  void upload_in_turn(TimeNs scheduled, HttpRequest first, Next next);
 
   // For start(): these try again until the service cooperates.
   Status make_folder() const;  // the run's, at the service
@@ -54,6 +54,8 @@ class HttpProbe : public Probe {
   const std::shared_ptr<State> state_;
 };
 
+// MKCOL of `url`, with the credentials of `like`.
+HttpRequest folder_request(HttpRequest like, std::string url);
 // The service, or Errc::usage: a probe of `name` needs one.
 Result<const ServiceConfig*> service_of(const Cluster& cluster, std::string_view name);
 // A parameter `size`, checked. Errc::usage.

@@ -1,8 +1,9 @@
 // webdav_read: reads a file that the probe stored before, and compares every byte.
 //
 // A service that serves again, but forgot the file, has lost data and not its availability: that is
-// one failed sample which says so, and the file is stored anew. Losses are counted by the ledger.
-#include <array>
+// one degraded sample which says so, if the file can be stored and read again within the slot. Losses
+// are counted by the ledger.
+#include <vector>
 
 #include "harness/core/hash.h"
 #include "probes/http_probe.h"
@@ -33,12 +34,9 @@ class WebdavReadProbe final : public HttpProbe {
     return ask_at_start(get_, judge(), "reading the known file");
   }
 
-  // A power cut may take the known file, and its folder. That is said, but it is no outage if the
-  // file can be stored and read again within the slot.
   void fire(TimeNs scheduled) override {
     ask_in_turn(scheduled, get_,
-                [again = std::array{folder_request(get_), put_request(), get_}, judged = judge(),
-                 lost = Judgement(), sent = 0U](
+                [again = store_again_, judged = judge(), lost = Judgement(), sent = 0U](
                     const HttpResponse& response) mutable -> std::variant<HttpRequest, Judgement> {
                   if (sent == 0) {
                     lost = judged(response);
@@ -46,7 +44,7 @@ class WebdavReadProbe final : public HttpProbe {
                         response.completed() && (response.status == 404 || response.status == 200);
                     if (!answered || lost.outcome != Outcome::failed) return lost;
                   }
-                  if (sent < again.size()) return again.at(sent++);
+                  if (sent < again->size()) return again->at(sent++);
                   if (is_available(judged(response).outcome)) lost.outcome = Outcome::degraded;
                   return lost;
                 });
@@ -69,6 +67,10 @@ class WebdavReadProbe final : public HttpProbe {
   const HttpRequest get_;
   const std::string body_;
   const std::string sha256_;
+  // The folder first: it may be as new as the file. Shared, because a response may outlive this probe.
+  const std::shared_ptr<const std::vector<HttpRequest>> store_again_ =
+      std::make_shared<std::vector<HttpRequest>>(
+          std::vector{folder_request(get_, folder_url()), put_request(), get_});
 };
 
 Result<std::unique_ptr<Probe>> make_webdav_read(const ProbeContext& context, const ProbeSpec& spec,

@@ -78,8 +78,8 @@ struct ServiceProof {
 };
 
 // Differences that the owner has accepted with `heal --accept`.
-struct AcceptedDifferences {
-  std::string at_utc;
+struct AcceptedResidue {
+  std::string utc;
   std::string reason;
   std::vector<std::string> differences;
 };
@@ -97,7 +97,7 @@ struct JournalState {
   std::vector<std::string> canary_paths;
   bool cut_line = false;  // the last line was incomplete and was dropped
   ServiceProof service;
-  std::optional<AcceptedDifferences> accepted;
+  std::optional<AcceptedResidue> accepted;
 
   bool has_open_undo() const;
   const UndoEntry* open(UndoEntry::Stage stage) const;  // nullptr: none of that stage is open

@@ -19,9 +19,7 @@ Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos time
 Result<int> days_until(const Result<HttpResponse>& page) {
   if (!page) return tl::unexpected(page.error());
   if (page->certificate_ends_s == 0) return fail(Errc::unsupported, "there is no certificate");
-  const std::int64_t now =
-      std::chrono::duration_cast<std::chrono::seconds>(wall_now().time_since_epoch()).count();
-  return static_cast<int>((page->certificate_ends_s - now) / 86'400);
+  return static_cast<int>((page->certificate_ends_s - unix_now_s()) / 86'400);
 }
 
 // A page for people instead of an answer, as a form that asks for a password; empty: it is none.

@@ -11,6 +11,7 @@
 #include <rapidcheck/gtest.h>
 
 #include <algorithm>
+#include <sstream>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,19 @@ inline rc::Gen<std::string> text_of(const std::vector<std::string>& pieces) {
 inline rc::Gen<std::string> a_word() {
   return rc::gen::nonEmpty(rc::gen::container<std::string>(
       rc::gen::elementOf(std::string("abcdefghijklmnopqrstuvwxyz0123456789-"))));
+}
+
+// A property inside a test that has set something up, tried at least `cases` times.
+template <typename Property>
+::testing::AssertionResult holds(int cases, Property property) {
+  rc::detail::TestParams params = rc::detail::configuration().testParams;
+  params.maxSuccess = std::max(params.maxSuccess, cases);
+  const auto result =
+      rc::detail::checkTestable(std::move(property), rc::detail::TestMetadata(), params);
+  if (result.template is<rc::detail::SuccessResult>()) return ::testing::AssertionSuccess();
+  std::ostringstream said;
+  rc::detail::printResultMessage(result, said);
+  return ::testing::AssertionFailure() << said.str();
 }
 
 // These pick a value at once, inside a property.

@@ -19,14 +19,21 @@ class QuietProgress final : public Progress {
     if (on_phase) on_phase(name);
   }
   void note(std::string_view) override {}
-  void warn(std::string_view text) override { warnings_.emplace_back(text); }
+  void warn(std::string_view text) override {
+    const std::lock_guard lock(mutex_);
+    warnings_.emplace_back(text);
+  }
   void advance(double /*share*/, std::string_view /*text*/) override {}
   void watch(const LiveBoard*) override {}
-  std::vector<std::string> warnings() const { return warnings_; }
+  std::vector<std::string> warnings() const {
+    const std::lock_guard lock(mutex_);
+    return warnings_;
+  }
 
   std::function<void(std::string_view)> on_phase;
 
  private:
+  mutable Mutex mutex_;  // benchmarks use real threads
   std::vector<std::string> warnings_;
 };
 
@@ -43,7 +50,11 @@ struct SimClock {
   Nanos process_start{};      // what a command takes to start there
   // Where it writes when it truly began, by our clock.
   std::int64_t* truly_began_ns = nullptr;
-  std::int64_t now_ns() const { return Nanos(wall_now().time_since_epoch()).count() + ahead_ns; }
+  // From the clock that nobody sets: that of a virtual machine jumps when its host was busy.
+  Nanos wall_at_boot = wall_now().time_since_epoch() - steady_now().time_since_epoch();
+  std::int64_t now_ns() const {
+    return (steady_now().time_since_epoch() + wall_at_boot).count() + ahead_ns;
+  }
 };
 
 // What `date +%s.%N` prints.

@@ -171,11 +171,6 @@ void Model::power(Machine& machine, bool on) {
   std::erase_if(machine.marks, [](const auto& one) { return !one.second.survives_reboot; });
 }
 
-void Model::restart(Machine& machine) {
-  power(machine, false);
-  power(machine, true);
-}
-
 // As in DRBD, a bad disk may be promoted while a good peer is connected.
 std::string Model::promote(Machine& machine, bool force) {
   if (connected_ && (peer_of(machine).primary || !line_works()))
@@ -220,7 +215,7 @@ std::string Model::start_service(Machine& machine) {
 void Model::undo(Machine& machine, Mark& mark) {
   mark.undo_begun = true;
   const std::string program = std::exchange(mark.program, {});
-  if (program == "kill" || program == "stop") start_service(machine);
+  if (program == "kill") start_service(machine);
   if (program == "disconnect") machine.stands_alone = false;
 }
 
@@ -309,15 +304,14 @@ std::vector<std::string> Model::drbd_objects(const Machine& machine, bool statis
 std::vector<std::string> Model::other_resource(const Machine& machine) const {
   const bool primary = &machine == &prod;
   const char* const copy = other_resource_behind_since ? "Outdated" : "UpToDate";
-  return {
-      fmt::format("resource name:db role:{}", primary ? "Primary" : "Secondary"),
-      fmt::format("connection name:db conn-name:peer connection:{} role:{}",
-                  line_works() || connected_ || prod.up == mirror.up ? "Connected" : "Connecting",
-                  primary ? "Secondary" : "Primary"),
-      fmt::format("device name:db volume:0 disk:{}", primary ? "UpToDate" : copy),
-      fmt::format(
-          "peer-device name:db conn-name:peer volume:0 replication:Established peer-disk:{}",
-          primary ? copy : "UpToDate")};
+  return {fmt::format("resource name:db role:{}", primary ? "Primary" : "Secondary"),
+          fmt::format("connection name:db conn-name:peer connection:{} role:{}",
+                      connected_ || prod.up == mirror.up ? "Connected" : "Connecting",
+                      primary ? "Secondary" : "Primary"),
+          fmt::format("device name:db volume:0 disk:{}", primary ? "UpToDate" : copy),
+          fmt::format(
+              "peer-device name:db conn-name:peer volume:0 replication:Established peer-disk:{}",
+              primary ? copy : "UpToDate")};
 }
 
 void Model::publish(Machine& machine) {

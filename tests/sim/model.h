@@ -27,7 +27,6 @@ struct Traits {
   bool starts_at_boot = true;                // false: the service needs a repair then
   bool ingress_waits = false;                // for a backend, instead of answering 503
   std::uint64_t needs_free_bytes = 0;
-  std::string os = "Debian 12";
 };
 
 using Write = mocks::HttpServer::Received;
@@ -92,7 +91,6 @@ class Model {
   void note(const std::string& what);
 
   void power(Machine& machine, bool on);
-  void restart(Machine& machine);
   // These return what the program would print on failure; nothing if it succeeds.
   std::string promote(Machine& machine, bool force);
   std::string demote(Machine& machine);

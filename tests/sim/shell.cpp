@@ -37,7 +37,7 @@ ExecResult state(Model& model, const Machine& machine, const std::string& depth)
     text = "== events2\n" + events_now(objects, "");
   }
   if (depth == "replicas") return says(text);
-  text += "== kernel\n6.1.0\n== os\n" + model.traits.os + "\n== boot\n" + boot_id(machine);
+  text += "== kernel\n6.1.0\n== os\nDebian 12\n== boot\n" + boot_id(machine);
   if (machine.has_drbd)
     text += fmt::format("== drbd-options\nresource r0 {{\n net {{\n  ping-timeout {};\n }}\n}}\n",
                         model.traits.peer_timeout / 100ms);
@@ -64,11 +64,11 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   const auto mark = machine.marks.find(token);
   if (mark == machine.marks.end() || mark->second.undo_begun)
     return fails_if("not applied: its undo has begun already");
-  if (!contains(Argv{"filter", "kill", "stop", "disconnect", "fill"}, program))
+  if (!contains(Argv{"filter", "kill", "disconnect", "fill"}, program))
     ADD_FAILURE() << "the simulation has no fault script " << program;
   mark->second.program = program;
   mark->second.args = std::move(args);
-  if (program == "kill" || program == "stop") machine.serves_from.reset();
+  if (program == "kill") machine.serves_from.reset();
   if (program == "disconnect") machine.stands_alone = true;
   return says(fmt::format("ernstfall-{} begun {}\n", token, clock_ns(machine)));
 }
@@ -156,10 +156,6 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order.starts_with("drbdsetup events2"))
     return says(events_now(model.drbd_objects(machine), machine.stamp() + " "));
   if (starts_with_any(order, {"dmesg", "journalctl", "drbdsetup status"})) return says("");
-  if (order.ends_with("sysrq-trigger")) {
-    model.restart(machine);
-    return says("");
-  }
   return runbook_step(model, machine, argv);
 }
 

@@ -69,7 +69,7 @@ bool in_simulated_time(std::uint64_t seed, const std::function<void()>& test) {
   if (child == 0) {
     failures_before = failures();
     ::alarm(kRealSecondsMax);
-    const Scheduler time(seed);
+    Scheduler time(seed);
     [&test]() noexcept { test(); }();  // no exception may lead the child into the next test
     (void)std::fflush(nullptr);
     ::_exit(has_failed() ? 1 : 0);
@@ -115,19 +115,16 @@ Scenario Simulation::scenario(const std::string& name, const std::string& text) 
   return needed(fit_scenario(made, cluster));
 }
 
-bool Simulation::as_harness(const std::function<void()>& work) {
-  bool ended = false;
+void Simulation::as_harness(const std::function<void()>& work) {
   harness_ = Scheduler::get().new_process();
   Scheduler::get().start_in(*harness_, [&] {
     work();
-    ended = true;
     harness_.reset();
     Scheduler::get().wake(&harness_);
   });
   Scheduler::get().wait(&harness_, steady_now() + kHarnessMax);
   EXPECT_FALSE(harness_) << "the harness never ends";
   kill();
-  return ended;
 }
 
 std::optional<RunReport> Simulation::run(const Scenario& scenario) {

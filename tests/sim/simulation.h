@@ -30,8 +30,8 @@ class Simulation : private Progress {
     return made;
   }
 
-  // False if `work` was killed.
-  bool as_harness(const std::function<void()>& work);
+  // Returns when `work` has ended, or was killed.
+  void as_harness(const std::function<void()>& work);
   // The report; none if the run was refused, or killed.
   std::optional<RunReport> run(const Scenario& scenario);
   Result<HealReport> heal(const std::filesystem::path& run_folder,

@@ -68,8 +68,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   if (journal.is_pending())
     std::erase_if(run.report.next_steps,
                   [](const Text& step) { return step.id == Msg::next_redundancy; });
-  if (const auto& accepted = journal.accepted)
-    run.report.accepted_residue = {accepted->at_utc, accepted->reason, accepted->differences};
+  run.report.accepted_residue = journal.accepted;
   if (const std::string version = text_of(meta, "program_version"); !version.empty())
     run.report.versions.emplace("ernstfall", version);
   return run;

@@ -13,6 +13,7 @@
 #include "harness/core/clock.h"
 #include "harness/core/exit_code.h"
 #include "harness/history/history.h"
+#include "harness/inject/journal.h"
 #include "harness/lang/text.h"
 #include "probes/checks/check.h"
 #include "probes/checks/latency.h"
@@ -299,13 +300,6 @@ struct AlarmResult {
   std::optional<Bounds> after_ms;  // none: none came in `watched_ms`, or it is not known
   double watched_ms = 0;           // from the effect
   std::string problem;             // why it is not known; empty: it is
-};
-
-// Differences from before the run that the owner has accepted with `heal --accept`.
-struct AcceptedResidue {
-  std::string utc;
-  std::string reason;
-  std::vector<std::string> differences;
 };
 
 struct RunReport {

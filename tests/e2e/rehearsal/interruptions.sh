@@ -140,19 +140,20 @@ ends_without_a_verdict() {
   says 'not known whether'
   recovers
 }
-prod_dies() {
-  in_the_middle
+gives_up_the_copy_while_prod_is_off() {
   "$program" lab power prod off --lab "$lab"
   gives_up_the_copy
   "$program" lab power prod on --lab "$lab"
+}
+prod_dies() {
+  in_the_middle
+  gives_up_the_copy_while_prod_is_off
   ends_without_a_verdict
 }
 prod_dies_with_the_harness() {
   dead_man=60s in_the_middle
   kill_harness
-  "$program" lab power prod off --lab "$lab"
-  gives_up_the_copy
-  "$program" lab power prod on --lab "$lab"
+  gives_up_the_copy_while_prod_is_off
   recovers
 }
 mirror_restarts() {

@@ -56,7 +56,7 @@ class PowerAnswers : public testing::Test {
                     Write write) {
     std::vector<std::string> words;
     for (const auto& [word, state] : states) words.push_back(word);
-    EXPECT_TRUE(rc::check([&] {
+    EXPECT_TRUE(testing_support::holds(120, [&] {
       const std::string word = testing_support::any_of(words);
       const std::string body = write(word);
       const auto state = read(control, body);
@@ -105,7 +105,7 @@ TEST_F(PowerAnswers, Redfish) {
 // A system that is described in any broken way is cut off by ForceOff, or not at all.
 TEST_F(PowerAnswers, RedfishOrdersNothingElseThanAPowerCut) {
   const auto control = make_redfish_switch(config_);
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing_support::holds(120, [&] {
     AnyJson reset{{"target", "/reset"}};
     const AnyJson types{"On", "GracefulShutdown", "ForceOff", "PushPowerButton"};
     if (testing_support::chance(0.5)) reset["ResetType@Redfish.AllowableValues"] = types;

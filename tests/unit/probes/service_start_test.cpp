@@ -31,11 +31,15 @@ class RefusedStart : sim::Scheduler, public ProbeBench {
  protected:
   Result<std::unique_ptr<ProbeRunner>> start_refused_for(Nanos time) {
     cluster_.service->url = "https://cloud.example.org/";
-    http_ = sim::simulated_http(clock_, [until = Deadline::after(time)](const auto&, Deadline) {
-      return HttpServer::Answer{until.expired() ? 201 : 401};
-    });
+    http_ =
+        sim::simulated_http(clock_, [this, until = Deadline::after(time)](const auto&, Deadline) {
+          if (until.expired()) return HttpServer::Answer{201};
+          ++refused_;
+          return HttpServer::Answer{401};
+        });
     return start({spec("webdav.write", 20, seconds(30))});
   }
+  int refused_ = 0;
 };
 
 TEST_F(ServiceStart, ASlowServiceHasAsLongAsTheClusterAndTheProbeSay) {
@@ -71,6 +75,7 @@ TEST_F(RefusedStart, NamesTheSourceOfThePasswordButNotThePassword) {
 TEST_F(RefusedStart, IsWaitedOutForAMinute) {
   const auto runner = start_refused_for(seconds(60));
   EXPECT_TRUE(runner) << to_string(runner.error());
+  EXPECT_GE(refused_, 2);
 }
 
 // Every scenario that ships, against the page that a real OpenCloud gave.

@@ -100,7 +100,7 @@ std::string escaped(const std::string& text) {
 // RFC 4918, 13 and 14: any prefix for a namespace, white space between elements, a href that is a path
 // or a URL, percent-encoded more than it has to be.
 TEST(TrashListing, EveryItemOfTheNameIsFoundAndNeverTheTrashItself) {
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing_support::holds(400, [&] {
     const std::string name = "ernstfall-" + testing_support::text_from("0123456789TZ-", 20, 1);
     const std::string dav = testing_support::any_of<std::string>({"d:", "D:", "", "lp1:"});
     const std::string property = testing_support::any_of<std::string>(

@@ -33,7 +33,7 @@ TEST(MetricAnswers, TheWorstSeriesIsFoundAndWhatIsBrokenIsRefused) {
   const std::vector<std::pair<std::string, double>> values{{"0", 0},           {"-1.5", -1.5},
                                                            {"1e+21", 1e21},    {"1e-07", 1e-07},
                                                            {"+Inf", INFINITY}, {"-Inf", -INFINITY}};
-  EXPECT_TRUE(rc::check([&] {
+  EXPECT_TRUE(testing_support::holds(150, [&] {
     MetricCondition condition;
     condition.query = "up";
     condition.above = testing_support::chance(0.5);
