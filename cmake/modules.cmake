@@ -102,6 +102,7 @@ function(ernstfall_tests name)
   add_executable(test_${name} $<TARGET_OBJECTS:unit_test_main>)
   target_link_libraries(test_${name} PRIVATE ${objects})
   # What runs on the labs meanwhile goes first: a slow lab asks, waits and works for longer.
-  add_test(NAME unit.${name} COMMAND nice -n 10 $<TARGET_FILE:test_${name}> WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
+  add_test(NAME unit.${name} COMMAND sh -c "exec nice -n \"\${UNIT_TEST_NICE:-0}\" \"$0\"" $<TARGET_FILE:test_${name}>
+           WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(unit.${name} PROPERTIES LABELS fast TIMEOUT 900)
 endfunction()
