@@ -16,6 +16,9 @@ constexpr Nanos kRefusedMax = std::chrono::seconds(75);
 constexpr Nanos kFirstPause = std::chrono::milliseconds(250);
 constexpr Nanos kLongestPause = std::chrono::seconds(2);
 
+// Services ban an address after a few failed logins, with everybody behind the same router.
+constexpr int kMostRefusals = 3;
+
 // Never the secret itself.
 std::string source_of_credentials(const ServiceConfig& service) {
   const std::string user = fmt::format("the user is \"{}\"", service.user);
@@ -42,10 +45,12 @@ class Answers {
     if (text != last_) same_ = 0;
     if (same_++ == 0) since_ = steady_now();
     last_ = std::move(text);
-    refused_ = response.completed() && response.status == 401;
+    refused_ = response.completed() && response.status == kUnauthorized;
+    refusals_ += refused_ ? 1 : 0;
   }
   bool any() const { return all_ > 0; }
   bool refused() const { return refused_; }
+  int refusals() const { return refusals_; }
 
   std::string in_words() const {
     if (all_ == 0) return "(no time was left to ask)";
@@ -61,6 +66,7 @@ class Answers {
   std::string last_;
   int all_ = 0;
   int same_ = 0;
+  int refusals_ = 0;
   bool refused_ = false;
   SteadyTime since_;
 };
@@ -97,8 +103,12 @@ Status ask_until_good(HttpEngine& http, const Question& question, const Patience
           fmt::format("the service refuses the credentials (HTTP 401), as it also does while it "
                       "starts; asking again for up to {}",
                       format_duration(deadline().remaining())));
-    if (!sleep_until(deadline().at_most(std::exchange(pause, std::min(2 * pause, kLongestPause))),
-                     stop))
+    if (answers.refusals() == kMostRefusals) break;
+    Nanos wait = std::exchange(pause, std::min(2 * pause, kLongestPause));
+    // One more try soon, and the last one shortly before the end.
+    if (answers.refused()) wait = deadline().remaining() * (answers.refusals() == 1 ? 1 : 9) / 10;
+    if (is_turned_away(response)) wait = std::max(wait, retry_after(response));
+    if (!sleep_until(deadline().at_most(wait), stop))
       return fail_at(Errc::cancelled, url, "stopped; {} did not work {}", question.what,
                      answers.in_words());
   }
@@ -108,7 +118,7 @@ Status ask_until_good(HttpEngine& http, const Question& question, const Patience
         "; check the credentials: {} (OpenCloud takes an app token, which expires, and no "
         "password; a service that has just started refuses good ones, too)",
         source_of_credentials(question.service));
-  return fail_at(Errc::unreachable, url, "{}", text);
+  return fail_at(answers.refused() ? Errc::auth : Errc::unreachable, url, "{}", text);
 }
 
 }  // namespace ernstfall

@@ -33,9 +33,9 @@ struct Question {
   std::string_view what;  // "storing a file"
 };
 
-// A starting service refuses valid credentials at first, so 401 is retried like any failure, and
-// reported to `say` at once. Errc::unreachable with the last response, its count and, if
-// credentials were refused, their source.
+// A starting service refuses valid credentials at first, so they are tried three times, spread over
+// the time; `say` hears of that at once. Errc::unreachable with the last response and its count, or
+// Errc::auth with the source of the credentials.
 Status ask_until_good(HttpEngine& http, const Question& question, const Patience& patience,
                       const std::stop_token& stop, const Say& say = {});
 

@@ -302,6 +302,7 @@ const ProbeType kDrbdState{
     .make = drbd_state::make_drbd_state,
     .needs_node = true,
     .applies = drbd_state::runs_drbd,
+    .per_resource = true,
 };
 
 }  // namespace ernstfall

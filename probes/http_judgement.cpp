@@ -3,7 +3,10 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
+
 #include "harness/core/hash.h"
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "probes/json_match.h"
 
@@ -11,10 +14,25 @@ namespace ernstfall {
 namespace {
 
 Judgement wrong_status(const HttpResponse& response) {
+  if (is_turned_away(response)) return {Outcome::missed, status_words(kTooManyRequests)};
   return {Outcome::failed, status_words(response.status)};
 }
 
 }  // namespace
+
+// A plain 403 is also what a web server says of a volume that is gone or read-only.
+bool is_turned_away(const HttpResponse& response) {
+  const bool is_ban =
+      response.status == 403 && (!response.header("Retry-After").empty() ||
+                                 response.body.find("CrowdSec") != std::string::npos);
+  return response.completed() && (response.status == kTooManyRequests || is_ban);
+}
+
+Nanos retry_after(const HttpResponse& response) {
+  constexpr int kLongestSeconds = 60;
+  const int seconds = parse_number<int>(trim(response.header("Retry-After"))).value_or(1);
+  return std::chrono::seconds(std::clamp(seconds, 1, kLongestSeconds));
+}
 
 std::string status_words(int status) {
   switch (status) {
@@ -33,7 +51,7 @@ std::string status_words(int status) {
     case 425:
       return "still being processed";
     case 429:
-      return "too many requests";
+      return "too many requests: a rate limit or a ban";
     case 500:
       return "error inside the service";
     case 502:

@@ -37,4 +37,10 @@ std::int32_t code_of(const HttpResponse& response);
 // Explains an unexpected status: "no space left" for 507.
 std::string status_words(int status);
 
+constexpr int kUnauthorized = 401;
+constexpr int kTooManyRequests = 429;
+// By a rate limit or a ban, which says nothing about what users get.
+bool is_turned_away(const HttpResponse& response);
+Nanos retry_after(const HttpResponse& response);  // from 1 s to 1 min
+
 }  // namespace ernstfall

@@ -74,8 +74,11 @@ struct ProbeType {
   // The probe to run instead on the node named by the parameter `direct`, the syntax of earlier
   // releases.
   const ProbeType* direct = nullptr;
+  bool per_resource = false;  // made once more for each of Cluster::further_resources()
 };
 
+// What the names of a further resource's sources end with: "/db". Empty for the first resource.
+std::string resource_suffix(const DrbdConfig& drbd);
 Nanos period_of(const ProbeSpec& spec);  // of a spec with a rate
 // The source of samples that `spec`, as given to make(), stands for.
 Result<SourceId> define_probe_source(const ProbeContext& context, const ProbeSpec& spec,

@@ -1,6 +1,7 @@
 // probe_runner: from the specs of a scenario to running probes, all of them or none.
 #include <atomic>
 #include <cmath>
+#include <list>
 #include <set>
 
 #include "probes/probe.h"
@@ -57,14 +58,16 @@ class Runner final : public ProbeRunner {
 
   Status add(const ProbeContext& context, ProbeSpec spec) {
     ERNSTFALL_TRY(const ProbeType* const type, type_of(spec));
-    if (spec.rate_hz <= 0) spec.rate_hz = type->default_rate_hz;
+    if (spec.rate_hz <= 0)
+      spec.rate_hz = spec.rate_max_hz > 0 ? spec.rate_max_hz : type->default_rate_hz;
     if (spec.rate_hz > kMaxRateHz)
       return fail(Errc::usage, "{}: a rate of {} Hz is more than 1 kHz", spec.probe, spec.rate_hz);
     if (spec.timeout <= Nanos::zero()) spec.timeout = type->default_timeout;
     ERNSTFALL_TRY(const std::vector<const Node*> nodes, nodes_of(*type, spec, context.cluster));
     for (const Node* node : nodes) {
       ProbeSpec one = spec;
-      one.id = source_name(spec, node);
+      one.id = source_name(spec, node) +
+               (type->per_resource ? resource_suffix(*context.cluster.drbd) : "");
       if (node != nullptr) one.on = node->name;
       if (!names_.insert(one.id).second)
         return fail(Errc::usage, "two probes are named \"{}\"; give one an id of its own", one.id);
@@ -72,6 +75,11 @@ class Runner final : public ProbeRunner {
       tasks_.push_back(task_of(*probe, period_of(one), type->service_rank > 0));
       probes_.push_back(std::move(probe));
     }
+    if (!type->per_resource) return {};
+    for (Cluster& view : context.cluster.further_resources())
+      ERNSTFALL_CHECK(add({context.history, views_.emplace_back(std::move(view)), context.run_id,
+                           context.http, context.reach, context.remote, context.stop, context.say},
+                          spec));
     return {};
   }
 
@@ -109,6 +117,7 @@ class Runner final : public ProbeRunner {
   }
 
   HistoryWriter& history_;
+  std::list<Cluster> views_;  // outlive the probes that were made for them
   std::set<std::string> names_;
   std::vector<ScheduledTask> tasks_;
   std::vector<std::unique_ptr<Probe>> probes_;
@@ -119,6 +128,10 @@ class Runner final : public ProbeRunner {
 };
 
 }  // namespace
+
+std::string resource_suffix(const DrbdConfig& drbd) {
+  return drbd.is_further ? "/" + drbd.resource : "";
+}
 
 Nanos period_of(const ProbeSpec& spec) {
   return Nanos(std::llround(1e9 / spec.rate_hz));

@@ -5,10 +5,13 @@
 #include <algorithm>
 #include <cmath>
 
+#include "probes/http_judgement.h"
+
 namespace ernstfall {
 namespace {
 
 constexpr Nanos kWorkUnknown = std::chrono::milliseconds(50);
+constexpr Nanos kLongestUnwelcomePause = std::chrono::seconds(30);
 constexpr int kFirstError = 400;
 constexpr std::size_t kInFlightMargin = 8;
 
@@ -32,8 +35,8 @@ bool Restraint::may_ask(TimeNs slot) {
   // Normal request time if the service keeps up.
   const Nanos usual = std::max(period_, 2 * work);
   const Nanos owed_for = owed_.empty() ? Nanos() : Nanos(slot - *owed_.begin()) - usual;
-  const Nanos pause = std::min(pause_after(owed_for, work), timeout_);
-  if (asked_ && slot - *asked_ < pause.count()) return false;
+  const Nanos pause = std::min(std::max(pause_after(owed_for, work), pace_), timeout_);
+  if (slot < not_before_ || (asked_ && slot - *asked_ < pause.count())) return false;
   asked_ = slot;
   owed_.insert(slot);
   return true;
@@ -44,12 +47,27 @@ void Restraint::take(TimeNs slot, const HttpResponse& last) {
   // The probe or an ingress has given up on the answer, but the service does not know.
   if ((last.timed_out && last.connected) || last.status == kGatewayTimeout) return;
   const std::lock_guard lock(mutex_);
+  take_welcome(slot, last);
   // An answer also settles all earlier requests: the service took them in turn, or lost them all.
   owed_.erase(owed_.begin(), owed_.upper_bound(slot));
   // An error may be the ingress's own, which takes no time.
   if (!last.completed() || last.status >= kFirstError) return;
   const Nanos took(last.ended - slot);
   work_ = std::min(work_.value_or(took), took);
+}
+
+// The pause grows with the time, so the end of a short refusal is still seen closely.
+void Restraint::take_welcome(TimeNs slot, const HttpResponse& last) {
+  const bool turned_away = is_turned_away(last);
+  if (!turned_away && last.status != kUnauthorized) return unwelcome_since_.reset();
+  unwelcome_since_ = unwelcome_since_.value_or(last.ended);
+  Nanos pause = std::min(Nanos(last.ended - *unwelcome_since_) / 4, kLongestUnwelcomePause);
+  if (turned_away) {
+    pause = std::max(pause, retry_after(last));
+    // Requests that were in flight already have met the same limit.
+    if (slot >= not_before_) pace_ = std::min(2 * std::max(pace_, period_), timeout_);
+  }
+  not_before_ = last.ended + pause.count();
 }
 
 void Restraint::forget(TimeNs slot) {

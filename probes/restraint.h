@@ -4,6 +4,8 @@
 // rates, the probes stretched a 32 s outage to 43 s. So the pause between requests grows with the
 // square root of the time without an answer. That keeps both the backlog and the delay in noticing
 // the recovery small.
+//
+// It also slows down for good at a rate limit, and while a password that worked is refused.
 #pragma once
 
 #include <optional>
@@ -32,12 +34,17 @@ class Restraint {
   void forget(TimeNs slot);
 
  private:
+  void take_welcome(TimeNs slot, const HttpResponse& last);
+
   const Nanos period_;
   const Nanos timeout_;  // maximum pause
   Mutex mutex_;
   std::optional<TimeNs> asked_;  // last
   std::set<TimeNs> owed_;        // slots whose request the service may still have queued
   std::optional<Nanos> work_;    // shortest time to an answer
+  Nanos pace_{};                 // the pause that a rate limit demands
+  TimeNs not_before_ = 0;
+  std::optional<TimeNs> unwelcome_since_;  // every answer since then was 401, or turned us away
 };
 
 }  // namespace ernstfall

@@ -11,6 +11,8 @@
 namespace ernstfall {
 namespace {
 
+constexpr int kBadGateway = 502;
+
 Result<Question> about_folder(const ServiceConfig& service, std::string_view method,
                               const std::string& run_id, std::vector<int> good) {
   // With the slash that names a collection: without it Apache redirects instead of answering.
@@ -41,6 +43,24 @@ Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
   // Deleting thousands of files is slow and a retry starts over, so one try gets all the time.
   ERNSTFALL_CHECK(ask_until_good(http, question, {deadline}, stop, say));
   return purge_from_trash(http, service, run_folder(run_id), {deadline}, stop, say);
+}
+
+Status keep_service_folder(HttpEngine& http, const ServiceConfig& service,
+                           const std::string& run_id, Deadline deadline) {
+  ERNSTFALL_CHECK(remove_service_folder(http, service, kEvidence, deadline, {}));
+  ERNSTFALL_TRY(Question question, about_folder(service, "MOVE", run_id, {201, 204}));
+  std::string to = webdav_url(service, run_folder(kEvidence) + "/");
+  question.request.headers.push_back("Destination: " + to);
+  if (constexpr std::string_view kSecure = "https"; to.starts_with(kSecure)) {
+    HttpRequest request = question.request;
+    request.timeout = std::max(deadline.remaining(), Nanos(kNsPerMs));
+    ERNSTFALL_TRY(const HttpResponse first, http.perform(std::move(request), {}));
+    if (question.judge(first).outcome == Outcome::ok) return {};
+    // Behind an ingress that ends TLS, Apache takes a destination with https for another server's.
+    if (first.status == kBadGateway)
+      question.request.headers.back() = "Destination: " + to.erase(kSecure.size() - 1, 1);
+  }
+  return ask_until_good(http, question, {deadline}, {});
 }
 
 }  // namespace ernstfall

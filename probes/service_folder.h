@@ -21,4 +21,10 @@ Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
                              const std::string& run_id, Deadline deadline,
                              const std::stop_token& stop, const Say& say = {});
 
+// In place of a run's id: the folder of the latest run that found broken files.
+inline constexpr const char* kEvidence = "evidence";
+// Renames a run's folder to that. The one before is removed, so evidence never piles up.
+Status keep_service_folder(HttpEngine& http, const ServiceConfig& service,
+                           const std::string& run_id, Deadline deadline);
+
 }  // namespace ernstfall

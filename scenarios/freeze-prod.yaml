@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: "{primary} hangs"
 cause: >-
-  every service of {primary} but SSH is frozen for 20 s; the kernel, and with it DRBD, goes on
+  every service of {primary} but SSH is frozen; the kernel, and with it DRBD, goes on
 effect: >-
   users are cut off until {primary} goes on; DRBD stays connected, and nobody promotes {standby}
 tags: [node, assess]
@@ -12,7 +12,7 @@ settle_max: 10min
 resync_max: 24h
 
 faults:
-  - {fault: node.freeze, on: "{primary}", hold: 20s}
+  - {fault: node.freeze, on: "{primary}", hold: 20s, await_takeover: true}
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:

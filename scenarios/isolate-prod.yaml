@@ -1,18 +1,19 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: "{primary} is cut off from everyone"
 cause: >-
-  no packet passes between {primary} and anyone else for 30 s; our own SSH connection is exempt
+  no packet passes between {primary} and anyone else; our own SSH connection is exempt
 effect: >-
   users are cut off until the isolation ends; {primary} stays Primary, {standby} Secondary, and nobody promotes anything
 tags: [network, assess]
 
 baseline: 10s
+outlast_page_cache: true
 stable: 5s
 settle_max: 10min
 resync_max: 24h
 
 faults:
-  - {fault: net.isolate, on: "{primary}", hold: 30s}
+  - {fault: net.isolate, on: "{primary}", hold: 30s, await_takeover: true}
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:

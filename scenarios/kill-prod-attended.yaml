@@ -8,6 +8,7 @@ compare_with: kill-prod
 tags: [node, power, attended, assess]
 
 baseline: 10s
+outlast_page_cache: true
 stable: 5s
 settle_max: 10min
 resync_max: 24h
@@ -17,6 +18,7 @@ faults:
   - fault: node.power-off
     on: "{primary}"
     hold: 45s
+    await_takeover: true
     end_when_recovered: true
 
 # What the operator does stands in the cluster file, as `runbook`.

@@ -7,6 +7,7 @@ effect: >-
 tags: [node, power, network, drbd, pair, assess]
 
 baseline: 10s
+outlast_page_cache: true
 stable: 5s
 settle_max: 10min
 resync_max: 24h

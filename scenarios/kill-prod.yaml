@@ -8,6 +8,7 @@ compare_with: kill-prod-attended
 tags: [nightly, node, power, assess]
 
 baseline: 10s
+outlast_page_cache: true
 stable: 5s
 settle_max: 10min
 resync_max: 24h
@@ -17,6 +18,7 @@ faults:
   - fault: node.power-off
     on: "{primary}"
     hold: 45s
+    await_takeover: true
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:

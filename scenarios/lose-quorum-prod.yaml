@@ -15,7 +15,7 @@ settle_max: 5min
 resync_max: 24h
 
 faults:
-  - {fault: drbd.quorum-loss, on: "{primary}", hold: 30s}
+  - {fault: drbd.quorum-loss, on: "{primary}", hold: 30s, await_takeover: true}
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:

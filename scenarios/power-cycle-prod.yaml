@@ -5,6 +5,7 @@ effect: "{primary} boots and serves again by itself; the outage is as long as it
 tags: [nightly, node, power, assess]
 
 baseline: 10s
+outlast_page_cache: true
 stable: 5s
 settle_max: 10min
 resync_max: 24h

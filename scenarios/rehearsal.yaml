@@ -15,14 +15,14 @@ resync_max: 24h
 faults:
   - {fault: drbd.rehearse, on: "{each-standby}", hold: 15min}
 
-# What asks the service has no rate here: it is asked as often as it can carry.
+# Few requests: each costs OpenCloud a password hash, and each upload leaves it a lock file.
 probes:
-  - {probe: webdav.write, timeout: 8s}
+  - {probe: webdav.write, rate_max: 1Hz, timeout: 8s}
   - {probe: http.get, timeout: 8s, with: {path: "{health}"}}
   - {probe: drbd.state, on: "*"}
 
 load:
-  - {load: ledger.webdav, size: 4KiB}
+  - {load: ledger.webdav, rate_max: 2Hz, size: 4KiB}
 
 stop_when:
   service_down_for: 1s

@@ -102,6 +102,7 @@ lab_test(long 190 lost_data lab test_dead_volume test_lost_files)
 lab_test(long 260 night night)
 lab_test(long 400 threshold threshold)
 lab_test(long 600 in_use in_use other_resource neighbours repair emergency long_resync pending)
+lab_test(long 200 two_resources in_use two_resources)
 lab_test(long 130 lived_in_lab lived_in_lab)
 # Their nodes are busy by design.
 set_tests_properties(e2e.in_use e2e.lived_in_lab PROPERTIES PROCESSORS 6)

@@ -7,6 +7,7 @@
 #include "harness/cli/check_cluster_file.h"
 #include "harness/cli/new_file.h"
 #include "harness/cli/options.h"
+#include "harness/core/units.h"
 #include "harness/init/draft.h"
 #include "harness/inject/power.h"
 #include "harness/lint/service_facts.h"
@@ -16,6 +17,9 @@ namespace ernstfall::cli {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr Nanos kAskPageMax = std::chrono::seconds(5);
+constexpr std::size_t kMostUrlsAsked = 30;
 
 struct InitArguments {
   std::vector<std::string> nodes;
@@ -63,11 +67,46 @@ void find_service(Draft& draft) {
   draft.notes["service.resolve"] = "DNS does not know " + host + " here";
 }
 
+// Where several URLs could be the service's: those with a cloud's status page. Sends no credentials.
+std::vector<std::string> find_clouds(const std::vector<SurveyedNode>& nodes,
+                                     const DraftChoice& choice) {
+  std::vector<std::string> urls = possible_urls(nodes);
+  if (!choice.url.empty() || urls.size() < 2 || urls.size() > kMostUrlsAsked) return {};
+  const auto listens = std::ranges::find_if(nodes, [](const SurveyedNode& node) {
+    return node.listener({443, 80}) != nullptr;
+  });
+  std::erase_if(urls, [&](const std::string& url) {
+    ServiceConfig service;
+    service.url = url;
+    service.ca_file = choice.ca_file;
+    if (listens != nodes.end() && !resolve_to_literal(host_of_url(url)))
+      service.resolve_address = listens->ssh.host;
+    const ServiceFacts facts = ask_service(service, kAskPageMax, stop_on_signals());
+    return !facts.health || !facts.unhealthy.empty();
+  });
+  return urls;
+}
+
+// An upload under load takes many times as long as a quiet look at the user's folder.
+void propose_timeout(const ServiceFacts& facts, Draft& draft) {
+  constexpr int kUploadPerLook = 20;
+  constexpr std::chrono::seconds kUsual(2);
+  constexpr std::chrono::seconds kLongest(60);
+  const auto wanted = std::chrono::ceil<std::chrono::seconds>(kUploadPerLook * facts.login_took);
+  if (facts.login != 207 || wanted <= kUsual) return;
+  draft.cluster.service->timeout = std::min(wanted, kLongest);
+  draft.notes["service.timeout"] =
+      fmt::format("proposed: how long users wait for an answer; listing the user's folder took {}",
+                  format_duration(facts.login_took));
+}
+
 // OpenCloud, ownCloud and Nextcloud have a status page. For other services, use the front page.
-void find_health(Draft& draft) {
+void try_service(Draft& draft) {
   if (!draft.cluster.service) return;
-  const ServiceFacts facts =
-      ask_service(*draft.cluster.service, draft.cluster.scaled(std::chrono::seconds(5)), {});
+  ServiceConfig asked = *draft.cluster.service;
+  if (draft.url_is_assumed) asked.user.clear();
+  const ServiceFacts facts = ask_service(asked, draft.cluster.scaled(kAskPageMax), {});
+  propose_timeout(facts, draft);
   if (facts.maintenance) return;
   if (facts.page && *facts.page == 200)
     draft.cluster.service->health = {"/", "{}", {}};
@@ -95,9 +134,10 @@ Result<ExitCode> init(InitArguments arguments) {
   for (const SurveyedNode& node : nodes)
     for (const std::string& unknown : node.unknown)
       fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.name, unknown);
+  choice.clouds = find_clouds(nodes, choice);
   ERNSTFALL_TRY(Draft draft, draft_cluster(nodes, arguments.choice));
   find_service(draft);
-  find_health(draft);
+  try_service(draft);
   ERNSTFALL_CHECK(check_power(draft.cluster));
   const std::string today = format_utc(wall_now()).substr(0, 10);
   const std::string text = as_usable_here(draft_text(draft, today));
@@ -120,7 +160,13 @@ void add_init(CLI::App& app, Context& context) {
       ->required();
   command->add_option("--output", options->output, "the new file")->capture_default_str();
   command->add_option("--name", options->choice.name, "cluster name (default: the file name)");
-  command->add_option("--url", options->choice.url, "service URL (default: from the Ingress)");
+  command->add_option("--url", options->choice.url,
+                      "service URL; the password is sent nowhere else (default: from the Ingress)");
+  command
+      ->add_option(
+          "--resource", options->choice.resources,
+          "a DRBD resource of the service; repeatable (default: followed from its pods or units)")
+      ->allow_extra_args(false);
   command->add_option("--ca", options->choice.ca_file, "its CA file (default: the system's)");
   command->add_option("--user", options->choice.user, "a service user reserved for test runs");
   command->add_option("--password-file", options->choice.password.name, "its password (mode 0600)");

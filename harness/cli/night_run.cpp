@@ -174,7 +174,7 @@ class NightInProgress {
     if (!night_.ended_by) tell_begin(cluster_, night_, language_, stop_);
   }
 
-  void end(NotRun reason, const std::string& why) {
+  void end(NotRun reason, const Text& why) {
     night_.ended_by = reason;
     night_.why = why;
   }
@@ -241,22 +241,26 @@ class NightInProgress {
   }
 
   std::optional<NightRun> finish(const Scenario& scenario) {
-    const auto made_run = run_once(cluster_, scenario_once(scenario), settings_, stop_);
+    RunRequest request = settings_;
+    if (const auto& allowed = settings_.budget.outage)
+      request.outage_left = *allowed - spent_.outage;
+    const auto made_run = run_once(cluster_, scenario_once(scenario), request, stop_);
     if (!made_run) return not_begun(scenario, made_run.error());
     fmt::print(stderr, "-- {}: {}\n", scenario.name,
                run_verdict_name(made_run->loaded.report.verdict));
     auto run = read_summary(made_run->folder);
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
-      end(NotRun::left_dirty, what_is_left(made_run->loaded.report).english());
+      end(NotRun::left_dirty, what_is_left(made_run->loaded.report));
     else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
       // The service was not well: that is no result of the scenario.
       end(NotRun::unwell, run->aborted);
       not_run_ = {scenario.name, NotRun::unwell, {}};
       return std::nullopt;
     }
-    spent_.outage += Nanos(
-        static_cast<std::int64_t>(run->outage.upper_ms.value_or(run->duration_s * 1000) * 1e6));
+    spent_.outage += Nanos(static_cast<std::int64_t>(
+        (run->outage.upper_ms.value_or(run->duration_s * 1000) + run->way_back_ms.value_or(0)) *
+        1e6));
     NightRun made = night_run(*run, past_);
     made.can_be_accepted = !is_accepted(run->accepted) &&
                            to_accept(made_run->loaded.report, now_utc().substr(0, 10)).has_value();

@@ -72,13 +72,25 @@ struct Node {
   std::vector<std::string> addresses() const;  // all of them, `address` first
 };
 
+// A further resource that the service lies on. It runs on the same nodes as the first.
+struct FurtherResource {
+  std::string resource;
+  std::string mount;  // empty: as in DrbdConfig
+  std::string disk;
+};
+
 struct DrbdConfig {
   std::string resource;              // "r0"
   std::vector<std::string> nodes;    // every node that runs the resource, diskless ones included
-  std::string mount = "/srv/cloud";  // where the Primary mounts the volume
+  std::string mount = "/srv/cloud";  // where the Primary mounts it; empty: the kubelet does
   std::string disk = "/dev/mapper/data";  // DRBD's backing device on each data node
   double line_bits_per_s = 0;             // of the slowest replication line; 0: not known
+  std::vector<FurtherResource> also = {};
+  bool is_further = false;  // see Cluster::further_resources()
 };
+
+// `productname` on the status page of OpenCloud.
+inline constexpr std::string_view kOpenCloudProduct = "OpenCloud";
 
 // The service's health check: a page, and what it must contain.
 struct HealthRequest {
@@ -206,6 +218,7 @@ struct ClusterGuards {
   // 01:00-04:00"; none: always.
   std::vector<std::string> windows;
   std::vector<std::string> harness_needs = {};  // nodes without which it cannot undo a fault
+  std::optional<Nanos> outage_max = {};         // of a fault that awaits a takeover
 };
 
 struct NightsConfig {
@@ -224,6 +237,8 @@ struct Cluster {
   std::vector<Node> nodes;             // in file order
   std::optional<DrbdConfig> drbd;
   std::optional<ServiceConfig> service;
+  // How long something unknown to Ernstfall needs to take over; 0: nothing does. None: detected.
+  std::optional<Nanos> takeover_after;
   std::optional<Runbook> runbook;  // none: usual_runbook()
   std::optional<PrometheusConfig> prometheus;
   std::optional<AlarmConfig> alarm;
@@ -236,6 +251,9 @@ struct Cluster {
   const Node* find_node(std::string_view name) const;
   const AcceptedOutcome* find_accepted(std::string_view scenario) const;
   bool runs_drbd(std::string_view node) const;
+  // The cluster once for each resource of `drbd.also`, with that one in the place of the first.
+  std::vector<Cluster> further_resources() const;
+  std::vector<Cluster> each_resource() const;  // the cluster itself, then those
   bool serves_from_pods() const { return service && service->pods; }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // From the cluster file; defaults to the alerts of its Prometheus.

@@ -32,6 +32,10 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
              {"when runs may begin, in local time: `\"02:00-05:00\"`, `\"Mon-Fri 01:00-04:00\"`, "
               "`\"Sat,Sun 22:00-06:00\"`; a window may span midnight",
               "always"});
+  keys.duration(
+      "outage_max", guards.outage_max, Nanos(0),
+      {"a fault that awaits a takeover is undone after this time, or after its own `hold`",
+       "no limit"});
   if (keys.writing() && guards.harness_needs.empty()) return;
   keys.distinct_words(
       "harness_needs", guards.harness_needs, node_format(cluster),
@@ -107,6 +111,28 @@ void node_keys(Keys& keys, Node& node) {
   power_key(keys, node);
 }
 
+void mount_key(Keys& keys, std::string& mount, const yaml::About& about) {
+  constexpr const char* kByKubelet = "kubelet";
+  if (mount.empty() && keys.writing()) mount = kByKubelet;
+  keys.text("mount", mount,
+            yaml::like("^(/|kubelet$)", "; expected a path, as /srv/cloud, or kubelet"), about);
+  if (mount == kByKubelet) mount.clear();
+}
+
+Format disk_format() {
+  return yaml::like("^/", "; expected a path, as /dev/vg0/cloud");
+}
+
+void further_resource_keys(Keys& keys, FurtherResource& further, const DrbdConfig& first) {
+  keys.text("resource", further.resource, required("its name"));
+  if (keys.reading() && !further.resource.empty() &&
+      (further.resource == first.resource ||
+       std::ranges::count(first.also, further.resource, &FurtherResource::resource) > 1))
+    keys.refuse("resource", fmt::format("resource: {} is named twice", further.resource));
+  mount_key(keys, further.mount, required("where the Primary mounts it, or `kubelet`"));
+  keys.text("disk", further.disk, disk_format(), "the device below it");
+}
+
 void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
   keys.text("resource", drbd.resource, required("`r0`"));
   keys.distinct_words("nodes", drbd.nodes, node_format(cluster),
@@ -114,15 +140,21 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
   keys.schema("nodes", {{"minItems", 2}});
   if (drbd.nodes.size() == 1)
     keys.refuse("nodes", "nodes: a resource on one node is no replica; expected two or more");
-  const yaml::Format path = yaml::like("^/", "; expected a path, as /srv/cloud");
-  keys.text("mount", drbd.mount, path,
-            "where the Primary mounts the volume: `{volume}` in scenarios and runbooks");
-  keys.text("disk", drbd.disk, path,
+  mount_key(keys, drbd.mount,
+            "where the Primary mounts the volume: `{volume}` in scenarios and runbooks; `kubelet` "
+            "for a CSI volume");
+  keys.text("disk", drbd.disk, disk_format(),
             "the device below DRBD on the nodes with data: `{disk}` in scenarios");
   keys.bitrate("line_rate", drbd.line_bits_per_s,
                {"the slowest replication line in its slower direction, such as `20Mbit`: predicts "
                 "how long a resync takes",
                 "as measured in earlier runs, or unknown"});
+  if (keys.writing() && drbd.also.empty()) return;
+  const auto further = [&drbd](Keys& inner, FurtherResource& value) {
+    further_resource_keys(inner, value, drbd);
+  };
+  keys.list("also", drbd.also, "a further resource", further,
+            {"further resources that the service lies on, on the same nodes", "none"});
 }
 
 void health_keys(Keys& keys, HealthRequest& health) {
@@ -231,6 +263,11 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
     service_keys(inner, value, cluster);
   };
   keys.mapping("service", cluster.service, service, "the service that users access");
+  keys.duration(
+      "takeover_after", cluster.takeover_after, Nanos(0),
+      {"how long your own automation needs to move the service; `0s`: nothing does. Faults with "
+       "`await_takeover` wait for it",
+       "as Pacemaker, drbd-reactor or Kubernetes would need, if one of them can move it"});
   const auto runbook = [](Keys& inner, Runbook& value) {
     yaml::About steps("steps that move the service to the standby",
                       "required, unless there is only `repair`");
@@ -319,6 +356,22 @@ std::optional<AlarmConfig> Cluster::where_alarms_arrive() const {
 
 const Node* Cluster::find_node(std::string_view wanted) const {
   return find_by(nodes, &Node::name, wanted);
+}
+
+std::vector<Cluster> Cluster::further_resources() const {
+  std::vector<Cluster> views;
+  if (drbd)
+    for (const FurtherResource& further : drbd->also)
+      views.emplace_back(*this).drbd = {
+          further.resource,      drbd->nodes, further.mount, further.disk,
+          drbd->line_bits_per_s, {},          true};
+  return views;
+}
+
+std::vector<Cluster> Cluster::each_resource() const {
+  std::vector<Cluster> views = further_resources();
+  views.insert(views.begin(), *this);
+  return views;
 }
 
 bool Cluster::runs_drbd(std::string_view node) const {

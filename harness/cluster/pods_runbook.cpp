@@ -65,14 +65,13 @@ Runbook pods_runbook(const PodSelection& pods) {
 }
 
 std::vector<OperatorStep> restart_service(const ServiceConfig& service) {
-  // A way back that failed halfway may have scaled them to zero.
-  if (service.pods)
-    return {{"restart the pod",
-             "{control}",
-             {"kubectl", "delete", "pod", "--namespace", "{namespace}", "--selector", "{pods}"},
-             seconds(120),
-             1},
-            scale_pods({"{namespace}", "{pods}"}, "{control}", 1).front()};
+  // Deleting the pod would start its successor at once, and both would write to the volume.
+  if (service.pods) {
+    const PodSelection pods{"{namespace}", "{pods}"};
+    std::vector<OperatorStep> steps = scale_pods(pods, "{control}", 0);
+    steps.push_back(scale_pods(pods, "{control}", 1).front());
+    return steps;
+  }
   if (service.units.empty()) return {};
   return {{"restart the service",
            "{service-node}",

@@ -185,9 +185,10 @@ void Keys::texts(std::string_view key, std::map<std::string, std::string>& value
 
 void Keys::boolean(std::string_view key, bool& value, const About& about) {
   const auto parse = [&](const std::string& text) -> Status {
-    if (text != "true" && text != "false")
+    const bool is_true = text == "true" || text == "True" || text == "TRUE";
+    if (!is_true && text != "false" && text != "False" && text != "FALSE")
       return fail(Errc::usage, "\"{}\" is not a boolean; expected true or false", text);
-    value = text == "true";
+    value = is_true;
     return {};
   };
   this->value(key, value ? "true" : "false", {{"type", "boolean"}}, parse, about, false);

@@ -43,6 +43,21 @@ std::size_t utf8_length(std::string_view text, std::size_t at) {
   return size;
 }
 
+constexpr std::string_view kNoBreakSpace = "\xC2\xA0";
+
+// In the indentation, or right after a line's first key or dash. Within a value it is text.
+bool is_in_syntax(std::string_view text, std::size_t at) {
+  std::string_view before = text.substr(0, at);
+  before.remove_prefix(before.rfind('\n') + 1);
+  before.remove_prefix(std::min(before.find_first_not_of(" -"), before.size()));
+  before = trim(before);
+  if (before.ends_with(':'))
+    before.remove_suffix(1);
+  else if (!before.empty() && text.substr(at + kNoBreakSpace.size(), 1) != ":")
+    return false;
+  return is_alphanumeric(before, "_-.");
+}
+
 void check_characters(std::string_view text) {
   for (std::size_t i = 0; i < text.size();) {
     const std::size_t size = utf8_length(text, i);
@@ -52,8 +67,19 @@ void check_characters(std::string_view text) {
                      fmt::format("byte 0x{:02x} is not UTF-8 text; save the file as UTF-8", lead)};
     if ((lead < 0x20 && lead != '\t' && lead != '\n' && lead != '\r') || lead == 0x7F)
       throw Rejected{mark_at(text, i), fmt::format("control character 0x{:02x}", lead)};
+    if (text.substr(i, size) == kNoBreakSpace && is_in_syntax(text, i))
+      throw Rejected{mark_at(text, i),
+                     "a no-break space (U+00A0), as web pages have; replace it with a plain space"};
     i += size;
   }
+}
+
+// YAML allows a lone CR as the end of a line, and yaml-cpp does not.
+std::string with_line_feeds(std::string_view text) {
+  std::string lines(text);
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (lines[i] == '\r' && lines[i + 1] != '\n') lines[i] = '\n';
+  return lines;
 }
 
 // yaml-cpp takes a quote that is still open at the end of the file for a closed one.
@@ -143,7 +169,8 @@ std::optional<YAML::Mark> indenting_tab(std::string_view text, int line) {
 Rejected explain(const YAML::Exception& error, std::string_view text, const StrictScan& scan) {
   if (const auto tab = indenting_tab(text, error.mark.line))
     return {*tab, "a tab in the indentation; YAML indents with spaces only"};
-  const auto is = [&error](const char* message) { return error.msg == message; };
+  // Newer versions of yaml-cpp append a name to some messages.
+  const auto is = [&error](const char* message) { return error.msg.starts_with(message); };
   if ((is(YAML::ErrorMsg::END_OF_MAP_FLOW) || is(YAML::ErrorMsg::END_OF_SEQ_FLOW)) &&
       !scan.open_collections().empty())
     return {scan.open_collections().back(), "the { or [ that begins here is not closed"};
@@ -178,8 +205,9 @@ Result<YAML::Node> parse_document(std::string_view text, const std::string& path
     text.remove_prefix(kByteOrderMark.size());
   Problems problems(path);
   try {
-    strict_scan(text);
-    const YAML::Node document = YAML::Load(std::string(text));
+    const std::string lines = with_line_feeds(text);
+    strict_scan(lines);
+    const YAML::Node document = YAML::Load(lines);
     if (document.IsMap()) return document;
     if (!document.IsDefined() || document.IsNull())
       problems.add(YAML::Mark(), "the file is empty; expected a mapping (key: value)");

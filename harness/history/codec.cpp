@@ -117,7 +117,7 @@ bool decode_into(History& history, std::string_view body) {
     }
     case Kind::ledger: {
       LedgerRecord record;
-      return decode(body, record) && record.step <= LedgerStep::wrong &&
+      return decode(body, record) && record.step <= LedgerStep::empty &&
              keep(history.ledger, record);
     }
   }

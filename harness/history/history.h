@@ -85,6 +85,7 @@ enum class LedgerStep : std::uint8_t {
   unreadable,  // repeated 5xx
   stuck,       // 425 until the audit's deadline
   wrong,       // body differs (hash)
+  empty,       // no body at all; older runs call that wrong
 };
 std::string_view ledger_step_name(LedgerStep step);
 
@@ -126,6 +127,14 @@ class HistoryWriter {
   Status record(SourceId source, std::string_view kind, const nlohmann::json& fields);
 };
 
+// A time in which failed requests say nothing about the service; see probes/checks/observer.h.
+struct BlindStretch {
+  TimeNs from = 0;
+  TimeNs until = 0;
+  std::vector<std::string> silent_nodes;  // that no fault had touched
+  int status = 0;                         // instead: how the service turned Ernstfall away
+};
+
 // A whole history in memory. Vectors are in order of append.
 struct History {
   HistoryHeader header;
@@ -135,6 +144,9 @@ struct History {
   std::vector<LedgerRecord> ledger;
   bool truncated = false;  // the last file ended inside a record
   std::string damage;      // what was wrong and where; empty when nothing was
+  // These two are concluded after reading.
+  bool unfinished = false;  // the run had not ended
+  std::vector<BlindStretch> blind;
 
   const Source* find_source(std::string_view name) const;
 };

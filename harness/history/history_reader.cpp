@@ -101,6 +101,8 @@ std::string_view ledger_step_name(LedgerStep step) {
       return "unreadable";
     case LedgerStep::stuck:
       return "stuck";
+    case LedgerStep::empty:
+      return "empty";
     case LedgerStep::wrong:
       return "wrong";
   }

@@ -55,7 +55,10 @@ inline constexpr std::string_view kNote = "run.note";
 inline constexpr std::string_view kEmergency = "run.emergency";  // users are not served: {"why":..}
 inline constexpr std::string_view kResync =
     "run.resync";  // as far as it was seen: {"bytes","took_ns"}
-inline constexpr std::string_view kPrice = "run.price";  // see price_to_json()
+inline constexpr std::string_view kPrice = "run.price";      // see price_to_json()
+inline constexpr std::string_view kProduct = "run.product";  // from status.php: {"name","version"}
+// The run's files were kept, because some are broken: {"folder": among the user's files}
+inline constexpr std::string_view kEvidenceKept = "run.evidence-kept";
 // Nothing is left to watch, so the probes are stopped; only cleanup follows.
 inline constexpr std::string_view kWatchEnded = "run.watch-ended";  // {}
 // The stop condition "metric": {"known":true|false,"why":..}; recorded on change

@@ -89,6 +89,12 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
     }
     node->roles.emplace_back("service");
     if (!draft.cluster.service || !listener->unit.ends_with(".service")) continue;
+    if (only_hosts(listener->unit)) {
+      draft.notes["service.units"] = fmt::format(
+          "none: {} runs other containers too; name a unit that starts only the service",
+          listener->unit);
+      continue;
+    }
     if (std::vector<std::string>& units = draft.cluster.service->units;
         !contains(units, listener->unit))
       units.push_back(listener->unit);
@@ -107,19 +113,30 @@ bool may_be_called_by_users(const std::string& name, const std::vector<std::stri
          !contains(host_names, name);
 }
 
-// As the certificates say that users call it; those of an ingress come first.
-void draft_url(const std::vector<SurveyedNode>& surveyed,
-               const std::vector<std::string>& host_names, Draft& draft) {
-  for (const bool with_data : {false, true})
-    for (const SurveyedNode& one : surveyed)
-      for (const std::string& name : one.certificate_names) {
-        if (!may_be_called_by_users(name, host_names) || one.replicated.empty() == with_data)
-          continue;
-        if (draft.cluster.service) return;
-        draft.cluster.service.emplace().url = "https://" + name + "/";
-        draft.notes["service.url"] =
-            fmt::format("assumed: so says the certificate on port 443 of {}", one.name);
-      }
+Status draft_service(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice,
+                     Draft& draft) {
+  const std::vector<std::string> possible = possible_urls(surveyed);
+  const std::vector<std::string>& likely = choice.clouds.empty() ? possible : choice.clouds;
+  if (choice.url.empty() && likely.empty()) return {};
+  if (choice.url.empty() && likely.size() > 1) {
+    std::string lines;
+    for (const std::string& url : likely) lines += "\n  --url " + shell_quote_word(url);
+    return fail(Errc::usage, "nothing shows which URL is the service's; add one of:{}", lines);
+  }
+  ServiceConfig& service = draft.cluster.service.emplace();
+  service.url = choice.url.empty() ? likely.front() : choice.url;
+  service.ca_file = choice.ca_file;
+  service.user = choice.user;
+  service.password = choice.password;
+  draft.url_is_assumed = choice.url.empty();
+  if (!draft.url_is_assumed) return {};
+  draft.notes["service.url"] = possible.size() > 1
+                                   ? "assumed: the only one that answers as a cloud does"
+                                   : "assumed: the only one in Ingresses and certificates";
+  if (!service.user.empty())
+    draft.notes["service.user"] =
+        "commented out: the password goes only to a URL that you confirm, here or with --url";
+  return {};
 }
 
 void draft_prometheus(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
@@ -160,34 +177,40 @@ void draft_power(const Argv& command, Node& node) {
 
 }  // namespace
 
+bool only_hosts(const std::string& unit) {
+  return starts_with_any(unit,
+                         {"docker.", "snap.docker.", "containerd.", "podman.", "rke2-", "user@"});
+}
+
+std::vector<std::string> possible_urls(const std::vector<SurveyedNode>& surveyed) {
+  std::vector<std::string> urls;
+  for (const SurveyedNode& node : surveyed)
+    for (const Route& route : node.routes) add_once(urls, route.url);
+  const std::vector<std::string> host_names = pluck(surveyed, &SurveyedNode::name);
+  // The certificates of an ingress come before those of a node with data.
+  for (const bool with_data : {false, true}) {
+    if (!urls.empty()) break;
+    for (const SurveyedNode& node : surveyed)
+      for (const std::string& name : node.certificate_names)
+        if (may_be_called_by_users(name, host_names) && node.replicated.empty() != with_data)
+          add_once(urls, "https://" + name + "/");
+  }
+  return urls;
+}
+
 Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice) {
   const std::vector<SurveyedNode> nodes = with_short_names(surveyed);
-  std::vector<std::string> host_names = pluck(surveyed, &SurveyedNode::name);
   Draft draft;
   draft.cluster.name = choice.name;
   ERNSTFALL_TRY(draft.cluster.nodes, draft_nodes(nodes));
-  draft_drbd(nodes, draft);
-  draft_prometheus(nodes, draft);
-  std::vector<Route> routes;
+  ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
+  const Route* route = nullptr;
   for (const SurveyedNode& node : nodes)
-    if (routes.empty()) routes = node.routes;
-  if (!choice.url.empty()) {
-    draft.cluster.service.emplace().url = choice.url;
-  } else if (!routes.empty()) {
-    draft.cluster.service.emplace().url = routes.front().url;
-    draft.notes["service.url"] = "assumed: the first Ingress of Kubernetes";
-  } else {
-    draft_url(nodes, host_names, draft);
-  }
-  if (draft.cluster.service) {
-    draft.cluster.service->ca_file = choice.ca_file;
-    draft.cluster.service->user = choice.user;
-    draft.cluster.service->password = choice.password;
-  }
-  const auto route = std::ranges::find_if(routes, [&draft](const Route& one) {
-    return draft.cluster.service->url.starts_with(one.url);
-  });
-  if (route != routes.end())
+    if (route == nullptr && draft.cluster.service)
+      route = route_to(node.routes, draft.cluster.service->url);
+  ERNSTFALL_CHECK(draft_drbd(nodes, choice, route, draft));
+  draft_prometheus(nodes, draft);
+  if (route != nullptr)
     draft_pods(nodes, *route, draft);
   else
     draft_units(nodes, draft);

@@ -12,6 +12,7 @@ struct Draft {
   std::map<std::string, std::string> notes;
   // The node at which users arrive; for a name that DNS does not know.
   std::string users_reach;
+  bool url_is_assumed = false;
 };
 
 struct DraftChoice {
@@ -22,16 +23,30 @@ struct DraftChoice {
   SecretRef password = {};
   Argv power = {};        // command that is called with a node and on, off or status; empty: none
   double time_scale = 1;  // at least
+  std::vector<std::string> resources =
+      {};                                // of the service; empty: followed from its pods or units
+  std::vector<std::string> clouds = {};  // those of possible_urls() that answer as a cloud does
 };
 
-// Errc::usage when two nodes give themselves the same name.
+// What users may call, as Kubernetes or else the certificates say.
+std::vector<std::string> possible_urls(const std::vector<SurveyedNode>& surveyed);
+
+// Errc::usage when two nodes give themselves the same name, or when it takes an option to tell which
+// URL or resource is the service's.
 Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice);
 // Drafts the resource, its nodes and their roles, and notes what it leaves out. The cluster's nodes
 // must match `nodes` in order.
-void draft_drbd(const std::vector<SurveyedNode>& nodes, Draft& draft);
+// `route` leads to the service's pods, if it has any.
+Status draft_drbd(const std::vector<SurveyedNode>& nodes, const DraftChoice& choice,
+                  const Route* route, Draft& draft);
 // What a person would do when the Primary is gone, and to go back, from what the nodes have. Nothing
 // without a Primary and a standby.
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft);
+// The same in the words of what manages the resource. Nothing if nothing does.
+std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& primary,
+                                       const Node& standby, Draft& draft);
+// Whether a unit runs containers or sessions, of which the service is only one.
+bool only_hosts(const std::string& unit);
 // Adds a restart of the service to the runbook, or a note on why a run must not restart it.
 void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // Readable YAML for load_cluster().

@@ -41,6 +41,14 @@ std::vector<Backend> backends_to_change(const std::vector<SurveyedNode>& nodes, 
   return found;
 }
 
+struct Volume {
+  std::string resource;
+  std::string mount;
+  std::string unit = {};  // that mounts it; empty: none on the standby
+  std::string device = {};
+  std::vector<std::string> started_by_mount = {};
+};
+
 class RunbookDraft {
  public:
   RunbookDraft(const Cluster& cluster, const std::vector<SurveyedNode>& nodes, const Node& primary,
@@ -49,13 +57,16 @@ class RunbookDraft {
         primary_(primary),
         standby_(standby),
         backends_(backends_to_change(nodes, primary, standby)) {
-    const std::string unit = mount_unit(cluster.drbd->mount);
-    for (const SurveyedNode& node : nodes) {
-      for (const auto& [device, path] : node.volumes)
-        if (path == cluster.drbd->mount) device_ = device;
-      if (node.name != standby.name || !node.mounts.contains(unit)) continue;
-      unit_ = unit;
-      started_by_mount_ = node.mounts.at(unit);
+    for (const Cluster& view : cluster.each_resource()) {
+      Volume& volume = volumes_.emplace_back(Volume{view.drbd->resource, view.drbd->mount});
+      const std::string unit = mount_unit(volume.mount);
+      for (const SurveyedNode& node : nodes) {
+        for (const auto& [device, path] : node.volumes)
+          if (path == volume.mount) volume.device = device;
+        if (node.name != standby.name || !node.mounts.contains(unit)) continue;
+        volume.unit = unit;
+        volume.started_by_mount = node.mounts.at(unit);
+      }
     }
   }
 
@@ -73,7 +84,9 @@ class RunbookDraft {
     return runbook;
   }
   bool finds_way_in() const { return !backends_.empty(); }
-  bool finds_mount() const { return !unit_.empty() || !device_.empty(); }
+  bool finds_mount() const {
+    return !volumes_.front().unit.empty() || !volumes_.front().device.empty();
+  }
 
  private:
   void add(std::string name, const std::string& node, Argv run, int timeout_s, int attempts) {
@@ -92,12 +105,16 @@ class RunbookDraft {
   bool has_units() const { return cluster_.service && !cluster_.service->units.empty(); }
 
   void serve_on(const Node& node) {
-    // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
-    add("promote " + node.name, node.name, {"drbdadm", "primary", cluster_.drbd->resource}, 20, 15);
-    if (!unit_.empty())
-      add("mount on " + node.name, node.name, {"systemctl", "start", unit_}, 30, 3);
-    else if (!device_.empty())
-      add("mount on " + node.name, node.name, {"mount", device_, cluster_.drbd->mount}, 30, 3);
+    for (const Volume& volume : volumes_) {
+      // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
+      add("promote " + node.name + of(volume), node.name, {"drbdadm", "primary", volume.resource},
+          20, 15);
+      const std::string name = "mount on " + node.name + of(volume);
+      if (!volume.unit.empty())
+        add(name, node.name, {"systemctl", "start", volume.unit}, 30, 3);
+      else if (!volume.device.empty())
+        add(name, node.name, {"mount", volume.device, volume.mount}, 30, 3);
+    }
     if (has_units())
       add("start the service on " + node.name, node.name, {"systemctl", "start", "{service}"}, 60,
           5);
@@ -107,15 +124,23 @@ class RunbookDraft {
     scale(0);
     if (has_units())
       add("stop the service on " + node.name, node.name, {"systemctl", "stop", "{service}"}, 30, 3);
-    if (!unit_.empty())
-      add("unmount on " + node.name, node.name, {"systemctl", "stop", unit_}, 30, 3);
-    else if (!device_.empty())
-      add("unmount on " + node.name, node.name, {"umount", cluster_.drbd->mount}, 30, 3);
-    // They stay active without the mount, and would promote nothing the next time.
-    for (const std::string& unit : started_by_mount_)
-      add("stop " + unit, node.name, {"systemctl", "stop", unit}, 30, 3);
-    add("demote " + node.name, node.name, {"drbdadm", "secondary", cluster_.drbd->resource}, 20,
-        10);
+    // Backwards, as one volume may be mounted within another.
+    for (auto volume = volumes_.rbegin(); volume != volumes_.rend(); ++volume) {
+      const std::string name = "unmount on " + node.name + of(*volume);
+      if (!volume->unit.empty())
+        add(name, node.name, {"systemctl", "stop", volume->unit}, 30, 3);
+      else if (!volume->device.empty())
+        add(name, node.name, {"umount", volume->mount}, 30, 3);
+      // They stay active without the mount, and would promote nothing the next time.
+      for (const std::string& unit : volume->started_by_mount)
+        add("stop " + unit, node.name, {"systemctl", "stop", unit}, 30, 3);
+      add("demote " + node.name + of(*volume), node.name,
+          {"drbdadm", "secondary", volume->resource}, 20, 10);
+    }
+  }
+
+  std::string of(const Volume& volume) const {
+    return volumes_.size() > 1 ? " (" + volume.resource + ")" : "";
   }
 
   void point_to(const Node& node, bool back) {
@@ -136,9 +161,7 @@ class RunbookDraft {
   const Node& primary_;
   const Node& standby_;
   const std::vector<Backend> backends_;
-  std::string unit_;    // that mounts the volume; empty: none on the standby
-  std::string device_;  // of the volume
-  std::vector<std::string> started_by_mount_;
+  std::vector<Volume> volumes_;
   std::vector<OperatorStep>* steps_ = nullptr;
 };
 
@@ -148,10 +171,6 @@ std::string why_no_restart(const std::vector<SurveyedNode>& nodes, const Service
   for (const SurveyedNode& node : nodes)
     if (!node.managers.empty())
       return node.managers.front() + " may take a restart for a failure; add its own command";
-  for (const std::string& unit : service.units)
-    if (starts_with_any(unit,
-                        {"docker.", "snap.docker.", "containerd.", "podman.", "rke2-", "user@"}))
-      return unit + " runs more than the service; add a restart of the service alone";
   return {};
 }
 
@@ -182,6 +201,7 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   const auto standby = with_role("drbd-secondary");
   if (!cluster.drbd || primary == cluster.nodes.end() || standby == cluster.nodes.end())
     return std::nullopt;
+  if (auto managed = managed_runbook(nodes, *primary, *standby, draft)) return managed;
   RunbookDraft runbook(cluster, nodes, *primary, *standby);
   std::vector<std::string> unseen;
   if (!runbook.finds_mount()) unseen.emplace_back("where the volume is mounted");

@@ -132,9 +132,18 @@ class DraftWriter {
   std::string drbd() const {
     const auto& drbd = draft_.cluster.drbd;
     if (!drbd) return draft_.notes.contains("drbd") ? "\n# drbd:" + note("drbd") + "\n" : "";
-    return fmt::format("\ndrbd: {{resource: {}, nodes: {}, mount: {}, disk: {}}}{}\n",
-                       yaml_text(drbd->resource), yaml_list(drbd->nodes), yaml_text(drbd->mount),
-                       yaml_text(drbd->disk), note("drbd")) +
+    const auto place = [](const std::string& mount, const std::string& disk) {
+      return "mount: " + (mount.empty() ? "kubelet" : yaml_text(mount)) +
+             (disk.empty() ? "" : ", disk: " + yaml_text(disk));
+    };
+    std::vector<std::string> also;
+    for (const FurtherResource& one : drbd->also)
+      also.push_back(
+          fmt::format("{{resource: {}, {}}}", yaml_text(one.resource), place(one.mount, one.disk)));
+    return fmt::format("\ndrbd: {{resource: {}, nodes: {}, {}{}}}{}\n", yaml_text(drbd->resource),
+                       yaml_list(drbd->nodes), place(drbd->mount, drbd->disk),
+                       also.empty() ? "" : ",\n       also: [" + join(also, ", ") + "]",
+                       note("drbd")) +
            kNoLineRate;
   }
 
@@ -142,10 +151,11 @@ class DraftWriter {
     const auto& service = draft_.cluster.service;
     if (!service) return kNoService;
     std::string text = "\nservice:\n";
+    const char* indent = "  ";
     const auto add = [&](const char* key, const std::string& value) {
       if (!value.empty())
-        text +=
-            fmt::format("  {}: {}{}\n", key, value, note(("service." + std::string(key)).c_str()));
+        text += fmt::format("{}{}: {}{}\n", indent, key, value,
+                            note(("service." + std::string(key)).c_str()));
     };
     const auto add_text = [&](const char* key, const std::string& value) {
       if (!value.empty()) add(key, yaml_text(value));
@@ -153,7 +163,11 @@ class DraftWriter {
     add_text("url", service->url);
     add_text("resolve", service->resolve_address);
     add_text("ca", service->ca_file);
-    if (!service->units.empty()) add("units", yaml_list(service->units));
+    if (!service->units.empty())
+      add("units", yaml_list(service->units));
+    else if (draft_.notes.contains("service.units"))
+      text += "  # units:" + note("service.units") + "\n";
+    if (service->timeout) add("timeout", duration_literal(*service->timeout));
     if (service->pods)
       add("pods",
           fmt::format("{{namespace: {}, selector: {}}}", yaml_text(service->pods->name_space),
@@ -161,6 +175,7 @@ class DraftWriter {
     if (service->health.path != HealthRequest().path)
       add("health", fmt::format("{{path: {}}}", yaml_text(service->health.path)));
     if (service->user.empty()) return text + kNoUser;
+    if (draft_.url_is_assumed) indent = "  # ";
     add_text("user", service->user);
     const SecretRef& password = service->password;
     if (password.kind != SecretRef::Kind::none)

@@ -4,10 +4,10 @@
 #include <algorithm>
 
 #include "embedded/init.h"
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/core/parallel.h"
 #include "harness/drbd/events2.h"
-#include "harness/kubernetes/objects.h"
 #include "harness/remote/ssh_settings.h"
 
 namespace ernstfall {
@@ -40,6 +40,15 @@ std::vector<Replicated> read_resources(const DrbdOptions& files, const std::stri
     }
     all.push_back(std::move(one));
   }
+  for (const std::string& line : split(events2, '\n')) {
+    const auto event = parse_events2_line(line);
+    if (!event || event->object != "device") continue;
+    for (Replicated& one : all) {
+      if (one.members.resource != event->field("name")) continue;
+      one.devices.push_back("drbd" + std::string(event->field("minor")));
+      one.size_kib += parse_number<std::int64_t>(event->field("size")).value_or(0);
+    }
+  }
   return all;
 }
 
@@ -59,37 +68,12 @@ Pairs read_pairs(const std::vector<std::string>& lines) {
   return all;
 }
 
-// The pods that a Service sends its requests to.
-std::optional<PodSelection> pods_behind(const Json& services, const std::string& name_space,
-                                        const std::string& name) {
-  for (const Json& service : json_at(services, {"items"})) {
-    if (json_text_at(service, {"metadata", "name"}) != name ||
-        json_text_at(service, {"metadata", "namespace"}) != name_space)
-      continue;
-    std::vector<std::string> labels;
-    for (const auto& [key, value] : json_at(service, {"spec", "selector"}).items())
-      if (value.is_string()) labels.push_back(key + "=" + value.get<std::string>());
-    if (!labels.empty()) return PodSelection{name_space, join(labels, ",")};
-  }
-  return std::nullopt;
-}
-
-std::vector<Route> read_routes(const std::string& ingresses, const std::string& services) {
-  const Json all_services = Json::parse(services, nullptr, false);
-  const Json all = Json::parse(ingresses, nullptr, false);
-  std::vector<Route> routes;
-  for (const Json& ingress : json_at(all, {"items"})) {
-    const std::string scheme = json_at(ingress, {"spec", "tls"}).empty() ? "http://" : "https://";
-    for (const Json& rule : json_at(ingress, {"spec", "rules"}))
-      for (const Json& path : json_at(rule, {"http", "paths"})) {
-        const std::string host = json_text_at(rule, {"host"});
-        const auto pods =
-            pods_behind(all_services, json_text_at(ingress, {"metadata", "namespace"}),
-                        json_text_at(path, {"backend", "service", "name"}));
-        if (!host.empty() && pods) routes.push_back({scheme + host + "/", *pods});
-      }
-  }
-  return routes;
+std::map<std::string, std::vector<std::string>> read_lists(const std::vector<std::string>& lines) {
+  std::map<std::string, std::vector<std::string>> all;
+  for (const std::string& line : lines)
+    if (const auto words = words_of(line); !words.empty())
+      all[words.front()] = {words.begin() + 1, words.end()};
+  return all;
 }
 
 // The addresses at which the nodes reach each other's kubelets.
@@ -189,21 +173,21 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
   if (node.drbd_unread) node.unknown.push_back("drbd: " + running.error().what);
   node.managers = lines("managers");
   node.volumes = read_pairs(lines("volumes"));
-  for (const std::string& line : lines("mounts"))
-    if (const auto words = words_of(line); !words.empty())
-      node.mounts[words.front()] = {words.begin() + 1, words.end()};
+  node.devices_below = read_pairs(lines("devices-below"));
+  node.promoters = read_pairs(lines("promoters"));
+  node.mounts = read_lists(lines("mounts"));
+  node.needs = read_lists(lines("needs"));
   node.backends = read_pairs(lines("backends"));
   node.listeners = read_listeners(lines("listeners"));
   node.certificate_names = lines("certificate-names");
-  const auto ingresses = lines("ingresses");
-  const auto services = lines("services");
+  for (const char* section : {"ingresses", "services", "pods", "claims", "persistent-volumes"})
+    lines(section);
   for (const std::string& list : lines("nodes"))
     for (std::string& address : internal_addresses(list))
       node.reached.push_back(std::move(address));
   node.control =
       answers.text("services") || answers.text("services").error().code != Errc::unsupported;
-  if (!ingresses.empty() && !services.empty())
-    node.routes = read_routes(ingresses.front(), services.front());
+  node.routes = read_routes(answers);
   return node;
 }
 

@@ -8,6 +8,7 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/drbd/members.h"
+#include "harness/init/routes.h"
 #include "harness/lint/answers.h"
 
 namespace ernstfall {
@@ -20,16 +21,12 @@ struct Listener {
   bool for_others() const;  // not for the node itself alone
 };
 
-// How users come to pods.
-struct Route {
-  std::string url;
-  PodSelection pods;
-};
-
 struct Replicated {
   DrbdMembers members;    // by the node's own files
   std::string role;       // of the node that said this: "Primary"; empty: it is not up
   bool diskless = false;  // on purpose: it has no copy
+  std::vector<std::string> devices = {};  // "drbd0"
+  std::int64_t size_kib = 0;
 };
 
 // What a node knows by two words: a device and where it is mounted.
@@ -45,8 +42,11 @@ struct SurveyedNode {
   bool drbd_unread = false;           // DRBD is there, and its state could not be read
   std::vector<std::string> managers;  // "pacemaker", "drbd-reactor"
   Nanos survey_took{};
-  Nanos round_trip{};  // of a command that does nothing
-  Pairs volumes;       // device -> where it is mounted, of those that lie on DRBD
+  Nanos round_trip{};   // of a command that does nothing
+  Pairs volumes;        // device -> where it is mounted, of those that lie on DRBD
+  Pairs devices_below;  // such a device -> "drbd0"
+  Pairs promoters;      // drbd-reactor's configuration -> its resource
+  std::map<std::string, std::vector<std::string>> needs;   // a listener's unit -> units and paths
   std::map<std::string, std::vector<std::string>> mounts;  // mount unit -> services that it starts
   Pairs backends;  // configuration file -> an address in it, of programs that pass users on
   std::vector<Listener> listeners;

@@ -29,6 +29,23 @@ volumes() {
     done </proc/mounts
   done
 }
+# "/dev/mapper/files drbd0": the DRBD devices below those. Of a ZFS pool nothing is said.
+devices_below() {
+  volumes | while read -r source rest; do
+    case $source in /dev/drbd[0-9]*) echo "${source#/dev/}" ;; *) lsblk -snro KNAME "$source" 2>/dev/null | grep '^drbd' ;; esac | sed "s|^|$source |"
+  done | sort -u
+}
+# "cloud r0": drbd-reactor's configurations, each with a resource that it promotes.
+promoters() {
+  grep -Hs '^ *\[promoter[.]resources[.]' /etc/drbd-reactor.d/*.toml | sed -E 's|^.*/(.*)[.]toml:.*resources[.]"?([^]"]*).*|\1 \2|'
+}
+# "cloud.service srv-cloud.mount /srv/files": the units and paths that each listener's unit needs.
+needs() {
+  listeners | cut -d ' ' -f 2 | sort -u | grep '[.]service$' | while read -r unit; do
+    echo "$unit $(systemctl show -p Requires,BindsTo,RequiresMountsFor --value "$unit" 2>/dev/null | tr '\n' ' ')"
+  done
+  true
+}
 # "srv-cloud.mount promote.service": the mount units that there are, each with the services that it starts.
 mounts() {
   systemctl list-unit-files --type=mount --no-legend --plain | while read -r unit rest; do
@@ -65,7 +82,9 @@ tell reached reached
 tell managers managers
 if command -v drbdadm >/dev/null; then
   tell volumes volumes
-  ! command -v systemctl >/dev/null || tell mounts mounts
+  tell devices-below devices_below
+  tell promoters promoters
+  ! command -v systemctl >/dev/null || { tell mounts mounts; tell needs needs; }
 fi
 tell backends backends
 tell listeners listeners
@@ -74,5 +93,8 @@ if has_key; then
   tell nodes api /api/v1/nodes
   tell ingresses api /apis/networking.k8s.io/v1/ingresses
   tell services api /api/v1/services
+  tell pods api /api/v1/pods
+  tell claims api /api/v1/persistentvolumeclaims
+  tell persistent-volumes api /api/v1/persistentvolumes
 fi
 whole

@@ -39,8 +39,10 @@ std::vector<std::string> nodes_with_api_key(const Cluster& cluster) {
 }
 
 bool serves_users(const Cluster& cluster, const json& pod) {
-  if (!cluster.serves_from_pods()) return false;
-  const PodSelection& selection = *cluster.service->pods;
+  return cluster.serves_from_pods() && selects(*cluster.service->pods, pod);
+}
+
+bool selects(const PodSelection& selection, const json& pod) {
   if (json_text_at(pod, {"metadata", "namespace"}) != selection.name_space) return false;
   const std::vector<std::string> wanted = split(selection.selector, ',');
   return std::ranges::all_of(wanted, [&pod](const std::string& one) {

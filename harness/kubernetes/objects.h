@@ -14,6 +14,7 @@ std::string own_node_name(const Cluster& cluster, const std::string& name,
                           const nlohmann::json& addresses);
 // The nodes that may hold API credentials: the control nodes, or all if none has that role.
 std::vector<std::string> nodes_with_api_key(const Cluster& cluster);
+bool selects(const PodSelection& selection, const nlohmann::json& pod);
 // Whether a pod is one of those that answer users.
 bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
 

@@ -13,3 +13,6 @@ MESSAGE(lint_certificate_why, "It should have been renewed by now; once it expir
         "Es hätte längst erneuert sein sollen; nach dem Ablauf verbindet sich kein Client mehr.")
 MESSAGE(lint_http, "passwords cross the network in plain text", "Passwörter gehen im Klartext durch das Netz")
 MESSAGE(lint_http_why, "Anyone on the network path can read them, and every file.", "Jeder auf dem Übertragungsweg kann sie und alle Dateien mitlesen.")
+MESSAGE(lint_durable, "a power cut can break OpenCloud's latest uploads", "ein Stromausfall kann die letzten Uploads von OpenCloud zerstören")
+MESSAGE(lint_durable_why, "OpenCloud acknowledges an upload before all of it is on disk. With 6.2, the mount option dirsync together with OC_ASYNC_UPLOADS=false lost nothing; a small upload took twice as long, and ten times as long with the replica 20 ms away. Otherwise run `opencloud storage-users uploads sessions --resume` after every takeover.",
+        "OpenCloud bestätigt einen Upload, bevor er ganz auf dem Datenträger ist. Mit 6.2 ging mit der Mount-Option dirsync und OC_ASYNC_UPLOADS=false nichts verloren; ein kleiner Upload dauerte doppelt so lange, und zehnmal so lange bei 20 ms Entfernung zur Replik. Andernfalls nach jeder Übernahme `opencloud storage-users uploads sessions --resume` ausführen.")

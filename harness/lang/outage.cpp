@@ -1,6 +1,7 @@
 // outage: a time without service, in words that promise no more than its bounds.
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cmath>
 
 #include "harness/core/units.h"
@@ -33,7 +34,15 @@ std::string outage_in(Language language, const OutageValue& outage) {
     return *outage.upper_ms > 0
                ? say(language, {Msg::outage_none_seen, {DurationValue{*outage.upper_ms}}})
                : say(language, Msg::outage_none);
+  if (const auto& ended_ms = outage.ended_by_test_ms)
+    return say(language,
+               {Msg::outage_ended_by_test, {DurationValue{*ended_ms}, outage.after_test()}});
   return figure_in(language, interval(*outage.lower_ms, *outage.upper_ms));
+}
+
+OutageValue OutageValue::after_test() const {
+  if (!ended_by_test_ms || !lower_ms || !upper_ms) return *this;
+  return {std::max(0.0, *lower_ms - *ended_by_test_ms), *upper_ms - *ended_by_test_ms, observed};
 }
 
 }  // namespace ernstfall

@@ -15,6 +15,7 @@ MESSAGE(end_no_primary, "no single node is known to be Primary", "kein einzelner
 MESSAGE(end_not_mounted, "{0} is not mounted on {1}", "{0} ist auf {1} nicht eingehängt")
 MESSAGE(end_health_fails, "the service's health check fails ({0})", "die Statusabfrage des Dienstes schlägt fehl ({0})")
 MESSAGE(end_uploads_fail, "uploads fail ({0})", "Uploads schlagen fehl ({0})")
+MESSAGE(end_turned_away, "a rate limit or a ban turns Ernstfall away ({0}), so it is unknown whether users are served", "eine Ratenbegrenzung oder Sperre weist Ernstfall ab ({0}); ob Benutzer bedient werden, ist daher unbekannt")
 MESSAGE(end_cannot_ask, "no upload can be tried ({0})", "es lässt sich kein Upload versuchen ({0})")
 MESSAGE(end_no_repair, "the cluster file allows no repair (runbook.repair)", "die Cluster-Datei erlaubt keine Reparatur (runbook.repair)")
 MESSAGE(end_repair_in_vain, "the repair steps did not help", "die Reparaturschritte halfen nicht")

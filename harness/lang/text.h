@@ -29,6 +29,10 @@ struct OutageValue {
   std::optional<double> lower_ms;
   std::optional<double> upper_ms;
   bool observed = false;
+  // It lasted this long until the test ended it, so without the test it would have lasted longer.
+  std::optional<double> ended_by_test_ms = {};
+
+  OutageValue after_test() const;  // the part after that, which is the cluster's own
 };
 struct CountValue {
   std::uint64_t count = 0;  // "1,204"

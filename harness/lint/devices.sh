@@ -146,6 +146,8 @@ files_astray() { # yes|perhaps
     case $?:$source in
       0:*) [ "$1" = yes ] || continue ;;
       2:* | 1:*=* | 1:/dev/disk/*) [ "$1" = perhaps ] || continue ;; # DRBD's own disk may carry the same UUID
+      1:/dev/*) continue ;;
+      1:/*) [ "$1" = perhaps ] || continue ;; # a bind mount: the Primary knows what it lies on
       *) continue ;;
     esac
     place=$(printf %b "${place%/}") # fstab writes a space as \040

@@ -116,8 +116,9 @@ struct LintFacts {
   Cluster cluster;
   std::string today;  // "2026-12-19"
   std::vector<HostFacts> hosts;
-  std::vector<DrbdFacts> drbd;  // of the nodes that run it
-  std::vector<K8sFacts> k8s;    // of the nodes that were asked for its API
+  std::vector<DrbdFacts> drbd;          // of the nodes that run it
+  std::vector<DrbdFacts> further_drbd;  // the same, for the resources of `drbd.also`
+  std::vector<K8sFacts> k8s;            // of the nodes that were asked for its API
   std::optional<ServiceFacts> service;
 
   // Where a node has mounted what lies on DRBD.

@@ -47,10 +47,17 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
       std::vector<std::string> names;  // in the order of the cluster file's nodes
       for (const Node& node : cluster.nodes)
         if (cluster.runs_drbd(node.name)) names.push_back(node.name);
-      facts.drbd = in_parallel(names, [&](const std::string& name) {
-        return drbd_facts(name, *cluster.drbd,
-                          answers(name, embedded::drbd_sh, {cluster.drbd->resource}));
-      });
+      for (const Cluster& view : cluster.each_resource()) {
+        if (!view.drbd) continue;
+        std::ranges::move(
+            in_parallel(names,
+                        [&](const std::string& name) {
+                          return drbd_facts(
+                              name, *view.drbd,
+                              answers(name, embedded::drbd_sh, {view.drbd->resource}));
+                        }),
+            std::back_inserter(view.drbd->is_further ? facts.further_drbd : facts.drbd));
+      }
     });
     const Thread k8s([&] {
       const std::vector<std::string> names = nodes_with_api_key(cluster);

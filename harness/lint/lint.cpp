@@ -15,7 +15,13 @@ struct Asking {
   Look& look;
 
   void operator()(void (*judge)(const HostFacts&, Look&)) const { each(facts.hosts, judge); }
-  void operator()(void (*judge)(const DrbdFacts&, Look&)) const { each(facts.drbd, judge); }
+  void operator()(void (*judge)(const DrbdFacts&, Look&)) const {
+    each(facts.drbd, judge);
+    for (const DrbdFacts& further : facts.further_drbd) {
+      look.at(further.node, further.resource);
+      judge(further, look);
+    }
+  }
   void operator()(void (*judge)(const K8sFacts&, Look&)) const {
     const K8sFacts* k8s = facts.k8s_that_answers();
     if (k8s == nullptr) return;

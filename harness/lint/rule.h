@@ -71,10 +71,13 @@ class Look {
   }
   void found_on(std::string node, Text what, std::string command = {}) {
     judged_ = true;
+    if (!resource_.empty()) what = labelled(resource_, what);
     found_.push_back({std::move(node), std::move(what), std::move(command)});
   }
-  void at(const std::string& node) {
+  // `resource` is named in the findings; the first resource never is.
+  void at(const std::string& node, const std::string& resource = {}) {
     settle();
+    resource_ = resource;
     node_ = node;
   }
   void judged() { judged_ = true; }  // by what the cluster file says
@@ -84,6 +87,7 @@ class Look {
   void settle();  // what the facts of this node come to
 
   std::string node_;
+  std::string resource_;
   bool has_fact_ = false;           // of this node
   std::vector<LintPlace> lacking_;  // the same
   bool judged_ = false;

@@ -3,6 +3,7 @@
 
 #include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
+#include "probes/http_judgement.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -90,9 +91,18 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
   const Result<HttpResponse> answered = page.get();
   facts.page = answered.map(status_of);
   facts.certificate_days = days_until(answered);
-  facts.login = login.get().and_then(files_status);
-  facts.maintenance = maintenance_of(status.get(), service.health);
-  facts.health = health.get().map(status_of);
+  const Result<HttpResponse> files_answer = login.get();
+  facts.login = files_answer.and_then(files_status);
+  if (files_answer) facts.login_took = Nanos(files_answer->ended - files_answer->started);
+  const Result<HttpResponse> status_page = status.get();
+  facts.maintenance = maintenance_of(status_page, service.health);
+  if (status_page)
+    facts.product =
+        json_text_at(nlohmann::json::parse(status_page->body, nullptr, false), {"productname"});
+  const Result<HttpResponse> health_page = health.get();
+  facts.health = health_page.map(status_of);
+  if (health_page)
+    facts.unhealthy = judge_page(*health_page, service.health.contains, service.health.json).detail;
   return facts;
 }
 

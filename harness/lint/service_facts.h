@@ -16,6 +16,9 @@ struct ServiceFacts {
   Result<int> certificate_days;  // until it expires
   Result<bool> maintenance;      // OpenCloud says so of itself
   Result<int> health;            // the status of the page that says how it is
+  std::string unhealthy = {};    // what that page lacks, by `service.health`; empty: nothing
+  std::string product = {};      // as its status page names it
+  Nanos login_took = {};
 };
 
 // Reads five pages, at once.

@@ -159,6 +159,10 @@ class Audit {
 
   void pause() { away_until_ = steady_now() + plan_.away_pause; }
 
+  void back_off(const HttpResponse& response) {
+    away_until_ = steady_now() + retry_after(response);
+  }
+
   // Until an answer is there, or something may be asked, or said, or the end.
   std::vector<std::pair<std::size_t, HttpResponse>> wait_for_answers() {
     const SteadyTime now = steady_now();
@@ -185,6 +189,7 @@ class Audit {
   void take_control(const HttpResponse& response) {
     if (is_cut_short(response)) return;
     if (response.our_fault) return pause();
+    if (is_turned_away(response)) return back_off(response);
     const bool stored = !readable_ && !control_is_stored_;
     if (stored && (response.status == 201 || response.status == 204) && response.completed()) {
       control_is_stored_ = true;  // and is read next
@@ -203,9 +208,15 @@ class Audit {
     away_ = !control_was_read_;
     control_is_next_ = false;
     if (away_) pause();
+    // Each of these is a failed login, which services count.
+    if (response.status == kUnauthorized) away_until_ += ++refused_logins_ * plan_.away_pause;
   }
 
   void take(std::size_t index, const HttpResponse& response) {
+    if (is_turned_away(response)) {
+      back_off(response);
+      return ask_later(index, {});
+    }
     Item& item = items_[index];
     const std::string expected = plan_.body(item.entry.seq);
     const AuditAnswer answer = audit_answer(response, expected);
@@ -213,6 +224,12 @@ class Audit {
     if (!is_cut_short(response)) {
       item.last = answer;
       item.last_code = code_of(response);
+    }
+    // Nobody was promised that file, so it is not waited for.
+    if (!item.entry.acknowledged && answer != AuditAnswer::found && answer != AuditAnswer::lost &&
+        answer != AuditAnswer::wrong) {
+      item.settled = true;
+      return item.last.reset();
     }
     switch (answer) {
       case AuditAnswer::found:
@@ -222,8 +239,8 @@ class Audit {
       case AuditAnswer::lost:
         return accuse(index, LedgerStep::lost, response.ended, "");
       case AuditAnswer::wrong:
-        return accuse(index, LedgerStep::wrong, response.ended,
-                      difference(response.body, expected));
+        return accuse(index, response.body.empty() ? LedgerStep::empty : LedgerStep::wrong,
+                      response.ended, difference(response.body, expected));
       case AuditAnswer::broken:
         ++item.broken;
         evidence_.refused(index);
@@ -348,6 +365,7 @@ class Audit {
   bool control_is_stored_ = false;         // the one of its own
   bool control_was_read_ = false;
   int controls_read_ = 0;
+  int refused_logins_ = 0;
   bool confirm_control_ = false;
   bool confirm_next_ = false;
   bool control_is_next_ = true;

@@ -2,8 +2,10 @@
 //
 //   200, same bytes        found         asked no more
 //   200, other bytes       wrong         once another file was read, and it is the same again
+//   200, no bytes          empty         likewise
 //   404, 410               lost          likewise
 //   425                    asked again; stuck at the deadline
+//   429, a ban             says nothing; asked again after a pause
 //   500 and its like       asked again; unreadable at the deadline, after kMinBrokenAnswers of them,
 //                          when another file was read between them
 //   no answer, 502-504,    either the service is away, or it cannot give this file. A file that can

@@ -61,6 +61,8 @@ void VersionedFile::write(const std::stop_token& stop) {
 bool VersionedFile::read(const std::stop_token& stop) {
   const auto answer = http_.perform(get_, stop);
   if (!answer || !answer->completed()) return false;
+  if (answer->status == kUnauthorized || is_turned_away(*answer))
+    sleep_until(Deadline::after(get_.timeout), stop);
   // A 404 or a foreign page may come from an ingress that is starting, so neither is evidence.
   if (answer->status != 200) return answer->status == 404;
   const auto known = version_by_hash_.find(sha256_hex(answer->body));

@@ -127,7 +127,7 @@ class OpensshRemote final : public Remote {
     if (!out.begun()) {
       ended->out = out.take();
       ended->err = err.take();
-      return fail_at(Errc::protocol, client_->node_name(), "{}",
+      return fail_at(Errc::auth, client_->node_name(), "{}",
                      not_begun(to_exec_result(std::move(*ended))));
     }
     if (ended->exit_code == 0)

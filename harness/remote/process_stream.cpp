@@ -32,7 +32,7 @@ class ProcessStream final : public LineStream {
         const std::string said = out_.take();
         ERNSTFALL_CHECK(finish(deadline, stop));
         result_->out = said;
-        return fail_at(Errc::protocol, carrier_.where, "{}", not_begun(*result_));
+        return fail_at(Errc::auth, carrier_.where, "{}", not_begun(*result_));
       }
       out_.feed(*line + "\n");
     }

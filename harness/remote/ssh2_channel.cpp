@@ -218,7 +218,7 @@ Ssh2Channel::Step Ssh2Channel::finish(int status, const std::string& signal) {
   if (!complete) {
     result.exit_code = status;
     result.signal = signal;
-    if (!begun) return fail_job(Errc::protocol, not_begun(result));
+    if (!begun) return fail_job(Errc::auth, not_begun(result));
     // libssh2 also says 0 when no status came.
     if (signal.empty() && status == 0)
       return fail_job(Errc::protocol, "the command ended without a status: " +

@@ -2,10 +2,28 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/run/patience.h"
 #include "harness/run/phases.h"
 #include "harness/run/volumes.h"
 
 namespace ernstfall {
+
+namespace {
+
+// A younger ledger would lose all its writes, and the loss would be that of the test.
+void outlast_page_cache(RunContext& run) {
+  if (!run.scenario.outlast_page_cache || !run.scenario.writes_to_service()) return;
+  const TimeNs began = run.board->first_acknowledged_at().value_or(run.clock.now());
+  const Nanos wanted = page_cache_time(run.plan);
+  const Nanos left = wanted - Nanos(run.clock.now() - began) - run.fitted.baseline;
+  if (left <= Nanos()) return;
+  run.progress.note(
+      fmt::format("uploads run for {} first, which is longer than the page cache keeps them",
+                  format_duration(wanted)));
+  sleep_until(Deadline::after(left), run.stop);
+}
+
+}  // namespace
 
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
 // connections), and a slow service longer still to write enough to detect a loss.
@@ -13,6 +31,7 @@ bool hold_baseline(RunContext& run) {
   if (!watches_service(run.scenario)) return !run.stopped();
   run.phase("baseline",
             fmt::format("the steady state must hold for {}", format_duration(run.fitted.baseline)));
+  outlast_page_cache(run);
   const Deadline deadline =
       Deadline::after(run.fitted.baseline + run.cluster.scaled(std::chrono::seconds(20)));
   const std::uint64_t writes_needed = run.scenario.writes_to_service() ? kMinAcknowledgedWrites : 0;

@@ -148,6 +148,13 @@ std::string primary_in(const ClusterState& state) {
   return primaries.size() == 1 ? primaries.front() : std::string();
 }
 
+ClusterState seen_for(const Cluster& view, ClusterState state) {
+  if (!view.drbd || !view.drbd->is_further) return state;
+  for (auto& [name, node] : state.nodes)
+    if (node.drbd) node.drbd = node.other_resources[view.drbd->resource];
+  return state;
+}
+
 std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster) {
   if (!cluster.drbd) return {};
   for (const std::string& name : cluster.drbd->nodes) {
@@ -159,6 +166,10 @@ std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster
     if (!node->second.drbd) return name + ": DRBD's state cannot be read";
     if (!node->second.drbd->fully_redundant()) return name + ": " + node->second.drbd->summary();
   }
+  for (const Cluster& view : cluster.further_resources())
+    if (const std::string trouble = redundancy_trouble(seen_for(view, state), view);
+        !trouble.empty())
+      return view.drbd->resource + " on " + trouble;
   return {};
 }
 

@@ -56,6 +56,9 @@ std::set<std::string> drbd_nodes(const Cluster& cluster, const nlohmann::json& s
 // Of the cluster file's resource; empty: there is none, or more than one.
 std::string primary_in(const ClusterState& state);
 
+// The state as Cluster::further_resources() would have seen it: with that resource as `drbd`.
+ClusterState seen_for(const Cluster& view, ClusterState state);
+
 // Why the data is not on every replica now; empty when it is. Also empty for a cluster without
 // DRBD.
 std::string redundancy_trouble(const ClusterState& state, const Cluster& cluster);

@@ -62,6 +62,7 @@ struct RunContext {
   std::atomic<bool> touched = false;
   std::atomic<bool> aborted = false;
   bool runbook_begun = false;
+  std::atomic<bool> runbook_failed = false;
   bool volume_is_dead = false;
   Redundancy redundancy = {};   // when the wait for it ended
   SteadyTime last_served = {};  // or last disturbed by us, if that was later

@@ -6,6 +6,7 @@
 #include "harness/run/guards.h"
 #include "harness/run/phases.h"
 #include "harness/run/rehearsal/rehearsal.h"
+#include "harness/suite/fault_reach.h"
 
 namespace ernstfall {
 namespace {
@@ -13,6 +14,7 @@ namespace {
 constexpr Nanos kConfirmMax = std::chrono::seconds(60);  // scaled
 constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
 constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
+constexpr Nanos kAcknowledgementMax = std::chrono::seconds(3);
 constexpr int kClockQuestions = 10;
 // Lead time from preparing the last target to the common start: every script must be waiting by
 // then. Never longer than a script will wait (node_script).
@@ -199,6 +201,9 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     end = StepEnd::not_seen;
   } else {
     if (rehearsal) rehearsal->flush_primary();
+    // A service may flush just after it answers, so only then does a crash find a write in memory.
+    if (run.scenario.writes_to_service() && reach_of(planned.step).crashes)
+      run.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop);
     apply_together(run, targets, step, stop);
     for (const Target& target : targets) {
       if (target.outcome.confirmed) continue;

@@ -5,6 +5,8 @@
 #include "harness/lang/messages.h"
 #include "harness/run/footprint.h"
 #include "harness/run/phases.h"
+#include "probes/service_folder.h"
+#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
@@ -36,6 +38,13 @@ void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder,
     }
     if (!missing.empty()) (void)write_file_atomic(folder / "missing.txt", missing);
   });
+}
+
+void keep_evidence(RunContext& run, Deadline deadline) {
+  if (const Status kept = run.traffic->keep_as_evidence(deadline); !kept)
+    return run.progress.warn("the broken files cannot be kept: " + to_string(kept.error()));
+  run.event(kinds::kEvidenceKept, {{"folder", run_folder(kEvidence)}});
+  run.progress.note("some files are broken, and stay in the folder " + run_folder(kEvidence));
 }
 
 }  // namespace
@@ -70,6 +79,8 @@ void verify(RunContext& run) {
 void collect(RunContext& run) {
   run.phase("collect", "reading every recorded write back");
   run.traffic->stop_load();
+  // Under a rate limit the probes would use up what the read-back needs.
+  run.traffic->ease_probes(std::ranges::any_of(run.board->views(), &SourceView::was_turned_away));
   if (const auto audit = run.traffic->audit(run.within(kAuditMax), run.stop, run.say); !audit)
     run.progress.warn("audit: " + to_string(audit.error()));
   run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
@@ -83,6 +94,7 @@ void collect(RunContext& run) {
   Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;
   // A long run has written many files.
   if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 10;
+  if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
   const auto removed = run.traffic->cleanup(run.within(cleanup_max));
   if (removed)
     (void)run.journal->record("files-removed", json::object());

@@ -45,7 +45,9 @@ std::string family_of_undo(const UndoEntry& entry) {
 Footprint::Footprint(const Cluster& cluster, const std::vector<UndoEntry>& undos)
     : cluster_(cluster) {
   if (cluster.service) named_.insert(cluster.service->units.begin(), cluster.service->units.end());
-  if (cluster.drbd) named_.insert({cluster.drbd->mount, mount_unit(cluster.drbd->mount)});
+  for (const Cluster& view : cluster.each_resource())
+    if (view.drbd && !view.drbd->mount.empty())
+      named_.insert({view.drbd->mount, mount_unit(view.drbd->mount)});
   for (const UndoEntry& entry : undos) {
     if (entry.stage == UndoEntry::Stage::residue) continue;
     const std::string family = family_of_undo(entry);

@@ -1,27 +1,71 @@
 // hold: the time during which a fault is in effect, and what the operator does meanwhile.
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/run/patience.h"
 #include "harness/run/phases.h"
 
 namespace ernstfall {
 namespace {
 
-void wait_for_hold(RunContext& run, Deadline until, std::optional<TimeNs> recovered_after,
-                   const std::stop_token& stop) {
-  const auto asked = [&run] { return run.options.undo_requests ? run.options.undo_requests() : 0; };
-  const std::uint64_t before = asked();
-  while (!until.expired() && sleep_until(until.at_most(kLookPeriod), stop)) {
-    const bool has_recovered =
-        recovered_after && run.board->service_recovered(*recovered_after, run.clock.now(),
-                                                        run.scenario.stable.count());
-    if (asked() == before && !has_recovered) continue;
-    run.event(kinds::kHoldEnded, {{"why", has_recovered ? "recovered" : "asked for"}});
-    run.progress.note(has_recovered ? "users are served again: undone now"
-                                    : "undone now, as asked");
-    return;
+// The time in which a fault stays, after any runbook.
+class Hold {
+ public:
+  Hold(RunContext& run, const PlannedStep& planned)
+      : run_(run), step_(planned.step), targets_(pluck(planned.plans, &FaultPlan::node)) {}
+
+  Deadline as_written() const { return after(step_.hold); }
+
+  void wait(const std::stop_token& stop) {
+    const auto asked = [this] {
+      return run_.options.undo_requests ? run_.options.undo_requests() : 0;
+    };
+    const std::uint64_t before = asked();
+    while (!end().expired() && sleep_until(end().at_most(kLookPeriod), stop)) {
+      const bool has_recovered =
+          as_written().expired() ? run_.service_stable()
+                                 : step_.end_when_recovered && run_.board->service_recovered(
+                                                                   confirmed_at_, run_.clock.now(),
+                                                                   run_.scenario.stable.count());
+      if (asked() == before && !has_recovered) continue;
+      // A hold that has run its course does not end early.
+      if (!is_longer_ && as_written().expired()) return;
+      run_.event(kinds::kHoldEnded, {{"why", has_recovered ? "recovered" : "asked for"}});
+      run_.progress.note(has_recovered ? "users are served again: undone now"
+                                       : "undone now, as asked");
+      return;
+    }
   }
-}
+
+ private:
+  Deadline after(Nanos time) const { return Deadline::at(run_.clock.steady(confirmed_at_) + time); }
+
+  // A standby that becomes Primary shows that a takeover is under way, whoever began it.
+  Deadline end() {
+    if (!step_.await_takeover || !as_written().expired() || run_.runbook_failed)
+      return as_written();
+    if (!promoted_after_ && run_.board->promoted_since(confirmed_at_, targets_))
+      promoted_after_ = Nanos(run_.clock.now() - confirmed_at_);
+    const Nanos longest =
+        takeover_.limited(promoted_after_ ? std::max(takeover_.overdue_after,
+                                                     *promoted_after_ + takeover_.after_promotion)
+                                          : takeover_.overdue_after);
+    if (longest <= step_.hold || (!is_longer_ && run_.service_stable())) return as_written();
+    if (!std::exchange(is_longer_, true))
+      run_.progress.note(
+          fmt::format("waiting for the takeover, for up to {} in all", format_duration(longest)));
+    return after(longest);
+  }
+
+  RunContext& run_;
+  const FaultStep& step_;
+  const std::vector<std::string> targets_;
+  const TimeNs confirmed_at_ = run_.clock.now();
+  const TakeoverWait takeover_ = takeover_wait(run_.plan, run_.cluster, run_.options.outage_left);
+  std::optional<Nanos> promoted_after_;
+  bool is_longer_ = false;
+};
 
 void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline until,
                            const std::stop_token& stop) {
@@ -55,6 +99,7 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
       take_steps(run.nodes, run.plan.operator_steps, run.step_report(kinds::kOperatorStep), stop)
           .has_value();
   run.traffic->resume_canary();
+  run.runbook_failed = !done;
   // The operator's work is done when users are served again.
   if (done) run.wait_until_stable(run.within(kServedAfterRunbookMax), stop);
 }
@@ -66,7 +111,7 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
   const FaultStep& step = planned.step;
   const TimeNs confirmed_at = run.clock.now();
   if (run.clocks) run.clocks->ask_soon("a fault took effect");
-  const Deadline until = Deadline::after(step.hold);
+  Hold hold(run, planned);
   if (run.scenario.attended && lane == 0 && !run.runbook_begun) {
     run.phase("hold", fmt::format("the operator reacts after {}",
                                   format_duration(run.scenario.attended->reaction)));
@@ -77,15 +122,15 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
       run_operator(run, stop);
   } else if (planned.plans.front().ends_by_itself) {
     run.phase("hold", fmt::format("it is left alone for up to {}", format_duration(step.hold)));
-    for (const FaultPlan& plan : planned.plans) wait_for_own_recovery(run, plan, until, stop);
+    for (const FaultPlan& plan : planned.plans)
+      wait_for_own_recovery(run, plan, hold.as_written(), stop);
     return;
   } else {
     run.phase("hold",
               fmt::format("{} stays in effect for {}{}", step.fault,
                           step.end_when_recovered ? "up to " : "", format_duration(step.hold)));
   }
-  wait_for_hold(run, until, step.end_when_recovered ? std::optional(confirmed_at) : std::nullopt,
-                stop);
+  hold.wait(stop);
 }
 
 }  // namespace ernstfall

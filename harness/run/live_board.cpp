@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
+#include "harness/drbd/events2.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
@@ -23,6 +25,7 @@ Status LiveBoard::append(const Sample& sample) {
     const std::lock_guard lock(mutex_);
     SourceView& view = views_[sample.source];
     if (sample.outcome == Outcome::missed) ++view.missed;
+    if (sample.outcome == Outcome::missed && sample.code > 0) view.was_turned_away = true;
     // Like the previous request.
     if (sample.outcome == Outcome::held_back && view.is_service())
       keep_answer({sample.ended, !view.bad_since});
@@ -78,11 +81,50 @@ std::optional<double> LiveBoard::service_error_percent(TimeNs now, Nanos window)
 }
 
 Status LiveBoard::append(const LedgerRecord& record) {
-  if (record.step == LedgerStep::acknowledged) {
-    const std::lock_guard lock(mutex_);
-    if (kinds::counts_as_writes(views_[record.source].source.kind)) ++acknowledged_;
+  // Recorded first: whoever waits for an acknowledgement cuts the power next.
+  Status appended = inner_.append(record);
+  const std::lock_guard lock(mutex_);
+  if (!kinds::counts_as_writes(views_[record.source].source.kind)) return appended;
+  if (record.step > LedgerStep::lost) ++broken_files_;
+  if (record.step != LedgerStep::acknowledged) return appended;
+  ++acknowledged_;
+  first_acknowledged_at_ = first_acknowledged_at_.value_or(record.at);
+  acknowledgement_.notify_all();
+  return appended;
+}
+
+std::optional<TimeNs> LiveBoard::first_acknowledged_at() const {
+  const std::lock_guard lock(mutex_);
+  return first_acknowledged_at_;
+}
+
+std::uint64_t LiveBoard::broken_files() const {
+  const std::lock_guard lock(mutex_);
+  return broken_files_;
+}
+
+void LiveBoard::wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop) {
+  std::unique_lock lock(mutex_);
+  acknowledgement_.wait_until(lock, stop, deadline.time(),
+                              [this, before = acknowledged_] { return acknowledged_ > before; });
+}
+
+bool LiveBoard::sees_no_node() const {
+  const std::lock_guard lock(mutex_);
+  bool any = false;
+  for (const auto& [id, view] : views_) {
+    if (view.source.kind != kNodeReach.name || view.good == 0) continue;
+    if (!view.bad_since) return false;
+    any = true;
   }
-  return inner_.append(record);
+  return any;
+}
+
+bool LiveBoard::promoted_since(TimeNs moment, const std::vector<std::string>& except) const {
+  const std::lock_guard lock(mutex_);
+  return std::ranges::any_of(promoted_at_, [&](const auto& one) {
+    return one.second > moment && !contains(except, one.first);
+  });
 }
 
 std::vector<SourceView> LiveBoard::views() const {
@@ -98,6 +140,9 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
   for (const auto& [id, view] : views_) {
     if (!view.is_service()) continue;
     any = true;
+    const bool is_recent =
+        now - view.last_ended <= 5 * view.source.period_ns + view.source.timeout_ns;
+    if (view.was_turned_away && !is_recent) return {Msg::end_turned_away, {view.source.name}};
     if (!view.good_since)
       return Text(Msg::rec_failing, {view.source.name, inner(view.last_detail.empty()
                                                                  ? "no answer yet"
@@ -105,7 +150,7 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
     if (const TimeNs good_for = view.good_until - view.good_from; good_for < stable_ns)
       return Text(Msg::rec_good_for, {view.source.name, duration_value(Nanos(good_for))});
     // A probe that went silent proves nothing about now.
-    if (now - view.last_ended > 5 * view.source.period_ns + view.source.timeout_ns)
+    if (!is_recent)
       return Text(Msg::rec_not_asked_for,
                   {view.source.name, duration_value(Nanos(now - view.last_ended))});
   }
@@ -137,6 +182,10 @@ Status LiveBoard::append(const Event& event) {
     drbd_changes_ = drbd_changes_.value_or(0);
     // Initial state is listed as "exists"; everything else is a change.
     if (event.text.find(" exists ") == std::string::npos) ++*drbd_changes_;
+    if (const auto line = parse_events2_line(event.text); line && line->action == "change" &&
+                                                          line->object == "resource" &&
+                                                          line->field("role") == "Primary")
+      promoted_at_[views_[event.source].source.node] = event.at;
   }
   if (event.kind == kinds::kDrbdLine && event.text.find("call helper") != std::string::npos &&
       event.text.find("split-brain") != std::string::npos) {

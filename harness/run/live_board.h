@@ -29,6 +29,7 @@ struct SourceView {
   TimeNs last_ended = 0;
   TimeNs last_latency_ns = 0;
   std::string last_detail;
+  bool was_turned_away = false;  // by a rate limit or a ban
 
   // Probes as a user would, not one node.
   bool is_service() const { return service_rank(source) > 0; }
@@ -55,6 +56,14 @@ class LiveBoard final : public HistoryWriter {
   // The first service source that is not stable, in words; empty when all are.
   Text service_trouble(TimeNs now, TimeNs stable_ns) const;
   std::uint64_t acknowledged_writes() const;
+  std::optional<TimeNs> first_acknowledged_at() const;
+  std::uint64_t broken_files() const;  // see the check of that name
+  // Returns at the ledger's next acknowledgement, or at the deadline.
+  void wait_for_acknowledgement(Deadline deadline, const std::stop_token& stop);
+  // Nodes are probed, and none of them answers.
+  bool sees_no_node() const;
+  // Whether a node other than these has become DRBD Primary since `moment`.
+  bool promoted_since(TimeNs moment, const std::vector<std::string>& except) const;
   // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
   // Since when all service requests have succeeded; nullopt: not the case now.
@@ -85,6 +94,10 @@ class LiveBoard final : public HistoryWriter {
   std::deque<Answer> answers_;
   std::optional<TimeNs> first_answer_;
   std::uint64_t acknowledged_ = 0;
+  std::optional<TimeNs> first_acknowledged_at_;
+  Condition acknowledgement_;
+  std::uint64_t broken_files_ = 0;
+  std::map<std::string, TimeNs> promoted_at_;  // by node
   std::optional<std::uint64_t> drbd_changes_;
   std::string split_brain_;
 };

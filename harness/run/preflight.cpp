@@ -7,6 +7,7 @@
 #include "harness/core/units.h"
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
+#include "harness/run/recovery_settings.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/runbook_steps.h"
 #include "harness/run/state_script.h"
@@ -181,6 +182,12 @@ std::set<std::string> PreflightResult::nodes_with(std::string_view what) const {
   return names;
 }
 
+std::set<std::string> PreflightResult::kubernetes_nodes() const {
+  std::set<std::string> names = nodes_with("k3s");
+  names.merge(nodes_with("kubernetes"));
+  return names;
+}
+
 Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario,
                                   const std::filesystem::path& runs_root, std::uint64_t seed,
                                   const std::stop_token& stop) {
@@ -210,6 +217,8 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   }
   ERNSTFALL_CHECK(check_primary(result.state, scenario, cluster));
   result.versions = versions_of(result.state);
+  result.settings = read_settings(nodes, scenario, result.kubernetes_nodes(),
+                                  Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
   result.standpoint = find_standpoint(nodes, scenario, result.state,
                                       own_machine(nodes.world(), runs_root, stop), stop);
   for (const LoadSpec& load : scenario.loads) {
@@ -259,7 +268,8 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
     for (const FaultPlan& plan : planned.plans) {
       const FaultStep& step = planned.step;
       text += fmt::format(
-          "{} on {}, held for {}{}{}: {}\n", plan.fault, plan.node, format_duration(step.hold),
+          "{} on {}, held for {}{}{}{}: {}\n", plan.fault, plan.node, format_duration(step.hold),
+          step.await_takeover ? " or until a takeover" : "",
           step.at ? ", at " + format_duration(*step.at) : "",
           step.repeat > 1
               ? fmt::format(", {} times with {} between", step.repeat, format_duration(step.pause))

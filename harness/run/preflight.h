@@ -50,7 +50,9 @@ struct PreflightResult {
   std::vector<std::string> canaries;            // in words: where each block canary will write
   ClusterState state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...
+  std::map<std::string, std::string> settings;  // see recovery_settings.h
 
+  std::set<std::string> kubernetes_nodes() const;
   // The nodes that report a version of `what`.
   std::set<std::string> nodes_with(std::string_view what) const;
 };

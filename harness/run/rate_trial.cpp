@@ -50,7 +50,8 @@ class TrialHistory final : public HistoryWriter {
     const std::lock_guard lock(mutex_);
     on_their_way_.erase({sample.scheduled, sample.source});
     // A request this machine could not send says nothing about the service.
-    if (was_asked(sample.outcome)) {
+    // But one that a rate limit turned away does.
+    if (was_asked(sample.outcome) || sample.code > 0) {
       last_ = sample;
       const Nanos took(sample.ended - sample.scheduled);
       const Nanos timeout(source_of(sample.source).timeout_ns);
@@ -301,7 +302,7 @@ void take_rates(const std::vector<ServiceQuestion>& questions, const std::vector
     if (!asks_service(probe)) continue;
     probe.rate_hz = rates_hz[next];
     // With the rates that it was written for, a baseline is as long as the scenario says.
-    if (probe.rate_hz < questions[next].rate_hz)
+    if (probe.rate_hz < questions[next].rate_hz || probe.rate_max_hz > 0)
       scenario.baseline =
           std::max(scenario.baseline, Nanos(std::llround(kBaselinePeriods * 1e9 / probe.rate_hz)));
     ++next;
@@ -329,9 +330,10 @@ std::vector<ServiceQuestion> service_questions(const Scenario& scenario) {
   for (const ProbeSpec& probe : scenario.probes) {
     if (!asks_service(probe)) continue;
     const bool fixed = probe.rate_hz > 0;
-    questions.push_back({probe.id.empty() ? probe.probe : probe.id,
-                         fixed ? probe.rate_hz : find_probe(probe.probe)->default_rate_hz, fixed,
-                         probe.place});
+    const double most_hz =
+        probe.rate_max_hz > 0 ? probe.rate_max_hz : find_probe(probe.probe)->default_rate_hz;
+    questions.push_back({probe.id.empty() ? probe.probe : probe.id, fixed ? probe.rate_hz : most_hz,
+                         fixed, probe.place});
   }
   for (std::size_t i = 0; i < scenario.loads.size(); ++i) {
     const LoadSpec& load = scenario.loads[i];
@@ -360,7 +362,7 @@ Result<Scenario> fit_rates(const NodeSet& nodes, const Scenario& scenario,
     return fitted;
   };
   Result<Scenario> fitted = fit();
-  if (!fitted) (void)trial.remove_files();
+  if (!fitted && fitted.error().code != Errc::auth) (void)trial.remove_files();
   return fitted;
 }
 

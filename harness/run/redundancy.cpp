@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/run/footprint.h"
@@ -27,6 +28,9 @@ std::string stand_alone(const ClusterState& state, const Cluster& cluster) {
   for (const Node& node : cluster.nodes)
     if (cluster.runs_drbd(node.name) && state.nodes.at(node.name).drbd->stands_alone())
       alone.push_back(node.name);
+  for (const Cluster& view : cluster.further_resources())
+    if (alone.empty() && !stand_alone(seen_for(view, state), view).empty())
+      alone.push_back(stand_alone(seen_for(view, state), view));
   return join(alone, ", ");
 }
 
@@ -50,7 +54,9 @@ RunningResyncs running_resyncs(const ClusterState& state, const Cluster& cluster
   for (const auto& [name, node] : state.nodes) {
     if (node.drbd) take(cluster.drbd->resource, *node.drbd);
     for (const auto& [resource, seen] : node.other_resources)
-      if (others.contains(resource)) take(resource, seen);
+      if (others.contains(resource) ||
+          (cluster.drbd && contains(cluster.drbd->also, &FurtherResource::resource, resource)))
+        take(resource, seen);
   }
   RunningResyncs running;
   for (const auto& [resource, kib] : left_kib) {

@@ -7,6 +7,7 @@
 #include "harness/core/lists.h"
 #include "harness/lang/stored.h"
 #include "harness/scenario/scenario.h"
+#include "probes/probe.h"
 
 namespace ernstfall {
 namespace {
@@ -50,6 +51,19 @@ Status check_may_return(const ClusterState& state, const std::string& home) {
   return not_current(home, replica);
 }
 
+Status check_all_may_return(const Cluster& cluster, const ClusterState& state,
+                            const std::string& home) {
+  for (const Cluster& view : cluster.each_resource())
+    ERNSTFALL_CHECK(check_may_return(seen_for(view, state), home));
+  return {};
+}
+
+bool holds_all(const Cluster& cluster, const ClusterState& state, const std::string& node) {
+  return std::ranges::all_of(cluster.each_resource(), [&](const Cluster& view) {
+    return primary_in(seen_for(view, state)) == node;
+  });
+}
+
 // `mount` and `umount` fail if their work is done already: after a lost answer, when the way back
 // begins again after a crash, or when the takeover never got as far as mounting.
 bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::stop_token& stop) {
@@ -77,9 +91,9 @@ Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::st
   for (const Action& action : entry.undo) {
     for (const Deadline deadline = Deadline::after(patience); !home.empty();) {
       const ClusterState state = observe_replicas(nodes, members, {});
-      Status allowed = check_may_return(state, home);
+      Status allowed = check_all_may_return(nodes.cluster(), state, home);
       // From here on, the remaining steps only bring users to the good copy.
-      if (allowed && primary_in(state) == home) home.clear();
+      if (allowed && holds_all(nodes.cluster(), state, home)) home.clear();
       if (allowed) break;
       if (deadline.expired()) return allowed;
       sleep_until(deadline.at_most(kLookAgain), {});
@@ -96,20 +110,32 @@ bool has_mounted(const nlohmann::json& state, const std::string& node, const std
 }
 
 // A service that starts without its volume would serve an empty folder.
-Result<std::string> node_to_repair(const NodeSet& nodes, const nlohmann::json& before,
-                                   const std::stop_token& stop) {
-  const Cluster& cluster = nodes.cluster();
-  if (!cluster.drbd) return std::string();
-  const ClusterState state = observe_cluster(
-      nodes, StateDepth::proof, Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop);
-  const std::string primary = primary_in(state);
-  if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
-  ERNSTFALL_CHECK(check_may_return(state, primary));
-  const std::string& volume = cluster.drbd->mount;
-  if (has_mounted(before, former_primary(before), volume) &&
-      !has_mounted(state_to_json(state), primary, volume))
-    return fail_with(Errc::refused, Text(Msg::end_not_mounted, {volume, primary}));
-  return primary;
+Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
+                     const ClusterState& state, const std::string& primary) {
+  for (const Cluster& view : cluster.each_resource()) {
+    const std::string& volume = view.drbd->mount;
+    if (!volume.empty() && has_mounted(before, former_primary(before), volume) &&
+        !has_mounted(state_to_json(state), primary, volume))
+      return fail_with(Errc::refused, Text(Msg::end_not_mounted, {volume, primary}));
+  }
+  return {};
+}
+
+Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::string& primary) {
+  ERNSTFALL_TRY(const auto steps, fit_repair(cluster, primary));
+  return runbook_actions(steps, cluster);
+}
+
+// The way back has to wait for a resync, which may take hours. Steps before the promotion, and those
+// on `home`, are meant for a node that has failed.
+std::vector<RemoteAction> rest_of_takeover(Cluster cluster, const std::string& home,
+                                           const std::string& primary) {
+  if (!cluster.runbook || primary == home) return {};
+  cluster.runbook->repair = cluster.runbook->steps;
+  std::vector<RemoteAction> steps = repair_on(cluster, home).value_or(std::vector<RemoteAction>());
+  steps.erase(steps.begin(), std::ranges::find(steps, primary, &RemoteAction::node));
+  std::erase_if(steps, [&home](const RemoteAction& step) { return step.node == home; });
+  return steps;
 }
 
 }  // namespace
@@ -155,12 +181,15 @@ Status check_takeover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
     return disk == "UpToDate" || volume.second.client == true ||
            (drbd_decides && disk == "Consistent");
   };
-  const ClusterState state = observe_replicas(nodes, standbys, stop);
-  for (const std::string& node : standbys) {
-    const DrbdNodeState* replica = replica_on(state, node);
-    if (replica == nullptr || !replica->observed() ||
-        !std::ranges::all_of(replica->volumes, is_good))
-      return not_current(node, replica);
+  const ClusterState all = observe_replicas(nodes, standbys, stop);
+  for (const Cluster& view : nodes.cluster().each_resource()) {
+    const ClusterState state = seen_for(view, all);
+    for (const std::string& node : standbys) {
+      const DrbdNodeState* replica = replica_on(state, node);
+      if (replica == nullptr || !replica->observed() ||
+          !std::ranges::all_of(replica->volumes, is_good))
+        return not_current(node + resource_suffix(*view.drbd), replica);
+    }
   }
   return {};
 }
@@ -187,11 +216,21 @@ Status take_way_back(const NodeSet& nodes, const std::filesystem::path& run_fold
   return back;
 }
 
-Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const nlohmann::json& before,
+Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const JournalState& run,
                                               const std::stop_token& stop) {
-  ERNSTFALL_TRY(const std::string primary, node_to_repair(nodes, before, stop));
-  ERNSTFALL_TRY(const auto steps, fit_repair(nodes.cluster(), primary));
-  return runbook_actions(steps, nodes.cluster());
+  const Cluster& cluster = nodes.cluster();
+  if (!cluster.drbd) return repair_on(cluster, {});
+  const ClusterState state = observe_cluster(
+      nodes, StateDepth::proof, Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop);
+  const std::string primary = primary_in(state);
+  if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
+  ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
+  const Status mounted = check_mounted(cluster, run.before(), state, primary);
+  if (!mounted && run.open(UndoEntry::Stage::restore) != nullptr)
+    if (auto rest = rest_of_takeover(cluster, former_primary(run.before()), primary); !rest.empty())
+      return rest;
+  ERNSTFALL_CHECK(mounted);
+  return repair_on(cluster, primary);
 }
 
 }  // namespace ernstfall

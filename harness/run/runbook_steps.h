@@ -35,8 +35,9 @@ Status take_way_back(const NodeSet& nodes, const std::filesystem::path& run_fold
                      const std::stop_token& stop);
 
 // The cluster file's repair steps, aimed at the node that is Primary now. Errc::refused if there is
-// no such node with good data, or it lacks the volume that was mounted `before` (state_to_json()).
-Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const nlohmann::json& before,
+// no such node with good data, or it lacks the volume that was mounted before the run. If the run's
+// own takeover ended between promotion and mount, the rest of the cluster file's takeover instead.
+Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const JournalState& run,
                                               const std::stop_token& stop);
 
 }  // namespace ernstfall

@@ -1,12 +1,34 @@
 // runner: one run, from top to bottom. phases.h names the file of each phase.
 #include "harness/run/runner.h"
 
+#include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/run/patience.h"
 #include "harness/run/phases.h"
 
 namespace ernstfall {
 namespace {
+
+// A fault that awaits a takeover is priced by its longest hold.
+Price price_with_takeover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
+                          const RunOptions& options) {
+  const TakeoverWait wait = takeover_wait(plan, cluster, options.outage_left);
+  const bool is_promoted = !wait.by.empty() || scenario.attended;
+  const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
+  std::vector<std::string> notes;
+  for (FaultStep& step : scenario.faults) {
+    if (!step.await_takeover || !is_promoted || longest <= step.hold) continue;
+    notes.push_back(fmt::format("{} on {} stays until {} has moved the service, for up to {}",
+                                step.fault, step.on, wait.by.empty() ? "the runbook" : wait.by,
+                                format_roughly(longest)));
+    step.hold = longest;
+    step.end_when_recovered = true;
+  }
+  Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
+  price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
+  return price;
+}
 
 Result<RunOutcome> go_through_phases(RunContext& run) {
   ERNSTFALL_CHECK(open_run(run));
@@ -49,7 +71,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   if (const auto& metric = resolved.stop_when.metric)
     ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
                                  cluster.scaled(kAskPrometheusMax)));
-  plan->price = price_of(resolved, cluster, crash_costs(plan->state, cluster), options.earlier);
+  plan->price = price_with_takeover(resolved, cluster, *plan, options);
   const std::vector<std::string> price = describe_price(plan->price);
   if (options.dry_run)
     return RunOutcome{{},

@@ -40,7 +40,8 @@ struct RunOptions {
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};
-  EarlierRuns earlier = {};  // for the price
+  std::optional<Nanos> outage_left = {};  // of a night's budget: limits the wait for a takeover
+  EarlierRuns earlier = {};               // for the price
   // Called as soon as the run knows that users are not served and it cannot help it.
   std::function<void(const Text& why, const std::filesystem::path& run_folder)> on_emergency = {};
 };

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/hash.h"
+#include "harness/core/json.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
@@ -32,6 +33,7 @@ Result<HttpResponse> await_answer(const NodeSet& nodes, HttpRequest request,
 Status served_if_good(const HttpResponse& response, const Judgement& judgement) {
   if (is_available(judgement.outcome)) return {};
   if (!response.completed()) return fail(Errc::unreachable, "{}", judgement.detail);
+  if (is_turned_away(response)) return fail(Errc::busy, "HTTP {}", response.status);
   return fail(response.status == 401 ? Errc::auth : Errc::protocol, "HTTP {}{}{}", response.status,
               judgement.detail.empty() ? "" : ": ", judgement.detail);
 }
@@ -49,7 +51,7 @@ Status upload_a_file(const NodeSet& nodes, const std::string& run_id, const std:
   const std::string folder = run_folder(run_id) + "/";
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "MKCOL", folder));
   ERNSTFALL_TRY(HttpResponse answer, await_answer(nodes, request, stop));
-  if (answer.completed() && answer.status != 401) {
+  if (answer.completed() && answer.status != kUnauthorized && !is_turned_away(answer)) {
     request.method = "PUT";
     request.url = webdav_url(*cluster.service, folder + "served-" + make_token());
     request.body = run_id;
@@ -77,6 +79,16 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
           wanted.uploads && works([&] { return upload_a_file(nodes, run_id, stop); })};
 }
 
+nlohmann::json ask_product(const NodeSet& nodes, const std::stop_token& stop) {
+  const auto page =
+      await_answer(nodes, service_request(*nodes.cluster().service, "status.php"), stop);
+  const auto status = nlohmann::json::parse(page ? page->body : "", nullptr, false);
+  const std::string name = json_text_at(status, {"productname"});
+  if (name.empty()) return nlohmann::json::object();
+  return {{"name", elide(name, 80)},
+          {"version", elide(json_text_at(status, {"productversion"}), 80)}};
+}
+
 Nanos ServiceCare::grace() const {
   const Cluster& cluster = nodes_.cluster();
   if (!cluster.allows_repair()) return patience_;
@@ -90,7 +102,10 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
     const Status stored =
         page && run_.service.uploads ? upload_a_file(nodes_, run_.run_id, stop) : page;
     if (stored) return {};
-    Text trouble(page ? Msg::end_uploads_fail : Msg::end_health_fails,
+    const bool turned_away = stored.error().code == Errc::busy;
+    Text trouble(turned_away ? Msg::end_turned_away
+                 : page      ? Msg::end_uploads_fail
+                             : Msg::end_health_fails,
                  {inner(message_of(stored.error()))});
     if (asked >= kLeastRequests && deadline.expired()) return trouble;
     if (asked == kLeastRequests)
@@ -98,7 +113,7 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
                        format_roughly(deadline.remaining())));
     // Services ban an address that keeps sending a refused password.
     const Nanos pause = cluster.scaled(kAskServiceEvery);
-    const bool refused = stored.error().code == Errc::auth;
+    const bool refused = stored.error().code == Errc::auth || turned_away;
     if (!sleep_until(refused ? deadline.at_most(10 * asked * pause) : Deadline::after(pause), stop))
       return trouble;
   }
@@ -111,11 +126,12 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   if (const auto secret = read_secret(cluster.service->password); run_.service.uploads && !secret)
     return {Msg::end_cannot_ask, {to_string(secret.error())}};
   Text trouble = wait_until_served(left_alone, stop);
-  if (trouble.empty() || stop.stop_requested()) return trouble;
+  if (trouble.empty() || trouble.id == Msg::end_turned_away || stop.stop_requested())
+    return trouble;
   if (!cluster.allows_repair()) return clauses(trouble, Msg::end_no_repair);
   if (repaired_) return clauses(trouble, Msg::end_repair_in_vain);
   say_(trouble.english() + "; taking the cluster file's repair steps");
-  const Status repaired = plan_repair(nodes_, run_.before(), stop).and_then([&](const auto& steps) {
+  const Status repaired = plan_repair(nodes_, run_, stop).and_then([&](const auto& steps) {
     repaired_ = true;
     return take_steps(nodes_, steps, report_, stop);
   });

@@ -43,4 +43,7 @@ class ServiceCare {
   bool repaired_ = false;
 };
 
+// The fields of kinds::kProduct; empty unless the service has a status page.
+nlohmann::json ask_product(const NodeSet& nodes, const std::stop_token& stop);
+
 }  // namespace ernstfall

@@ -15,6 +15,8 @@ constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
 
 // Journalled first: the run stays dirty until `heal` has seen users served.
 void declare_emergency(RunContext& run, const Text& why) {
+  // A rate limit hides the service from us, and not from its users.
+  if (why.id == Msg::end_turned_away) return run.abort(why);
   if (std::exchange(run.emergency, true)) return;
   (void)run.journal->leave_open(service_undo(), why, false);
   run.event(kinds::kEmergency, put_message("why", why, {}));
@@ -101,7 +103,11 @@ class Settling {
       const bool stable = run_.service_stable();
       if (stable) deadline = Deadline::after(patience_);
       if (stable && watches_service(run_.scenario)) run_.last_served = steady_now();
+      // Without a line of our own, nobody knows that users wait.
+      if (run_.board->sees_no_node() && !deadline.expired()) run_.last_served = steady_now();
       ease_load(stable);
+      // A takeover that failed halfway has left a mess, which only the way back clears.
+      if (run_.runbook_failed && !stable && replicas_are_done() && brief.expired()) break;
       const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
       // The probes have yet to see the repaired service stable.

@@ -4,7 +4,6 @@
 #include "harness/run/in_progress.h"
 #include "harness/run/phases.h"
 #include "harness/run/rate_trial.h"
-#include "harness/run/recovery_settings.h"
 #include "harness/run/volumes.h"
 #include "harness/run/watchers/alarm.h"
 #include "harness/run/watchers/journal.h"
@@ -79,6 +78,9 @@ Status note_what_works(RunContext& run) {
   if (run.cluster.service && run.scenario.touches_anything() && !works.health && !works.uploads &&
       !run.stopped())
     run.progress.warn("`service.health` fails already, so this run cannot repair the service");
+  if (works.health || works.uploads)
+    if (const auto product = ask_product(run.nodes, run.stop); !product.empty())
+      run.event(kinds::kProduct, product);
   ERNSTFALL_CHECK(run.journal->record("service-answered",
                                       {{"health", works.health}, {"uploads", works.uploads}}));
   ERNSTFALL_TRY(JournalState state, read_journal(run.folder));
@@ -126,15 +128,13 @@ Status open_run(RunContext& run) {
 }
 
 Status prepare_run(RunContext& run) {
-  std::set<std::string> kubernetes = run.plan.nodes_with("k3s");
-  kubernetes.merge(run.plan.nodes_with("kubernetes"));
+  const std::set<std::string> kubernetes = run.plan.kubernetes_nodes();
   ERNSTFALL_CHECK(lock_nodes(run, !kubernetes.empty()));
   // This takes a write, and preflight only reads.
   ERNSTFALL_CHECK(check_volumes(run.nodes, run.stop));
   run.event(kinds::kVersions, run.plan.versions);
   run.event(kinds::kPrice, price_to_json(run.plan.price));
-  run.event(kinds::kSettings,
-            read_settings(run.nodes, run.scenario, kubernetes, run.within(seconds(20)), run.stop));
+  run.event(kinds::kSettings, run.plan.settings);
   // From here on faults are undone even if this process dies.
   ERNSTFALL_TRY(run.keeper, run.nodes.world().keeper(run.options.program, run.folder,
                                                      run.options.dead_man, run.cluster.time_scale));

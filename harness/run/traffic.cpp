@@ -89,6 +89,10 @@ void Traffic::stop_probes() {
   if (probes_) probes_->stop();
 }
 
+Status Traffic::keep_as_evidence(Deadline deadline) {
+  return keep_service_folder(*http_, *nodes_.cluster().service, run_id_, deadline);
+}
+
 // The probes write into the same folder, so it is removed even when there is no ledger.
 Status Traffic::cleanup(Deadline deadline) {
   std::vector<std::string> left;
@@ -134,7 +138,7 @@ Result<std::unique_ptr<Traffic>> Traffic::start(const NodeSet& nodes, const Scen
   if (begun) return traffic;
   traffic->stop_load();
   traffic->stop_probes();
-  if (traffic->http_)
+  if (traffic->http_ && begun.error().code != Errc::auth)
     (void)traffic->cleanup(Deadline::after(nodes.cluster().scaled(kGiveUpCleanup)));
   return tl::unexpected(begun.error());
 }

@@ -45,6 +45,8 @@ class Traffic {
   // threads.
   Status audit(Deadline deadline, const std::stop_token& stop, const Say& say = {});
   void stop_probes();
+  // See keep_service_folder().
+  Status keep_as_evidence(Deadline deadline);
   // Removes what the run wrote into the service and onto the volume; best effort. Not stoppable:
   // leftovers would stay with the users and block the next run.
   Status cleanup(Deadline deadline);

@@ -46,7 +46,8 @@ Found service_node(const Cluster& cluster) {
 
 template <std::string DrbdConfig::*member>
 Found of_drbd(const Cluster& cluster) {
-  return cluster.drbd ? Found(*cluster.drbd.*member) : std::nullopt;
+  return cluster.drbd && !(*cluster.drbd.*member).empty() ? Found(*cluster.drbd.*member)
+                                                          : std::nullopt;
 }
 
 template <std::string PodSelection::*member>
@@ -55,6 +56,7 @@ Found of_pods(const Cluster& cluster) {
 }
 
 constexpr std::string_view kNoDrbd = "`drbd`";
+constexpr std::string_view kNoMount = "`drbd`, with a path as its `mount`";
 constexpr std::array kWords{
     Word{"primary", "the DRBD Primary", "node with the role `drbd-primary`", primary, true},
     Word{"standby", "the standby", "node with the role `drbd-secondary`", standby, true},
@@ -68,16 +70,16 @@ constexpr std::array kWords{
     Word{"monitoring", "the monitoring node", "node with the role `monitoring`",
          [](const Cluster& cluster) { return node_for(cluster, "monitoring", "dash"); }},
     Word{"resource", "the DRBD resource", kNoDrbd, of_drbd<&DrbdConfig::resource>},
-    Word{"volume", "the volume's mount point", kNoDrbd, of_drbd<&DrbdConfig::mount>},
+    Word{"volume", "the volume's mount point", kNoMount, of_drbd<&DrbdConfig::mount>},
     Word{"disk", "the disk below DRBD", kNoDrbd, of_drbd<&DrbdConfig::disk>},
     Word{"unit", "the service", "`service.units`",
          [](const Cluster& cluster) -> Found {
            if (!cluster.service || cluster.service->units.empty()) return std::nullopt;
            return cluster.service->units.front();
          }},
-    Word{"mount-unit", "the volume's mount unit", kNoDrbd,
+    Word{"mount-unit", "the volume's mount unit", kNoMount,
          [](const Cluster& cluster) -> Found {
-           if (!cluster.drbd) return std::nullopt;
+           if (!cluster.drbd || cluster.drbd->mount.empty()) return std::nullopt;
            return mount_unit(cluster.drbd->mount);
          }},
     Word{"pods", "the service's pods", "`service.pods`", of_pods<&PodSelection::selector>},
@@ -178,6 +180,42 @@ std::vector<FaultStep> for_each_standby(const std::vector<FaultStep>& steps,
   return all;
 }
 
+// A step about the resource is taken for each one. The first keeps its words, as above.
+std::vector<OperatorStep> for_each_resource(const std::vector<OperatorStep>& steps,
+                                            const Cluster& cluster) {
+  std::vector<OperatorStep> all;
+  for (const OperatorStep& step : steps) {
+    all.push_back(step);
+    const std::string line = join(step.run, " ");
+    const auto names = [&line](std::string_view word) { return line.find(word) != line.npos; };
+    if (!names("{resource}") && !names("{volume}") && !names("{mount-unit}")) continue;
+    for (const Cluster& view : cluster.further_resources()) {
+      OperatorStep& again = all.emplace_back(step);
+      again.name += " (" + view.drbd->resource + ")";
+      Fitting fitting({}, view);
+      for (std::string& word : again.run) fitting.text(word, step.place);
+    }
+  }
+  return all;
+}
+
+// Where the kubelet mounts a volume there is no lasting path for a block canary.
+std::vector<LoadSpec> for_each_volume(const std::vector<LoadSpec>& loads, const Cluster& cluster) {
+  std::vector<LoadSpec> all;
+  for (const LoadSpec& load : loads) {
+    const auto path = load.params.find("path");
+    if (!cluster.drbd || !load.on_volume || path == load.params.end() ||
+        path->second.text != "{volume}") {
+      all.push_back(load);
+      continue;
+    }
+    for (const Cluster& view : cluster.each_resource())
+      if (!view.drbd->mount.empty())
+        all.emplace_back(load).params.at("path").text = view.drbd->mount;
+  }
+  return all;
+}
+
 Runbook runbook_of(const Cluster& cluster) {
   if (cluster.runbook && !cluster.runbook->steps.empty()) return *cluster.runbook;
   const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
@@ -193,8 +231,10 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
     if (attended.steps.empty()) static_cast<Runbook&>(attended) = runbook_of(cluster);
     attended.steps.insert(attended.steps.end(), attended.then.begin(), attended.then.end());
     attended.then.clear();
-    fitting.steps(attended.steps);
-    fitting.steps(attended.restore);
+    for (std::vector<OperatorStep>* steps : {&attended.steps, &attended.restore}) {
+      *steps = for_each_resource(*steps, cluster);
+      fitting.steps(*steps);
+    }
   }
   for (std::string* text : {&scenario.title, &scenario.cause, &scenario.effect})
     fitting.text(*text, {});
@@ -214,7 +254,12 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
     if (cluster.service && cluster.service->timeout && probe.on.empty())
       probe.timeout = std::max(probe.timeout, *cluster.service->timeout);
   }
-  for (LoadSpec& load : scenario.loads) fitting.params(load.params, load.place);
+  scenario.loads = for_each_volume(scenario.loads, cluster);
+  for (LoadSpec& load : scenario.loads) {
+    fitting.params(load.params, load.place);
+    if (cluster.service && !load.on_volume)
+      load.timeout = std::max(load.timeout, cluster.service->timeout.value_or(Nanos()));
+  }
   ERNSTFALL_CHECK(fitting.status());
   if (fitting.means_primary()) scenario.primary = primary(cluster).value_or("");
   return scenario;

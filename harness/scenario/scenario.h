@@ -67,6 +67,7 @@ struct FaultStep {
   // "file:line:col" of the step and of its `on`; empty when it comes from no file.
   std::string place = {};
   std::string on_place = {};
+  bool await_takeover = false;  // beyond `hold`; see harness/run/takeover.h
 };
 
 struct ProbeSpec {
@@ -78,6 +79,7 @@ struct ProbeSpec {
   Nanos timeout{};  // 0: the probe's own default
   Params params;
   std::string place = {};  // of its `on`, or of the probe
+  double rate_max_hz = 0;  // replaces the default from which its rate is fitted
 };
 
 struct LoadSpec {
@@ -200,6 +202,7 @@ struct Scenario {
   std::string primary = {};
 
   Nanos baseline = std::chrono::seconds(10);      // steady state that must hold before the fault
+  bool outlast_page_cache = false;                // the ledger runs that long before the fault
   Nanos stable = std::chrono::seconds(5);         // good for this long = stable again
   Nanos settle_max = std::chrono::minutes(10);    // deadline for redundancy restored; scaled
   std::optional<Nanos> resync_max = {};           // instead, while a resync makes progress

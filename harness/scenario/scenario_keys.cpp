@@ -32,6 +32,10 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
   if (!keys.writing() || step.end_when_recovered)
     keys.boolean("end_when_recovered", step.end_when_recovered,
                  "undo early once the service has failed and then been back for `stable`");
+  if (!keys.writing() || step.await_takeover)
+    keys.boolean("await_takeover", step.await_takeover,
+                 "if something is set up to take over, hold beyond `hold` until users are served "
+                 "or the takeover is well overdue");
   keys.duration(
       "at", step.at, Nanos(0),
       {"start this long after the first step, overlapping the others", "after the step before it"});
@@ -129,6 +133,9 @@ void probe_keys(Keys& keys, ProbeSpec& probe, const Catalogue& catalogue) {
     keys.refuse("on", fmt::format("{} watches the service, not a node", probe.probe));
   keys.frequency("rate", probe.rate_hz,
                  {"request rate; 0.001Hz to 1kHz", "fitted, at most the probe's own"});
+  keys.frequency("rate_max", probe.rate_max_hz,
+                 {"instead of `rate`: fitted, and at most this", "the probe's own"});
+  if (probe.rate_hz > 0) keys.refuse("rate_max", "rate_max: not beside \"rate\"");
   keys.duration("timeout", probe.timeout, kTick, {"per request", "the probe's own"});
   param_keys(keys, entry, probe.params);
   if (const auto direct = probe.params.find("direct");
@@ -152,9 +159,13 @@ void load_keys(Keys& keys, LoadSpec& load, const Catalogue& catalogue) {
     load.rate_fixed = keys.given("rate");
   }
   // If omitted it stays omitted, and gets fitted.
-  if (!keys.writing() || load.rate_fixed || load.rate_hz != LoadSpec().rate_hz)
+  const bool is_capped = !load.rate_fixed && load.rate_hz != LoadSpec().rate_hz;
+  if (!keys.writing() || load.rate_fixed)
     keys.frequency("rate", load.rate_hz,
                    {"write rate", fmt::format("fitted, at most `{}Hz`", load.rate_hz)});
+  if (!keys.writing() || is_capped)
+    keys.frequency("rate_max", load.rate_hz, "instead of `rate`: fitted, and at most this");
+  if (load.rate_fixed) keys.refuse("rate_max", "rate_max: not beside \"rate\"");
   keys.bytes("size", load.size_bytes, 256, 16U << 20U, "size of each write");
   keys.duration("timeout", load.timeout, kTick, "per request");
   param_keys(keys, entry, load.params);
@@ -284,6 +295,10 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   keys.duration("baseline", scenario.baseline, kTick,
                 "how long the service must be steady before the fault; checked again once the "
                 "fault is prepared");
+  if (!keys.writing() || scenario.outlast_page_cache)
+    keys.boolean("outlast_page_cache", scenario.outlast_page_cache,
+                 "wait until the ledger has run for longer than the targets keep unflushed writes, "
+                 "usually 45 s: only then is the loss window the cluster's");
   keys.duration("stable", scenario.stable, kTick,
                 "how long the service must stay good to count as recovered");
   keys.duration("settle_max", scenario.settle_max, kTick,

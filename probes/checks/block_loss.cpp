@@ -1,5 +1,6 @@
 // block_loss: no block that the replicated volume acknowledged is missing, torn or altered. No loss
 // is tolerated: DRBD promised it.
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/canary.h"
@@ -44,6 +45,22 @@ std::vector<Evidence> evidence_of(const CanaryMeasurement& canary, std::optional
   return evidence;
 }
 
+// Empty if there is only one canary. Their sources are in the order of the scenario's loads.
+std::string volumes_with_losses(const CheckContext& context, const CanaryMeasurement& canary) {
+  std::vector<std::string> paths;
+  for (const LoadSpec& load : context.scenario.loads)
+    if (const auto path = load.params.find("path"); load.on_volume && path != load.params.end())
+      paths.push_back(path->second.text);
+  std::vector<std::string> hit;
+  std::size_t next = 0;
+  for (const Source& source : context.history.sources) {
+    if (!is_canary(context.history, source.id) || next == paths.size()) continue;
+    if (contains(canary.lost, &LostCanaryBlock::source, source.id)) hit.push_back(paths[next]);
+    ++next;
+  }
+  return paths.size() > 1 ? join(hit, ", ") : "";
+}
+
 CheckResult judge(const CheckContext& context) {
   const RunFacts facts = read_facts(context.history);
   const CanaryMeasurement canary = measure_canary(context.history, facts);
@@ -54,6 +71,8 @@ CheckResult judge(const CheckContext& context) {
     result.message = {Msg::bl_lost,
                       {CountValue{canary.lost.size()}, CountValue{canary.acknowledged},
                        std::to_string(canary.lost.front().seq)}};
+    if (const std::string volumes = volumes_with_losses(context, canary); !volumes.empty())
+      result.message = labelled(volumes, result.message);
     if (canary.torn > 0)
       result.message = {Msg::bl_lost_torn, {inner(result.message), CountValue{canary.torn}}};
     return result;

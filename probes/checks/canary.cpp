@@ -114,22 +114,14 @@ void judge_look(const Look& look, Blocks& blocks, std::set<std::uint64_t>& unack
     }
 }
 
-}  // namespace
-
-bool is_canary(const History& history, SourceId source) {
-  return source < history.sources.size() && history.sources[source].kind == kinds::kCanarySource;
-}
-
-bool has_canary(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.loads, &LoadSpec::on_volume);
-}
-
-CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) {
-  CanaryMeasurement result;
+// Adds one canary; each numbers its blocks by itself.
+void add_canary(const History& history, const RunFacts& facts, SourceId source,
+                CanaryMeasurement& result) {
+  const std::uint64_t before = result.acknowledged_before_effect;
   Blocks blocks;
   const auto effect = facts.effect_at();
   for (const LedgerRecord& record : history.ledger) {
-    if (record.step != LedgerStep::acknowledged || !is_canary(history, record.source)) continue;
+    if (record.step != LedgerStep::acknowledged || record.source != source) continue;
     if (!blocks.try_emplace(record.seq, Written{record.at, false, {}}).second) continue;
     ++result.acknowledged;
     result.longest_write_ms = std::max(result.longest_write_ms, record.code / 1e3);
@@ -139,6 +131,7 @@ CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) 
   }
   std::map<std::int64_t, Look> looks;
   for (const Event& event : history.events) {
+    if (event.source != source) continue;
     if (event.kind == kinds::kCanaryBegin) ++result.stretches;
     if (event.kind == kinds::kCanaryUnread) {
       const CanaryJson json = CanaryJson::parse(event.text, nullptr, false);
@@ -157,19 +150,40 @@ CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) 
     if (!block.judged) ++result.unaudited;
     if (!block.lost) continue;
     if (block.lost->found_as == "torn") ++result.torn;
+    block.lost->source = source;
     result.lost.push_back(std::move(*block.lost));
   }
   for (auto& [seq, violation] : violations) result.out_of_order.push_back(std::move(violation));
-  result.indeterminate = unacknowledged.size();
+  result.indeterminate += unacknowledged.size();
+  // Each volume needs enough blocks of its own.
+  const std::uint64_t own = result.acknowledged_before_effect - before;
+  result.fewest_before_effect = std::min(result.fewest_before_effect.value_or(own), own);
+}
+
+}  // namespace
+
+bool is_canary(const History& history, SourceId source) {
+  return source < history.sources.size() && history.sources[source].kind == kinds::kCanarySource;
+}
+
+bool has_canary(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.loads, &LoadSpec::on_volume);
+}
+
+CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) {
+  CanaryMeasurement result;
+  for (const Source& source : history.sources)
+    if (is_canary(history, source.id)) add_canary(history, facts, source.id, result);
   return result;
 }
 
 Text canary_unknown(const CanaryMeasurement& canary, const RunFacts& facts) {
   if (canary.stretches == 0) return Msg::canary_none;
   if (!facts.effect_at()) return Msg::rpo_nothing;
-  if (canary.acknowledged_before_effect < kMinCanaryBlocks)
-    return {Msg::canary_few,
-            {plain_number(canary.acknowledged_before_effect), plain_number(kMinCanaryBlocks)}};
+  if (canary.fewest_before_effect < kMinCanaryBlocks)
+    return {
+        Msg::canary_few,
+        {plain_number(canary.fewest_before_effect.value_or(0)), plain_number(kMinCanaryBlocks)}};
   if (canary.unreadable_events > 0)
     return {Msg::canary_garbled, {plain_number(canary.unreadable_events)}};
   if (canary.unaudited == 0) return {};

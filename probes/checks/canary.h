@@ -28,6 +28,7 @@ struct LostCanaryBlock {
   std::string found_as;  // empty, torn, wrong, gone
   std::string node;      // where it was looked for
   std::string saw;       // what the first wrong block of that file holds
+  SourceId source = 0;
 };
 
 struct OrderViolation {
@@ -40,7 +41,8 @@ struct CanaryMeasurement {
   std::uint64_t stretches = 0;
   std::uint64_t acknowledged = 0;
   std::uint64_t acknowledged_before_effect = 0;
-  std::uint64_t torn = 0;                    // of the lost ones
+  std::optional<std::uint64_t> fewest_before_effect;  // of any one canary
+  std::uint64_t torn = 0;                             // of the lost ones
   std::uint64_t indeterminate = 0;           // present, but no acknowledgement was received
   std::uint64_t unaudited = 0;               // acknowledged, but not covered by any audit
   std::vector<LostCanaryBlock> lost;         // by number

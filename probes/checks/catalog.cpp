@@ -6,6 +6,22 @@
 #include "probes/checks/check.h"
 
 namespace ernstfall {
+namespace {
+
+void take_worst_resource(const CheckType& check, const CheckContext& context, CheckResult& worst) {
+  std::string resources = context.cluster.drbd->resource;
+  for (const Cluster& view : context.cluster.further_resources()) {
+    CheckResult other = check.judge({context.history, view, context.scenario});
+    if (other.verdict == Verdict::pass && worst.verdict == Verdict::pass)
+      resources += ", " + view.drbd->resource;
+    if (other.verdict <= worst.verdict) continue;
+    worst = std::move(other);
+    resources = view.drbd->resource;
+  }
+  worst.message = labelled(resources, worst.message);
+}
+
+}  // namespace
 
 std::span<const CheckType* const> all_checks() {
   return kAllChecks;
@@ -36,6 +52,8 @@ CheckResult run_check(const CheckType& check, const CheckContext& context) {
   CheckResult result;
   try {
     result = check.judge(context);
+    if (check.per_resource && context.cluster.drbd && !context.cluster.drbd->also.empty())
+      take_worst_resource(check, context, result);
   } catch (const std::exception& error) {
     result.verdict = Verdict::unknown;
     result.message = {Msg::check_itself_failed, {error.what()}};

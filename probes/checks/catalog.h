@@ -19,9 +19,12 @@ extern const CheckType kSinglePod;
 extern const CheckType kNoSplitBrain;
 extern const CheckType kConverged;
 extern const CheckType kRehearsal;
+extern const CheckType kBrokenFiles;
+extern const CheckType kObserver;
 
 inline constexpr std::array kAllChecks{
-    &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
-    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged,  &kRehearsal};
+    &kAvailability, &kRto,        &kLatency,       &kRpo,       &kStaleReads,
+    &kBlockLoss,    &kWriteOrder, &kSinglePrimary, &kSinglePod, &kNoSplitBrain,
+    &kConverged,    &kRehearsal,  &kBrokenFiles,   &kObserver};
 
 }  // namespace ernstfall

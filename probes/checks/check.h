@@ -65,6 +65,7 @@ struct CheckType {
   bool (*has_data)(const History&) = nullptr;
   // False: its failure is a finding even if no fault was confirmed, as an invariant's always is.
   bool needs_fault = true;
+  bool per_resource = false;  // judged for each resource of the service; the worst decides
 };
 
 std::span<const CheckType* const> all_checks();

@@ -196,6 +196,7 @@ const CheckType kConverged{
         "Kubernetes is Ready",
     .applies = converged_check::applies,
     .judge = converged_check::judge,
+    .per_resource = true,
 };
 
 }  // namespace ernstfall

@@ -272,10 +272,11 @@ DrbdTimeline fold_drbd(const History& history, const Cluster& cluster, const Run
   for (const std::string& name : cluster.drbd->nodes) {
     DrbdNodeTimeline& node = timeline.nodes.emplace_back();
     node.node = name;
-    node.source = fmt::format("{}@{}", kDrbdState.name, name);
+    node.source = fmt::format("{}@{}{}", kDrbdState.name, name, resource_suffix(*cluster.drbd));
     node.boots = boots_of(name, journal);
     for (const Source& source : history.sources)
-      if (source.kind == kDrbdState.name && source.node == name) {
+      if (source.kind == kDrbdState.name && source.node == name &&
+          source.name.ends_with(name + resource_suffix(*cluster.drbd))) {
         node.source = source.name;
         folders.emplace(source.id, StreamFolder(node, cluster.drbd->resource));
       }

@@ -91,6 +91,7 @@ const CheckType kNoSplitBrain{
     .applies = no_split_brain_check::applies,
     .judge = no_split_brain_check::judge,
     .invariant = Invariant::one_writer,
+    .per_resource = true,
 };
 
 }  // namespace ernstfall

@@ -14,10 +14,14 @@
 namespace ernstfall {
 namespace {
 
+// OpenCloud processes an upload within seconds.
+constexpr TimeNs kProcessingMaxNs = 60 * kNsPerSecond;
+
 struct Entry {
   std::optional<TimeNs> acknowledged_at;
   bool refused = false;
   std::optional<LedgerStep> audit;  // the last one wins: the audit reads again until it is sure
+  TimeNs audited_at = 0;
 };
 
 void take(Entry& entry, const LedgerRecord& record) {
@@ -33,6 +37,7 @@ void take(Entry& entry, const LedgerRecord& record) {
       break;
     default:
       entry.audit = record.step;
+      entry.audited_at = record.at;
   }
 }
 
@@ -65,6 +70,7 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
   for (const SourceId writer : writers)
     if (const TimeNs period_ns = history.sources.at(writer).period_ns; period_ns > 0)
       result.rate_hz += 1e9 / static_cast<double>(period_ns);
+  std::optional<TimeNs> oldest_kept;
   for (const auto& [key, entry] : entries) {
     if (!entry.acknowledged_at) {
       ++(entry.refused ? result.refused : result.indeterminate);
@@ -73,6 +79,11 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
     ++result.acknowledged;
     if (facts.effect_at() && *entry.acknowledged_at <= *facts.effect_at())
       ++result.acknowledged_before_effect;
+    if (entry.audit == LedgerStep::found)
+      oldest_kept = std::min(oldest_kept.value_or(*entry.acknowledged_at), *entry.acknowledged_at);
+    if (entry.audit == LedgerStep::stuck &&
+        entry.audited_at - *entry.acknowledged_at >= kProcessingMaxNs)
+      ++result.stuck_for_good;
     // A failed file system still answers from memory.
     const bool from_disk = facts.refusing_volumes.empty();
     if (!entry.audit || (*entry.audit == LedgerStep::found && !from_disk))
@@ -85,12 +96,51 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
   sort_by_age(result.lost);
   sort_by_age(result.stuck_writes);
   result.cut_at = cut_of(facts, result.lost);
+  if (!oldest_kept) result.stuck_for_good = 0;
+  result.is_lower_bound =
+      !result.lost.empty() && !(oldest_kept && *oldest_kept < result.lost.front().acknowledged_at);
   if (!result.lost.empty() && result.cut_at)
     result.seconds =
         std::max(0.0, to_seconds(*result.cut_at - result.lost.front().acknowledged_at));
   else if (result.lost.empty() && result.unaudited == 0 && result.acknowledged > 0)
     result.seconds = 0;
   return result;
+}
+
+std::vector<LostWrite> RpoMeasurement::broken() const {
+  std::vector<LostWrite> all = stuck_for_good > 0 ? stuck_writes : std::vector<LostWrite>();
+  std::ranges::copy_if(lost, std::back_inserter(all),
+                       [](const LostWrite& write) { return write.found_as != LedgerStep::lost; });
+  sort_by_age(all);
+  return all;
+}
+
+Text found_text(LedgerStep found_as) {
+  switch (found_as) {
+    case LedgerStep::lost:
+      return Msg::found_lost;
+    case LedgerStep::unreadable:
+      return Msg::found_unreadable;
+    case LedgerStep::stuck:
+      return Msg::found_stuck;
+    case LedgerStep::empty:
+      return Msg::found_empty;
+    default:
+      return Msg::found_wrong;
+  }
+}
+
+Evidence evidence_for(const History& history, const LostWrite& write,
+                      std::optional<TimeNs> effect) {
+  Text text(Msg::rpo_write, {std::to_string(write.seq), inner(found_text(write.found_as))});
+  if (effect && write.acknowledged_at <= *effect) {
+    text.id = Msg::rpo_write_before;
+    text.values.emplace_back(duration_value(Nanos(*effect - write.acknowledged_at)));
+  } else if (effect) {
+    text.id = Msg::rpo_write_after;
+    text.values.emplace_back(duration_value(Nanos(write.acknowledged_at - *effect)));
+  }
+  return {write.acknowledged_at, source_name(history, write.source), std::move(text)};
 }
 
 namespace rpo_check {
@@ -112,35 +162,10 @@ Text window_in_words(const RpoMeasurement& rpo) {
   const DurationValue after = duration_value(Nanos(youngest - *effect));
   if (oldest > *effect) return acknowledged({Msg::rpo_after_cut, {after}});
   const DurationValue before = duration_value(Nanos(*effect - oldest));
-  if (youngest <= *effect) return acknowledged({Msg::rpo_before_cut, {before}});
-  return acknowledged({Msg::rpo_around_cut, {before, after}});
-}
-
-Msg found_message(LedgerStep found_as) {
-  switch (found_as) {
-    case LedgerStep::lost:
-      return Msg::found_lost;
-    case LedgerStep::unreadable:
-      return Msg::found_unreadable;
-    case LedgerStep::stuck:
-      return Msg::found_stuck;
-    default:
-      return Msg::found_wrong;
-  }
-}
-
-Evidence evidence_for(const History& history, const LostWrite& write,
-                      std::optional<TimeNs> effect) {
-  Text text(Msg::rpo_write,
-            {std::to_string(write.seq), inner(Text(found_message(write.found_as)))});
-  if (effect && write.acknowledged_at <= *effect) {
-    text.id = Msg::rpo_write_before;
-    text.values.emplace_back(duration_value(Nanos(*effect - write.acknowledged_at)));
-  } else if (effect) {
-    text.id = Msg::rpo_write_after;
-    text.values.emplace_back(duration_value(Nanos(write.acknowledged_at - *effect)));
-  }
-  return {write.acknowledged_at, source_name(history, write.source), std::move(text)};
+  const Text window =
+      acknowledged(youngest <= *effect ? Text(Msg::rpo_before_cut, {before})
+                                       : Text(Msg::rpo_around_cut, {before, after}));
+  return rpo.is_lower_bound ? with_note(window, Msg::rpo_ledger_young) : window;
 }
 
 std::vector<Evidence> evidence_of(const History& history, const RpoMeasurement& rpo) {
@@ -176,6 +201,9 @@ CheckResult judge(const CheckContext& context) {
     result.message = with_the_rest(std::move(result.message), rpo);
     if (allowed > 0)
       result.message = {Msg::check_allowed_is, {inner(result.message), CountValue{allowed}}};
+  } else if (rpo.lost.size() + rpo.stuck_for_good > allowed) {
+    result.verdict = Verdict::fail;
+    result.message = with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
   } else if (!facts.effect_at()) {
     result.message = Msg::rpo_nothing;
   } else if (rpo.acknowledged_before_effect < kMinAcknowledgedWrites) {
@@ -185,11 +213,11 @@ CheckResult judge(const CheckContext& context) {
   } else if (rpo.unaudited > 0) {
     result.message = {facts.refusing_volumes.empty() ? Msg::rpo_unread : Msg::rpo_from_memory,
                       {CountValue{rpo.unaudited}, acknowledged}};
-  } else if (rpo.stuck > 0) {
+  } else if (rpo.stuck > rpo.stuck_for_good) {
     result.message = {Msg::rpo_stuck, {CountValue{rpo.stuck}, acknowledged}};
   } else {
     result.verdict = Verdict::pass;
-    result.message = {Msg::rpo_lost, {lost, acknowledged}};
+    result.message = with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
     if (!rpo.lost.empty())
       result.message = {Msg::rpo_lost_allowed,
                         {inner(result.message), CountValue{allowed}, inner(window_in_words(rpo))}};

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "harness/history/history.h"
+#include "probes/checks/check.h"
 #include "probes/checks/run_facts.h"
 
 namespace ernstfall {
@@ -16,7 +17,7 @@ struct LostWrite {
   SourceId source = 0;
   std::uint64_t seq = 0;
   TimeNs acknowledged_at = 0;
-  LedgerStep found_as = LedgerStep::lost;  // lost, unreadable or wrong; or stuck
+  LedgerStep found_as = LedgerStep::lost;  // lost, unreadable, wrong or empty; or stuck
 };
 
 struct RpoMeasurement {
@@ -34,7 +35,17 @@ struct RpoMeasurement {
   // everything was audited; nullopt when that is not known.
   std::optional<double> seconds;
   double rate_hz = 0;  // combined rate of all writers
+  // No older write has survived, so the loss may reach back further than the ledger does.
+  bool is_lower_bound = false;
+  // Stuck for long, while the service delivered other files: for users these are as good as lost.
+  std::uint64_t stuck_for_good = 0;
+
+  // Still listed, but of no use.
+  std::vector<LostWrite> broken() const;
 };
+
+Text found_text(LedgerStep found_as);  // "lost", "empty" ...
+Evidence evidence_for(const History& history, const LostWrite& write, std::optional<TimeNs> effect);
 
 RpoMeasurement measure_rpo(const History& history, const RunFacts& facts);
 

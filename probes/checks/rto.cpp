@@ -8,6 +8,7 @@
 #include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
+#include "probes/checks/observer.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
 
@@ -24,7 +25,7 @@ TimeNs slowest_good_before(const std::vector<const Sample*>& ordered, std::optio
   TimeNs slowest = -1;
   TimeNs slowest_ever = -1;
   for (const Sample* sample : ordered) {
-    if (!from && !is_available(sample->outcome)) break;
+    if (!from && was_asked(sample->outcome) && !is_available(sample->outcome)) break;
     if ((from && sample->ended > *from) || !is_available(sample->outcome)) continue;
     const TimeNs took = sample->ended - sample->started;
     slowest_ever = std::max(slowest_ever, took);
@@ -42,6 +43,7 @@ class OutageWalk {
       : from_(from),
         stable_ns_(stable.count()),
         gap_limit_ns_(std::max<TimeNs>(stable.count() / 2, 3 * source.period_ns)),
+        break_ns_(gap_limit_ns_ + stable_ns_ + source.timeout_ns),
         slowest_good_ns_(slowest_good) {}
 
   void take(const Sample& sample) {
@@ -50,6 +52,8 @@ class OutageWalk {
     else
       take_bad(sample);
   }
+
+  void miss() { is_blind_ = true; }
 
   std::vector<Outage> finish() {
     if (open_) done_.push_back(*open_);
@@ -72,7 +76,11 @@ class OutageWalk {
           std::max(std::min(sample.ended, sent + slowest_good_ns_), outage.began_after);
       outage.ended_after = outage.began_by;
       open_ = outage;
+    } else if (sample.scheduled - open_->last_bad->scheduled > break_ns_ && is_blind_) {
+      open_->longest_before_ns = open_->lower_ns();
+      open_->seen_again_at = std::min(sample.ended, sample.started + slowest_good_ns_);
     }
+    is_blind_ = false;
     open_->last_bad = &sample;
     open_->ended_after = std::max(open_->ended_after, sample.started);
     ++open_->bad_samples;
@@ -99,7 +107,9 @@ class OutageWalk {
   std::optional<TimeNs> from_;
   TimeNs stable_ns_;
   TimeNs gap_limit_ns_;
+  TimeNs break_ns_;
   TimeNs slowest_good_ns_;
+  bool is_blind_ = false;  // a slot was missed since the last bad sample
   std::vector<Outage> done_;
   std::optional<Outage> open_;
   const Sample* last_good_ = nullptr;
@@ -117,9 +127,8 @@ ProbeOutages find_outages(const std::vector<const Sample*>& samples, const Sourc
   std::vector<const Sample*> ordered;
   ordered.reserve(samples.size());
   for (const Sample* sample : samples) {
-    if (was_asked(sample->outcome))
-      ordered.push_back(sample);
-    else if (sample->outcome == Outcome::missed && (!from || sample->scheduled >= *from))
+    if (sample->outcome != Outcome::held_back) ordered.push_back(sample);
+    if (sample->outcome == Outcome::missed && (!from || sample->scheduled >= *from))
       ++result.missed;
   }
   std::ranges::stable_sort(ordered, {}, &Sample::scheduled);
@@ -128,6 +137,10 @@ ProbeOutages find_outages(const std::vector<const Sample*>& samples, const Sourc
   const Sample* previous = nullptr;
   bool seen_bad = false;
   for (const Sample* sample : ordered) {
+    if (sample->outcome == Outcome::missed) {
+      walk.miss();
+      continue;
+    }
     const bool good = is_available(sample->outcome);
     if (from && sample->ended <= *from) {
       if (good) walk.take(*sample), result.good_before = true;
@@ -169,8 +182,9 @@ bool longer_away(const Candidate& a, const Candidate& b) {
   return at_most && (!a.longest->ended_by || a.longest->lower_ns() > *at_most);
 }
 
+template <typename Counts>
 std::optional<Candidate> deciding_candidate(const History& history, const Scenario& scenario,
-                                            const RunFacts& facts) {
+                                            const RunFacts& facts, const Counts& counts) {
   std::vector<Candidate> candidates;
   const auto by_source = samples_by_source(history);
   for (const Source& source : history.sources) {
@@ -180,7 +194,7 @@ std::optional<Candidate> deciding_candidate(const History& history, const Scenar
     candidate.found = find_outages(by_source[source.id], source, facts.effect_at(), scenario);
     if (candidate.found.observed == 0) continue;
     for (const Outage& outage : candidate.found.outages) {
-      if (after_recovery(outage, facts)) continue;
+      if (!counts(outage)) continue;
       if (!candidate.longest || length_for_ranking(outage) > length_for_ranking(*candidate.longest))
         candidate.longest = outage;
     }
@@ -224,7 +238,9 @@ bool after_recovery(const Outage& outage, const RunFacts& facts) {
 RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
                            const RunFacts& facts) {
   RtoMeasurement result;
-  const std::optional<Candidate> chosen = deciding_candidate(history, scenario, facts);
+  const std::optional<Candidate> chosen =
+      deciding_candidate(history, scenario, facts,
+                         [&facts](const Outage& outage) { return !after_recovery(outage, facts); });
   if (!chosen) {
     result.problem = Msg::rto_no_probe;
     return result;
@@ -245,6 +261,32 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
   }
   result.lower_ms = to_ms(result.outage->lower_ns());
   if (const auto upper = result.outage->upper_ns()) result.upper_ms = to_ms(*upper);
+  return result;
+}
+
+std::optional<RtoMeasurement> measure_way_back(const History& history, const Scenario& scenario,
+                                               const RunFacts& facts) {
+  const std::optional<TimeNs> began = facts.first_restore_at();
+  if (!began) return std::nullopt;
+  const auto chosen = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
+    return outage.first_bad_at >= *began &&
+           outage.first_bad_at < facts.judged_until().value_or(kForever);
+  });
+  RtoMeasurement result;
+  if (!chosen) return result;
+  result.outage = chosen->longest;
+  result.outage_observed = result.outage.has_value();
+  if (result.outage) {
+    result.lower_ms = to_ms(result.outage->lower_ns());
+    if (const auto upper = result.outage->upper_ns()) result.upper_ms = to_ms(*upper);
+    return result;
+  }
+  // If users were still cut off, or nobody saw them, the way back's own share is unknown.
+  const bool was_served = std::ranges::none_of(chosen->found.outages, [&](const Outage& outage) {
+    return outage.first_bad_at < *began && outage.ended_by.value_or(kForever) > *began;
+  });
+  if (was_served && chosen->found.observed_until > *began && !was_blind(history, *began, kForever))
+    result.lower_ms = result.upper_ms = 0;
   return result;
 }
 
@@ -332,6 +374,10 @@ CheckResult judge(const CheckContext& context) {
     result.message = rto.problem;
   } else if (rto.upper_ms) {
     judge_recovered(rto, context.scenario, result);
+    // Asking more often would not have helped then.
+    if (result.message.id == Msg::rto_inside &&
+        was_blind(context.history, *facts.effect_at(), kForever))
+      result.message.id = Msg::rto_inside_blind;
   } else {
     judge_not_recovered(rto, context, facts, result);
   }

@@ -2,6 +2,7 @@
 // and a drawing: docs/explanation/measurement.md.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <string>
 #include <vector>
@@ -27,7 +28,13 @@ struct Outage {
   const Sample* first_good = nullptr;  // start of stable recovery; nullptr: not recovered
   std::size_t bad_samples = 0;
 
-  TimeNs lower_ns() const { return ended_after > began_by ? ended_after - began_by : 0; }
+  // The service may have come back while nobody looked, so only unbroken evidence is added up.
+  std::optional<TimeNs> seen_again_at;  // after the last such break
+  TimeNs longest_before_ns = 0;
+
+  TimeNs lower_ns() const {
+    return std::max(longest_before_ns, ended_after - seen_again_at.value_or(began_by));
+  }
   std::optional<TimeNs> upper_ns() const {
     if (!ended_by) return std::nullopt;
     return *ended_by - began_after;
@@ -63,6 +70,11 @@ struct RtoMeasurement {
   std::size_t outages = 0;    // of the deciding probe, over the whole run
   Text problem;               // why there is no answer; empty when there is one
 };
+
+// The longest outage from the runbook's way back on, as `outage` and its bounds. None: no way back
+// was taken.
+std::optional<RtoMeasurement> measure_way_back(const History& history, const Scenario& scenario,
+                                               const RunFacts& facts);
 
 // Whether an outage began only after everything had recovered.
 bool after_recovery(const Outage& outage, const RunFacts& facts);

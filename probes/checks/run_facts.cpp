@@ -167,6 +167,10 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     facts.baseline_until = event.at;
   } else if (event.kind == kinds::kRates) {
     facts.rates = rates_of(json);
+  } else if (event.kind == kinds::kProduct) {
+    facts.product = json_text_at(json, {"name"});
+  } else if (event.kind == kinds::kEvidenceKept) {
+    facts.evidence_folder = json_text_at(json, {"folder"});
   } else if (event.kind == kinds::kRedundancy) {
     facts.redundancy_at = event.at;
   } else if (event.kind == kinds::kResidue) {

@@ -147,6 +147,8 @@ struct RunFacts {
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
   std::optional<RateFacts> rates;               // none: no service requests, or an older run
+  std::string product;                          // as the service names itself
+  std::string evidence_folder;
   std::optional<bool> baseline_ok;
   std::optional<TimeNs> baseline_since;  // the last one's; unknown for older runs
   std::optional<TimeNs> baseline_until;

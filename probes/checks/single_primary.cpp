@@ -225,6 +225,7 @@ const CheckType kSinglePrimary{
     .applies = single_primary_check::applies,
     .judge = single_primary_check::judge,
     .invariant = Invariant::one_writer,
+    .per_resource = true,
 };
 
 }  // namespace ernstfall

@@ -29,7 +29,8 @@ constexpr std::size_t kMaxExactValues = 100;
 struct Bounds {
   double lower = 0;
   double upper = 0;
-  double middle() const;  // infinite if there is no upper bound
+  std::optional<double> ended_by_test = {};  // only this much is known without the test's own limit
+  double middle() const;                     // infinite if there is no upper bound
 };
 
 std::optional<double> lower_of(const std::optional<Bounds>& bounds);

@@ -10,7 +10,8 @@ namespace {
 ReportJson outage_json(const OutageValue& outage) {
   return {{"lower_ms", or_null(outage.lower_ms)},
           {"upper_ms", or_null(outage.upper_ms)},
-          {"outage_observed", outage.observed}};
+          {"outage_observed", outage.observed},
+          {"ended_by_test_ms", or_null(outage.ended_by_test_ms)}};
 }
 
 ReportJson run_ref_json(const RunRef& run) {

@@ -19,6 +19,7 @@ ReportJson measure_json(const Measure& measure) {
           {"outcome", compare_outcome_name(measure.outcome)},
           {"decides", measure.decides},
           {"better", measure.better},
+          {"after_test", measure.after_test},
           {"base", measure.base},
           {"candidate", measure.candidate},
           {"shift", std::move(shift)},

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
+#include "harness/lang/stored.h"
 #include "reports/analysis/run/stored.h"
 #include "reports/json/parts.h"
 
@@ -13,7 +14,8 @@ namespace {
 using NightJson = nlohmann::json;
 
 OutageValue night_outage_from(const NightJson& json) {
-  return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed")};
+  return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed"),
+          number_of(json, "ended_by_test")};
 }
 
 ReportJson night_run_json(const NightRun& one) {
@@ -29,6 +31,7 @@ ReportJson night_run_json(const NightRun& one) {
                {"longer_since", one.longer_since_utc},
                {"can_be_accepted", one.can_be_accepted},
                {"outage_before_ms", or_null(one.outage_before)}});
+  if (!run.aborted.empty()) json.update(put_message("aborted", run.aborted, {}));
   return json;
 }
 
@@ -46,7 +49,8 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
   run.counts = flag_of(json, "counts");
   run.why = text_of(json, "why");
   run.not_judged = texts_of(json, "not_judged");
-  run.aborted = text_of(json, "aborted");
+  run.aborted = message_at(json, "aborted");
+  run.way_back_ms = number_of(json, "way_back_ms");
   run.outage = night_outage_from(json.value("outage_ms", NightJson::object()));
   run.outage_allowed_ms = number_of(json, "outage_allowed_ms");
   run.latency_before_ms = number_of(json, "latency_before_ms");
@@ -74,7 +78,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
   for (const NightDoubt& doubt : night.doubts)
     doubts.push_back(
         {{"scenario", doubt.scenario}, {"runs", doubt.runs}, {"answer", doubt.answer}});
-  const ReportJson root{
+  ReportJson root{
       {"schema_version", night.schema_version},
       {"night_id", night.night_id},
       {"cluster", night.cluster},
@@ -93,6 +97,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"changes", night.changes},
       {"told", night.told},
       {"not_told", night.not_told}};
+  if (night.why.id != Msg::name_only) root.update(put_message("why", night.why, {}));
   return dump_json(root, 2);
 }
 
@@ -108,7 +113,7 @@ Result<NightReport> parse_night(const std::string& text,
   night.ended_utc = text_of(json, "ended");
   night.outcome = value_named(kNightOutcomes, text_of(json, "outcome")).value_or(night.outcome);
   night.ended_by = not_run_named(text_of(json, "ended_by"));
-  night.why = text_of(json, "why");
+  night.why = json.contains("why_message") ? message_at(json, "why") : Text(text_of(json, "why"));
   night.night_before = text_of(json, "night_before");
   night.night_before_cut = flag_of(json, "night_before_cut");
   night.finished = texts_of(json, "finished");

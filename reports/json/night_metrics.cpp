@@ -90,6 +90,9 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
   out.family("scenario_outage_seconds", "Users cut off in that run, at most.");
   for (const auto& [name, run] : newest)
     if (run->outage.upper_ms) out.value("scenario", name, *run->outage.upper_ms / 1000);
+  out.family("scenario_outage_is_bound", "Whether only the test's own undo ended that outage.");
+  for (const auto& [name, run] : newest)
+    if (run->outage.upper_ms) out.value("scenario", name, run->outage.ended_by_test_ms ? 1 : 0);
   out.family("scenario_outage_allowed_seconds", "Users may be cut off for so long.");
   for (const auto& [name, run] : newest)
     if (const auto ms = outage_allowed_ms(*run)) out.value("scenario", name, *ms / 1000);

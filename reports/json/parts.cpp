@@ -15,6 +15,7 @@ ReportJson only_if(bool known, ReportJson value) {
 
 void to_json(ReportJson& json, const Bounds& bounds) {
   json = {{"lower", bounds.lower}, {"upper", bounds.upper}};
+  if (bounds.ended_by_test) json["ended_by_test"] = *bounds.ended_by_test;
 }
 
 void to_json(ReportJson& json, const SampleSummary& summary) {
@@ -29,6 +30,7 @@ void to_json(ReportJson& json, const OutageValue& outage) {
   json = {{"lower", or_null(outage.lower_ms)},
           {"upper", or_null(outage.upper_ms)},
           {"observed", outage.observed}};
+  if (outage.ended_by_test_ms) json["ended_by_test"] = *outage.ended_by_test_ms;
 }
 
 void to_json(ReportJson& json, const RunSummary& run) {
@@ -41,6 +43,7 @@ void to_json(ReportJson& json, const RunSummary& run) {
           {"latency_before_ms", or_null(run.latency_before_ms)},
           {"latency_during_ms", or_null(run.latency_during_ms)},
           {"lost", run.lost}};
+  if (run.way_back_ms) json["way_back_ms"] = *run.way_back_ms;
   if (run.rehearsal) json["rehearsal"] = past_rehearsal_json(run.rehearsal);
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
 }

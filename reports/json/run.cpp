@@ -1,5 +1,6 @@
 // run: result.json, schema version 1; docs/reference/json.md describes every field.
 
+#include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/json/parts.h"
 
@@ -29,23 +30,42 @@ ReportJson past_ingress_json(const std::optional<PastIngress>& answers) {
   return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
 }
 
+ReportJson way_back_json(const std::optional<OutageValue>& outage) {
+  if (!outage) return nullptr;
+  return {{"lower_ms", or_null(outage->lower_ms)},
+          {"upper_ms", or_null(outage->upper_ms)},
+          {"outage_observed", outage->observed}};
+}
+
+ReportJson blind_json(const BlindStretch& stretch) {
+  return {{"from_ms", to_ms(stretch.from)},
+          {"until_ms", to_ms(stretch.until)},
+          {"silent_nodes", stretch.silent_nodes},
+          {"http_status", only_if(stretch.status > 0, stretch.status)}};
+}
+
 ReportJson rto_json(const RunReport& report) {
   const RtoResult& rto = report.rto;
-  return {{"probe", rto.probe},
-          {"lower_ms", or_null(rto.lower_ms)},
-          {"upper_ms", or_null(rto.upper_ms)},
-          {"probe_period_ms", rto.probe_period_ms},
-          {"redundancy_restored_ms", or_null(upper_of(rto.redundancy_ms))},
-          {"redundancy_lower_ms", or_null(lower_of(rto.redundancy_ms))},
-          {"allowed_ms", or_null(report.rto_allowed_ms)},
-          {"redundancy_allowed_ms", or_null(report.redundancy_allowed_ms)},
-          {"outage_observed", rto.outage_observed},
-          {"outages", rto.outages},
-          {"recovered_by", recovered_by_name(rto.recovered_by)},
-          {"down_at", at_ms(rto.down_at)},
-          {"up_at", at_ms(rto.up_at)},
-          {"past_ingress", past_ingress_json(report.past_ingress)},
-          {"problem", rto.problem}};
+  return {
+      {"probe", rto.probe},
+      {"lower_ms", or_null(rto.lower_ms)},
+      {"upper_ms", or_null(rto.upper_ms)},
+      {"probe_period_ms", rto.probe_period_ms},
+      {"redundancy_restored_ms", or_null(upper_of(rto.redundancy_ms))},
+      {"redundancy_lower_ms", or_null(lower_of(rto.redundancy_ms))},
+      {"allowed_ms", or_null(report.rto_allowed_ms)},
+      {"redundancy_allowed_ms", or_null(report.redundancy_allowed_ms)},
+      {"outage_observed", rto.outage_observed},
+      {"outages", rto.outages},
+      {"recovered_by", recovered_by_name(rto.recovered_by)},
+      {"down_at", at_ms(rto.down_at)},
+      {"up_at", at_ms(rto.up_at)},
+      {"past_ingress", past_ingress_json(report.past_ingress)},
+      {"problem", rto.problem},
+      {"ended_by_test_ms", or_null(rto.ended_by_test_ms)},
+      {"redundancy_ended_by_test_ms", or_null(rto.redundancy_ms.value_or(Bounds()).ended_by_test)},
+      {"reaction_ms", or_null(rto.reaction_ms)},
+      {"way_back", way_back_json(rto.way_back)}};
 }
 
 ReportJson rpo_json(const RunReport& report) {
@@ -57,7 +77,10 @@ ReportJson rpo_json(const RunReport& report) {
           {"stuck", rpo.stuck},
           {"unaudited", rpo.unaudited},
           {"seconds", or_null(rpo.seconds)},
-          {"rate_hz", rpo.rate_hz}};
+          {"rate_hz", rpo.rate_hz},
+          {"is_lower_bound", rpo.is_lower_bound},
+          {"broken", rpo.broken},
+          {"kept_in", or_null(rpo.kept_in)}};
 }
 
 ReportJson blocks_json(const RunReport& report) {
@@ -127,7 +150,8 @@ ReportJson sibling_json(const RunSummary& sibling) {
           {"recovered_by", recovered_by_name(sibling.recovered_by)},
           {"outage_observed", sibling.outage.observed},
           {"rto_lower_ms", or_null(sibling.outage.lower_ms)},
-          {"rto_upper_ms", or_null(sibling.outage.upper_ms)}};
+          {"rto_upper_ms", or_null(sibling.outage.upper_ms)},
+          {"ended_by_test_ms", or_null(sibling.outage.ended_by_test_ms)}};
 }
 
 ReportJson names_of(const std::vector<const StepType*>& steps) {
@@ -245,6 +269,7 @@ ReportJson lists_json(const RunReport& report) {
                       {"upper_ms", to_ms(phase.upper_ns)},
                       {"unordered", phase.unordered},
                       {"governed_by", phase.governed_by},
+                      {"beside", phase.beside},
                       {"proof", phase.proof}});
   ReportJson probes = ReportJson::array();
   for (const ProbeSummary& probe : report.probes)
@@ -368,6 +393,9 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   root["not_measured"] = report.not_measured;
   root["history_truncated"] = report.history_truncated;
   root["aborted"] = report.aborted.english();
+  if (!report.aborted.empty()) root.update(put_message("aborted", report.aborted, {}));
+  if (!report.blind.empty()) root["blind"] = json_list(report.blind, blind_json);
+  if (!report.product.empty()) root["product"] = report.product;
   if (!report.rehearsals.empty()) root["rehearsals"] = json_list(report.rehearsals, rehearsal_json);
   if (report.accepted) root["accepted"] = acceptance_json(report.accepted);
   if (report.twin)

@@ -4,6 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
+#include "harness/lang/stored.h"
 #include "reports/json/night.h"
 #include "reports/memory/take_up.h"
 
@@ -56,14 +57,16 @@ std::string folder_below(const fs::path& runs, const std::string& name) {
 Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder,
                                         const std::string& cluster) {
   ERNSTFALL_TRY(const auto settings, settings_of(file, cluster));
-  ERNSTFALL_TRY(const auto rows,
-                file.run("SELECT name, scenario, started, duration_s, verdict, counts, aborted, "
-                         "why, outage_lower_ms, outage_upper_ms, outage_observed, "
-                         "outage_allowed_ms, lost, settings, latency_before_ms, "
-                         "latency_during_ms, json, rehearsal, takeover_ms FROM runs "
-                         "LEFT JOIN accepted USING (name) "
-                         "WHERE cluster = ? ORDER BY started, name",
-                         {cluster}));
+  ERNSTFALL_TRY(
+      const auto rows,
+      file.run("SELECT name, scenario, started, duration_s, verdict, counts, aborted, "
+               "why, outage_lower_ms, outage_upper_ms, outage_observed, "
+               "outage_allowed_ms, lost, settings, latency_before_ms, "
+               "latency_during_ms, json, rehearsal, takeover_ms, outage_ended_by_test_ms, "
+               "way_back_ms, aborted_message FROM runs "
+               "LEFT JOIN accepted USING (name) "
+               "WHERE cluster = ? ORDER BY started, name",
+               {cluster}));
   std::vector<RunSummary> runs;
   for (const SqlRow& row : rows) {
     RunSummary run;
@@ -75,9 +78,12 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
     run.duration_s = row.number(3).value_or(0);
     run.verdict = run_verdict_named(row.text(4)).value_or(RunVerdict::inconclusive);
     run.counts = row.integer(5) != 0;
-    run.aborted = row.text(6);
+    const auto message = nlohmann::json::parse(row.text(21), nullptr, false);
+    run.aborted = message_at(
+        message.is_object() ? message : nlohmann::json{{"aborted", row.text(6)}}, "aborted");
     run.why = row.text(7);
-    run.outage = {row.number(8), row.number(9), row.integer(10) != 0};
+    run.outage = {row.number(8), row.number(9), row.integer(10) != 0, row.number(19)};
+    run.way_back_ms = row.number(20);
     run.outage_allowed_ms = row.number(11);
     run.lost = static_cast<std::uint64_t>(row.integer(12));
     run.accepted =

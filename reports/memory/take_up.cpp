@@ -6,6 +6,7 @@
 
 #include "harness/core/files.h"
 #include "harness/core/json.h"
+#include "harness/lang/stored.h"
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/night/night.h"
 #include "reports/json/night.h"
@@ -32,7 +33,12 @@ const std::vector<std::vector<std::string_view>> kVersions{
      "ALTER TABLE runs ADD COLUMN latency_during_ms REAL",
      // The acceptance that applied when a run was made.
      "CREATE TABLE accepted (name TEXT PRIMARY KEY, json TEXT NOT NULL)"},
-    {"ALTER TABLE runs ADD COLUMN rehearsal TEXT", "ALTER TABLE runs ADD COLUMN takeover_ms REAL"}};
+    {"ALTER TABLE runs ADD COLUMN rehearsal TEXT", "ALTER TABLE runs ADD COLUMN takeover_ms REAL"},
+    {"ALTER TABLE runs ADD COLUMN outage_ended_by_test_ms REAL",
+     "ALTER TABLE runs ADD COLUMN way_back_ms REAL",
+     "ALTER TABLE runs ADD COLUMN aborted_message TEXT",
+     // So that runs whose folders are still there are read again.
+     "UPDATE runs SET stamp = ''"}};
 
 struct Found;
 using Store = Status (*)(SqliteFile& file, const Found& found, const std::string& cluster);
@@ -72,7 +78,7 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
   ERNSTFALL_TRY(const std::int64_t settings, id_of(file, *run->settings));
   ERNSTFALL_CHECK(
       file.run("INSERT OR REPLACE INTO runs VALUES "
-               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                {found.name,
                 found.stamp,
                 run->cluster,
@@ -81,7 +87,7 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 run->duration_s,
                 std::string(run_verdict_name(run->verdict)),
                 std::int64_t{run->counts},
-                run->aborted,
+                run->aborted.english(),
                 run->why,
                 sql_value(run->outage.lower_ms),
                 sql_value(run->outage.upper_ms),
@@ -92,7 +98,10 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 sql_value(run->latency_before_ms),
                 sql_value(run->latency_during_ms),
                 dump_json(past_rehearsal_json(run->rehearsal)),
-                sql_value(run->takeover_ms)}));
+                sql_value(run->takeover_ms),
+                sql_value(run->outage.ended_by_test_ms),
+                sql_value(run->way_back_ms),
+                dump_json(put_message("aborted", run->aborted, {}))}));
   ERNSTFALL_CHECK(file.run("DELETE FROM accepted WHERE name = ?", {found.name}));
   if (run->accepted)
     ERNSTFALL_CHECK(file.run("INSERT INTO accepted VALUES (?, ?)",

@@ -35,6 +35,9 @@ Text value_text(const Measure& measure, const std::optional<Bounds>& value) {
   if (!value) return "-";
   if (std::isinf(value->upper)) return Msg::recovered_never;
   if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
+  if (value->ended_by_test)
+    return measure.is_time() ? Text(time_value(*value))
+                             : Text(Msg::at_least, {short_number(value->lower)});
   if (value->lower == value->upper)
     return measure.is_time() ? Text(DurationValue{value->upper}) : Text(short_number(value->upper));
   if (measure.is_time()) return OutageValue{value->lower, value->upper, true};

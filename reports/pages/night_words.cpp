@@ -180,7 +180,7 @@ std::vector<Text> night_news_texts(const NightReport& night) {
 }
 
 Text no_answer_text(const RunSummary& run) {
-  if (!run.aborted.empty()) return recorded(run.aborted);
+  if (!run.aborted.empty()) return run.aborted;
   if (run.not_judged.empty()) return {};
   return {Msg::no_not_judged, {join(run.not_judged, ", ")}};
 }
@@ -198,7 +198,10 @@ std::string night_text(const NightReport& night, Language language) {
   if (const std::string ended = say(language, night_ended_text(night)) + "\n";
       ended != "\n" && ended != headline)
     text += ended;
-  if (!night.why.empty()) text += say(language, recorded(night.why)) + "\n";
+  if (!night.why.empty())
+    text +=
+        say(language, night.why.id == Msg::name_only ? recorded(night.why.english()) : night.why) +
+        "\n";
   for (const Text& news : night_news_texts(night)) text += "* " + say(language, news) + "\n";
   for (const NightRun& night_run : night.runs) {
     const RunSummary& run = night_run.run;
@@ -208,9 +211,10 @@ std::string night_text(const NightReport& night, Language language) {
   return text;
 }
 
-std::vector<Text> recorded_lines(const std::string& text) {
+std::vector<Text> recorded_lines(const Text& text) {
+  if (text.id != Msg::name_only) return {text};
   std::vector<Text> lines;
-  for (const std::string& line : split(text, '\n'))
+  for (const std::string& line : split(text.english(), '\n'))
     if (!trim(line).empty()) lines.push_back(recorded(std::string(trim(line))));
   return lines;
 }

@@ -23,7 +23,7 @@ std::vector<Text> night_news_texts(const NightReport& night);
 // Why a run's result is missing or partial; else empty.
 Text no_answer_text(const RunSummary& run);
 
-std::vector<Text> recorded_lines(const std::string& text);
+std::vector<Text> recorded_lines(const Text& text);
 
 // Subject and body of a notification.
 std::string night_title(const NightReport& night, Language language);

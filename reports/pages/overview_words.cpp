@@ -260,7 +260,7 @@ Text bounds_text(const std::optional<Bounds>& bounds) {
   if (bounds->upper <= 0) return OutageValue{0.0, 0.0, false};
   // Whether there was anything at all is not known.
   if (bounds->lower <= 0) return {Msg::ov_up_to, {DurationValue{bounds->upper}}};
-  return OutageValue{bounds->lower, bounds->upper, true};
+  return time_value(*bounds);
 }
 
 Text phase_time_text(const std::optional<Bounds>& bounds) {

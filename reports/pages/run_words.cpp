@@ -67,6 +67,9 @@ Text allowed_text(const std::optional<double>& allowed_ms) {
 Text loss_text(const RpoResult& rpo) {
   if (rpo.acknowledged == 0) return Msg::unknown;
   Text text(Msg::loss_of, {CountValue{rpo.lost}, CountValue{rpo.acknowledged}});
+  if (rpo.lost > 0 && rpo.seconds > 0)
+    text = {rpo.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
+            {DurationValue{*rpo.seconds * 1000}, inner(text)}};
   if (rpo.unaudited > 0) text = {Msg::loss_unread, {inner(text), CountValue{rpo.unaudited}}};
   if (rpo.stuck > 0) text = {Msg::loss_stuck, {inner(text), CountValue{rpo.stuck}}};
   return text;
@@ -88,8 +91,7 @@ Text skew_text(const StartSkew& skew) {
 }
 
 Text alarm_text(const AlarmResult& alarm) {
-  if (alarm.after_ms)
-    return {Msg::after_time, {OutageValue{alarm.after_ms->lower, alarm.after_ms->upper, true}}};
+  if (alarm.after_ms) return {Msg::after_time, {time_value(*alarm.after_ms)}};
   if (!alarm.problem.empty()) return {Msg::alarm_unknown, {inner(diagnostic(alarm.problem))}};
   return {Msg::alarm_none, {DurationValue{alarm.watched_ms}}};
 }
@@ -139,7 +141,7 @@ Text latency_text(const ProbeLatency& latency) {
 
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
   std::vector<const ProbeLatency*> named;
-  if (report.faults.empty()) return named;
+  if (report.faults.empty() || report.is_rehearsal()) return named;
   // Without answers there is no latency to show, only the outage.
   const bool is_answered = std::ranges::any_of(
       report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
@@ -166,7 +168,7 @@ Text redundancy_text(const std::optional<Bounds>& restored, bool whole_at_end) {
   if (whole_at_end) return Msg::whole_at_end;
   if (!restored) return Msg::not_seen;
   if (restored->upper <= 0) return Msg::never_lost;
-  return {Msg::after_time, {OutageValue{restored->lower, restored->upper, true}}};
+  return {Msg::after_time, {time_value(*restored)}};
 }
 
 Text power_text(const RunReport& report) {

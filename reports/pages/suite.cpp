@@ -53,11 +53,13 @@ Text lost_of(const SuiteRunResult& run) {
 Text measure_bound(const SuiteMeasure& measure, const std::optional<Bounds>& value) {
   if (!value) return "-";
   if (measure.kind == MeasureKind::loss) {
+    if (value->ended_by_test) return {Msg::at_least, {short_number(value->lower)}};
     if (value->lower == value->upper) return short_number(value->lower);
     return {Msg::from_to, {short_number(value->lower), short_number(value->upper)}};
   }
   if (std::isinf(value->upper)) return Msg::recovered_never;
   if (measure.kind == MeasureKind::redundancy && value->upper <= 0) return Msg::never_lost;
+  if (value->ended_by_test) return time_value(*value);
   return FigureValue{fmt::format("{} ± {}", format_duration_ms(value->middle()),
                                  format_duration_ms((value->upper - value->lower) / 2))};
 }

@@ -60,6 +60,36 @@ test_other_resource() {
   check "db is whole again" eventually 60 on_node prod 'drbdadm adjust db; [ "$(drbdadm dstate db)" = UpToDate/UpToDate ]'
 }
 
+# The service lies on db as well. Planted: after the takeover, acknowledged blocks of db are gone.
+test_two_resources() {
+  on_node mirror 'systemctl disable --now database@db; umount /srv/db; drbdadm secondary db'
+  check "db moves to prod" on_node prod 'mkdir -p /srv/db && drbdadm primary db && mount /dev/drbd/by-res/db/0 /srv/db'
+  sed -i 's|^drbd:$|&\n  also: [{resource: db, mount: /srv/db}]|' "$work/cluster.yaml"
+  scenario kill-prod-attended -e '/^outlast_page_cache/d' -e '/canary.block/s/path:/file_size: 8MiB, &/' -e '/^operator:/r /dev/stdin' <<'END'
+  steps:
+    - {name: promote, on: mirror, run: [drbdadm, primary, "{resource}"], attempts: 15}
+    - {name: mount, on: mirror, run: [mount, "/dev/drbd/by-res/{resource}/0", "{volume}"]}
+    - {name: lose, on: mirror, run: [sh, -c, "for file in $(find /srv/db/.ernstfall-* -size +1M); do dd if=/dev/zero of=$file bs=4k count=5 seek=9 conv=notrunc,fsync; done"]}
+    - {name: start, on: mirror, run: [systemctl, start, "{service}"]}
+    - {name: switch, on: load, run: [/usr/local/sbin/point-ingress, mirror]}
+  restore:
+    - {name: stop, on: mirror, run: [systemctl, stop, "{service}", srv-cloud.mount, cloud-primary.service]}
+    - {name: unmount, on: mirror, run: [umount, "{volume}"]}
+    - {name: demote, on: mirror, run: [drbdadm, secondary, "{resource}"], attempts: 10}
+    - {name: promote, on: prod, run: [drbdadm, primary, "{resource}"], attempts: 15}
+    - {name: mount, on: prod, run: [mount, "/dev/drbd/by-res/{resource}/0", "{volume}"]}
+    - {name: forget, on: prod, run: [systemctl, reset-failed]}
+    - {name: start, on: prod, run: [systemctl, start, "{service}"]}
+    - {name: switch, on: load, run: [/usr/local/sbin/point-ingress, prod]}
+END
+  start run "$work/kill-prod-attended.yaml"
+  check "the run is violated" ends_with 1
+  check "the loss is found, and on db alone" result \
+    '.class == "unsafe" and .blocks.lost == 5 and any(.checks[]; .name == "block-loss" and (.message | startswith("/srv/db: ")))'
+  check "both resources were watched" result 'any(.checks[]; .name == "converged" and .verdict == "pass" and (.message | startswith("r0, db: ")))'
+  check "prod has both again" on_node prod 'mountpoint /srv/cloud && mountpoint /srv/db'
+}
+
 test_neighbours() {
   start rehearse
   eventually 120 said '  baseline  '

@@ -41,6 +41,8 @@ test_kill_prod() {
   check "an outage of at least the 45 s without power" result '.rto.lower_ms > 40000' "$run"
   check "the outage's bounds are not further apart than four probe periods and a timeout" \
     result '.rto.upper_ms - .rto.lower_ms <= 4 * .rto.probe_period_ms + 4000' "$run"
+  check "which is only a bound, since the test ended it" result '.rto.ended_by_test_ms > 40000 and (.why | test("mirror did not take over within"))' "$run"
+  check "the loss window is the kernel's, not the ledger's age" result '.rpo.seconds > 29 and .rpo.seconds < 41 and .rpo.is_lower_bound == false' "$run"
   check "redundancy was restored" result '.rto.redundancy_restored_ms != null' "$run"
   check "an alarm came while prod was off" result '.alarm.after_lower_ms > 5000 and .alarm.after_upper_ms < 60000' "$run"
   check "writes were acknowledged and all of them judged" result '.rpo.acknowledged > 20 and .rpo.lost != null' "$run"
@@ -103,7 +105,7 @@ durable_writes() {
 }
 # Fewer questions and writes: a write that waits for the disks of two emulated machines is slow.
 run_attended() { # NAME [-e CHANGE-OF-THE-SCENARIO]...: the run's folder is in $run then
-  sed "${@:2}" -e 's/^baseline:.*/baseline: 20s/' -e 's/\(webdav.write\|http.get\), timeout: 2s/\1, rate: 1Hz, timeout: 8s/' \
+  sed "${@:2}" -e '/^outlast_page_cache/d' -e 's/^baseline:.*/baseline: 20s/' -e 's/\(webdav.write\|http.get\), timeout: 2s/\1, rate: 1Hz, timeout: 8s/' \
     -e 's/webdav.read, /webdav.read, rate: 2Hz, /' -e 's/ledger.webdav, size/ledger.webdav, rate: 2Hz, size/' -e 's/rate: 10Hz, with/rate: 2Hz, with/' "$top/scenarios/kill-prod-attended.yaml" >"$work/$1.yaml"
   ends_with_a_verdict "$program" run "$work/$1.yaml" --lab "$lab" --runs "$work/$1" \
     >"$work/$1.out" 2>"$work/$1.log"
@@ -261,13 +263,14 @@ test_lost_files() {
   cat "$work/lost.out"
   check "files that are refused while others are read are lost, a tenth of them" \
     result '.rpo.acknowledged as $all | .rpo.lost >= ($all / 10 | floor) - 1 and .rpo.lost <= ($all / 10 | ceil) + 1 and .rpo.lost > 0' "$run"
+  check "they fail by their own name, and are kept" run_on prod sh -c 'ls /srv/cloud/files/*/ernstfall-evidence/ledger.webdav-7'
   check "and DRBD is not blamed" result '.blocks.lost == 0 and .blocks.unaudited == 0' "$run"
   run_on prod sh -c 'rm /etc/apache2/conf-enabled/lost.conf /etc/apache2/mods-enabled/rewrite.load; systemctl restart apache2'
 }
 
 # A short run of the same fault: it is the killing that is tested, and a busy machine's answer may take its seconds.
 short_scenario() {
-  sed -e 's/^\( *hold:\).*/\1 5s/' -e 's/^baseline:.*/baseline: 3s/' -e 's/timeout: 2s/timeout: 8s/' "$top/scenarios/kill-prod.yaml" >"$work/short.yaml"
+  sed -e 's/^\( *hold:\).*/\1 5s/' -e '/^outlast_page_cache/d' -e 's/^baseline:.*/baseline: 3s/' -e 's/timeout: 2s/timeout: 8s/' "$top/scenarios/kill-prod.yaml" >"$work/short.yaml"
 }
 
 kill_at() { # PHASE DELAY

@@ -26,6 +26,8 @@ check "the Primary loses its power, and a person follows the runbook that init p
 check "it is the right node, by its own name" json_has "$result" '.title == "atlas loses power, operator follows the runbook" and .faults[0].node == "atlas"' '[.title, .faults[0].node]'
 check "users were served by borg while atlas had no power" json_has "$result" '.rto.upper_ms < 45000 and .verdict != "dirty"' '[.rto, .verdict, .why]'
 
+check "the way back is an outage of its own" json_has "$result" '.rto.way_back.outage_observed and .rto.way_back.upper_ms < 30000' .rto
+
 if [ "${1:-}" = --all ]; then
   for scenario in partition-load-from-prod fill-disk-prod throttle-home-link; do
     check "$scenario" run $scenario
@@ -36,7 +38,10 @@ if [ "${1:-}" = --all ]; then
   check "init allows only rehearsals at night" grep -qx 'nights: {faults: never}' "$cluster"
   sed -i 's/faults: never/faults: weekly/' "$cluster"
   check "a night" ernstfall night --cluster "$cluster" --budget 5min --yes
-  check "the gate says what is missing" ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run
+  status=0
+  ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run >"$work/gate.log" || status=$?
+  check "the gate does not know yet" test "$status" = 2
+  check "and says what is missing" grep -q 'Too few runs count' "$work/gate.log"
 fi
 
 finish

@@ -276,15 +276,18 @@ FakeWebdav::Answer FakeWebdav::make_folder(const std::string& path) {
 }
 
 FakeWebdav::Answer FakeWebdav::move(const Received& request, const std::string& path) {
-  const auto known = files_.find(path);
   const auto to = user_path(request.header("destination"));
-  if (known == files_.end()) return plain(404);
+  if (files_.count(path) + folders_.count(path) == 0) return plain(404);
   if (!to || !parent_exists(*to)) return plain(409);
   const bool is_new = files_.count(*to) == 0;
-  Answer answer = described(is_new ? 201 : 204, known->second);
-  files_[*to] = std::move(known->second);
-  files_.erase(path);
-  return answer;
+  if (folders_.erase(path) > 0) folders_.insert(*to);
+  std::map<std::string, File> moved;
+  for (auto& [name, file] : files_)
+    moved[(name + "/").starts_with(path + "/") ? *to + name.substr(path.size()) : name] =
+        std::move(file);
+  files_ = std::move(moved);
+  const int status = is_new ? 201 : 204;
+  return files_.contains(*to) ? described(status, files_.at(*to)) : plain(status);
 }
 
 FakeWebdav::Answer FakeWebdav::list(const std::string& path) const {

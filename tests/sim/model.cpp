@@ -266,6 +266,7 @@ std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, Stea
     pass(kTick);
     if (steady_now() > given_up) return std::nullopt;
   }
+  if (auto answer = in_front ? in_front(request) : std::nullopt) return answer;
   while (writes && writes_hang() && server() != nullptr) pass(kTick);
   step();
   Machine* const machine = server();

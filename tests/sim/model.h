@@ -125,6 +125,8 @@ class Model {
   SteadyTime line_down_until = {};  // between mirror and the others
   // A second resource, Primary on prod, has no good copy on mirror.
   std::optional<SteadyTime> other_resource_behind_since;
+  // A proxy or a defect that answers in the service's place.
+  std::function<std::optional<mocks::HttpServer::Answer>(const Write&)> in_front;
   std::vector<Outage> outages;
   std::vector<std::string> trace;
 

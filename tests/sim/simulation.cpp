@@ -135,7 +135,7 @@ std::optional<RunReport> Simulation::run(const Scenario& scenario) {
     if (outcome)
       report = needed(load_report(outcome->folder, cli::catalogue()));
     else
-      model.note("refused: " + to_string(outcome.error()));
+      model.note("refused: " + (refusal = to_string(outcome.error())));
   });
   events_.stop();
   return report;

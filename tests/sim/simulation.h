@@ -50,6 +50,7 @@ class Simulation : private Progress {
   std::stop_source stop_source;
   std::optional<SteadyTime> stopped_at;
   bool was_killed = false;
+  std::string refusal;
   std::filesystem::path last_run;
   std::map<std::string, SteadyTime, std::less<>> phases;  // when each first began
 

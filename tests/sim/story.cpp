@@ -40,6 +40,7 @@ Scenario random_scenario(const Simulation& simulation) {
       one_of({"kill-prod", "kill-prod", "kill-prod-attended", "kill-prod-attended",
               "kill-prod-attended", "power-cycle-prod", "kill-control", "partition-load",
               "isolate-prod", "block-drbd", "disconnect-drbd", "kill-service", "fill-disk-prod"}));
+  scenario.outlast_page_cache = scenario.outlast_page_cache && one_in(4);  // it takes 35 s more
   if (!scenario.attended && one_in(4)) scenario.faults.front().repeat = 2;
   return scenario;
 }

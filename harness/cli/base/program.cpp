@@ -1,5 +1,7 @@
 // program: the command line; maps every outcome to an exit code.
 #include <fmt/core.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -84,10 +86,20 @@ int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   return static_cast<int>(exit_code_after_signals(context.exit_code));
 }
 
+// In a file that takes both, a message would otherwise land in the middle of a buffered word.
+void keep_output_in_order() {
+  struct stat out {};
+  struct stat err {};
+  if (::fstat(STDOUT_FILENO, &out) == 0 && ::fstat(STDERR_FILENO, &err) == 0 &&
+      out.st_dev == err.st_dev && out.st_ino == err.st_ino)
+    (void)std::setvbuf(stdout, nullptr, _IOLBF, 0);
+}
+
 }  // namespace
 
 int run_program(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   try {
+    keep_output_in_order();
     look_for_system_programs();
     return run(argc, argv, commands);
   } catch (const std::exception& error) {  // what is not caught elsewhere

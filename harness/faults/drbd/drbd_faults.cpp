@@ -144,6 +144,9 @@ Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
     return fail(Errc::usage, "{}: `on` is \"{}\"; expected one node's name, or {{each-standby}}",
                 fault.type.name, fault.step.on);
   const DrbdConfig& drbd = *fault.cluster->drbd;
+  if (drbd.mount.empty())
+    return fail(Errc::usage, "{}: a volume that the kubelet mounts cannot be rehearsed",
+                fault.type.name);
   // containerd's mount of a pod's image survives a reboot.
   const NodeProgram program{embedded::drbd_rehearse_sh, true};
   FaultPlan plan = plan_scripts(

@@ -121,8 +121,15 @@ const LintRule kHostRecoveryRules[] = {
              for (const std::string& line : *fstab) {
                const auto mount = parse_mount(line);
                if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
+               const bool binds = mount->has("bind") || mount->has("rbind");
+               const auto is_bound_to = [&](const std::string& place) {
+                 return binds && (mount->device + "/").starts_with(place + "/");
+               };
+               for (const HostFacts& any : facts.hosts)
+                 if (binds && places.empty()) (void)look.need(any.mounts);
                // If this node cannot tell, rely on the node that has it mounted.
-               if (host.lies_on_drbd(*mount).value_or(places.contains(mount->place)))
+               if (host.lies_on_drbd(*mount).value_or(places.contains(mount->place)) ||
+                   std::ranges::any_of(places, is_bound_to))
                  look.found(line, "editor /etc/fstab");
              }
            }

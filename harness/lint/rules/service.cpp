@@ -17,6 +17,20 @@ std::string curl_files(const ServiceConfig& service) {
                      shell_quote_word(webdav_url(service, "")));
 }
 
+void judge_durable_uploads(const LintFacts& facts, Look& look) {
+  if (!facts.service || facts.service->product != kOpenCloudProduct || !facts.cluster.drbd) return;
+  for (const HostFacts& host : facts.hosts) {
+    if (!facts.cluster.runs_drbd(host.node)) continue;
+    look.at(host.node);
+    const auto* mounts = look.need(host.mounts);
+    if (mounts == nullptr) continue;
+    for (const MountFacts& mount : *mounts)
+      if (mount.place == facts.cluster.drbd->mount && !mount.has("dirsync") && !mount.has("sync"))
+        look.found(mount.place, "findmnt " + shell_quote_word(mount.place) +
+                                    "  # add dirsync where it is configured");
+  }
+}
+
 const LintRule kServiceRules[] = {
     {.id = "service.answers",
      .severity = LintSeverity::error,
@@ -34,13 +48,17 @@ const LintRule kServiceRules[] = {
            const int page = *look.need(service.page);
            if (page >= kServerError)
              return look.found(fmt::format("{}: {}", config.url, page), curl(config));
-           if (page != kNotFound) return;
-           // Some have no first page; who knows no other one either is not the service.
+           // A proxy may answer every page with an apology and 200, and some have no first page.
            const int* health = look.need(service.health);
-           if (health != nullptr && *health >= kNotFound)
+           if (health == nullptr) return;
+           const std::string answers =
+               fmt::format("{}: {}, {}: {}", config.url, page, config.health.path, *health);
+           if (page == kNotFound && *health >= kNotFound)
+             look.found(answers, curl(config));
+           else if (!service.unhealthy.empty())
              look.found(
-                 fmt::format("{}: {}, {}: {}", config.url, page, config.health.path, *health),
-                 curl(config));
+                 answers + ", " + service.unhealthy,
+                 "curl -v " + shell_quote_word(service_request(config, config.health.path).url));
          }},
     {.id = "service.login",
      .severity = LintSeverity::error,
@@ -71,6 +89,12 @@ const LintRule kServiceRules[] = {
            const bool* maintenance = look.need(service.maintenance);
            if (maintenance != nullptr && *maintenance) look.found("maintenance: true");
          }},
+    {.id = "service.durable-uploads",
+     .severity = LintSeverity::notice,
+     .title = Msg::lint_durable,
+     .why = Msg::lint_durable_why,
+     .source = "docs/explanation/failover.md",
+     .judge = judge_durable_uploads},
     {.id = "service.certificate",
      .severity = LintSeverity::error,
      .title = Msg::lint_certificate,

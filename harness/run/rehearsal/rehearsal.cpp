@@ -34,6 +34,10 @@ Result<ServedFiles> served_files(const RunContext& run) {
                      request.url.substr(path) + "/"};
 }
 
+Text only_first_resource(const Cluster& cluster) {
+  return {Msg::reh_only_first, {join(pluck(cluster.drbd->also, &FurtherResource::resource), ", ")}};
+}
+
 }  // namespace
 
 void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
@@ -172,6 +176,9 @@ void Rehearsal::take_steps() {
   OwedFiles files(*history, run_.scenario, flushed_at_);
   Status searched = search_storage(files);
   if (start_service(files) && searched) searched = ask_service(files);
+  // What is not on this volume may be on another.
+  if (searched && !files.missing().empty() && !run_.cluster.drbd->also.empty())
+    searched = fail_with(Errc::unsupported, only_first_resource(run_.cluster));
   record("files", searched.and_then([&] { return files.judge(copied_at); }));
   record("fsck",
          on_copy(embedded::rehearsal_copy_sh, {"check_file_system", type}).map([](const Argv& by) {
@@ -210,6 +217,11 @@ bool Rehearsal::start_service(const OwedFiles& files) {
   const bool known = service && (service->pods || !service->units.empty());
   if (!known || param("service").number == 0) {
     record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
+           {{"wanted", false}});
+    return false;
+  }
+  if (!run_.cluster.drbd->also.empty()) {
+    record("service", fail_with(Errc::unsupported, only_first_resource(run_.cluster)),
            {{"wanted", false}});
     return false;
   }

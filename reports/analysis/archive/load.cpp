@@ -9,6 +9,7 @@
 #include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
+#include "probes/checks/observer.h"
 #include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
@@ -23,7 +24,7 @@ Text owed_text(const JournalState& journal) {
   for (const UndoEntry& undo : journal.undos) {
     if (undo.clean || !(undo.applied || undo.has_dead_man)) continue;
     const Text what =
-        undo.what.empty() ? Text(Msg::owed_undo, {std::to_string(undo.id)}) : recorded(undo.what);
+        undo.what.empty() ? Text(Msg::owed_undo, {std::to_string(undo.id)}) : undo.what;
     const Text owed(undo.applied ? Msg::owed_not_undone : Msg::owed_never_applied, {inner(what)});
     all = clauses(all, undo.problem.empty() ? owed : with_note(owed, undo.problem));
   }
@@ -46,10 +47,9 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   ERNSTFALL_TRY(const JournalState journal, read_journal_leniently(run_folder));
   const Text owed = owed_text(journal);
   // Killed between two records: nothing in the history itself says that more was to come.
-  if (!journal.ended && history.damage.empty()) {
-    history.truncated = true;
-    history.damage = say(Language::english, Msg::rec_harness_ended);
-  }
+  history.unfinished = !journal.ended;
+  history.truncated = history.truncated || history.unfinished;
+  discount_blind_samples(history);
   const auto seed = meta.find("seed");
   // The nodes' settings before the fault; without them, predictions use defaults and say so.
   const auto environment = read_environment(run_folder);

@@ -24,7 +24,7 @@ constexpr std::array<Named<MeasureKind>, 6> kMeasureKinds{{
 std::optional<Bounds> outage_bounds(const RunReport& report) {
   const RtoResult& rto = report.rto;
   if (!rto.lower_ms) return std::nullopt;
-  if (rto.upper_ms) return Bounds{*rto.lower_ms, *rto.upper_ms};
+  if (rto.upper_ms) return Bounds{*rto.lower_ms, *rto.upper_ms, rto.ended_by_test_ms};
   // Without an outage, a missing upper bound means "not measured", not "never ended".
   if (!rto.outage_observed) return std::nullopt;
   return Bounds{*rto.lower_ms, std::numeric_limits<double>::infinity()};
@@ -37,8 +37,10 @@ std::optional<Bounds> redundancy_of(const RunReport& report) {
 std::optional<Bounds> loss_of(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   if (rpo.acknowledged == 0) return std::nullopt;
-  return Bounds{static_cast<double>(rpo.lost),
-                static_cast<double>(rpo.lost + rpo.stuck + rpo.unaudited)};
+  Bounds lost{static_cast<double>(rpo.lost),
+              static_cast<double>(rpo.lost + rpo.stuck + rpo.unaudited)};
+  if (rpo.is_lower_bound) lost.ended_by_test = lost.lower;
+  return lost;
 }
 
 std::optional<Bounds> latency_of_run(const RunReport& report) {
@@ -128,7 +130,14 @@ SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t m
   const std::vector<Bounds> sorted = order_statistics(values);
   const Bounds middle{*median(pluck(values, &Bounds::lower)),
                       *median(pluck(values, &Bounds::upper))};
-  return {values.size(), missing, sorted.front(), middle, sorted.back()};
+  SampleSummary summary{values.size(), missing, sorted.front(), middle, sorted.back()};
+  // Each is a bound if the run at its rank is one.
+  std::vector<Bounds> ranked = values;
+  std::ranges::stable_sort(ranked, {}, &Bounds::lower);
+  summary.min->ended_by_test = ranked.front().ended_by_test;
+  summary.median->ended_by_test = ranked[(ranked.size() - 1) / 2].ended_by_test;
+  summary.max->ended_by_test = ranked.back().ended_by_test;
+  return summary;
 }
 
 }  // namespace ernstfall

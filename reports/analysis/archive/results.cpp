@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/core/json.h"
+#include "harness/lang/stored.h"
 #include "probes/checks/check.h"
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/recovery/steps.h"
@@ -86,6 +87,20 @@ std::optional<double> takeover_ms_in_result(const Json& result, const RunSummary
   return std::nullopt;
 }
 
+// Earlier releases stored only when the power came back, or when the undo was complete.
+std::optional<double> ended_by_test_in_result(const Json& result, const RunSummary& run) {
+  const Json& rto = json_at(result, {"rto"});
+  if (rto.contains("ended_by_test_ms")) return number_of(rto, "ended_by_test_ms");
+  auto undone_ms = number_of(json_at(result, {"fault"}), "undone_at");
+  for (const Json& phase : objects_of(result, "phases"))
+    if (text_of(phase, "until") == step::kPowerBack.name) undone_ms = number_of(phase, "end_ms");
+  const auto down_ms = number_of(rto, "down_at");
+  if (run.recovered_by != RecoveredBy::undo || !run.outage.lower_ms || !down_ms ||
+      undone_ms <= down_ms)
+    return std::nullopt;
+  return std::min(*run.outage.lower_ms, *undone_ms - *down_ms);
+}
+
 }  // namespace
 
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal) {
@@ -125,7 +140,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   if (const std::string id = text_of(json, "run_id"); !id.empty()) run.run_id = id;
   run.cluster_class = cluster_class_named(text_of(json, "class"));
   run.attended = flag_of(json, "attended");
-  run.aborted = text_of(json, "aborted");
+  run.aborted = message_at(json, "aborted");
   run.why = text_of(json, "why");
   for (const Json& check : objects_of(json, "checks"))
     if (text_of(check, "verdict") == verdict_name(Verdict::unknown))
@@ -136,6 +151,8 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   run.outage = {number_of(rto, "lower_ms"), number_of(rto, "upper_ms"),
                 flag_of(rto, "outage_observed")};
   run.recovered_by = recovered_by_named(text_of(rto, "recovered_by"));
+  run.outage.ended_by_test_ms = ended_by_test_in_result(json, run);
+  run.way_back_ms = number_of(json_at(rto, {"way_back"}), "upper_ms");
   run.outage_allowed_ms = number_of(rto, "allowed_ms");
   const Json& latency = json_at(json, {"latency"});
   run.latency_before_ms = number_of(json_at(latency, {"before"}), "p50_ms");

@@ -2,6 +2,7 @@
 #include "reports/analysis/assess/rules.h"
 
 #include "harness/core/lists.h"
+#include "probes/checks/observer.h"
 
 namespace ernstfall {
 namespace {
@@ -40,9 +41,10 @@ Statement judge_one_writer(const AssessedRun& run, const Text& title) {
 
 Statement judge_service_loss(const AssessedRun& run, const Text& title) {
   const RpoResult& rpo = run.run.report.rpo;
-  if (rpo.lost > 0)
+  // Broken files are lost ones, or stuck for good.
+  if (const std::uint64_t lost = std::max(rpo.lost, rpo.broken); lost > 0)
     return statement(RuleState::not_met, Msg::ev_lost,
-                     {inner(title), CountValue{rpo.lost}, CountValue{rpo.acknowledged}}, run);
+                     {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}, run);
   if (rpo.acknowledged == 0)
     return statement(RuleState::untested, Msg::ev_no_ledger, {inner(title)}, run);
   if (rpo.unaudited > 0 || rpo.stuck > 0)
@@ -62,6 +64,9 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
   if (!rto.problem.empty() || !rto.lower_ms)
     return statement(RuleState::untested, Msg::ev_outage_unknown,
                      {inner(title), inner(rto.problem)}, run);
+  if (was_blind_in_fault(report))
+    return statement(RuleState::untested, Msg::ev_outage_unknown,
+                     {inner(title), inner(blind_text(report.blind))}, run);
   if (!rto.outage_observed)
     return rto.upper_ms ? statement(RuleState::met, Msg::ev_served, {inner(title), outage}, run)
                         : statement(RuleState::untested, Msg::ev_outage_unknown,
@@ -74,7 +79,9 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
                        {inner(title), outage}, run);
     case RecoveredBy::undo:
       return statement(RuleState::not_met, Msg::ev_by_undo,
-                       {inner(title), outage, DurationValue{held_ms(report, run.scenario)}}, run);
+                       {inner(title), OutageValue{rto.lower_ms, rto.upper_ms, true},
+                        DurationValue{held_ms(report, run.scenario)}},
+                       run);
     case RecoveredBy::repair:
     case RecoveredBy::nobody:
       break;
@@ -110,8 +117,7 @@ Statement judge_redundancy(const AssessedRun& run, const Text& title) {
   if (!restored) return statement(RuleState::met, Msg::ev_redundant_end, {inner(title)}, run);
   if (restored->upper <= 0)
     return statement(RuleState::met, Msg::ev_redundant_kept, {inner(title)}, run);
-  return statement(RuleState::met, Msg::ev_redundant,
-                   {inner(title), OutageValue{restored->lower, restored->upper, true}}, run);
+  return statement(RuleState::met, Msg::ev_redundant, {inner(title), time_value(*restored)}, run);
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <array>
 
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -15,22 +16,42 @@ namespace {
 using Json = nlohmann::json;
 
 constexpr std::size_t kMaxDifferences = 50;
-// Fields that results of earlier versions do not have: what was not stored does not differ.
-constexpr std::array kAddedSince{"latency"};
+// Fields that results of earlier versions do not have. They differ only if they correct something.
+constexpr std::array kAddedSince{"latency", "aborted_message", "reaction_ms", "beside"};
 constexpr std::size_t kMaxValueBytes = 80;
 
 std::string shown(const Json& value) {
   return elide(dump_json(value), kMaxValueBytes);
 }
 
-void walk(const std::string& path, const Json& stored, const Json& now,
-          std::vector<std::string>& differences) {
-  if (stored == now || differences.size() >= kMaxDifferences) return;
+// A corrected figure must not drown among sentences that are only put differently.
+struct Differences {
+  std::vector<std::string> figures;
+  std::vector<std::string> sentences;
+};
+
+bool is_sentence(const Json& value) {
+  return value.is_string() && value.get_ref<const std::string&>().find(' ') != std::string::npos;
+}
+
+// The checks by name, so that one more does not shift the others.
+void name_the_checks(Json& result) {
+  if (!result.contains("checks") || !result["checks"].is_array()) return;
+  Json named = Json::object();
+  for (const Json& check : result["checks"])
+    if (check.is_object() && check.contains("name") && check["name"].is_string())
+      named[check["name"].get<std::string>()] = check;
+  result["checks"] = std::move(named);
+}
+
+void walk(const std::string& path, const Json& stored, const Json& now, Differences& differences) {
+  if (stored == now) return;
   if (stored.is_object() && now.is_object()) {
     for (const auto& [key, value] : stored.items())
       walk(path.empty() ? key : path + "." + key, value, now.value(key, Json()), differences);
     for (const auto& [key, value] : now.items())
-      if (!stored.contains(key))
+      if (!stored.contains(key) && !contains(kAddedSince, key) && value != false && value != 0 &&
+          !value.empty())
         walk(path.empty() ? key : path + "." + key, Json(), value, differences);
     return;
   }
@@ -40,7 +61,8 @@ void walk(const std::string& path, const Json& stored, const Json& now,
            i < now.size() ? now[i] : Json(), differences);
     return;
   }
-  differences.push_back(fmt::format("{}: stored {}, now {}", path, shown(stored), shown(now)));
+  (is_sentence(stored) || is_sentence(now) ? differences.sentences : differences.figures)
+      .push_back(fmt::format("{}: stored {}, now {}", path, shown(stored), shown(now)));
 }
 
 }  // namespace
@@ -52,12 +74,14 @@ std::vector<std::string> compare_results(std::string_view stored, std::string_vi
   for (Json* document : {&before, &after}) {
     document->erase("sibling");
     document->erase("next_steps");
+    name_the_checks(*document);
   }
-  for (const char* field : kAddedSince)
-    if (!before.contains(field)) after.erase(field);
-  std::vector<std::string> differences;
+  Differences differences;
   walk("", before, after, differences);
-  return differences;
+  std::vector<std::string> lines = std::move(differences.figures);
+  lines.insert(lines.end(), differences.sentences.begin(), differences.sentences.end());
+  lines.resize(std::min(lines.size(), kMaxDifferences));
+  return lines;
 }
 
 }  // namespace ernstfall

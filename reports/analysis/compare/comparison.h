@@ -62,8 +62,9 @@ struct Measure : MeasureId {
   double tolerance = 0;
   double rule_out = 0;
   CompareOutcome outcome = CompareOutcome::unknown;
-  bool decides = true;  // false: it may add a regression, but being unknown changes nothing
-  bool better = false;  // beyond chance and beyond the tolerance
+  bool decides = true;      // false: it may add a regression, but being unknown changes nothing
+  bool better = false;      // beyond chance and beyond the tolerance
+  bool after_test = false;  // the test ended every run's time: only the part after that is judged
   // Runs needed per side, only when unknown: enough at the observed spread or, with too few runs to
   // estimate it, the minimum for any conclusion.
   std::optional<std::size_t> repeats = {};

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <limits>
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
@@ -24,6 +25,33 @@ double typical_width(const std::vector<Bounds>& values) {
 
 bool enough_for_limits(std::size_t base, std::size_t candidate) {
   return base > 0 && candidate > 0 && smallest_rank_p(base, candidate) <= kLimitP;
+}
+
+// The latest time at which the test stepped in, if no value ended without it.
+std::optional<double> common_test_limit(const MeasureValues& values) {
+  std::optional<double> latest;
+  for (const std::vector<Bounds>* side : {&values.base, &values.candidate})
+    for (const Bounds& value : *side) {
+      if (!value.ended_by_test && std::isfinite(value.upper)) return std::nullopt;
+      latest = std::max(latest, value.ended_by_test);
+    }
+  return values.is_time() && !values.base.empty() ? latest : std::nullopt;
+}
+
+// A value that the test limited has no upper end. If the test ended every one of these times, what
+// can still be compared is how long the cluster took afterwards.
+MeasureValues without_test_limits(MeasureValues values) {
+  const std::optional<double> all = common_test_limit(values);
+  for (std::vector<Bounds>* side : {&values.base, &values.candidate})
+    for (Bounds& value : *side) {
+      if (all) {
+        const double limit = value.ended_by_test.value_or(*all);
+        value = {value.lower - limit, value.upper - limit};
+      } else if (value.ended_by_test) {
+        value = {*value.ended_by_test, std::numeric_limits<double>::infinity()};
+      }
+    }
+  return values;
 }
 
 // Fills in all but the outcome.
@@ -227,8 +255,10 @@ std::vector<Measure> invariants_of(const std::vector<const StoredRun*>& base,
   return found;
 }
 
-std::vector<Measure> judge_measures(const std::vector<MeasureValues>& values,
+std::vector<Measure> judge_measures(const std::vector<MeasureValues>& measured,
                                     const CompareSettings& settings, double alpha) {
+  std::vector<MeasureValues> values;
+  std::ranges::transform(measured, std::back_inserter(values), without_test_limits);
   std::vector<Measure> measures;
   for (const MeasureValues& one : values) measures.push_back(numbers_of(one, settings));
   std::vector<Measure*> main;
@@ -249,6 +279,19 @@ std::vector<Measure> judge_measures(const std::vector<MeasureValues>& values,
   }
   judge_family(main, main_values, alpha * kMainShare);
   judge_family(phases, phase_values, alpha * (1 - kMainShare));
+  for (std::size_t i = 0; i < measures.size(); ++i) {
+    Measure& measure = measures[i];
+    measure.base = summary_of_values(measured[i].base, measured[i].base_missing);
+    measure.candidate = summary_of_values(measured[i].candidate, measured[i].candidate_missing);
+    measure.after_test = common_test_limit(measured[i]).has_value();
+    if (measure.after_test) measure.note = clauses(measure.note, Msg::cmp_after_test);
+    // Like latency, a loss of unknown size can only add a regression.
+    if (measure.kind == MeasureKind::loss && measure.outcome == CompareOutcome::unknown &&
+        measure.base.max && measure.base.max->ended_by_test) {
+      measure.decides = false;
+      measure.note = Msg::cmp_loss_limited;
+    }
+  }
   return measures;
 }
 

@@ -76,7 +76,7 @@ struct NightReport {
   NightOutcome outcome = NightOutcome::inconclusive;  // until it has ended
   // Why nothing ran, or why it ended early: one reason for all remaining runs.
   std::optional<NotRun> ended_by;
-  std::string why;  // details from a node or the program
+  Text why;  // details from a node or the program
   int nights_for_all = 1;
   std::vector<NightRun> runs;  // in run order
   std::vector<NightDoubt> doubts;

@@ -196,7 +196,11 @@ const StepType step::kEvicted{
     .words = Msg::step_evicted,
     .waited_for = Msg::wait_eviction,
     .find = evicted_by_kubernetes,
-    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_kubernetes_toleration; },
+    .governed_by = [](const RecoveryInput& run) -> Text {
+      // A repair ends the pod itself.
+      return run.facts.aftermath.repairs.empty() ? Msg::gov_kubernetes_toleration
+                                                 : Msg::gov_runbook;
+    },
 };
 
 const StepType step::kMounted{

@@ -73,7 +73,15 @@ std::vector<Milestone> node_reachable(const StepSearch& search) {
 
 Text hold_of(const RecoveryInput& run) {
   if (run.scenario.faults.empty()) return {};
-  return {Msg::gov_hold, {duration_value(run.scenario.faults.front().hold)}};
+  Nanos hold = run.scenario.faults.front().hold;
+  // Waiting for a takeover or a runbook lengthens it.
+  if (!run.facts.faults.empty()) {
+    const FaultFacts& fault = run.facts.faults.front();
+    if (fault.confirmed_at && fault.undo_begin_at)
+      hold = std::max<Nanos>(hold, std::chrono::floor<std::chrono::seconds>(
+                                       Nanos(*fault.undo_begin_at - *fault.confirmed_at)));
+  }
+  return {Msg::gov_hold, {duration_value(hold)}};
 }
 
 // A node that was only cut off answers as soon as the fault ends.

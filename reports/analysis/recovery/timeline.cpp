@@ -62,6 +62,23 @@ std::vector<Milestone> milestones_of(const StepSearch& search) {
   return milestones;
 }
 
+// Something noticed the fault, but users were waiting for a later step: for a person, for the volume
+// to move, or because no other pod was started.
+bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
+  const auto comes_later = [&](const StepType& step) {
+    return std::ranges::any_of(phases, [&](const PhaseSpan& later) {
+      return later.begin >= phase.end && later.until == &step;
+    });
+  };
+  if (phase.until == &step::kDrbd)
+    return comes_later(step::kOperatorBegins) && comes_later(step::kPromoted);
+  if (phase.until != &step::kKubernetes && phase.until != &step::kEvicted) return false;
+  const auto is_forced = [](const PhaseSpan& one) { return one.proof.id == Msg::proof_pod_forced; };
+  if (phase.until == &step::kKubernetes && std::ranges::any_of(phases, is_forced)) return true;
+  return comes_later(step::kPromoted) || comes_later(step::kMounted) ||
+         !comes_later(step::kStarted);
+}
+
 // Only the outage counts: users no longer wait once the service answers again.
 void name_largest(Timeline& timeline) {
   const auto& phases = timeline.phases;
@@ -74,7 +91,7 @@ void name_largest(Timeline& timeline) {
   for (auto it = phases.begin(); it != end; ++it) {
     if (!counts(*it)) continue;
     PhaseSpan wait = *it;
-    if (!waits.empty() && is_beside(phases, waits.back())) {
+    if (!waits.empty() && waits.back().beside) {
       wait.begin = waits.back().begin;
       wait.lower_ns += waits.back().lower_ns;
       wait.upper_ns += waits.back().upper_ns;
@@ -112,20 +129,7 @@ const Milestone* StepSearch::found(const StepType& step) const {
   return find_by(before, &Milestone::step, &step);
 }
 
-bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
-  if (phase.until != &step::kKubernetes && phase.until != &step::kEvicted) return false;
-  const auto is_forced = [](const PhaseSpan& one) { return one.proof.id == Msg::proof_pod_forced; };
-  if (phase.until == &step::kKubernetes && std::ranges::any_of(phases, is_forced)) return true;
-  const auto comes_later = [&](const StepType& step) {
-    return std::ranges::any_of(phases, [&](const PhaseSpan& later) {
-      return later.begin >= phase.end && later.until == &step;
-    });
-  };
-  return comes_later(step::kPromoted) || comes_later(step::kMounted) ||
-         !comes_later(step::kStarted);
-}
-
-Timeline timeline_of(const RecoveryInput& input) {
+Timeline timeline_of(const RecoveryInput& input, std::optional<TimeNs> ended_by_test) {
   Timeline timeline;
   const auto effect = effect_of(input.facts);
   if (!effect) return timeline;
@@ -148,6 +152,9 @@ Timeline timeline_of(const RecoveryInput& input) {
          .governed_by = usual != nullptr ? usual(input) : milestone.governed_by});
     last = milestone;
   }
+  // Whatever happened before the test stepped in did not bring users back.
+  for (PhaseSpan& phase : timeline.phases)
+    phase.beside = is_beside(timeline.phases, phase) || phase.end < ended_by_test;
   name_largest(timeline);
   return timeline;
 }

@@ -18,11 +18,8 @@ struct Timeline {
   RecoverySteps recovery;
 };
 
-// Kubernetes noticed or evicted, but users were waiting for whatever ended the next phase: the
-// volume had yet to move, or no other pod was started.
-bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase);
-
-Timeline timeline_of(const RecoveryInput& input);
+// `ended_by_test`: see RtoResult::ended_by_test_at.
+Timeline timeline_of(const RecoveryInput& input, std::optional<TimeNs> ended_by_test = {});
 
 // In order of time. A lane holds at most kMaxMarksPerLane; one that flaps is cut, with a mark that
 // says so.

@@ -132,6 +132,18 @@ bool suggest_protocol(RunReport& report, const Environment& settings) {
   return !early.empty();
 }
 
+void suggest_for_losses(RunReport& report, bool protocol_explains) {
+  if (report.rpo.lost + report.rpo.broken == 0) return;
+  const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
+                             report.blocks->lost == 0 && report.blocks->unaudited == 0;
+  const bool is_opencloud = report.product == kOpenCloudProduct;
+  if (drbd_kept_all)
+    report.next_steps.push_back(is_opencloud ? Msg::next_durable_opencloud : Msg::next_flush);
+  else
+    report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
+  if (is_opencloud && report.rpo.broken > 0) report.next_steps.push_back(Msg::next_resume_uploads);
+}
+
 }  // namespace
 
 Text victim_text(const RunReport& report) {
@@ -158,7 +170,15 @@ bool promotion_helps(const RunReport& report, const Cluster& cluster) {
   return takes_node_away(report) && held_the_data(report, cluster) &&
          !survivor_of(report, cluster).empty();
 }
-void suggest(RunReport& report, const Cluster& cluster, const Environment& settings) {
+
+const OperatorFacts* failed_runbook_step(const RunFacts& facts) {
+  const auto step = std::ranges::find_if(
+      facts.operator_steps, [](const OperatorFacts& one) { return one.failed && !one.restore; });
+  return step == facts.operator_steps.end() ? nullptr : &*step;
+}
+
+void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
+             const Environment& settings) {
   if (has_failed(report, kSinglePod)) {
     report.next_steps.push_back(Msg::next_two_pods);
     report.next_steps.push_back(Msg::next_fence_node);
@@ -178,14 +198,11 @@ void suggest(RunReport& report, const Cluster& cluster, const Environment& setti
             {Msg::next_evidence, {inner(reason.rule), inner(reason.evidence)}});
     return;
   }
-  const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
-                             report.blocks->lost == 0 && report.blocks->unaudited == 0;
-  if (report.rpo.lost > 0)
-    report.next_steps.push_back(drbd_kept_all ? Msg::next_flush
-                                : protocol    ? Msg::next_lost_again
-                                              : Msg::next_lost);
+  suggest_for_losses(report, protocol);
   if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
-    if (promotion_helps(report, cluster) || outvoted(report, cluster))
+    if (const OperatorFacts* failed = failed_runbook_step(facts))
+      report.next_steps.push_back({Msg::next_mend_runbook, {failed->step}});
+    else if (promotion_helps(report, cluster) || outvoted(report, cluster))
       suggest_recovery(report, cluster, settings);
     else
       suggest_for_area(report);

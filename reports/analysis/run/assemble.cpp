@@ -2,10 +2,12 @@
 #include <algorithm>
 #include <chrono>
 
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/canary.h"
 #include "probes/checks/drbd_timeline.h"
+#include "probes/checks/observer.h"
 #include "probes/checks/rpo.h"
 #include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
@@ -16,6 +18,7 @@
 #include "reports/analysis/run/past_ingress.h"
 #include "reports/analysis/run/run_report.h"
 #include "reports/analysis/run/storage_trouble.h"
+#include "reports/analysis/run/test_limits.h"
 
 namespace ernstfall {
 namespace {
@@ -71,6 +74,13 @@ void take_rto(RunReport& report, const RtoMeasurement& rto, const RunFacts& fact
     result.down_at = rto.outage->first_bad_at;
     result.up_at = rto.outage->ended_by;
   }
+  if (rto.lower_ms && rto.upper_ms && rto.outage && !report.soak) {
+    const Outage& outage = *rto.outage;
+    result.ended_by_test_at = test_stepped_in(facts, outage.began_by, *outage.ended_by);
+    if (result.ended_by_test_at)
+      result.ended_by_test_ms =
+          std::min(*rto.lower_ms, to_ms(*result.ended_by_test_at - outage.began_by));
+  }
   // In a soak, an outage cannot be attributed to one fault; and an outage without a fault,
   // on a cluster that was already unhealthy, is not a recovery time.
   if (report.soak || !facts.effect_at()) {
@@ -81,9 +91,17 @@ void take_rto(RunReport& report, const RtoMeasurement& rto, const RunFacts& fact
   }
 }
 
-void take_rpo(RunReport& report, const RpoMeasurement& rpo) {
-  report.rpo = {rpo.acknowledged, rpo.lost.size(), rpo.indeterminate, rpo.stuck,
-                rpo.unaudited,    rpo.seconds,     rpo.rate_hz};
+void take_operator(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
+  if (input.scenario.attended && report.rto.recovered_by == RecoveredBy::operator_steps)
+    report.rto.reaction_ms = to_ms(input.scenario.attended->reaction.count());
+  if (const auto back = measure_way_back(input.history, input.scenario, facts))
+    report.rto.way_back = {back->lower_ms, back->upper_ms, back->outage_observed};
+}
+
+void take_rpo(RunReport& report, const RpoMeasurement& rpo, const RunFacts& facts) {
+  report.rpo = {rpo.acknowledged,    rpo.lost.size(),      rpo.indeterminate, rpo.stuck,
+                rpo.unaudited,       rpo.seconds,          rpo.rate_hz,       rpo.is_lower_bound,
+                rpo.broken().size(), facts.evidence_folder};
   report.evidence_level = rpo.acknowledged > rpo.unaudited ? "E5" : "E0";
 }
 
@@ -107,7 +125,10 @@ void run_checks(RunReport& report, const AssembleInput& input) {
   const auto& wanted = input.scenario.checks;
   for (const CheckType* check : all_checks()) {
     const bool named = std::find(wanted.begin(), wanted.end(), check->name) != wanted.end();
-    if ((!wanted.empty() && !named) || !check->applies(input.cluster, input.scenario)) continue;
+    // No scenario can do without its observer.
+    if ((!wanted.empty() && !named && check != &kObserver) ||
+        !check->applies(input.cluster, input.scenario))
+      continue;
     if (!named && check->has_data != nullptr && !check->has_data(input.history)) continue;
     report.checks.push_back(run_check(*check, {input.history, input.cluster, input.scenario}));
   }
@@ -146,15 +167,23 @@ void take_probes(RunReport& report, const History& history) {
 }
 
 // From the recovery steps. The check `converged` covers a loss after the last poll.
-void take_redundancy(RunReport& report, const RunFacts& facts) {
-  for (const Boundary& boundary : report.recovery.boundaries) {
-    if (boundary.step != &step::kRedundant) continue;
-    if (boundary.at)
-      report.rto.redundancy_ms = Bounds{to_ms(boundary.lower - *facts.effect_at()),
-                                        to_ms(boundary.upper - *facts.effect_at())};
-    else if (boundary.gap.id == Msg::gap_redundancy_kept && is_whole_at_end(report))
-      report.rto.redundancy_ms = Bounds{0, 0};
-  }
+std::optional<Bounds> redundancy_in(const RecoverySteps& recovery, const RunFacts& facts,
+                                    bool is_whole) {
+  const Boundary* boundary = find_by(recovery.boundaries, &Boundary::step, &step::kRedundant);
+  if (boundary == nullptr) return std::nullopt;
+  if (!boundary->at)
+    return boundary->gap.id == Msg::gap_redundancy_kept && is_whole ? std::optional(Bounds{0, 0})
+                                                                    : std::nullopt;
+  const TimeNs effect = *facts.effect_at();
+  Bounds restored{to_ms(boundary->lower - effect), to_ms(boundary->upper - effect)};
+  // Neither a repair nor the undo of a fault that has ended by itself brings a copy back.
+  RunFacts undos;
+  std::ranges::copy_if(facts.faults, std::back_inserter(undos.faults), [](const FaultFacts& fault) {
+    return !fault.traits.has(FaultTrait::ends_by_itself);
+  });
+  if (const auto undone = test_stepped_in(undos, effect, boundary->upper))
+    restored.ended_by_test = std::min(restored.lower, to_ms(*undone - effect));
+  return restored;
 }
 
 void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts& facts,
@@ -168,10 +197,19 @@ void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts
   settings.insert(facts.settings.begin(), facts.settings.end());
   const RecoveryInput recovery{input.history, input.cluster, input.scenario, facts,   drbd,
                                rto,           times,         journal,        settings};
-  Timeline timeline = timeline_of(recovery);
+  Timeline timeline = timeline_of(recovery, report.rto.ended_by_test_at);
   report.phases = std::move(timeline.phases);
   report.recovery = std::move(timeline.recovery);
-  take_redundancy(report, facts);
+  std::optional<Bounds>& restored = report.rto.redundancy_ms;
+  restored = redundancy_in(report.recovery, facts, is_whole_at_end(report));
+  for (const Cluster& view : input.cluster.further_resources()) {
+    const DrbdTimeline its = fold_drbd(input.history, view, facts);
+    const auto other = redundancy_in(timeline_of({input.history, view, input.scenario, facts, its,
+                                                  rto, times, journal, settings})
+                                         .recovery,
+                                     facts, is_whole_at_end(report));
+    if (!other || (restored && other->upper > restored->upper)) restored = other;
+  }
   report.predictions = predict(recovery, report.recovery);
 }
 
@@ -251,6 +289,12 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
       report.why = clauses(report.why, check.message);
 }
 
+Text truncation_text(const History& history) {
+  if (!history.damage.empty()) return {Msg::limit_truncated_because, {history.damage}};
+  if (history.unfinished) return {Msg::limit_truncated_because, {inner(Msg::rec_harness_ended)}};
+  return Msg::limit_truncated;
+}
+
 void take_identity(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
   report.run_id = input.history.header.run_id;
   report.cluster = input.cluster.name;
@@ -271,6 +315,8 @@ void take_identity(RunReport& report, const AssembleInput& input, const RunFacts
   for (const Node& node : input.cluster.nodes)
     report.power.push_back({node.name, std::string(power_kind_name(node.power.kind))});
   report.history_truncated = is_cut(input.history);
+  report.blind = input.history.blind;
+  report.product = facts.product;
   if (input.scenario.expect.rto_max)
     report.rto_allowed_ms = to_ms(input.scenario.expect.rto_max->count());
   report.lost_allowed = input.scenario.expect.lost_max.value_or(0);
@@ -291,6 +337,11 @@ bool is_whole_at_end(const RunReport& report) {
   });
 }
 
+bool was_blind_in_fault(const RunReport& report) {
+  const CheckResult* check = find_by(report.checks, &CheckResult::name, kObserver.name);
+  return check != nullptr && check->verdict != Verdict::pass;
+}
+
 RunReport assemble(const AssembleInput& input) {
   const RunFacts facts = read_facts(input.history);
   const RtoMeasurement rto = measure_rto(input.history, input.scenario, facts);
@@ -302,7 +353,8 @@ RunReport assemble(const AssembleInput& input) {
   report.past_ingress = past_ingress(input.history, report.rto);
   report.latencies = measure_latency(input.history, input.scenario, facts);
   report.alarm = first_alarm(facts);
-  take_rpo(report, measure_rpo(input.history, facts));
+  take_operator(report, input, facts);
+  take_rpo(report, measure_rpo(input.history, facts), facts);
   take_blocks(report, measure_canary(input.history, facts), facts);
   run_checks(report, input);
   take_probes(report, input.history);
@@ -316,12 +368,11 @@ RunReport assemble(const AssembleInput& input) {
   classify(report, facts);
   explain(report, facts, input.cluster, input.scenario, input.settings);
   take_rehearsals(report, input, facts, drbd);
+  if (!report.blind.empty())
+    report.not_measured.insert(report.not_measured.begin(),
+                               {Msg::obs_unknown, {inner(blind_text(report.blind))}});
   if (report.history_truncated)
-    report.not_measured.insert(
-        report.not_measured.begin(),
-        input.history.damage.empty()
-            ? Text(Msg::limit_truncated)
-            : Text(Msg::limit_truncated_because, {inner(recorded(input.history.damage))}));
+    report.not_measured.insert(report.not_measured.begin(), truncation_text(input.history));
   return report;
 }
 

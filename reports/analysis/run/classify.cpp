@@ -70,7 +70,7 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
       report.checks.begin(), report.checks.end(),
       [](const CheckResult& check) { return invariant_of(check.name) == Invariant::data; });
   rules.blocks = verdict_of(worst_check(report, Invariant::data));
-  if (report.rpo.lost > 0 || loss_by_stale_read(report) != nullptr)
+  if (report.rpo.lost + report.rpo.broken > 0 || loss_by_stale_read(report) != nullptr)
     rules.nothing_lost = Verdict::fail;
   else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass)
     rules.nothing_lost = Verdict::pass;
@@ -84,6 +84,7 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
       rules.recovered_in_fault = Verdict::unknown;
     if (during) rules.unattended = holds_if(report.rto.recovered_by != RecoveredBy::operator_steps);
   }
+  if (was_blind_in_fault(report)) rules.recovered_in_fault = rules.unattended = Verdict::unknown;
   rules.redundant = verdict_of(check_of(report, kConverged.name));
   rules.cut = report.history_truncated;
   return rules;

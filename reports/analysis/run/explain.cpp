@@ -4,7 +4,6 @@
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
-#include "reports/analysis/recovery/timeline.h"
 #include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/classify.h"
 #include "reports/analysis/run/storage_trouble.h"
@@ -53,7 +52,9 @@ Text breakdown(const RunReport& report) {
   };
   std::vector<Part> parts;
   bool repaired = false;
-  TimeNs told = *report.rto.down_at;  // up to here
+  // The time until the test stepped in is not the cluster's.
+  const TimeNs from = report.rto.ended_by_test_at.value_or(*report.rto.down_at);
+  TimeNs told = from;  // up to here
   for (const PhaseSpan& phase : report.phases) {
     // Users do not wait for redundancy: that time was taken by the step after it. But a pod may wait for its node.
     const bool pod_waits = phase.until == &step::kRedundant &&
@@ -61,7 +62,7 @@ Text breakdown(const RunReport& report) {
                            has_phase_after(report, phase, step::kScheduled);
     if (phase.until == &step::kBaseline || (phase.until == &step::kRedundant && !pod_waits))
       continue;
-    if (is_beside(report.phases, phase)) continue;
+    if (phase.beside) continue;
     const TimeNs end = std::min(phase.end, *report.rto.up_at);
     const TimeNs ns = end - told;
     if (ns <= 0) continue;
@@ -74,7 +75,7 @@ Text breakdown(const RunReport& report) {
     else
       parts.push_back({name, ns});
   }
-  const TimeNs whole = *report.rto.up_at - *report.rto.down_at;
+  const TimeNs whole = *report.rto.up_at - from;
   std::erase_if(parts, [whole](const Part& part) { return part.ns < whole / 25; });
   if (parts.size() < 2 || !repaired) return {};
   std::vector<Text> list;
@@ -83,7 +84,27 @@ Text breakdown(const RunReport& report) {
                     {duration_value(Nanos(part.ns)), inner(part.name)}});
   const Text last = list.back();
   list.pop_back();
-  return {Msg::of_the_outage, {inner({Msg::and_last, {std::move(list), inner(last)}})}};
+  return {report.rto.ended_by_test_at ? Msg::of_that_time : Msg::of_the_outage,
+          {inner({Msg::and_last, {std::move(list), inner(last)}})}};
+}
+
+// Says only what was seen: with a longer fault, something might have taken over.
+Text undo_story(const RunReport& report, const RunFacts& facts, const Cluster& cluster) {
+  const RtoResult& rto = report.rto;
+  if (!rto.ended_by_test_ms) return Msg::why_undo;
+  const DurationValue waited{*rto.ended_by_test_ms};
+  const bool promoted_in_time = std::ranges::any_of(report.phases, [&](const PhaseSpan& phase) {
+    return phase.until == &step::kPromoted && phase.end < *rto.ended_by_test_at;
+  });
+  Text first(Msg::why_not_back_within, {waited});
+  if (const OperatorFacts* failed = failed_runbook_step(facts))
+    first = {Msg::why_runbook_failed, {failed->step, failed->node, failed->detail}};
+  else if (promotion_helps(report, cluster))
+    first = {promoted_in_time ? Msg::why_takeover_unfinished : Msg::why_no_takeover,
+             {survivor_of(report, cluster), waited}};
+  const bool power = facts.faults.front().node_fate == NodeFate::off;
+  return sentences(first, {power ? Msg::why_served_after_power : Msg::why_served_after_undo,
+                           {rto.outage().after_test(), inner(victim_text(report))}});
 }
 
 Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluster& cluster) {
@@ -91,13 +112,9 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
   const std::string survivor = survivor_of(report, cluster);
   const RtoResult& rto = report.rto;
   if (!rto.problem.empty()) return {Msg::why_unknown, {inner(rto.problem)}};
-  if (!rto.outage_observed) return Msg::why_served;
+  if (!rto.outage_observed)
+    return was_blind_in_fault(report) ? Msg::why_none_seen : Msg::why_served;
   Text story;
-  const bool power = !facts.faults.empty() && facts.faults.front().node_fate == NodeFate::off;
-  const bool promoted_in_time = std::ranges::any_of(report.phases, [&](const PhaseSpan& phase) {
-    return phase.until == &step::kPromoted &&
-           (!facts.undo_begin_at() || phase.end < *facts.undo_begin_at());
-  });
   // An outage that begins when the fault is over is not the fault's own.
   if (facts.undone_at() && rto.down_at && *rto.down_at > *facts.undone_at())
     return {Msg::why_afterwards, {duration_value(Nanos(*rto.down_at - *facts.undone_at()))}};
@@ -105,11 +122,7 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
     return Msg::why_while_undone;
   switch (rto.recovered_by) {
     case RecoveredBy::undo:
-      if (promotion_helps(report, cluster) && !promoted_in_time)
-        story = {power ? Msg::why_nobody_promotes_power : Msg::why_nobody_promotes,
-                 {survivor, victim}};
-      else
-        story = Msg::why_undo;
+      story = undo_story(report, facts, cluster);
       break;
     case RecoveredBy::operator_steps:
       story = !takes_node_away(report) ? Text(Msg::why_operator_in_fault)
@@ -131,7 +144,8 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
         story, {Msg::why_past_ingress,
                 {DurationValue{report.past_ingress->answered_ms}, report.past_ingress->node}});
   story = sentences(story, breakdown(report));
-  // A runbook's rollback is always a second outage.
+  if (rto.way_back && rto.way_back->observed)
+    story = sentences(story, {Msg::why_way_back, {*rto.way_back}});
   if (rto.outages > 1 && !facts.first_restore_at())
     story = sentences(story, {Msg::why_several_outages, {plain_number(rto.outages)}});
   return story;
@@ -170,7 +184,11 @@ Text blocks_story(const RunReport& report) {
 // What kept a run whose fault held from a verdict.
 Text open_questions(const RunReport& report) {
   Text text;
-  if (report.verdict != RunVerdict::inconclusive) return text;
+  if (report.verdict != RunVerdict::inconclusive && !was_blind_in_fault(report)) return text;
+  // A blind observer is the reason for whatever else is unknown.
+  for (const CheckResult& check : report.checks)
+    if (check.name == kObserver.name && check.verdict == Verdict::unknown)
+      return {Msg::why_blind, {inner(check.message)}};
   for (const CheckResult& check : report.checks)
     if (check.verdict == Verdict::unknown)
       text = sentences(text, {Msg::why_not_judged, {check.name, inner(check.message)}});
@@ -192,8 +210,9 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
   Text text = recovery_story(report, facts, cluster);
   for (const CheckResult& check : report.checks)
-    if (report.rpo.lost > 0 ? check.name == kRpo.name
-                            : check.name == kStaleReads.name && !check.evidence.empty())
+    if ((check.name == kBrokenFiles.name && report.rpo.broken > 0) ||
+        (report.rpo.lost > 0 ? check.name == kRpo.name
+                             : check.name == kStaleReads.name && !check.evidence.empty()))
       text = sentences(text, {Msg::why_lost, {inner(check.message)}});
   return sentences(sentences(text, blocks_story(report)), open_questions(report));
 }
@@ -226,7 +245,7 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
 void explain(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Scenario& scenario, const Environment& settings) {
   report.why = sentences(storage_story(report.storage), why(report, facts, cluster));
-  suggest(report, cluster, settings);
+  suggest(report, facts, cluster, settings);
   state_limits(report, facts, cluster, scenario);
 }
 

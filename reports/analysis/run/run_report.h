@@ -65,8 +65,18 @@ struct RtoResult {
   std::size_t outages = 0;        // of the deciding probe over the whole run
   Text problem;                   // why the bounds are unknown; empty when they are not
 
-  OutageValue outage() const { return {lower_ms, upper_ms, outage_observed}; }
+  // Only our undo or repair ended the outage: when that began, and how long it had lasted by then.
+  std::optional<TimeNs> ended_by_test_at;
+  std::optional<double> ended_by_test_ms;
+  std::optional<double> reaction_ms;    // it includes the operator's, which the scenario assumes
+  std::optional<OutageValue> way_back;  // the runbook's; none: it was not taken
+
+  OutageValue outage() const { return {lower_ms, upper_ms, outage_observed, ended_by_test_ms}; }
 };
+
+inline OutageValue time_value(const Bounds& ms) {
+  return {ms.lower, ms.upper, true, ms.ended_by_test};
+}
 
 // While users were cut off, a node still answered requests that bypassed the ingress.
 struct PastIngress {
@@ -82,7 +92,10 @@ struct RpoResult {
   std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
   // Effect of the fault minus acknowledgement of the oldest lost write.
   std::optional<double> seconds;
-  double rate_hz = 0;  // combined rate of all ledgers; 0: no ledger
+  double rate_hz = 0;           // combined rate of all ledgers; 0: no ledger
+  bool is_lower_bound = false;  // the oldest write is lost too: a longer ledger may have lost more
+  std::uint64_t broken = 0;     // still listed, but stuck, unreadable, empty or altered
+  std::string kept_in = {};     // the folder of the service in which they were kept
 };
 
 // The block canary: the replicated volume itself, without the service above it.
@@ -155,6 +168,7 @@ struct PhaseSpan {
   TimeNs upper_ns = 0;
   bool unordered = false;  // its end may have preceded the previous phase's end
   Text governed_by = {};   // the setting that determines its length; empty: none is known
+  bool beside = false;     // users did not wait for this step, but for a later one
 };
 
 // One step of a recovery, in the order in which they are expected.
@@ -248,9 +262,10 @@ struct RunSummary {
   double duration_s = 0;
   RunVerdict verdict = RunVerdict::inconclusive;
   bool counts = false;  // it ran to its end and the checks reached a verdict
-  std::string aborted;  // why it ended early, as recorded
+  Text aborted;         // why it ended early
   std::string why;      // in English
   OutageValue outage;
+  std::optional<double> way_back_ms;  // the second outage of an attended run, at most
   std::optional<double> outage_allowed_ms;
   std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
   std::optional<double> latency_during_ms;
@@ -355,6 +370,8 @@ struct RunReport {
   std::optional<RunSummary> sibling;
   std::vector<Text> not_measured;  // stated, so that silence is not read as pass
   bool history_truncated = false;
+  std::vector<BlindStretch> blind;
+  std::string product;  // as the service names itself: "OpenCloud"; empty: it does not
   StorageTrouble storage;
   Aftermath aftermath;
   std::vector<Text> pending;  // not empty if all that is owed only waits for a resync
@@ -380,5 +397,7 @@ struct AssembleInput {
 RunReport assemble(const AssembleInput& input);
 // Check `converged` passed.
 bool is_whole_at_end(const RunReport& report);
+// Check `observer` did not.
+bool was_blind_in_fault(const RunReport& report);
 
 }  // namespace ernstfall

@@ -30,6 +30,7 @@ std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs) {
     ++(run->rehearsal ? month.rehearsals : month.other_runs);
     const OutageValue& outage = run->outage;
     if (outage.observed) month.outage_ms += outage.upper_ms.value_or(outage.lower_ms.value_or(0));
+    month.outage_ms += run->way_back_ms.value_or(0);
     if (!outage.upper_ms) ++month.unmeasured;
   }
   return months;

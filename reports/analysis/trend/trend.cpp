@@ -134,7 +134,13 @@ std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
 std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs, TrendOf of) {
   const std::vector<const RunSummary*> measured = measured_runs(runs, of);
   std::vector<double> values;
-  for (const RunSummary* run : measured) values.push_back(*value_of(*run, of));
+  // If the test ended every outage, only the time after that is the cluster's.
+  const bool after_test =
+      of == TrendOf::outage && std::ranges::all_of(measured, [](const RunSummary* run) {
+        return run->outage.ended_by_test_ms.has_value();
+      });
+  for (const RunSummary* run : measured)
+    values.push_back(*value_of(*run, of) - (after_test ? *run->outage.ended_by_test_ms : 0));
   const std::vector<ChangePoint> points = change_points(values);
   std::vector<TrendShift> shifts;
   for (std::size_t i = points.size(); i-- > 0;) {
@@ -146,6 +152,12 @@ std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs, TrendOf o
                       middle_value(measured, begin, at, of), middle_value(measured, at, end, of),
                       changes_beside(measured, at)});
   }
+  // A bound cannot be the shorter of two times.
+  std::erase_if(shifts, [](const TrendShift& shift) {
+    const OutageValue& shorter = shift.longer ? shift.before : shift.after;
+    const OutageValue& longer = shift.longer ? shift.after : shift.before;
+    return shorter.ended_by_test_ms && !longer.ended_by_test_ms && longer.upper_ms;
+  });
   return shifts;
 }
 

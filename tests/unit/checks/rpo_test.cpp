@@ -90,12 +90,16 @@ TEST(Rpo, ALossThatALaterReadFindsIsNoLoss) {
   EXPECT_EQ(judge_rpo(out.finish()).verdict, Verdict::pass);
 }
 
-TEST(Rpo, StuckAndUnauditedWritesAreUnknownUnlessSomethingIsLost) {
-  HistoryBuilder stuck;
-  add_found(stuck, 50);
-  stuck.ledger(31, LedgerStep::stuck, 101);
-  add_fault(stuck, 6);
-  EXPECT_EQ(judge_rpo(stuck.finish()).verdict, Verdict::unknown);
+TEST(Rpo, BrieflyStuckAndUnauditedWritesAreUnknownUnlessSomethingIsLost) {
+  for (const auto& [asked_s, verdict] : {std::pair{40., Verdict::unknown}, {101., Verdict::fail}}) {
+    HistoryBuilder stuck;
+    add_found(stuck, 50);
+    stuck.ledger(51, LedgerStep::invoked, 5.5);
+    stuck.ledger(51, LedgerStep::acknowledged, 5.51);
+    stuck.ledger(51, LedgerStep::stuck, asked_s);
+    add_fault(stuck, 6);
+    EXPECT_EQ(judge_rpo(stuck.finish()).verdict, verdict) << asked_s;
+  }
 
   for (const bool also_lost : {false, true}) {
     HistoryBuilder out;

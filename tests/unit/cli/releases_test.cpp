@@ -13,6 +13,7 @@ namespace {
 namespace fs = std::filesystem;
 using Json = nlohmann::json;
 using program_testing::Program;
+using ::testing::AllOf;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 
@@ -42,7 +43,9 @@ class Releases : public Program, public ::testing::WithParamInterface<const char
 };
 
 TEST_P(Releases, EveryFileIsValidAndEveryFaultCanBePlanned) {
-  Argv arguments{"validate", "--cluster", at("runs/kill-prod/cluster.yaml")};
+  // The later runs are of a pod, which the scenarios for units do not fit.
+  const std::string cluster = at("runs/kill-prod/cluster.yaml");
+  Argv arguments = fs::exists(cluster) ? Argv{"validate", "--cluster", cluster} : Argv{"validate"};
   const auto add = [&](const std::vector<std::string>& some, std::size_t at_least) {
     EXPECT_GE(some.size(), at_least);
     arguments.insert(arguments.end(), some.begin(), some.end());
@@ -105,12 +108,18 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
     for (const char* key : {"verdict", "class", "run_id", "started", "duration_s", "blocks"})
       EXPECT_EQ(stored[key], now[key]) << key;
     for (const auto& [key, value] : stored["rpo"].items()) EXPECT_EQ(value, now["rpo"][key]) << key;
-    EXPECT_EQ(verdicts(stored), verdicts(now));
+    std::map<std::string, Json> known = verdicts(now);
+    known.erase("broken-files");  // a part of what `rpo` counted already
+    EXPECT_EQ(verdicts(stored), known);
+    if (stored["rto"]["recovered_by"] == "undo") {
+      EXPECT_THAT(result.out, AllOf(HasSubstr("rto.ended_by_test_ms: stored null"),
+                                    HasSubstr("rpo.is_lower_bound: stored null")));
+    }
     expect_same_rto(stored["rto"], now["rto"]);
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Of, Releases, ::testing::Values("2dfb1ce", "16dba31"),
+INSTANTIATE_TEST_SUITE_P(Of, Releases, ::testing::Values("2dfb1ce", "16dba31", "5b6f270"),
                          [](const auto& one) { return std::string(one.param); });
 
 class LastRelease : public Releases {};
@@ -131,6 +140,18 @@ TEST_P(LastRelease, ItsMemoryIsReadOn) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Of, LastRelease, ::testing::Values("16dba31"));
+
+class ThirdRelease : public Releases {};
+
+TEST_P(ThirdRelease, ItsMemoryIsReadOn) {
+  const ProcessResult result = run({"trend", at("runs"), "--name", "homelab", "--json"});
+  ASSERT_EQ(result.exit_code, 0) << result.err;
+  const Json trend = Json::parse(result.out);
+  EXPECT_EQ(trend["nights"].size(), 1U);
+  EXPECT_EQ(trend["scenarios"][0]["proof"]["outage_ms"]["upper"], 340.037642);
+}
+
+INSTANTIATE_TEST_SUITE_P(Of, ThirdRelease, ::testing::Values("5b6f270"));
 
 // 2dfb1ce asked a node past the ingress with a parameter of http.get.
 TEST_F(Program, TheOlderWordsForAPageAtANodeAreUnderstood) {

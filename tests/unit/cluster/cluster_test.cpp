@@ -205,6 +205,27 @@ TEST(ClusterFile, WindowsLineEndsAndByteOrderMarkAreFine) {
   EXPECT_EQ(cluster->nodes.at(0).address, "192.0.2.11");
 }
 
+TEST(ClusterFile, LoneCarriageReturnsAndCapitalBooleansAreFine) {
+  const auto cluster =
+      parse_home("cluster: home\rdisposable: TRUE\rnodes:\r  a: {address: a, protected: False}\r");
+  ASSERT_TRUE(cluster) << to_string(cluster.error());
+  EXPECT_TRUE(cluster->disposable);
+  EXPECT_EQ(cluster->nodes.size(), 1U);
+}
+
+TEST(ClusterFile, ANoBreakSpaceIsNamedWhereItBreaksTheSyntaxAndTextElsewhere) {
+  const auto with_node = [](const std::string& line) {
+    return parse_home("cluster: home\nnodes:\n" + line + "\n");
+  };
+  for (const char* line : {"\u00A0\u00A0a: {address: a}", "  a:\u00A0{address: a}"}) {
+    const auto refused = with_node(line);
+    ASSERT_FALSE(refused) << line;
+    EXPECT_THAT(to_string(refused.error()), HasSubstr(":3:"));
+    EXPECT_THAT(to_string(refused.error()), HasSubstr("no-break space"));
+  }
+  EXPECT_TRUE(with_node("  a: {address: a} # 10\u00A0GiB"));
+}
+
 TEST(ClusterFile, LargeAndDeepFilesAreRefusedAtOnce) {
   const TempFolder folder;
   const auto huge = folder.path() / "huge.yaml";

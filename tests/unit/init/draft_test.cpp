@@ -56,10 +56,8 @@ const char* const kWithData = R"(== addresses
 fd00::11/64
 == resources
 resource r0 { disk /dev/vg/r0; on one { node-id 0; } on two { node-id 1; } }
-resource logs { on one { node-id 0; } on two { node-id 1; } }
 == events2
 exists resource name:r0 role:Primary suspended:no
-exists resource name:logs role:Primary suspended:no
 exists -
 )";
 
@@ -253,7 +251,7 @@ TEST(Draft, ProposesARestartUnlessThatWouldHitOthers) {
   };
   const std::string nginx = "== listeners\n443 nginx.service *\n";
   EXPECT_THAT(repair(nginx), HasSubstr("systemctl restart"));
-  EXPECT_THAT(repair(kControl), HasSubstr("kubectl delete pod"));
+  EXPECT_THAT(repair(kControl), HasSubstr("--replicas=0")) << "never two pods at once";
   EXPECT_EQ(repair(nginx + "== managers\npacemaker\n"), "");
   EXPECT_EQ(repair("== listeners\n443 docker.service *\n"), "");
 }

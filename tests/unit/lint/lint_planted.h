@@ -45,6 +45,8 @@ inline const Planted kPlanted[] = {
      "Automatic-Reboot-Time 03:00"},
     {"host.fstab-drbd", "mirror", "host", "ext4 noauto,noatime", "ext4 noatime",
      "/dev/drbd0 /srv/cloud ext4 noatime 0 0"},
+    {"host.fstab-drbd", "mirror", "host", "== fstab\n", "== fstab\n/srv/cloud/a /opt/a none bind\n",
+     "/srv/cloud/a /opt/a none bind"},
     {"host.write-barriers", "prod", "host", "rw,noatime", "rw,noatime,nobarrier",
      "/srv/cloud: nobarrier"},
     {"drbd.disk", "mirror", "drbd", "disk:UpToDate", "disk:Inconsistent", "Inconsistent"},

@@ -77,6 +77,7 @@ class LintWorld {
     config.pods = PodSelection{"default", "app=cloud"};
     cluster_.service = config;
     service_ = ServiceFacts{config, 200, 207, 60, false, 200};
+    service_->product = kOpenCloudProduct;
   }
 
   Cluster cluster_;

@@ -101,6 +101,7 @@ LintFacts with_defect(std::string_view rule) {
   LintWorld world("home");
   if (rule == "drbd.quorum-of-two") world.cluster().drbd->nodes = {"prod", "mirror"};
   if (rule == "service.answers") world.service().page = world.service().health = 404;
+  if (rule == "service.durable-uploads") world.plant("prod", "host", ",dirsync", "");
   if (rule == "service.login") world.service().login = 404;
   if (rule == "service.maintenance") world.service().maintenance = true;
   if (rule == "service.certificate") world.service().certificate_days = 3;

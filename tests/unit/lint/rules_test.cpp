@@ -62,9 +62,10 @@ TEST(LintRules, FindInTheHealthyLabOnlyWhatIsTrue) {
 
 TEST(LintRules, EachHasItsPlantedDefect) {
   // Those are below.
-  std::set<std::string_view> planted{
-      "host.reachable",      "drbd.quorum-of-two",  "service.answers",   "service.login",
-      "service.maintenance", "service.certificate", "service.plain-text"};
+  std::set<std::string_view> planted{"host.reachable",      "drbd.quorum-of-two",
+                                     "service.answers",     "service.login",
+                                     "service.maintenance", "service.certificate",
+                                     "service.plain-text",  "service.durable-uploads"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -144,6 +145,9 @@ TEST(LintRules, TheServiceIsAskedAsItsUsersDo) {
   EXPECT_THAT(found("service.answers", [](ServiceFacts& service) { service.page = 404; }),
               testing::IsEmpty())
       << "it says that it is well";
+  EXPECT_THAT(
+      found("service.answers", [](ServiceFacts& service) { service.unhealthy = "no JSON"; }),
+      testing::ElementsAre("https://cloud.example/: 200, /status.php: 200, no JSON"));
   EXPECT_THAT(found("service.login", [](ServiceFacts& service) { service.login = 401; }),
               testing::ElementsAre("PROPFIND: 401"));
   EXPECT_THAT(found("service.login",

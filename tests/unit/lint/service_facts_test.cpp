@@ -34,6 +34,15 @@ TEST(ServiceFactsOf, AnAnswerByWebdavIsItsStatus) {
   EXPECT_EQ(*nobody.health, 404);
 }
 
+TEST(ServiceFactsOf, AnApologyWithStatus200IsUnhealthy) {
+  const HttpServer server([](const HttpServer::Received&) {
+    return HttpServer::Answer{200, "Sorry"};
+  });
+  ServiceConfig config;
+  config.url = server.url();
+  EXPECT_NE(ask_service(config, std::chrono::seconds(20), {}).unhealthy, "");
+}
+
 // Whether the user gets in is not known then, and what was seen instead is.
 TEST(ServiceFactsOf, APageForPeopleIsNoAnswer) {
   const auto form = asked({.status = 200,

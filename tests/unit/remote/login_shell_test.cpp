@@ -92,7 +92,7 @@ TEST_P(Greeting, WithoutACommandIsAnErrorAndNoAnswer) {
   const auto remote = connect_to(server.access(GetParam()));
   const auto result = run(*remote, "true");
   ASSERT_FALSE(result);
-  EXPECT_EQ(result.error().code, Errc::protocol);
+  EXPECT_EQ(result.error().code, Errc::auth);
   EXPECT_THAT(result.error().what, HasSubstr("exit 1: Not available."));
   const auto stream = remote->stream({.argv = {"true"}}, soon(), {});
   ASSERT_FALSE(stream);

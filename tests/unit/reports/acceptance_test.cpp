@@ -107,7 +107,7 @@ TEST(Acceptance, TheProposedEntryAcceptsItsOwnRunAndNoMuchWorseOne) {
   EXPECT_EQ(entry->until, "2027-02-28");
   EXPECT_EQ(entry->lost_max, 4U);
   EXPECT_EQ(entry->redundancy_max, std::nullopt);
-  EXPECT_THAT(entry->reason, AllOf(HasSubstr("Nothing promotes mirror"), Not(HasSubstr(". "))));
+  EXPECT_THAT(entry->reason, AllOf(HasSubstr("mirror did not take over"), Not(HasSubstr(". "))));
   EXPECT_EQ(run_with(*entry, kill).accepted->state, State::holds);
   EXPECT_EQ(run_with(*entry, {.service_up_s = 165, .end_s = 190, .lost_writes = 3}).accepted->state,
             State::worse);

@@ -25,8 +25,8 @@ TEST(Assemble, UnattendedKillProdIsBackupLikeAndSaysWhy) {
   EXPECT_GE(*report.rto.upper_ms, 104'300);
   EXPECT_EQ(report.rpo.lost, 0U);
   EXPECT_EQ(report.evidence_level, "E5");
-  EXPECT_THAT(report.why, HasSubstr("Nothing promotes mirror when prod fails"));
-  EXPECT_THAT(report.why, HasSubstr("waiting for power"));
+  EXPECT_THAT(report.why, HasSubstr("mirror did not take over within 1 min 02.0 s"));
+  EXPECT_THAT(report.why, HasSubstr("42.4 s ± 0.3 s after prod had power again"));
   EXPECT_FALSE(report.next_steps.empty());
 }
 
@@ -58,8 +58,8 @@ TEST(Assemble, RedundancyLiesBetweenDrbdsLineAndOurLook) {
   EXPECT_NEAR(report.rto.redundancy_ms->upper, 111'420, 1);
   EXPECT_GT(report.rto.redundancy_ms->lower, 97'000);  // mirror was Connected again, and not whole
   EXPECT_LE(report.rto.redundancy_ms->lower, 111'220);
-  EXPECT_THAT(render(report),
-              testing::ContainsRegex("redundancy restored +after [^ ]+ min [0-9.]+ s ± "));
+  EXPECT_THAT(render(report), testing::ContainsRegex(
+                                  "redundancy restored +at least 1 min [0-9.]+ s .* back 49.3 s"));
 }
 
 // A node that is still there is not replaced by promoting another one.
@@ -69,8 +69,8 @@ TEST(Assemble, AFullDiskIsNotANodeThatIsAway) {
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "disk.fill");
   const RunReport report = assembled(run);
-  EXPECT_THAT(report.why, Not(HasSubstr("Nothing promotes")));
-  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was undone"));
+  EXPECT_THAT(report.why, Not(HasSubstr("did not take over")));
+  EXPECT_THAT(report.why, HasSubstr("did not come back by itself"));
   std::string steps;
   for (const Text& step : report.next_steps) steps += step.english() + "\n";
   EXPECT_THAT(steps, HasSubstr("full on every replica"));
@@ -138,8 +138,8 @@ TEST(Assemble, WhoLostOnlyTheWayToTheServiceWaitedForNothingElse) {
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "net.partition");
   const RunReport report = assembled(run);
-  EXPECT_THAT(report.why, HasSubstr("came back only after the fault was undone"));
-  EXPECT_THAT(report.why, Not(HasSubstr("The outage included")));
+  EXPECT_THAT(report.why, HasSubstr("did not come back by itself"));
+  EXPECT_THAT(report.why, Not(HasSubstr("That time included")));
   EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("second route to the service")));
   EXPECT_THAT(report.next_steps, Not(testing::Contains(HasSubstr("protocol C"))));
 }
@@ -161,7 +161,7 @@ TEST(Assemble, ANodeThatWasOnlyCutOffDidNotStart) {
 // Seen with OpenCloud, which starts for longer than DRBD needs to resync.
 TEST(Assemble, UsersDoNotWaitForRedundancy) {
   const RunReport report = assembled(mocks::kill_prod({.service_up_s = 145, .end_s = 170}));
-  EXPECT_THAT(report.why, HasSubstr("The outage included"));
+  EXPECT_THAT(report.why, HasSubstr("That time included"));
   EXPECT_THAT(report.why, HasSubstr("25.7 s starting the service"));
   EXPECT_THAT(report.why, Not(HasSubstr("redundancy")));
 }

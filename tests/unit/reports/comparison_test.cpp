@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "reports/analysis/compare/judge.h"
 #include "tests/mocks/synthetic_reports.h"
 #include "tests/unit/reports/comparison_testing.h"
 
@@ -36,6 +37,25 @@ TEST(Compare, IsRightAsOftenAsPromised) {
   EXPECT_LE(false_alarms, 5);
   EXPECT_GE(found, 90);
   EXPECT_GE(passed, 60);  // a gate that always says "not enough data" would be none
+}
+
+TEST(Compare, AnOutageThatTheTestEndedIsABound) {
+  // The outage's outcome, given each side's hold (0: it recovers by itself) and the time after it.
+  const auto outcome = [](double base_hold, double base_ms, double hold, double ms) {
+    MeasureValues values{{MeasureKind::outage}};
+    for (int run = 0; run < 10; ++run)
+      for (auto [side, held, after] :
+           {std::tuple{&values.base, base_hold, base_ms}, {&values.candidate, hold, ms}})
+        side->push_back({held + after + run * 10, held + after + run * 10 + 100,
+                         held > 0 ? std::optional(held) : std::nullopt});
+    return judge_measures({values}, {}, 0.05).front().outcome;
+  };
+  EXPECT_EQ(outcome(8e3, 4e3, 45e3, 4e3), CompareOutcome::no_regression) << "only the hold differs";
+  EXPECT_EQ(outcome(45e3, 4e3, 45e3, 7e3), CompareOutcome::regression)
+      << "the hold must not hide it";
+  EXPECT_EQ(outcome(0, 20e3, 45e3, 4e3), CompareOutcome::regression) << "no takeover any more";
+  EXPECT_NE(outcome(45e3, 4e3, 0, 70e3), CompareOutcome::regression)
+      << "70 s may be less than the bound hid";
 }
 
 TEST(Compare, OnePhaseThatIsSlowerIsFoundAndNamed) {

@@ -159,7 +159,7 @@ TEST(Compare, OneRunThatNeverComesBackIsNoPass) {
   const ComparisonReport report = compare(sides);
   EXPECT_EQ(report.outcome, CompareOutcome::unknown);
   EXPECT_THAT(report.scenarios[0].reasons,
-              Contains(HasSubstr("not recovered in 1 of 14 runs (base: 0 of 14)")));
+              Contains(HasSubstr("did not recover by itself in 1 of 14 runs (base: 0 of 14)")));
   // As often as before is no worse.
   never_back(sides.base[7]);
   EXPECT_EQ(compare(sides).outcome, CompareOutcome::no_regression);

@@ -265,7 +265,9 @@ TEST_F(RunsFolder, WhatWasAcceptedStaysKnownAndAnEarlierFileWorks) {
          {"DROP TABLE accepted", "ALTER TABLE runs DROP COLUMN latency_before_ms",
           "ALTER TABLE runs DROP COLUMN latency_during_ms",
           "ALTER TABLE runs DROP COLUMN rehearsal", "ALTER TABLE runs DROP COLUMN takeover_ms",
-          "PRAGMA user_version = 1"})
+          "ALTER TABLE runs DROP COLUMN outage_ended_by_test_ms",
+          "ALTER TABLE runs DROP COLUMN way_back_ms",
+          "ALTER TABLE runs DROP COLUMN aborted_message", "PRAGMA user_version = 1"})
       ASSERT_TRUE(file->run(change)) << change;
   }
   std::string problem;

@@ -30,6 +30,26 @@ void add_around(std::vector<double>& values, double middle, int count) {
                      static_cast<double>(values.size()) * 1e-3 * (i % 2 == 0 ? 1 : -1));
 }
 
+TEST(Trend, AnOutageThatTheTestEndedIsABound) {
+  // From the 26th night on the hold (0: it recovers by itself) and the time after it are these.
+  const auto shifts = [](double hold_s, double after_s) {
+    std::vector<RunSummary> runs(35);
+    for (std::size_t night = 0; night < runs.size(); ++night) {
+      const double held_ms = 1000 * (night < 25 ? 45 : hold_s);
+      const double ms =
+          held_ms + 1000 * (night < 25 ? 4 : after_s) + static_cast<double>(night * 7 % 11) * 20;
+      runs[night].counts = true;
+      runs[night].started_utc = fmt::format("2026-{:02}-{:02}", 1 + night / 20, 1 + night % 20);
+      runs[night].outage = {ms, ms, true, held_ms > 0 ? std::optional(held_ms) : std::nullopt};
+    }
+    return shifts_of(runs).size();
+  };
+  EXPECT_EQ(shifts(90, 4), 0U);
+  EXPECT_EQ(shifts(45, 7), 1U);
+  EXPECT_EQ(shifts(0, 70), 0U);
+  EXPECT_EQ(shifts(0, 20), 1U);
+}
+
 TEST(TrendChart, FindsWhereItBecameSlower) {
   std::vector<double> values;
   add_around(values, 40, 25);

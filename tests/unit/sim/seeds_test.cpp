@@ -66,8 +66,7 @@ double true_outage_ms(const Simulation& simulation, Nanos joins) {
 }
 
 void judge_outage(const Simulation& simulation, const Scenario& scenario, const RtoResult& rto) {
-  // The harness cannot yet tell the loss of its own line from an outage.
-  if (!rto.lower_ms || simulation.world.mishaps.line_down_until != SteadyTime()) return;
+  if (!rto.lower_ms) return;
   // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
   constexpr Nanos kProbeTimeout = 2s;
   constexpr double kModelTickMs = 100;
@@ -106,6 +105,9 @@ void judge_heal(Simulation& simulation) {
       << "the keeper leaves a node without power";
   if (simulation.last_run.empty()) return;
   simulation.model.other_resource_behind_since.reset();
+  // `heal` is a new order: it finishes a takeover that has left users without service.
+  if (simulation.model.mirror.primary && !simulation.model.mirror.mounted)
+    simulation.stopped_at.reset();
   auto healed = simulation.heal(simulation.last_run);
   // A manager leaves the service where it has moved it, and only the owner can call that fine.
   if (healed && healed->may_be_accepted && simulation.model.traits.takeover_after &&

@@ -1,0 +1,11 @@
+// run_cards: the figures at the top of a run's page.
+#pragma once
+
+#include "reports/analysis/run/run_report.h"
+#include "reports/document.h"
+
+namespace ernstfall {
+
+Section run_figures(const RunReport& report);
+
+}  // namespace ernstfall

@@ -1,0 +1,146 @@
+// follow_test: `init` follows the service to its volumes, or asks.
+#include <gmock/gmock.h>
+
+#include "harness/core/lists.h"
+#include "harness/init/draft.h"
+
+namespace ernstfall {
+namespace {
+
+using testing::AllOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+// Both nodes run three resources, of which `photos` is the largest. `one` has them mounted.
+std::vector<SurveyedNode> pair_with(
+    const std::string& more, const std::string& mounts =
+                                 "/dev/drbd1 /srv/mail\n/dev/drbd2 /srv/index\n/dev/mapper/open "
+                                 "/srv/photos\n/dev/mapper/open /opt/bound\n") {
+  std::vector<SurveyedNode> nodes;
+  for (const std::string name : {"one", "two"}) {
+    std::string files = "== resources\n";
+    std::string state = "== events2\n";
+    int minor = 0;
+    for (const char* resource : {"mail", "index", "photos"}) {
+      ++minor;
+      files += fmt::format("resource {} {{ on one {{ node-id 0; }} on two {{ node-id 1; }} }}\n",
+                           resource);
+      state += fmt::format(
+          "exists resource name:{0} role:{1}\nexists device name:{0} volume:0 minor:{2} "
+          "disk:UpToDate size:{2}\n",
+          resource, name == "one" ? "Primary" : "Secondary", minor);
+    }
+    const std::string said = fmt::format(
+        "== name\n{}\n{}{}exists -\n== volumes\n{}== devices-below\n/dev/drbd1 drbd1\n/dev/drbd2 "
+        "drbd2\n/dev/mapper/open drbd3\n{}== end\n",
+        name, files, state, name == "one" ? mounts : "", more);
+    nodes.push_back(
+        read_survey(parse_ssh_target(name + ".example").value(), Answers(std::string_view(said))));
+  }
+  return nodes;
+}
+
+// The cloud is at /files of the second host, with `volumes`.
+std::string kubernetes(const std::string& volumes) {
+  return R"(== ingresses
+{"items":[{"metadata":{"namespace":"a"},"spec":{"tls":[{}],"rules":[{"host":"chat.example","http":{"paths":[{"backend":{"service":{"name":"chat"}}}]}},{"host":"home.example","http":{"paths":[{"path":"/","backend":{"service":{"name":"chat"}}},{"path":"/files","backend":{"service":{"name":"cloud"}}}]}}]}}]}
+== services
+{"items":[{"metadata":{"name":"chat","namespace":"a"},"spec":{"selector":{"app":"chat"}}},{"metadata":{"name":"cloud","namespace":"a"},"spec":{"selector":{"app":"cloud"}}}]}
+== claims
+{"items":[{"metadata":{"name":"local","namespace":"a"},"spec":{"volumeName":"v1"}},{"metadata":{"name":"csi","namespace":"a"},"spec":{"volumeName":"v2"}}]}
+== persistent-volumes
+{"items":[{"metadata":{"name":"v1"},"spec":{"local":{"path":"/srv/index/cloud"}}},{"metadata":{"name":"v2"},"spec":{"csi":{"volumeHandle":"index"}}}]}
+== pods
+{"items":[{"metadata":{"namespace":"a","labels":{"app":"chat"}},"spec":{"volumes":[{"hostPath":{"path":"/srv/mail"}}]}},{"metadata":{"namespace":"a","labels":{"app":"cloud"}},"spec":{"volumes":[)" +
+         volumes + "]}}]}\n";
+}
+const char* const kCloud = "https://home.example/files/";
+
+// Through the file, as its owner gets it.
+Result<Cluster> drafted(const std::vector<SurveyedNode>& nodes, DraftChoice choice) {
+  choice.name = "home";
+  ERNSTFALL_TRY(const Draft draft, draft_cluster(nodes, choice));
+  return parse_cluster(draft_text(draft, "2026-12-26"), "home.yaml");
+}
+
+std::vector<std::string> commands(const std::vector<OperatorStep>& steps) {
+  return pluck(steps, [](const OperatorStep& step) { return join(step.run, " "); });
+}
+
+TEST(Follow, FromTheUrlThroughClaimsAndBindMountsToEachResource) {
+  const Cluster cluster =
+      drafted(
+          pair_with(kubernetes(
+              R"({"persistentVolumeClaim":{"claimName":"local"}},{"hostPath":{"path":"/opt/bound/x"}})")),
+          {.url = kCloud})
+          .value();
+  EXPECT_EQ(cluster.service->pods->selector, "app=cloud");
+  EXPECT_EQ(cluster.drbd->resource + " " + cluster.drbd->mount, "photos /srv/photos");
+  EXPECT_THAT(pluck(cluster.drbd->also, &FurtherResource::mount), ElementsAre("/srv/index"));
+  EXPECT_THAT(commands(cluster.runbook->steps),
+              ElementsAre("drbdadm primary photos", "mount /dev/mapper/open /srv/photos",
+                          "drbdadm primary index", "mount /dev/drbd2 /srv/index"));
+}
+
+TEST(Follow, AUnitToTheMountThatItNeeds) {
+  const auto nodes = pair_with(
+      "== listeners\n443 web.service *\n== needs\nweb.service -.mount / srv-index.mount\n");
+  EXPECT_EQ(drafted(nodes, {.url = kCloud}).value().drbd->resource, "index");
+}
+
+TEST(Follow, ACsiVolumeIsLeftToTheKubelet) {
+  const Cluster cluster =
+      drafted(pair_with(kubernetes(R"({"persistentVolumeClaim":{"claimName":"csi"}})"),
+                        "/dev/drbd2 /var/lib/kubelet/pods/1f/volumes/kubernetes.io~csi/v2/mount\n"),
+              {.url = kCloud})
+          .value();
+  EXPECT_EQ(cluster.drbd->resource + cluster.drbd->mount, "index");
+  EXPECT_THAT(commands(cluster.runbook->steps), ElementsAre(HasSubstr("kubectl taint node one")));
+}
+
+TEST(Follow, WhatIsAmbiguousIsListedWithItsOption) {
+  EXPECT_THAT(drafted(pair_with(""), {}).error().what,
+              AllOf(HasSubstr("--resource mail  (/srv/mail)"), HasSubstr("--resource photos")));
+  EXPECT_EQ(drafted(pair_with(""), {.resources = {"index"}}).value().drbd->mount, "/srv/index");
+  EXPECT_THAT(drafted(pair_with(""), {.resources = {"indx"}}).error().what,
+              HasSubstr("--resource index"));
+  EXPECT_THAT(
+      drafted(pair_with(kubernetes("")), {}).error().what,
+      AllOf(HasSubstr("--url https://chat.example/"), HasSubstr(std::string("--url ") + kCloud)));
+}
+
+TEST(Follow, CredentialsAreOnlyForAUrlThatWasGiven) {
+  DraftChoice choice{.user = "probe",
+                     .password = {SecretRef::Kind::file, "/secret"},
+                     .resources = {"photos"},
+                     .clouds = {kCloud}};
+  const ServiceConfig assumed = drafted(pair_with(kubernetes("")), choice).value().service.value();
+  EXPECT_EQ(assumed.url + assumed.user + assumed.password.name, kCloud);
+  choice.url = kCloud;
+  EXPECT_EQ(drafted(pair_with(kubernetes("")), choice).value().service->user, "probe");
+}
+
+TEST(Follow, DockersDaemonIsNotTheService) {
+  EXPECT_TRUE(drafted(pair_with("== listeners\n9200 docker.service *\n"),
+                      {.url = kCloud, .resources = {"photos"}})
+                  .value()
+                  .service->units.empty());
+}
+
+TEST(Follow, AManagerIsAskedAndNotRaced) {
+  for (const auto& [said, command] :
+       {std::pair{"drbd-reactor\n== promoters\nweb photos\nother mail\n",
+                  "drbd-reactorctl evict web"},
+        {"pacemaker\n", "crm_standby --update on"}})
+    EXPECT_THAT(
+        commands(drafted(pair_with(std::string("== managers\n") + said), {.resources = {"photos"}})
+                     .value()
+                     .runbook->restore),
+        AllOf(Contains(command), Not(Contains(HasSubstr("drbdadm"))),
+              Not(Contains(HasSubstr("other")))));
+}
+
+}  // namespace
+}  // namespace ernstfall
