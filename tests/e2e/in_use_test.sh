@@ -77,7 +77,7 @@ test_two_resources() {
     - {name: unmount, on: mirror, run: [umount, "{volume}"]}
     - {name: demote, on: mirror, run: [drbdadm, secondary, "{resource}"], attempts: 10}
     - {name: promote, on: prod, run: [drbdadm, primary, "{resource}"], attempts: 15}
-    - {name: mount, on: prod, run: [mount, "/dev/drbd/by-res/{resource}/0", "{volume}"]}
+    - {name: mount, on: prod, run: [mount, /dev/drbd/by-res/db/0, /srv/db]}
     - {name: forget, on: prod, run: [systemctl, reset-failed]}
     - {name: start, on: prod, run: [systemctl, start, "{service}"]}
     - {name: switch, on: load, run: [/usr/local/sbin/point-ingress, prod]}

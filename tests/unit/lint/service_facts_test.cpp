@@ -11,7 +11,6 @@ namespace ernstfall {
 namespace {
 
 using mocks::HttpServer;
-using testing::HasSubstr;
 
 ServiceFacts asked(const HttpServer::Answer& files) {
   const HttpServer server([&files](const HttpServer::Received& request) {
