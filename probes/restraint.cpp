@@ -12,7 +12,10 @@ namespace {
 
 constexpr Nanos kWorkUnknown = std::chrono::milliseconds(50);
 constexpr Nanos kLongestUnwelcomePause = std::chrono::seconds(30);
+// Such as OpenCloud's, which hashes the password in 64 MiB of memory for each.
+constexpr Nanos kCostlyRequest = std::chrono::milliseconds(120);
 constexpr int kFirstError = 400;
+constexpr int kFirstServerError = 500;
 constexpr std::size_t kInFlightMargin = 8;
 
 Nanos pause_after(Nanos owed_for, Nanos work) {
@@ -35,7 +38,10 @@ bool Restraint::may_ask(TimeNs slot) {
   // Normal request time if the service keeps up.
   const Nanos usual = std::max(period_, 2 * work);
   const Nanos owed_for = owed_.empty() ? Nanos() : Nanos(slot - *owed_.begin()) - usual;
-  const Nanos pause = std::min(std::max(pause_after(owed_for, work), pace_), timeout_);
+  Nanos pause = std::min(std::max(pause_after(owed_for, work), pace_), timeout_);
+  // A service that has just started works on all its requests at once. Costly ones then never end.
+  if (is_failing_ && !owed_.empty() && work >= kCostlyRequest)
+    pause = std::clamp(owed_for / 2, timeout_, 2 * timeout_);
   if (slot < not_before_ || (asked_ && slot - *asked_ < pause.count())) return false;
   asked_ = slot;
   owed_.insert(slot);
@@ -44,9 +50,10 @@ bool Restraint::may_ask(TimeNs slot) {
 
 void Restraint::take(TimeNs slot, const HttpResponse& last) {
   if (last.our_fault) return forget(slot);
+  const std::lock_guard lock(mutex_);
+  is_failing_ = !last.completed() || last.status >= kFirstServerError;
   // The probe or an ingress has given up on the answer, but the service does not know.
   if ((last.timed_out && last.connected) || last.status == kGatewayTimeout) return;
-  const std::lock_guard lock(mutex_);
   take_welcome(slot, last);
   // An answer also settles all earlier requests: the service took them in turn, or lost them all.
   owed_.erase(owed_.begin(), owed_.upper_bound(slot));

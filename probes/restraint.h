@@ -45,6 +45,7 @@ class Restraint {
   Nanos pace_{};                 // the pause that a rate limit demands
   TimeNs not_before_ = 0;
   std::optional<TimeNs> unwelcome_since_;  // every answer since then was 401, or turned us away
+  bool is_failing_ = false;
 };
 
 }  // namespace ernstfall

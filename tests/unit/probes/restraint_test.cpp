@@ -126,5 +126,21 @@ TEST(Restraint, ASlowServiceIsAskedInEachSlotOfARateThatFitsIt) {
   }
 }
 
+TEST(Restraint, ACostlyServiceThatStartsGetsOneRequestAtATime) {
+  Restraint restraint(kEvery, kGiveUp);
+  ASSERT_TRUE(restraint.may_ask(0));
+  restraint.take(0, answer(0, milliseconds(150)));
+  ASSERT_TRUE(restraint.may_ask(kFaultAt));
+  HttpResponse down = answer(kFaultAt, milliseconds(1));
+  down.status = 503;
+  restraint.take(kFaultAt, down);
+  const auto asked = ask_for_30_s(restraint, kFaultAt + kEvery.count(), kGiveUp,
+                                  [](TimeNs slot) { return silence(slot, true); });
+  ASSERT_GT(asked.size(), 5U);
+  EXPECT_EQ(asked.front(), kFaultAt + kEvery.count()) << "a refusal costs it nothing";
+  for (std::size_t i = 1; i < asked.size(); ++i) EXPECT_GE(Nanos(asked[i] - asked[i - 1]), kGiveUp);
+  EXPECT_EQ(Nanos(asked.back() - asked.end()[-2]), 2 * kGiveUp);
+}
+
 }  // namespace
 }  // namespace ernstfall
