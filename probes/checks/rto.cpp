@@ -312,7 +312,20 @@ std::vector<Evidence> evidence_of(const RtoMeasurement& rto) {
   return evidence;
 }
 
-void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckResult& result) {
+// From the start of one request to that of the next, however long their answers took.
+TimeNs longest_unasked_ns(const History& history, const Source& probe) {
+  std::vector<TimeNs> starts;
+  for (const Sample& sample : history.samples)
+    if (sample.source == probe.id && was_asked(sample.outcome)) starts.push_back(sample.started);
+  std::ranges::sort(starts);
+  TimeNs longest = 0;
+  for (std::size_t i = 1; i < starts.size(); ++i)
+    longest = std::max(longest, starts[i] - starts[i - 1]);
+  return longest;
+}
+
+void judge_recovered(const RtoMeasurement& rto, const CheckContext& context, CheckResult& result) {
+  const Scenario& scenario = context.scenario;
   Text between(Msg::rto_none);
   if (rto.outage_observed)
     between = {Msg::rto_cut_off, {DurationValue{*rto.lower_ms}, DurationValue{*rto.upper_ms}}};
@@ -320,7 +333,8 @@ void judge_recovered(const RtoMeasurement& rto, const Scenario& scenario, CheckR
     between = {Msg::rto_none_room, {DurationValue{*rto.upper_ms}}};
   // A rehearsal allows no outage at all, but a merely slow answer is not one.
   if (is_rehearsal(scenario) && !rto.outage_observed &&
-      *rto.upper_ms <= to_ms(rto.probe->timeout_ns)) {
+      (*rto.upper_ms <= to_ms(rto.probe->timeout_ns) ||
+       longest_unasked_ns(context.history, *rto.probe) <= rto.probe->timeout_ns)) {
     result.verdict = Verdict::pass;
     result.message = with_note(between, rto.probe->name);
     return;
@@ -373,7 +387,7 @@ CheckResult judge(const CheckContext& context) {
   } else if (!rto.problem.empty()) {
     result.message = rto.problem;
   } else if (rto.upper_ms) {
-    judge_recovered(rto, context.scenario, result);
+    judge_recovered(rto, context, result);
     // Asking more often would not have helped then.
     if (result.message.id == Msg::rto_inside &&
         was_blind(context.history, *facts.effect_at(), kForever))

@@ -149,16 +149,17 @@ TEST(Rto, MissedSlotsWidenTheInterval) {
 TEST(Rto, ARehearsalAllowsSlowAnswersButNoOutageAndNoLongSilence) {
   Scenario scenario = scenario_with(5, 0);
   scenario.faults.front().fault = "drbd.rehearse";
-  const auto verdict = [&](Outcome outcome, int slots) {
+  const auto verdict = [&](Outcome outcome, int slots, double next_took_s = 0.004) {
     HistoryBuilder out;
     const SourceId id = out.source("http.get", "", 10, 2);
     for (int i = 0; i < 250; ++i)
-      out.sample(id, seconds_ns(i * 0.1), seconds_ns(0.004),
+      out.sample(id, seconds_ns(i * 0.1), seconds_ns(i == 100 + slots ? next_took_s : 0.004),
                  i >= 100 && i < 100 + slots ? outcome : Outcome::ok);
     add_fault(out, 9, 15);
     return run_check(kRto, {out.finish(), mocks::two_node_cluster(), scenario}).verdict;
   };
   EXPECT_EQ(verdict(Outcome::held_back, 15), Verdict::pass);
+  EXPECT_EQ(verdict(Outcome::held_back, 15, 1.5), Verdict::pass);
   EXPECT_EQ(verdict(Outcome::held_back, 40), Verdict::unknown);
   EXPECT_EQ(verdict(Outcome::failed, 3), Verdict::fail);
 }
