@@ -45,22 +45,22 @@ class Releases : public Program, public ::testing::WithParamInterface<const char
 TEST_P(Releases, EveryFileIsValidAndEveryFaultCanBePlanned) {
   // The later runs are of a pod, which the scenarios for units do not fit.
   const std::string cluster = at("runs/kill-prod/cluster.yaml");
-  Argv arguments = fs::exists(cluster) ? Argv{"validate", "--cluster", cluster} : Argv{"validate"};
-  const auto add = [&](const std::vector<std::string>& some, std::size_t at_least) {
-    EXPECT_GE(some.size(), at_least);
-    arguments.insert(arguments.end(), some.begin(), some.end());
+  const auto expect_valid = [&](Argv arguments, std::size_t at_least) {
+    EXPECT_GE(arguments.size(), at_least);
+    if (fs::exists(cluster)) arguments.insert(arguments.begin(), {"--cluster", cluster});
+    arguments.insert(arguments.begin(), "validate");
+    const ProcessResult result = run(arguments);
+    EXPECT_EQ(result.exit_code, 0) << result.err;
+    for (const std::string& line : split(result.out, '\n'))
+      EXPECT_TRUE(line.empty() || line.starts_with("  ") ||
+                  line.find(": a valid ") != std::string::npos)
+          << line;
   };
-  add(files("scenarios", "scenarios"), 40);
-  add(files("lab/topologies", "scenarios"), 14);
-  add(files("lab/topologies", "topologies"), 2);
-  add(files("tests", "topologies"), 1);
-  add(files("tests", "good"), 1);
-  const ProcessResult result = run(arguments);
-  EXPECT_EQ(result.exit_code, 0) << result.err;
-  for (const std::string& line : split(result.out, '\n'))
-    EXPECT_TRUE(line.empty() || line.starts_with("  ") ||
-                line.find(": a valid ") != std::string::npos)
-        << line;
+  expect_valid(files("scenarios", "scenarios"), 40);
+  expect_valid(files("lab/topologies", "scenarios"), 14);
+  expect_valid(files("lab/topologies", "topologies"), 2);
+  expect_valid(files("tests", "topologies"), 1);
+  expect_valid(files("tests", "good"), 1);
 }
 
 // What a program that reads results may look for.
