@@ -44,12 +44,13 @@ Nanos cache_time_of(const NodeState& node) {
 }
 
 std::string manager_in(const ClusterState& state, const Cluster& cluster) {
-  for (const auto& [name, node] : state.nodes)
+  for (const auto& [name, node] : state.nodes) {
+    if (!cluster.runs_drbd(name)) continue;
     for (const std::string& line : split(section_of(node, "units"), '\n')) {
-      if (!cluster.runs_drbd(name)) continue;
       if (line.starts_with("pacemaker.service ")) return "Pacemaker";
       if (line.starts_with("drbd-reactor.service ")) return "drbd-reactor";
     }
+  }
   return {};
 }
 

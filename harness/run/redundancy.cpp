@@ -28,9 +28,11 @@ std::string stand_alone(const ClusterState& state, const Cluster& cluster) {
   for (const Node& node : cluster.nodes)
     if (cluster.runs_drbd(node.name) && state.nodes.at(node.name).drbd->stands_alone())
       alone.push_back(node.name);
-  for (const Cluster& view : cluster.further_resources())
-    if (alone.empty() && !stand_alone(seen_for(view, state), view).empty())
-      alone.push_back(stand_alone(seen_for(view, state), view));
+  for (const Cluster& view : cluster.further_resources()) {
+    if (!alone.empty()) break;
+    if (auto its = stand_alone(seen_for(view, state), view); !its.empty())
+      alone.push_back(std::move(its));
+  }
   return join(alone, ", ");
 }
 

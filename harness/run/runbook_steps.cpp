@@ -6,6 +6,7 @@
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/lang/stored.h"
+#include "harness/run/run_folder.h"
 #include "harness/scenario/scenario.h"
 #include "probes/probe.h"
 
@@ -112,10 +113,11 @@ bool has_mounted(const nlohmann::json& state, const std::string& node, const std
 // A service that starts without its volume would serve an empty folder.
 Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
                      const ClusterState& state, const std::string& primary) {
+  const std::string home = former_primary(before);
+  const nlohmann::json now = state_to_json(state);
   for (const Cluster& view : cluster.each_resource()) {
     const std::string& volume = view.drbd->mount;
-    if (!volume.empty() && has_mounted(before, former_primary(before), volume) &&
-        !has_mounted(state_to_json(state), primary, volume))
+    if (!volume.empty() && has_mounted(before, home, volume) && !has_mounted(now, primary, volume))
       return fail_with(Errc::refused, Text(Msg::end_not_mounted, {volume, primary}));
   }
   return {};
