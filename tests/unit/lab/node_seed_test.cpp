@@ -35,7 +35,7 @@ class NodeSeedTest : public ::testing::Test {
     spec.argv = {"sh",
                  "-ec",
                  "rm -rf \"$1\"; mkdir -p \"$1\" \"$2\"; cd \"$1\"; cpio --quiet -id; "
-                 ". ./lay-seed; lay_seed \"$1\" \"$2\"",
+                 "set -u; . ./lay-seed; lay_seed \"$1\" \"$2\"",
                  "boot",
                  (folder_.path() / "ram").string(),
                  root().string()};
