@@ -26,6 +26,9 @@ constexpr Nanos kShortestStep = milliseconds(1500);
 constexpr Nanos kLongestStep = seconds(10);
 // A hiccup of a fast service, or of this machine, is no overload.
 constexpr Nanos kHiccup = milliseconds(250);
+constexpr int kRequestsAtFullRate = 40;
+// A request this much cheaper than the slowest, such as for a health page, passes its queue.
+constexpr int kMuchCheaper = 4;
 constexpr Nanos kNoWait = milliseconds(50);
 
 // Utilization of one serial worker: 1 is fully busy.
@@ -94,6 +97,7 @@ class Ramp {
       one_of_each += alone;
     }
     found_.beyond = {};
+    slowest_ = std::ranges::max(found_.alone);
     work_ = std::max(work_of(questions_, found_.alone, false), 1e-9);
     // All may come at the same moment, and then the last one waits for the others.
     latest_ = 2 * one_of_each + kHiccup;
@@ -131,7 +135,9 @@ class Ramp {
     constexpr int kTries = 2;
     // A slightly overloaded worker takes a long time to fall behind. Below the full rates there is
     // headroom for that.
-    const Nanos lasts = share >= 1 && work_ > kMuchWork ? 2 * lasts_ : lasts_;
+    Nanos lasts = share >= 1 && work_ > kMuchWork ? 2 * lasts_ : lasts_;
+    if (share >= 1 && work_ > kFirstWork)
+      lasts = std::max(lasts, std::min(kRequestsAtFullRate * slowest_, kLongestStep));
     for (int i = 0; i < kTries; ++i) {
       ERNSTFALL_TRY(TogetherAnswers answers, trial_.ask_together(share, lasts, latest_, stop_));
       if (answers.trouble == Trouble::none) note_queue(answers);
@@ -147,8 +153,8 @@ class Ramp {
   // delay. If every request waits, the queue is growing, however slowly.
   void note_queue(TogetherAnswers& answers) const {
     for (std::size_t i = 0; i < answers.quickest.size(); ++i) {
-      if (!answers.quickest[i]) continue;
       const Nanos alone = found_.alone[i];
+      if (!answers.quickest[i] || kMuchCheaper * alone < slowest_) continue;
       if (*answers.quickest[i] <= alone + std::max(alone / 2, kNoWait)) {
         answers.trouble = Trouble::none;
         return;
@@ -164,6 +170,7 @@ class Ramp {
   const std::stop_token& stop_;
   ServiceCapacity found_;
   double work_ = 0;
+  Nanos slowest_{};
   Nanos latest_{};
   Nanos lasts_{};
 };

@@ -25,15 +25,16 @@ class PlannedService final : public ServiceTrial {
       : questions_(std::move(questions)), per_request_(per_request), workers_(workers) {}
 
   std::uint64_t fail_every = 0;
-  std::uint64_t hiccup_at = 0;   // this question waits for a second
-  std::uint64_t busy_every = 0;  // each so many questions one waits for 400 ms
-  int stop_after = -1;           // orders
+  std::uint64_t hiccup_at = 0;      // this question waits for a second
+  std::uint64_t busy_every = 0;     // each so many questions one waits for 400 ms
+  int stop_after = -1;              // orders
+  std::size_t unqueued = SIZE_MAX;  // this question is answered at once
   std::stop_source user;
 
-  Result<AloneAnswer> ask_alone(std::size_t, const std::stop_token& stop) override {
+  Result<AloneAnswer> ask_alone(std::size_t question, const std::stop_token& stop) override {
     ERNSTFALL_CHECK(order(stop));
     spent += per_request_;
-    return AloneAnswer{answers_well(), per_request_, "HTTP 500"};
+    return AloneAnswer{answers_well(), question == unqueued ? 1ms : per_request_, "HTTP 500"};
   }
 
   Result<TogetherAnswers> ask_together(double share, Nanos lasts, Nanos latest,
@@ -49,6 +50,10 @@ class PlannedService final : public ServiceTrial {
     std::sort(due.begin(), due.end());
     std::vector<Nanos> free(static_cast<std::size_t>(workers_));
     for (const auto& [at, question] : due) {
+      if (question == unqueued) {
+        answers.quickest[question] = 1ms;
+        continue;
+      }
       const auto worker = std::min_element(free.begin(), free.end());
       *worker = std::max(*worker, at) + per_request_;
       const bool well = answers_well();
@@ -113,7 +118,7 @@ TEST(ServiceRates, AFastServiceKeepsEveryRateAndLosesTwoSeconds) {
 }
 
 // Far away, and with many workers: slow answers alone are no reason to ask less often.
-TEST(ServiceRates, ASlowAnswerIsNoLowCapacity) {
+TEST(ServiceRates, HighLatencyDoesNotMeanLowCapacity) {
   PlannedService service(questions(), 200ms, 50);
   const auto found = find_capacity(questions(), service, {});
   ASSERT_TRUE(found);
@@ -160,6 +165,12 @@ TEST(ServiceRates, ALittleTooMuchIsTooMuch) {
     ASSERT_TRUE(found);
     EXPECT_EQ(found->finding, ServiceCapacity::Finding::less) << per_request.count();
   }
+}
+
+TEST(ServiceRates, AQuickHealthPageDoesNotHideAGrowingQueue) {
+  PlannedService service(questions(), 87ms);
+  service.unqueued = 2;
+  EXPECT_EQ(find_capacity(questions(), service, {})->finding, ServiceCapacity::Finding::less);
 }
 
 TEST(ServiceRates, AFixedRateThatIsTooMuchIsRefusedWithTheOneThatWouldDo) {
@@ -213,7 +224,7 @@ TEST(ServiceRates, FailuresAtEveryRateDoNotLowerTheRates) {
     }
 }
 
-TEST(ServiceRates, OneHiccupIsNoCapacity) {
+TEST(ServiceRates, OneHiccupDoesNotLowerTheRates) {
   PlannedService service(questions(), 10ms);
   service.hiccup_at = 20;
   const auto found = find_capacity(questions(), service, {});
