@@ -27,6 +27,7 @@ struct Traits {
   bool starts_at_boot = true;                // false: the service needs a repair then
   bool ingress_waits = false;                // for a backend, instead of answering 503
   std::uint64_t needs_free_bytes = 0;
+  std::string kernel = "6.1.0";
 };
 
 using Write = mocks::HttpServer::Received;

@@ -37,7 +37,7 @@ ExecResult state(Model& model, const Machine& machine, const std::string& depth)
     text = "== events2\n" + events_now(objects, "");
   }
   if (depth == "replicas") return says(text);
-  text += "== kernel\n6.1.0\n== os\nDebian 12\n== boot\n" + boot_id(machine);
+  text += "== kernel\n" + model.traits.kernel + "\n== os\nDebian 12\n== boot\n" + boot_id(machine);
   if (machine.has_drbd)
     text += fmt::format("== drbd-options\nresource r0 {{\n net {{\n  ping-timeout {};\n }}\n}}\n",
                         model.traits.peer_timeout / 100ms);
@@ -144,7 +144,7 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order == "state") return state(model, machine, argv[2]);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
   // `check` finds nothing out here.
-  if (contains(Argv{"settings", "host", "drbd", "k8s"}, order)) return says("");
+  if (contains(Argv{"settings", "host", "drbd", "k8s"}, order)) return says("== end\n");
   if (!command.stdin_text.empty())
     return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});
   if (order.ends_with("boot_id")) return says(boot_id(machine));

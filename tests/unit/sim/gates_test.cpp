@@ -1,0 +1,63 @@
+// gates_test: upgrades that make the cluster slower or do not, and a cluster that may not be touched.
+#include <gmock/gmock.h>
+
+#include "harness/cli/gate_run.h"
+#include "harness/core/lists.h"
+#include "tests/sim/simulation.h"
+
+namespace ernstfall::sim {
+namespace {
+
+class Upgrades : public Simulation {
+ public:
+  Upgrades() {
+    // The simulated nodes tell `check` nothing.
+    for (const LintRule* rule : lint_rules())
+      cluster.ignored.push_back({std::string(rule->id), "", "", "simulated", "2099-01-01"});
+    world.on_order = [this](const Machine&, const std::string& order) {
+      if (order == "apply kill") ++faults;
+    };
+  }
+  // What it comes to, and how many faults it took.
+  std::pair<GateOutcome, int> gate(bool dry_run = false) {
+    auto settings = request<cli::GateSettings>();
+    settings.dry_run = dry_run;
+    faults = 0;
+    as_harness([&] {
+      report = cli::run_gate(cluster, {scenario("kill-service")}, settings, {}).value().value();
+    });
+    return {report.outcome, faults};
+  }
+
+  GateReport report;
+  int faults = 0;
+};
+
+TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    EXPECT_EQ(home.gate(true), std::pair(GateOutcome::unknown, 0));
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 0));
+    home.model.traits = {.service_start = 11s, .kernel = "6.2.0"};
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::shut, 5));
+    EXPECT_EQ(home.report.comparison.value().outcome, CompareOutcome::regression);
+    EXPECT_THAT(pluck(home.report.plan.changes, &SettingChange::now),
+                ::testing::ElementsAre("6.2.0", "6.2.0", "6.2.0"));
+    home.model.traits = {.kernel = "6.2.1"};
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+  });
+}
+
+TEST(SimulatedGate, TouchesNoClusterThatIsUnknownOrLacksANode) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    home.cluster.ignored.clear();
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::unknown, 0));
+    home.model.power(home.model.mirror, false);
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::shut, 0));
+  });
+}
+
+}  // namespace
+}  // namespace ernstfall::sim
