@@ -52,7 +52,7 @@ std::vector<fs::path> runs_elsewhere(const AssessSuite& suite, const AssessPlan&
         counted.size() > kMostRunsElsewhere ? counted.size() - kMostRunsElsewhere : 0;
     for (std::size_t i = first; i < counted.size(); ++i)
       if (const fs::path folder = fs::weakly_canonical(counted[i]->folder, ec);
-          !folder.string().starts_with(own.string() + "/"))
+          !is_at_or_below(folder, own))
         folders.push_back(folder);
   }
   return folders;

@@ -9,6 +9,7 @@
 #include "harness/cli/none_fits.h"
 #include "harness/cli/options.h"
 #include "harness/cli/twin_lab.h"
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 
 namespace ernstfall::cli {
@@ -24,7 +25,7 @@ Status follow_cluster_file(const Cluster& cluster, NightSettings& settings,
   // A twin's standby says nothing about the real one.
   if (!config.rehearse || settings.on_twin) {
     std::erase_if(scenarios, is_night_rehearsal);
-  } else if (std::ranges::count(scenarios, kNightRehearsal, &Scenario::name) == 0) {
+  } else if (!contains(scenarios, &Scenario::name, kNightRehearsal)) {
     ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
     if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
   }

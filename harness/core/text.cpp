@@ -165,6 +165,10 @@ bool matches_glob(std::string_view pattern, std::string_view text) {
   return pattern.find_first_not_of('*', p) == std::string_view::npos;
 }
 
+bool is_at_or_below(const std::string& path, const std::string& folder) {
+  return (path + "/").starts_with(folder + "/");
+}
+
 bool is_alphanumeric(std::string_view text, std::string_view others) {
   return std::ranges::all_of(text, [others](char c) {
     return std::isalnum(static_cast<unsigned char>(c)) != 0 || others.find(c) != others.npos;

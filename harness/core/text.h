@@ -30,6 +30,7 @@ std::vector<std::string> words_of(std::string line);  // separated by spaces or 
 std::string_view trim(std::string_view text);
 std::string lower_case(std::string_view text);  // ASCII letters only
 bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes);
+bool is_at_or_below(const std::string& path, const std::string& folder);  // by their text alone
 // Whether `text` holds nothing but ASCII letters, digits and characters of `others`.
 bool is_alphanumeric(std::string_view text, std::string_view others);
 // In `pattern`, "*" stands for any text and "?" for any character.

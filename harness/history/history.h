@@ -88,6 +88,11 @@ enum class LedgerStep : std::uint8_t {
   empty,       // no body at all; older runs call that wrong
 };
 std::string_view ledger_step_name(LedgerStep step);
+// The file is there, but the service does not give it back as it was written.
+constexpr bool is_broken_file(LedgerStep step) {
+  return step == LedgerStep::unreadable || step == LedgerStep::stuck || step == LedgerStep::wrong ||
+         step == LedgerStep::empty;
+}
 
 // Fewer acknowledgements than this before a fault say nothing about what it destroys.
 constexpr std::uint64_t kMinAcknowledgedWrites = 20;

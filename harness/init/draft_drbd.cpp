@@ -77,7 +77,7 @@ struct Candidate {
   }
   bool holds(const std::string& path) const {
     return std::ranges::any_of(places, [&path](const std::string& place) {
-      return (path + "/").starts_with(place + "/") || (place + "/").starts_with(path + "/") ||
+      return is_at_or_below(path, place) || is_at_or_below(place, path) ||
              path == mount_unit(place);
     });
   }

@@ -227,7 +227,7 @@ Result<Text> Executor::see_down(const NodeWentDown& down, Deadline deadline,
   if (heard.may_be_slow())
     return fail_at(Errc::timeout, down.node,
                    "the node does not answer in time, but may only be slow; see time_scale");
-  return Text(Msg::rec_asked_twice, {inner(diagnostic(id.error().what))});
+  return Text(Msg::rec_asked_twice, {id.error().what});
 }
 
 Result<std::string> Executor::boot_id(const std::string& node, Deadline deadline,
@@ -287,7 +287,7 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
     if (id || sign == SignOfLife::greeting)
       return fail_at(Errc::protocol, o.node, "the node still answers over SSH");
     if (!is_missed_answer(id.error())) return tl::unexpected(id.error());
-    return Text(Msg::rec_off_and_silent, {power->describe(), inner(diagnostic(id.error().what))});
+    return Text(Msg::rec_off_and_silent, {power->describe(), id.error().what});
   };
   const auto went_down = [&](const NodeWentDown& o) { return see_down(o, deadline, stop); };
   const auto is_back = [&](const NodeIsBack& o) -> Result<Text> {

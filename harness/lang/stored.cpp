@@ -74,13 +74,7 @@ tl::unexpected<Error> fail_with(Errc code, Text text) {
 }
 
 Text message_of(const Error& error) {
-  return error.message ? *error.message : diagnostic(to_string(error));
-}
-
-Text diagnostic(const std::string& english) {
-  const Text known = recorded(english);
-  const bool timeout = known.id == Msg::rec_no_answer_in || known.id == Msg::rec_no_node_in_time;
-  return timeout ? known : Text(english);
+  return error.message ? *error.message : Text(to_string(error));
 }
 
 }  // namespace ernstfall

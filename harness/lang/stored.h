@@ -19,7 +19,5 @@ Text message_at(const nlohmann::json& fields, const std::string& key);
 // An error that keeps its message, and the message of any error.
 tl::unexpected<Error> fail_with(Errc code, Text text);
 Text message_of(const Error& error);
-// What a probe or a connection reported. Only the commonest of these, a timeout, is translated.
-Text diagnostic(const std::string& english);
 
 }  // namespace ernstfall

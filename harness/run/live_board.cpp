@@ -85,7 +85,7 @@ Status LiveBoard::append(const LedgerRecord& record) {
   Status appended = inner_.append(record);
   const std::lock_guard lock(mutex_);
   if (!kinds::counts_as_writes(views_[record.source].source.kind)) return appended;
-  if (record.step > LedgerStep::lost) ++broken_files_;
+  if (is_broken_file(record.step)) ++broken_files_;
   if (record.step != LedgerStep::acknowledged) return appended;
   ++acknowledged_;
   first_acknowledged_at_ = first_acknowledged_at_.value_or(record.at);
@@ -144,9 +144,9 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
         now - view.last_ended <= 5 * view.source.period_ns + view.source.timeout_ns;
     if (view.was_turned_away && !is_recent) return {Msg::end_turned_away, {view.source.name}};
     if (!view.good_since)
-      return Text(Msg::rec_failing, {view.source.name, inner(view.last_detail.empty()
-                                                                 ? "no answer yet"
-                                                                 : diagnostic(view.last_detail))});
+      return Text(Msg::rec_failing,
+                  {view.source.name,
+                   inner(view.last_detail.empty() ? "no answer yet" : Text(view.last_detail))});
     if (const TimeNs good_for = view.good_until - view.good_from; good_for < stable_ns)
       return Text(Msg::rec_good_for, {view.source.name, duration_value(Nanos(good_for))});
     // A probe that went silent proves nothing about now.

@@ -130,11 +130,12 @@ Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::s
 
 // The way back has to wait for a resync, which may take hours. Steps before the promotion, and those
 // on `home`, are meant for a node that has failed.
-std::vector<RemoteAction> rest_of_takeover(Cluster cluster, const std::string& home,
+std::vector<RemoteAction> rest_of_takeover(const Cluster& cluster, const std::string& home,
                                            const std::string& primary) {
   if (!cluster.runbook || primary == home) return {};
-  cluster.runbook->repair = cluster.runbook->steps;
-  std::vector<RemoteAction> steps = repair_on(cluster, home).value_or(std::vector<RemoteAction>());
+  const auto fitted = fit_steps(cluster.runbook->steps, cluster, home);
+  if (!fitted) return {};
+  auto steps = runbook_actions(*fitted, cluster).value_or(std::vector<RemoteAction>());
   steps.erase(steps.begin(), std::ranges::find(steps, primary, &RemoteAction::node));
   std::erase_if(steps, [&home](const RemoteAction& step) { return step.node == home; });
   return steps;

@@ -265,8 +265,8 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   return scenario;
 }
 
-Result<std::vector<OperatorStep>> fit_repair(Cluster cluster, const std::string& primary_now) {
-  std::vector<OperatorStep> steps = cluster.runbook.value_or(Runbook()).repair;
+Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, Cluster cluster,
+                                            const std::string& primary_now) {
   Node* usual = find_by(cluster.nodes, &Node::name, primary(cluster).value_or(""));
   Node* now = find_by(cluster.nodes, &Node::name, primary_now);
   if (usual != nullptr && now != nullptr && usual != now) {
@@ -280,6 +280,11 @@ Result<std::vector<OperatorStep>> fit_repair(Cluster cluster, const std::string&
   fitting.steps(steps);
   ERNSTFALL_CHECK(fitting.status());
   return steps;
+}
+
+Result<std::vector<OperatorStep>> fit_repair(const Cluster& cluster,
+                                             const std::string& primary_now) {
+  return fit_steps(cluster.runbook.value_or(Runbook()).repair, cluster, primary_now);
 }
 
 Cluster usual_cluster() {

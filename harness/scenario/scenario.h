@@ -288,8 +288,11 @@ Status check_scenario_against_cluster(const Scenario& scenario, const Cluster& c
 // loses power". Returns the scenario with the cluster's names filled in, and with the cluster's
 // runbook if it has no steps of its own. Errc::usage for each placeholder this cluster cannot fill.
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster);
-// The same for the cluster's repair steps while `primary_now` is the DRBD Primary; empty: the usual one.
-Result<std::vector<OperatorStep>> fit_repair(Cluster cluster, const std::string& primary_now);
+// The same for runbook steps while `primary_now` is the DRBD Primary; empty: the usual one.
+Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, Cluster cluster,
+                                            const std::string& primary_now);
+Result<std::vector<OperatorStep>> fit_repair(const Cluster& cluster,
+                                             const std::string& primary_now);
 // A cluster that fills every placeholder, for checking a scenario without a real one.
 Cluster usual_cluster();
 // The same text for people who have no cluster at hand: "the DRBD Primary loses power".

@@ -190,7 +190,7 @@ Text canary_unknown(const CanaryMeasurement& canary, const RunFacts& facts) {
   const Text unread(Msg::canary_unread,
                     {plain_number(canary.unaudited), plain_number(canary.acknowledged)});
   if (canary.unread_why.empty()) return unread;
-  return {Msg::with_note, {inner(unread), inner(diagnostic(canary.unread_why))}};
+  return {Msg::with_note, {inner(unread), canary.unread_why}};
 }
 
 }  // namespace ernstfall

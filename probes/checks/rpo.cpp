@@ -110,7 +110,7 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
 std::vector<LostWrite> RpoMeasurement::broken() const {
   std::vector<LostWrite> all = stuck_for_good > 0 ? stuck_writes : std::vector<LostWrite>();
   std::ranges::copy_if(lost, std::back_inserter(all),
-                       [](const LostWrite& write) { return write.found_as != LedgerStep::lost; });
+                       [](const LostWrite& write) { return is_broken_file(write.found_as); });
   sort_by_age(all);
   return all;
 }

@@ -65,7 +65,7 @@ Text describe_sample(const Sample& sample) {
   if (sample.code < 0) text = {Msg::sample_curl, {inner(text), std::to_string(-sample.code)}};
   text = {Msg::sample_after, {inner(text), duration_value(Nanos(sample.ended - sample.scheduled))}};
   if (sample.detail.empty()) return text;
-  return {Msg::labelled, {inner(text), inner(diagnostic(sample.detail))}};
+  return {Msg::labelled, {inner(text), sample.detail}};
 }
 
 std::string source_name(const History& history, SourceId id) {

@@ -152,7 +152,7 @@ void judge_blind(const CheckContext& context, const RunFacts& facts, const DrbdT
       Text why(Msg::sp_nothing_known);
       for (const auto& [since, text] : node.stalls)
         if (since <= segment.end && since >= segment.begin - kNsPerSecond)
-          why = {Msg::sp_deaf, {inner(diagnostic(text))}};
+          why = {Msg::sp_deaf, {text}};
       result.evidence.push_back({segment.begin, node.source, why});
     }
 }

@@ -92,7 +92,7 @@ Text skew_text(const StartSkew& skew) {
 
 Text alarm_text(const AlarmResult& alarm) {
   if (alarm.after_ms) return {Msg::after_time, {time_value(*alarm.after_ms)}};
-  if (!alarm.problem.empty()) return {Msg::alarm_unknown, {inner(diagnostic(alarm.problem))}};
+  if (!alarm.problem.empty()) return {Msg::alarm_unknown, {alarm.problem}};
   return {Msg::alarm_none, {DurationValue{alarm.watched_ms}}};
 }
 
@@ -200,8 +200,7 @@ Text rates_text(const RunReport& report) {
   if (!report.rates->known) return {Msg::rates_unknown, {inner(all)}};
   const auto& limit = report.rates->limit;
   if (!limit || !report.rates->lowered()) return all;
-  if (!limit->late)
-    return {Msg::rates_failing, {inner(all), limit->source, inner(diagnostic(limit->said))}};
+  if (!limit->late) return {Msg::rates_failing, {inner(all), limit->source, limit->said}};
   return {Msg::rates_late,
           {inner(all), limit->source, duration_value(Nanos(limit->took_ns)),
            duration_value(Nanos(limit->alone_ns))}};

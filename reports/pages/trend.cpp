@@ -194,7 +194,7 @@ Table months_table(const TrendReport& trend) {
 }
 
 Text or_not_set(const std::string& value) {
-  return value.empty() ? Text(Msg::tr_not_set) : recorded(value);
+  return value.empty() ? Text(Msg::tr_not_set) : Text(value);
 }
 
 void add_shift(const std::string& scenario, const TrendShift& shift, std::vector<Part>& parts) {

@@ -25,6 +25,8 @@ inline const std::vector<std::string>& quoted_in_runs() {
       "prod answers over SSH with a new boot id",
       "call helper name:r0 peer-node-id:0 conn-name:peer helper:split-brain",
       "503 Service Unavailable",
+      "no answer in 2 s",
+      "no node answered in time",
       "EXT4-fs (drbd0): mounted filesystem with ordered data mode",
       "ernstfall heal",
       "the line home is slow",

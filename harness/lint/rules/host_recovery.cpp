@@ -123,7 +123,7 @@ const LintRule kHostRecoveryRules[] = {
                if (!mount || mount->has("noauto") || mount->has("nofail")) continue;
                const bool binds = mount->has("bind") || mount->has("rbind");
                const auto is_bound_to = [&](const std::string& place) {
-                 return binds && (mount->device + "/").starts_with(place + "/");
+                 return binds && is_at_or_below(mount->device, place);
                };
                for (const HostFacts& any : facts.hosts)
                  if (binds && places.empty()) (void)look.need(any.mounts);

@@ -30,7 +30,7 @@ bool has_k8s(const K8sFacts& k8s) {
 bool is_there_without_volume(const K8sFolder& folder, const std::set<std::string>& places) {
   for (const std::string& place : places) {
     if (folder.path == place || folder.path == place + "/") return true;
-    if (folder.path.starts_with(place + "/"))
+    if (is_at_or_below(folder.path, place))
       return folder.type.empty() || folder.type == "DirectoryOrCreate";
   }
   return false;

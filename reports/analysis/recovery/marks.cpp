@@ -65,8 +65,8 @@ void add_faults(const RunFacts& facts, Lanes& lanes) {
     lanes.add(step.begin, kOperatorLane,
               step.restore ? Text(Msg::mark_restore, {inner(name)}) : name, Severity::info);
     if (step.end && step.failed)
-      lanes.add(*step.end, kOperatorLane,
-                {Msg::mark_failed, {inner(name), inner(diagnostic(step.detail))}}, Severity::bad);
+      lanes.add(*step.end, kOperatorLane, {Msg::mark_failed, {inner(name), step.detail}},
+                Severity::bad);
   }
   if (facts.redundancy_at)
     lanes.add(*facts.redundancy_at, kRunLane, Msg::mark_redundant, Severity::good);
@@ -126,7 +126,7 @@ void add_drbd(const DrbdNodeTimeline& node, const std::vector<std::string>& memb
     before = state;
   }
   for (const auto& [since, why] : node.stalls)
-    lanes.add(since, lane, {Msg::mark_deaf, {inner(diagnostic(why))}}, Severity::warn);
+    lanes.add(since, lane, {Msg::mark_deaf, {why}}, Severity::warn);
 }
 
 // In send order: a request that timed out ends after later ones were answered.

@@ -281,8 +281,7 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
       one.predicted_outage_ms = silent_peer_noticed_ms(input.settings, input.cluster) +
                                 *one.mounted_ms + *one.service_up_ms;
     for (const RehearsalResult::Step& step : one.steps)
-      if (!step.advice.empty() && std::ranges::count(report.next_steps, step.advice) == 0)
-        report.next_steps.push_back(step.advice);
+      if (!step.advice.empty()) add_once(report.next_steps, step.advice);
   }
   for (const CheckResult& check : report.checks)
     if (check.verdict == Verdict::fail && check.name != kRehearsal.name)

@@ -233,10 +233,10 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
     list.push_back(Msg::limit_changed);
   if (facts.metric_unknown > 0)
     list.push_back(facts.metric_unknown == 1
-                       ? Text(Msg::limit_metric_once, {inner(diagnostic(facts.metric_unknown_why))})
+                       ? Text(Msg::limit_metric_once, {facts.metric_unknown_why})
                        : Text(Msg::limit_metric,
                               {plain_number(static_cast<std::uint64_t>(facts.metric_unknown)),
-                               inner(diagnostic(facts.metric_unknown_why))}));
+                               facts.metric_unknown_why}));
   if (scenario.soak) list.push_back(Msg::limit_soak);
 }
 

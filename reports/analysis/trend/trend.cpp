@@ -134,13 +134,14 @@ std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
 std::vector<TrendShift> shifts_of(const std::vector<RunSummary>& runs, TrendOf of) {
   const std::vector<const RunSummary*> measured = measured_runs(runs, of);
   std::vector<double> values;
-  // If the test ended every outage, only the time after that is the cluster's.
+  // If no outage ended without the test, only the time after that is the cluster's.
   const bool after_test =
-      of == TrendOf::outage && std::ranges::all_of(measured, [](const RunSummary* run) {
-        return run->outage.ended_by_test_ms.has_value();
+      of == TrendOf::outage && std::ranges::none_of(measured, [](const RunSummary* run) {
+        return run->outage.upper_ms && !run->outage.ended_by_test_ms;
       });
   for (const RunSummary* run : measured)
-    values.push_back(*value_of(*run, of) - (after_test ? *run->outage.ended_by_test_ms : 0));
+    values.push_back(*value_of(*run, of) -
+                     (after_test ? run->outage.ended_by_test_ms.value_or(0) : 0));
   const std::vector<ChangePoint> points = change_points(values);
   std::vector<TrendShift> shifts;
   for (std::size_t i = points.size(); i-- > 0;) {

@@ -32,7 +32,7 @@ void add_around(std::vector<double>& values, double middle, int count) {
 
 TEST(Trend, AnOutageThatTheTestEndedIsABound) {
   // From the 26th night on the hold (0: it recovers by itself) and the time after it are these.
-  const auto shifts = [](double hold_s, double after_s) {
+  const auto shifts = [](double hold_s, double after_s, bool never_recovers_once = false) {
     std::vector<RunSummary> runs(35);
     for (std::size_t night = 0; night < runs.size(); ++night) {
       const double held_ms = 1000 * (night < 25 ? 45 : hold_s);
@@ -42,9 +42,11 @@ TEST(Trend, AnOutageThatTheTestEndedIsABound) {
       runs[night].started_utc = fmt::format("2026-{:02}-{:02}", 1 + night / 20, 1 + night % 20);
       runs[night].outage = {ms, ms, true, held_ms > 0 ? std::optional(held_ms) : std::nullopt};
     }
+    if (never_recovers_once) runs[3].outage = {9e5, std::nullopt, true};
     return shifts_of(runs).size();
   };
   EXPECT_EQ(shifts(90, 4), 0U);
+  EXPECT_EQ(shifts(90, 4, true), 0U);
   EXPECT_EQ(shifts(45, 7), 1U);
   EXPECT_EQ(shifts(0, 70), 0U);
   EXPECT_EQ(shifts(0, 20), 1U);
@@ -243,7 +245,7 @@ TEST(TrendDoubt, TwoSlowestNightsInARowAreLookedIntoOnce) {
   EXPECT_FALSE(is_in_doubt("kill-prod", runs, {}));
 }
 
-TEST(TrendDoubt, WhatTheyDecidedHoldsUntilTheChartSeesItItself) {
+TEST(TrendDoubt, TheVerdictOfExtraRunsHoldsUntilTheChartFindsTheShift) {
   const auto all = slower_since_an_upgrade();
   NightReport night = quiet_night(26);
   night.doubts = {{"kill-prod", 5, "regression"}};
