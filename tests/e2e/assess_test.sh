@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # assess_test: labs whose class is known beforehand, assessed with real runs: each has to get its own class, for
-# its own reasons. An hour for the one that has to be `ha`, which needs every fault; ten minutes for each other.
+# its own reasons. Twenty minutes for the one that has to be `ha`, which needs every fault; five for each other.
 # usage: assess_test PROGRAM [--output FOLDER] [VARIANT...]
 #   --output   keep the runs there; runs that count there already are not made again
 #   VARIANT    only these of the functions variant_* below: failover unfenced asynchronous
@@ -26,11 +26,6 @@ assess() {
 # NAME CLASS, NAME RULE STATE: what the assessment of NAME has to say
 class_is() { json_has "$work/$1.json" ".class == \"$2\"" '{class, why}'; }
 rule_is() { json_has "$work/$1.json" "any(.rules[]; .id == \"$2\" and .state == \"$3\")" ".rules[] | select(.id == \"$2\")"; }
-# The runs are deleted with the test: of those that speak against the class it shows the reports.
-show_runs_against() {
-  jq -r '[.rules[].evidence[] | select(.state == "not met").run.folder // empty] | unique[]' "$work/$1.json" |
-    while read -r run; do cat "$run/report.md"; done
-}
 
 # Recovers by itself from every single fault, and loses nothing.
 variant_failover() {
@@ -40,7 +35,6 @@ variant_failover() {
   for rule in one-primary no-split-brain block-loss write-order service-loss served-again unattended target redundancy fencing; do
     check "failover: $rule is met" rule_is failover "$rule" met
   done
-  [ $failed -eq 0 ] || show_runs_against failover
 }
 
 # The same pair without its fencing: both nodes go on when they do not see each other.
@@ -71,5 +65,4 @@ variant_asynchronous() {
 }
 
 for variant in "${variants[@]}"; do "variant_$variant"; done
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -63,9 +63,10 @@ try_lint() {
 files_written() { # NODE
   on_node "$1" "touch /run/before-check" || return 1
   look
+  on_node "$1" "touch /root/control" # so that a search that sees nothing cannot pass
   "$program" lab ssh "$1" --lab "$lab" -- find / -xdev -newer /run/before-check -type f ! -path '/proc/*' ! -path '/sys/*' ! -path '/var/log/*' \
     ! -path '/run/*' ! -path '/srv/cloud/*' >"$work/written" 2>/dev/null
-  [ ! -s "$work/written" ] || { cat "$work/written" >&3; return 1; }
+  [ "$(cat "$work/written")" = /root/control ] || { cat "$work/written" >&3; return 1; }
 }
 
 # From addresses and a key alone; the lab's name is one that DNS does not know, and its CA one that nobody trusts.

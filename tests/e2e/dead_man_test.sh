@@ -2,9 +2,8 @@
 # dead_man_test: what is left on a node when the harness is killed, cut off from it, or the node restarts, at each step of
 # a fault; what becomes of a run whose undo fails, whose fault has no effect or whose dead-man was removed; and whether a
 # node's own qdiscs, rules, full disk and stopped units stay as they were.
-# usage: dead_man_test PROGRAM [--lab NAME] [--table FILE] [--all | FUNCTION...]
+# usage: dead_man_test PROGRAM [--lab NAME] [--all | FUNCTION...]
 #   --lab      a lab that is up, and is left up
-#   --table    writes what was tried as Markdown (summarised in docs/reference/benchmarks.md)
 #   --all      every family at every step in each of the three ways, planted defects, and the owner's own state
 #   FUNCTION   only these: "killed confirmed net disk node" "cut_off undoing unit drbd" "restarted armed disk" "at_every_step killed"
 #              test_cut_short test_two_at_it test_planted test_own_state
@@ -91,15 +90,12 @@ all_clean() { # NAME BEGAN-SECONDS FAMILY...
   for f in "$@"; do
     family "$f"
     if clean_by_itself && eventually 30 not_seen "$observer" "$command"; then
-      good "$fault with others, $name: the node is clean by itself"
-      row "$f" "$name" "${after[$f]} s"
+      good "$fault with others, $name: the node was clean by itself after ${after[$f]} s"
     else
       bad "$fault with others, $name: the node is not clean"
-      row "$f" "$name" "**not clean**"
     fi
   done
 }
-row() { family "$1"; printf '%s\t%s\t%s\t%s\n' "$fault" "$node" "$2" "$3" >>"$work/table"; }
 
 # Both die: the harness, and the local dead-man that would heal.
 killed() { # STEP FAMILY...
@@ -248,6 +244,11 @@ test_planted() {
 own_state() {
   "$program" lab ssh --lab "$lab" prod -- sh -c 'tc qdisc show; tc filter show dev eth0; nft -s list ruleset; df --output=avail,iavail /srv/cloud; ls -laR /srv/cloud | grep -v "^total"; systemctl is-active prometheus-node-exporter; systemctl is-enabled prometheus-node-exporter; grep -v binfmt_misc /proc/mounts; find /etc/systemd /run/systemd/system -type f | sort | xargs sha256sum; sysctl -a 2>/dev/null | grep -v -e fs.binfmt_misc -e random -e "\.file-nr" -e inode -e dentry -e ns_last_pid -e stat_refresh -e perf_event -e _reserve_kbytes' </dev/null
 }
+is_as_before() { grep -q 'fq_codel 42:' "$work/own.before" && own_state | diff "$work/own.before" - >&3; }
+is_refused() { # REASON FAULT OPTION...
+  ! "$program" inject "${@:2}" --on prod --hold 3s --lab "$lab" --runs "$work/runs" >"$work/inject.log" 2>&1 &&
+    grep -q "$1" "$work/inject.log" || { cat "$work/inject.log" >&3; return 1; }
+}
 test_own_state() {
   on_node prod 'tc qdisc replace dev eth0 root handle 42: fq_codel limit 777 &&
     { ! nft add table inet owner || { nft "add chain inet owner c { type filter hook input priority 7; }" && nft add rule inet owner c tcp dport 4444 drop; }; } &&
@@ -263,16 +264,12 @@ test_own_state() {
       bad "${line%% *} beside the owner's qdisc and rules: $(tail -n 2 "$work/inject.log")"
     fi
   done
-  "$program" inject observer.node-exporter --on prod --hold 3s --lab "$lab" --runs "$work/runs" >"$work/inject.out" 2>"$work/inject.log" && bad "a stopped unit was stopped"
-  good "a unit that is stopped already: $(tail -n 1 "$work/inject.log")"
-  own_state >"$work/own.after"
-  if cmp -s "$work/own.before" "$work/own.after"; then good "the owner's state is the same, byte for byte"; else bad "the owner's state: $(diff "$work/own.before" "$work/own.after" | head -n 10)"; fi
+  check "a unit that is stopped already is refused" is_refused 'the fault would change nothing' observer.node-exporter
+  check "the owner's state is the same, byte for byte" is_as_before
   on_node prod 'fallocate -l $(($(df -B1 --output=avail /srv/cloud | tail -n 1))) /srv/cloud/owner.full; dd if=/dev/zero of=/srv/cloud/owner.rest bs=4k 2>/dev/null; sync; [ "$(df --output=avail /srv/cloud | tail -n 1)" -eq 0 ]' || bad "the disk cannot be filled"
   own_state >"$work/own.before"
-  "$program" inject disk.fill --on prod --with mount=/srv/cloud --hold 3s --lab "$lab" --runs "$work/runs" >"$work/inject.out" 2>"$work/inject.log"
-  good "a disk that is full already: $(tail -n 1 "$work/inject.log")"
-  own_state >"$work/own.after"
-  if cmp -s "$work/own.before" "$work/own.after"; then good "the full disk is the same, byte for byte"; else bad "the full disk: $(diff "$work/own.before" "$work/own.after" | head -n 10)"; fi
+  check "a disk that is full already is refused" is_refused 'nothing to fill' disk.fill --with mount=/srv/cloud
+  check "the full disk is the same, byte for byte" is_as_before
   on_node prod 'rm -f /srv/cloud/owner.full /srv/cloud/owner.rest; tc qdisc del dev eth0 root; nft delete table inet owner; systemctl start prometheus-node-exporter'
 }
 
@@ -301,30 +298,5 @@ else
   killed undoing unit drbd
   cut_off confirmed net
   restarted confirmed disk
-fi
-# One line for each thing that happened, in the order in which it was tried, one column per fault.
-as_table() {
-  awk -F '\t' '{
-      if (!($1 in node)) { node[$1] = $2; faults[++n] = $1 }
-      if (!($3 in line)) { line[$3] = ++m; happened[m] = $3 }
-      cell[$1, $3] = $4
-    } END {
-      printf "| what happened |"; for (f = 1; f <= n; f++) printf " `%s` (%s) |", faults[f], node[faults[f]]; print ""
-      printf "|---|"; for (f = 1; f <= n; f++) printf "---|"; print ""
-      for (r = 1; r <= m; r++) {
-        printf "| %s |", happened[r]
-        for (f = 1; f <= n; f++) printf " %s |", ((faults[f], happened[r]) in cell) ? cell[faults[f], happened[r]] : "not tried"
-        print ""
-      }
-    }'
-}
-if [ -n "$table" ]; then
-  { printf '%s\n' '# The harness killed or cut off, a node restarted: as tried on the lab' '' \
-      "Made by \`tests/e2e/dead_man_test.sh --table\`, with a dead-man of ${dead_man} s. Several faults at once, each on another node; at the stated step of" \
-      'the protocol the harness and its keeper were ended with SIGKILL, or no packet reached the nodes for 35 s, or the nodes lost power and' \
-      'got it again. The time is the one after which the node was seen to be clean: no effect, no unit, no file and no mark of ours, looked at from' \
-      'outside, node by node; so the node itself was at most that slow. Where the harness was killed, nobody but the node had done anything for it.' \
-      '`ernstfall heal` said so after each.' ''
-    as_table <"$work/table"; } >"$table"
 fi
 finish

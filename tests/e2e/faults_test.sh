@@ -1,10 +1,9 @@
 #!/usr/bin/env bash
 # faults_test: every fault of faults.tsv on a real lab: applied, confirmed, seen by an independent command,
 # undone, nothing left; some of them in one run, one after the other.
-# usage: faults_test PROGRAM [--lab NAME] [--faults FILE] [--table FILE] [--one-of-each-kind | FAULT...]
+# usage: faults_test PROGRAM [--lab NAME] [--faults FILE] [--one-of-each-kind | FAULT...]
 #   --lab     a lab that is up, and is left up
 #   --faults  another table than faults.tsv
-#   --table   writes the table of all faults with their results as Markdown (summarised in docs/reference/benchmarks.md)
 #   --one-of-each-kind  only the table's first part
 #   FAULT     only these faults of the table
 set -uo pipefail
@@ -84,10 +83,8 @@ try_group() { # INDEX...; $tried: how many of them are decided
     jq -e '.undone_at != null' >/dev/null <<<"$row" && [ -e "$work/gone.$i" ] && undone=yes
     [ -e "$work/seen.$i" ] && seen=yes
     grep -q 'every node is as it was' "$work/run.log" && clean=yes
-    printf '| `%s` | %s | %s | %s | %s | %s | %s | %s |\n' "${faults[i]}" "${nodes[i]}" "$applied" "$confirmed" "$seen" "$undone" "$clean" \
-      "$(jq -r '.confirmed_by' <<<"$row" | tr '|\n' '/ ' | cut -c1-100)" >>"$work/table"
     if [ "$applied$confirmed$seen$undone$clean" = yesyesyesyesyes ]; then
-      good "${faults[i]} on ${nodes[i]}"
+      good "${faults[i]} on ${nodes[i]}: $(jq -r .confirmed_by <<<"$row")"
     else
       bad "${faults[i]} on ${nodes[i]}: applied $applied, confirmed $confirmed, seen by ${observers[i]} $seen, undone $undone, nothing left $clean: $(jq -r .problem <<<"$row")"
     fi
@@ -133,14 +130,4 @@ gone=()
 bring_lab_up
 ! grep -q '^disk.thin-full' "$faults_file" || [[ $only != "  " && $only != *" disk.thin-full "* ]] || thin_pool
 try_all
-if [ -n "$table" ]; then
-  { printf '%s\n' '# Faults, as tried on the lab' '' \
-      'Made by `tests/e2e/faults_test.sh --table`, one run on the lab. *Seen* is an independent command on the' \
-      'named observer (tests/e2e/faults.tsv) that has to fail before, succeed during and fail after the fault; *nothing left* is the' \
-      'fingerprint of every node, compared byte by byte.' '' \
-      '| fault | node | applied | confirmed | seen | undone | nothing left | confirmed by |' '|---|---|---|---|---|---|---|---|'
-    cat "$work/table"; } >"$table"
-fi
-[ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ] && [ $passed -gt 0 ] # a name that the table does not know tries nothing
+finish

@@ -51,12 +51,10 @@ END
 }
 
 # Its mounts go with it, and so does every program that was started in it.
-leave_fresh_system() {
-  local status=$? pid
-  [ -n "${system:-}" ] || return $status
-  as_user 'ernstfall lab down --purge' >/dev/null 2>&1
+at_exit() {
+  [ -n "${system:-}" ] || return 0
+  as_user 'PATH=$PATH:ernstfall/build ernstfall lab down --purge' >/dev/null 2>&1
   kill "$system"
-  return $status
 }
 
 # The kernel of the lab comes from a suite that moves, and some days has none. One that this machine has is taken along.

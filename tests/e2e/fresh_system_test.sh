@@ -9,7 +9,6 @@ set -uo pipefail
 release=trixie
 [ "${1:-}" != --release ] || release=$2
 root=$work/system
-trap 'as_user "ernstfall/build/ernstfall lab down --purge" >/dev/null 2>&1; leave_fresh_system; cleanup' EXIT
 
 enter_fresh_system "$root" sudo git ca-certificates >"$work/system.log" 2>&1 || { cat "$work/system.log" >&3; exit 1; }
 echo 'you ALL=(ALL) NOPASSWD: ALL' >"$root/etc/sudoers.d/you"
@@ -37,5 +36,4 @@ as_user 'cd && ernstfall run kill-prod' >"$work/said" 2>&1
 check "and comes to a report" test -s "$root/home/you/runs/latest/report.html" || tail -n 20 "$work/said" >&3
 as_user 'ernstfall lab down --purge' >"$work/down.log" 2>&1
 
-say "$passed passed, $failed failed"
-[ $failed -eq 0 ]
+finish

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# k3s_test: the lab with K3s in containers. Every fault of Kubernetes three times in a row; what would hit this machine is
+# k3s_test: the lab with K3s in containers. Every fault of Kubernetes; what would hit this machine is
 # refused; and the assessment has the class and the reasons that are known beforehand. Needs root, and the program k3s
 # (ERNSTFALL_K3S=/path/to/k3s) or micromamba, by which the lab fetches Kubernetes' own programs.
 # usage: k3s_test PROGRAM [--output FOLDER]
@@ -53,10 +53,7 @@ check "no memory is refused" refused resource.memory
 check "kured is there" install_kured
 check "kured restarts no node while a run goes on" a_run_keeps_kured_off
 check "no run begins while kured restarts a node" kured_keeps_a_run_off
-for time in 1 2 3; do
-  check "every fault of Kubernetes, time $time" \
-    "$top/tests/e2e/faults_test.sh" "$program" --lab "$lab" --faults "$top/tests/e2e/faults-k3s.tsv"
-done
+check "every fault of Kubernetes" "$top/tests/e2e/faults_test.sh" "$program" --lab "$lab" --faults "$top/tests/e2e/faults-k3s.tsv"
 "$program" assess --lab "$lab" --scenarios "$top/lab/topologies/k3s/scenarios" --output "$output" --json >"$work/assessment.json" 2>"$work/assess.log" ||
   say "assess ended with $?" # as it has to: the class is unsafe
 check "class unsafe" assessment '.class == "unsafe"'

@@ -1,10 +1,10 @@
 # lab_functions: what the scripts that try faults on the lab have in common. Sourced without arguments, it takes these of
-# the script's: PROGRAM [--lab NAME] [--topology FILE] [--faults FILE] [--table FILE] [--output FOLDER]; what is left over is
+# the script's: PROGRAM [--lab NAME] [--topology FILE] [--faults FILE] [--output FOLDER]; what is left over is
 # the script's own.
 program=$(readlink -f "$1")
 shift
 lab=$(basename "$0" _test.sh | tr _ -)-$$
-keep_lab= topology= table= output=
+keep_lab= topology= output=
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 faults_file=$top/tests/e2e/faults.tsv
 while true; do
@@ -12,27 +12,29 @@ while true; do
     --lab) lab=$2 keep_lab=yes ;;
     --topology) topology=$2 ;;
     --faults) faults_file=$2 ;;
-    --table) table=$2 ;;
     --output) mkdir -p "$2" && output=$(readlink -f "$2") ;;
     *) break ;;
   esac
   shift 2
 done
 work=$(mktemp -d "${TMPDIR:-/tmp}/ernstfall-e2e.XXXXXX")
-failed=0
 passed=0
 exec 3>&1 # what is said while a command's output goes into a file
 
 say() { printf '%s %s\n' "$(date -u +%T)" "$*" >&3; }
-bad() { failed=$((failed + 1)); say "FAILED: $*"; printf 'FAILED: %s\n' "$*" >>"$work/failures"; }
+bad() { say "FAILED: $*"; printf 'FAILED: %s\n' "$*" >>"$work/failures"; }
 good() { passed=$((passed + 1)); say "ok: $*"; }
 check() { # TEXT COMMAND...
   local text=$1
   shift
   if "$@"; then good "$text"; else bad "$text"; return 1; fi
 }
-cleanup() { # [STATUS]
-  local status=${1:-$?}
+# What a script has to end besides its lab. A trap of its own would lose the exit status.
+at_exit() { :; } # STATUS
+cleanup() {
+  local status=$?
+  [ ! -s "$work/failures" ] || status=1
+  at_exit $status || true
   [ $status -eq 0 ] || [ $status -eq 77 ] || "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 || true
   # The kept connections end with the lab; with a lab that stays, by themselves.
   [ -n "$keep_lab" ] || "$program" lab down --lab "$lab" --purge >/dev/null 2>&1 || true
@@ -90,7 +92,7 @@ need_kubernetes() {
 }
 
 finish() {
-  [ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; }
-  say "$passed passed, $failed failed"
-  [ $failed -eq 0 ]
+  [ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; return 1; }
+  say "$passed passed"
+  [ $passed -gt 0 ] # a misspelt case tries nothing
 }

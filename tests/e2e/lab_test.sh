@@ -11,14 +11,8 @@ functions=("$@")
 [ $# -gt 0 ] || functions=(test_kill_prod test_plain_cluster_file test_synchronous_replica test_lagging_replica test_dead_volume
   test_lost_files "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2" test_killed_lab_up test_two_labs test_overlay test_planted_delays)
 
-die() { bad "$*"; exit 1; }
-end() {
-  local status=$? log
-  [ $status -eq 0 ] || for log in "$work"/*.log; do echo "--- ${log##*/}"; tail -n 40 "$log" || true; done >&3
-  "$program" lab down --lab "$lab-2" --purge >/dev/null 2>&1 || true
-  cleanup $status
-}
-trap end EXIT
+die() { bad "$*"; tail -n 20 "$work"/*.log >&3; exit 1; }
+at_exit() { "$program" lab down --lab "$lab-2" --purge >/dev/null 2>&1; }
 
 # A verdict of pass (0) or violated (1) is an honest end; everything else is not.
 ends_with_a_verdict() {

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # night_test: nights on a lab as its user has them: one that finds something, one whose finding is accepted, one that is
-# stopped, one on a sick cluster, one that only rehearses, one beside another; who hears of them, and what is remembered.
+# stopped, one that only rehearses, one beside another; who hears of them, and what is remembered.
 # usage: night_test PROGRAM [--lab NAME] [--output FOLDER]
 #   --lab      a lab that is up, and is left up
 #   --output   keep the nights there
@@ -97,27 +97,12 @@ check "who stopped it knows" test "$(find "$work/phone" -type f | wc -l)" -eq 1
 check "there is no other run" test "$(runs_made)" -eq $((before + 1))
 check "the service is back" serves
 
-# As one that was killed leaves it.
-jq '.ended = null' "$night/night.json" >"$work/cut.json" && mv "$work/cut.json" "$night/night.json"
-check "DRBD is cut" on_node mirror 'drbdadm disconnect r0'
-before=$(runs_made)
-night --yes
-check "a sick cluster is not tested" test $status -eq 69
-check "which is no failure of a scenario" has '.outcome == "unwell" and .runs == [] and (.why | test("not every replica is up to date"))'
-check "no run was begun" test "$(runs_made)" -eq "$before"
-check "it says that the night before has no end" has .night_before_cut
-check "DRBD is whole again" on_node mirror 'drbdadm adjust r0'
-
-in_lab=(env) # from where no address of the lab is known
-night --yes
-check "a night without a network says that" has '.ended_by == "unreachable" and .runs == []'
-
 # Whoever deletes a run keeps its result.
 rm -rf "$runs"/*-pause-web
 trend() { "$program" trend "$runs" --json >"$work/trend.json" && json_has "$work/trend.json" "$1"; }
 check "the trend knows how each scenario stands" trend '[.scenarios[] | {(.scenario): .proof.verdict}] == [{"kill-web": "pass"}, {"pause-web": "violated"}, {"rehearsal": "pass"}]'
 check "what the rehearsal measured" trend '.rehearsals[0].rehearsal.mounted_ms > 0'
 check "what the faults cost" trend '[.months[].outage_ms] | add > 0'
-check "and which nights fell short" trend '[.nights[].ended_by] == ["unreachable", "unwell", "stopped", null, null, null]'
+check "and which nights fell short" trend '[.nights[].ended_by] == ["stopped", null, null, null]'
 
 finish

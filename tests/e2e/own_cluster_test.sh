@@ -42,6 +42,10 @@ if [ "${1:-}" = --all ]; then
   ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --dry-run >"$work/gate.log" || status=$?
   check "the gate does not know yet" test "$status" = 2
   check "and says what is missing" grep -q 'Too few runs count' "$work/gate.log"
+  check "DRBD is cut" on_node borg 'drbdadm disconnect all'
+  ernstfall gate --cluster "$cluster" --scenario fill-disk-prod --yes >"$work/gate.log"
+  check "which shuts the gate" test $? = 1
+  check "with a page that says why" grep -q drbd.connection "$work"/home/runs/*-gate/gate.html
 fi
 
 finish

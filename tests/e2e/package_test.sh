@@ -9,7 +9,6 @@ set -uo pipefail
 package=$(find "$(dirname "$program")" -maxdepth 1 -name 'ernstfall_*.deb' | sort | tail -n 1)
 [ "$(id -u)" -eq 0 ] && [ -n "$package" ] || { say "skipped: as root, with a package (./quickstart --deb)"; exit 77; }
 root=$work/system
-trap 'leave_fresh_system; cleanup' EXIT
 labs=/home/you/.cache/ernstfall/labs/homelab
 
 took() { # TEXT COMMAND...: a check that says how long it took

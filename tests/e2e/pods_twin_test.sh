@@ -9,7 +9,7 @@ topology=$top/tests/e2e/topologies/pods.yaml
 unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 twin=$lab-twin
-trap '"$program" lab down --lab "$twin" --purge >/dev/null 2>&1; cleanup' EXIT
+at_exit() { "$program" lab down --lab "$twin" --purge >/dev/null 2>&1; }
 at_home() { "$program" lab exec --lab "$lab" -- "$program" "$@" >"$work/said" 2>&1 || { cat "$work/said" >&3; return 1; }; }
 
 # It ends with the exit code of `check`, which has warnings for this cluster.

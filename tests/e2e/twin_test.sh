@@ -15,7 +15,7 @@ machines() { "$program" lab status --lab "$twin" --json | jq -c '[.nodes[].pid]'
 copy_has() { "$program" lab ssh prod --lab "$twin" -- drbdsetup show r0 | grep -q "$1"; }
 
 bring_lab_up
-trap '"$program" lab down --lab "$twin" --purge >/dev/null 2>&1; cleanup' EXIT
+at_exit() { "$program" lab down --lab "$twin" --purge >/dev/null 2>&1; }
 mkdir -p "$work/scenarios"
 cp "$top/tests/e2e/nights/kill-web.yaml" "$work/scenarios"
 

@@ -73,7 +73,7 @@ TEST(Availability, BaselineOf99PercentIsEnoughAndLessIsNot) {
 }
 
 // Planning and making a fault asks a slow node for much.
-TEST(Availability, WhatFollowsTheBaselineIsNoneOfIt) {
+TEST(Availability, FailuresAfterTheBaselineDoNotSpoilIt) {
   const auto busy = [](int i) -> std::optional<Outcome> {
     return i > 150 && i < 200 && i % 5 == 0 ? Outcome::timeout : Outcome::ok;
   };

@@ -124,7 +124,7 @@ TEST(ClockCourse, AStepOfAClockAtAnotherRateIsOneStep) {
 }
 
 // As ntpd does it: 50 ms are taken back at 500 ppm, and then it is right.
-TEST(ClockCourse, ASlewOfNtpIsNeither) {
+TEST(ClockCourse, AnNtpSlewIsNeitherAStepNorADrift) {
   const Clock clock = [](TimeNs at) {
     return std::max<std::int64_t>(0, sec(0.05) - std::max<TimeNs>(0, at - sec(20)) / 2'000);
   };

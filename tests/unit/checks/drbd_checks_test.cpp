@@ -35,7 +35,7 @@ History slow_to_end(bool recorded, double heard_until_s, bool collected = true) 
   return out.finish();
 }
 
-TEST(EndOfWatching, WhatFollowsIsNotJudged) {
+TEST(EndOfWatching, LaterSamplesAreNotJudged) {
   for (const char* check : {"single-primary", "no-split-brain", "converged", "availability"})
     for (const bool recorded : {true, false}) {
       const CheckResult result = judge_drbd(check, slow_to_end(recorded, 150), true);
@@ -172,7 +172,7 @@ CheckResult left_by_a_fault(const std::string& node, double back_s) {
 }
 
 // Seen on DRBD 9: a class of "unsafe" for a node that did as it was told.
-TEST(NoSplitBrain, AFaultThatLeavesThePeersIsNoSign) {
+TEST(NoSplitBrain, AStandAloneCausedByTheFaultIsNotASplitBrain) {
   EXPECT_EQ(left_by_a_fault("mirror", 41).verdict, Verdict::pass);
   EXPECT_EQ(left_by_a_fault("prod", 41).verdict, Verdict::unknown);
   EXPECT_EQ(left_by_a_fault("mirror", 50).verdict, Verdict::unknown);
@@ -187,7 +187,7 @@ TEST(NoSplitBrain, SilenceOfBothEndsIsUnknown) {
   EXPECT_EQ(judge_drbd("no-split-brain", out.finish()).verdict, Verdict::unknown);
 }
 
-TEST(NoSplitBrain, OneEndHeardIsEnough) {
+TEST(NoSplitBrain, EventsFromOneNodeAreEnough) {
   HistoryBuilder out = healthy(60);
   std::erase_if(out.history.events, [&](const Event& e) {
     return e.source == out.source("drbd.state", "mirror") && e.at > seconds_ns(10);
@@ -260,7 +260,7 @@ bool kept(const History& history) {
   return redundancy_was_kept(timeline, cluster, seconds_ns(20), seconds_ns(50));
 }
 
-TEST(Redundancy, WhatWasNeverLostIsSaidToBe) {
+TEST(Redundancy, UnbrokenRedundancyIsReportedAsKept) {
   EXPECT_TRUE(kept(healthy().finish()));
 }
 
@@ -278,7 +278,7 @@ TEST(Redundancy, ALineOrAPollThatSaysOtherwiseIsALoss) {
   EXPECT_FALSE(kept(out.finish())) << "blocks that differ, which no line tells";
 }
 
-TEST(Redundancy, WhatNobodyHeardIsNotKept) {
+TEST(Redundancy, IsNotCalledKeptAcrossAGapInTheEvents) {
   HistoryBuilder out = healthy();
   out.event(out.source("drbd.state", "mirror"), 30, kinds::kDrbdStreamClosed,
             R"({"why":"the connection was lost"})");

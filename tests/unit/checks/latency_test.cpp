@@ -133,7 +133,7 @@ TEST(Latency, AStallAccusesNoAnswerThatWasUnderWay) {
   EXPECT_EQ(result.verdict, Verdict::unknown) << result.message;
 }
 
-TEST(Latency, AnOutageIsNoLatency) {
+TEST(Latency, AnOutageDoesNotCountAsLatency) {
   const Planted down{.down_from_s = 10.9, .down_until_s = 31.5};
   const ProbeLatency latency = measure_latency_of(down);
   EXPECT_EQ(latency.during.answers, 0U);

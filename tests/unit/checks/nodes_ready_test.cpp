@@ -63,7 +63,7 @@ TEST_F(KubernetesNodes, AreNotBackWhileOneIsMissing) {
 }
 
 // What was so while nobody told is not known.
-TEST_F(KubernetesNodes, OfASilentApiAreNotKnownToHaveStayed) {
+TEST_F(KubernetesNodes, AreUnknownWhileTheApiIsSilent) {
   event(30, kinds::kKubernetesClosed, R"({"why":"test"})");
   event(50, kinds::kKubernetesOpen);
   node("prod", 50, "True");
@@ -107,7 +107,7 @@ TEST_F(NodesOfALongRun, DidNotWhenOneIsReadySinceThen) {
   EXPECT_EQ(ready.back->lower, 40 * kNsPerSecond);
 }
 
-TEST_F(NodesOfALongRun, AreNotKnownWhenOneIsNotToldAnew) {
+TEST_F(NodesOfALongRun, AreUnknownIfARestartedWatchOmitsOne) {
   told("prod", 42.1, "02:00", R"(,"again":true)");
   const NodesReady ready = found();
   EXPECT_FALSE(ready.kept);

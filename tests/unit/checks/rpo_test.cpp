@@ -70,7 +70,7 @@ INSTANTIATE_TEST_SUITE_P(Steps, Accused,
                          testing::Values(LedgerStep::lost, LedgerStep::unreadable,
                                          LedgerStep::wrong));
 
-TEST(Rpo, OfSeveralFaultsTheOneThatIsNearestToTheLossIsTheCut) {
+TEST(Rpo, ALossIsDatedFromTheNearestFault) {
   HistoryBuilder out;
   add_found(out, 50);
   out.ledger(50, LedgerStep::lost, 101);

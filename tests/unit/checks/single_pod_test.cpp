@@ -92,7 +92,7 @@ TEST_F(SinglePod, AnOldPodIsAWriterUnlessItsNodeLacksQuorum) {
 }
 
 // It serves from the empty folder below the mount point.
-TEST_F(SinglePod, OneThatNeverHadTheVolumeIsASecondWriter) {
+TEST_F(SinglePod, APodThatNeverHadTheVolumeIsASecondWriter) {
   out_.drbd_open("prod", 0.5, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");
   out_.drbd_role("prod", 50, "Secondary");
   same("prod", 1, 47);
@@ -123,7 +123,7 @@ TEST_F(SinglePod, ANodeWithoutPowerRunsNothing) {
 }
 
 // What is still there when the node is heard again had never ended.
-TEST_F(SinglePod, OneThatOutlivedTheSilenceRanAllTheTime) {
+TEST_F(SinglePod, APodSeenBeforeAndAfterAGapRanThroughout) {
   same("prod", 1, 20);
   close("prod", 30);
   change("mirror", 35, "running", "new");

@@ -33,7 +33,7 @@ TEST(SinglePrimary, TwoPrimariesApartFail) {
 
 // DRBD 9 lets the others promote a node while the one that was cut off is Primary still: that is
 // what a quorum is for.
-TEST(SinglePrimary, OneWithoutQuorumWritesNothing) {
+TEST(SinglePrimary, APrimaryWithoutQuorumIsNotAWriter) {
   for (const bool has_quorum : {false, true}) {
     HistoryBuilder out = healthy();
     out.drbd_connection("prod", 30, "Connecting", "Unknown");
@@ -173,7 +173,7 @@ TEST(SinglePrimary, ANodeThatItsClusterRestartedWasPrimaryUntilThenAtMost) {
 
 // Nobody hears prod from 20 s on, but its kernel keeps DRBD connected until it is restarted at 40
 // s.
-TEST(SinglePrimary, AConnectionOfBeforeABootSaysNothingOfTheTimeAfterIt) {
+TEST(SinglePrimary, AConnectionBeforeARebootProvesNothingAfterIt) {
   HistoryBuilder out;
   out.drbd_open("prod", 0.5, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
   out.drbd_open("mirror", 0.6, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");

@@ -34,6 +34,14 @@ class Releases : public Program, public ::testing::WithParamInterface<const char
         found.push_back(entry.path().string());
     return found;
   }
+  // Of one night whose run folders are gone.
+  Json remembered_scenarios(const std::string& cluster) {
+    const ProcessResult result = run({"trend", at("runs"), "--name", cluster, "--json"});
+    EXPECT_EQ(result.exit_code, 0) << result.err;
+    const Json trend = Json::parse(result.out);
+    EXPECT_EQ(trend["nights"].size(), 1U);
+    return trend["scenarios"];
+  }
   std::vector<fs::path> run_folders() const {
     std::vector<fs::path> found;
     for (const auto& entry : fs::directory_iterator(elsewhere_.path() / "runs"))
@@ -122,35 +130,20 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
 INSTANTIATE_TEST_SUITE_P(Of, Releases, ::testing::Values("2dfb1ce", "16dba31", "5b6f270"),
                          [](const auto& one) { return std::string(one.param); });
 
-class LastRelease : public Releases {};
-
-// Of nights whose run folders are gone.
-TEST_P(LastRelease, ItsMemoryIsReadOn) {
-  const ProcessResult result = run({"trend", at("runs"), "--name", "home", "--json"});
-  ASSERT_EQ(result.exit_code, 0) << result.err;
-  const Json trend = Json::parse(result.out);
-  EXPECT_EQ(trend["nights"].size(), 1U);
-  for (const Json& scenario : trend["scenarios"]) {
-    if (scenario["scenario"] != "kill-atlas") continue;
-    EXPECT_EQ(scenario["proof"]["lost"], 54);
-    EXPECT_EQ(scenario["proof"]["outage_ms"]["lower"], 50343.918486);
-    return;
-  }
-  ADD_FAILURE() << result.out;
+class SecondRelease : public Releases {};
+TEST_P(SecondRelease, ItsMemoryStillOpens) {
+  Json proof;
+  for (const Json& scenario : remembered_scenarios("home"))
+    if (scenario["scenario"] == "kill-atlas") proof = scenario["proof"];
+  EXPECT_EQ(proof["lost"], 54);
+  EXPECT_EQ(proof["outage_ms"]["lower"], 50343.918486);
 }
-
-INSTANTIATE_TEST_SUITE_P(Of, LastRelease, ::testing::Values("16dba31"));
+INSTANTIATE_TEST_SUITE_P(Of, SecondRelease, ::testing::Values("16dba31"));
 
 class ThirdRelease : public Releases {};
-
-TEST_P(ThirdRelease, ItsMemoryIsReadOn) {
-  const ProcessResult result = run({"trend", at("runs"), "--name", "homelab", "--json"});
-  ASSERT_EQ(result.exit_code, 0) << result.err;
-  const Json trend = Json::parse(result.out);
-  EXPECT_EQ(trend["nights"].size(), 1U);
-  EXPECT_EQ(trend["scenarios"][0]["proof"]["outage_ms"]["upper"], 340.037642);
+TEST_P(ThirdRelease, ItsMemoryStillOpens) {
+  EXPECT_EQ(remembered_scenarios("homelab")[0]["proof"]["outage_ms"]["upper"], 340.037642);
 }
-
 INSTANTIATE_TEST_SUITE_P(Of, ThirdRelease, ::testing::Values("5b6f270"));
 
 // 2dfb1ce asked a node past the ingress with a parameter of http.get.

@@ -37,7 +37,7 @@ class SshKeys : public ::testing::Test {
                                             "  User watch\n  IdentityFile /nowhere\n");
 };
 
-TEST_F(SshKeys, OfEarlierReleasesMeanWhatTheyMeant) {
+TEST_F(SshKeys, KeepTheirMeaningFromEarlierReleases) {
   ASSERT_TRUE(written_);
   EXPECT_EQ(reached("identity: key"), "root@atlas:22");
   EXPECT_EQ(reached("identity: key, transport: libssh2, known_hosts: k"), "root@atlas:22");

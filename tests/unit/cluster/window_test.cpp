@@ -54,7 +54,7 @@ TEST(Window, OpenUntilItsEnd) {
   EXPECT_EQ(open_until({night}, on_the_23rd(21, 59)), on_the_23rd(21, 59)) << "not open at all";
 }
 
-TEST(Window, OneFollowsUponAnother) {
+TEST(Window, AdjacentWindowsJoin) {
   const std::vector<Window> windows{*parse_window("Tue 00:00-03:00"), *parse_window("22:00-00:00")};
   EXPECT_EQ(open_until(windows, on_the_23rd(23, 0)), on_the_23rd(27, 0));
   const Window always = *parse_window("00:00-00:00");

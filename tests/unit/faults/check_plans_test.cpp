@@ -27,7 +27,7 @@ Cluster pair_with_power(bool prod, bool mirror) {
   return cluster;
 }
 
-TEST(FaultPlans, OfANodeThatIsFoundLaterNeedOneCandidateThatWillDo) {
+TEST(FaultPlans, ARoleAsTargetNeedsOnlyOneSuitableNode) {
   const Scenario scenario = power_cut_on("drbd-primary");
   EXPECT_TRUE(check_fault_plans(scenario, pair_with_power(true, true)));
   EXPECT_TRUE(check_fault_plans(scenario, pair_with_power(true, false)));
@@ -37,7 +37,7 @@ TEST(FaultPlans, OfANodeThatIsFoundLaterNeedOneCandidateThatWillDo) {
   EXPECT_THAT(refused.error().what, HasSubstr("mirror"));
 }
 
-TEST(FaultPlans, OfNamedNodesNeedAllOfThem) {
+TEST(FaultPlans, EveryNamedTargetMustBeSuitable) {
   EXPECT_FALSE(check_fault_plans(power_cut_on("prod,mirror"), pair_with_power(true, false)));
 }
 
@@ -78,7 +78,7 @@ std::string trouble_of(const std::vector<FaultStep>& faults) {
   return status ? "" : status.error().what;
 }
 
-TEST(FaultPairs, OfTheSamePacketsAreRefusedWithTheFaultThatDoesBoth) {
+TEST(FaultPairs, TwoFaultsOnTheSamePacketsAreRefusedWithAnAlternative) {
   const FaultStep late = beside(0, "net.delay", "prod", {{"from", "mirror"}});
   EXPECT_EQ(
       trouble_of({late, beside(5, "net.loss", "prod", {{"from", "mirror"}})}),
@@ -100,7 +100,7 @@ TEST(FaultPairs, OfTheSamePacketsAreRefusedWithTheFaultThatDoesBoth) {
   EXPECT_EQ(of_ports("80,7789-7799", "443,7800"), "");
 }
 
-TEST(FaultPairs, OfTheSameUnitMountOrDeviceAreRefused) {
+TEST(FaultPairs, TwoFaultsOnOneUnitMountOrDeviceAreRefused) {
   const Given cloud{{"unit", "cloud"}};
   EXPECT_THAT(trouble_of({beside(0, "unit.stop", "prod", cloud),
                           beside(9, "unit.pause", "prod", {{"unit", "cloud.service"}})}),

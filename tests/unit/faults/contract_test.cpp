@@ -95,7 +95,7 @@ TEST_P(FaultContract, PlansWithItsDefaultsAndSaysHowToConfirmAndUndo) {
 }
 
 // The checks excuse a node that lost its memory, and go by this.
-TEST_P(FaultContract, ANodeThatMustBootAgainIsSaidToLoseItsMemory) {
+TEST_P(FaultContract, AFaultThatRebootsDeclaresTheLossOfMemory) {
   const auto plan = this->plan();
   ASSERT_TRUE(plan);
   const bool boots =
@@ -105,7 +105,7 @@ TEST_P(FaultContract, ANodeThatMustBootAgainIsSaidToLoseItsMemory) {
   EXPECT_EQ(plan->node_fate, GetParam()->node_fate);
 }
 
-TEST_P(FaultContract, WhatAScriptDoesADeadManUndoes) {
+TEST_P(FaultContract, EveryScriptedFaultHasADeadMan) {
   const auto plan = this->plan();
   ASSERT_TRUE(plan);
   const bool scripted = std::any_of(plan->apply.begin(), plan->apply.end(), [](const Action& a) {

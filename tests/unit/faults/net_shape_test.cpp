@@ -151,7 +151,7 @@ TEST_F(NetShapeScripts, WhatCannotBeSeenIsNotConfirmed) {
   EXPECT_THAT(bench.confirm(plan).err, HasSubstr("no packet has been led through our queue"));
 }
 
-TEST_F(NetShapeScripts, OfPortsOnlyWhatGoesOutIsLookedAt) {
+TEST_F(NetShapeScripts, WithPortsOnlyOutgoingPacketsAreChecked) {
   const FaultPlan plan = this->plan("net.corrupt", {{"ports", "7789"}});
   ASSERT_TRUE(bench.apply(plan).ok);
   packets(damages, untouched);

@@ -38,7 +38,7 @@ TEST_P(ServiceFault, RefusesEssentialUnits) {
   }
 }
 
-TEST_P(ServiceFault, SaysWhatIsNoService) {
+TEST_P(ServiceFault, RefusesAUnitThatIsNotAService) {
   for (const char* unit :
        {"", "-.mount", "--all", "srv-cloud.mount", "a b.service", "apache*.service",
         "$(reboot).service", "x;y", "dev-vdb.device", "init.scope", "user.slice"}) {
@@ -58,7 +58,7 @@ TEST_P(ServiceFault, KnowsAServiceWithoutItsEnding) {
 }
 
 // A name may belong to one of the spared services on the node (an alias): it is asked there too.
-TEST_P(ServiceFault, TheNodeIsToldWhatIsSparedAsWell) {
+TEST_P(ServiceFault, TheScriptGetsTheListOfProtectedUnits) {
   const auto plan = plan_on_prod(GetParam(), "web.service");
   ASSERT_TRUE(plan);
   EXPECT_THAT(unit_args_of(*plan).at(1), HasSubstr("ssh sshd dbus"));

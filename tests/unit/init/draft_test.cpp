@@ -40,7 +40,7 @@ Cluster cluster_of(const std::vector<SurveyedNode>& nodes, const DraftChoice& ch
   return cluster.value_or(Cluster{});
 }
 
-TEST(Draft, OfTheLabSaysWhatItsNodesSay) {
+TEST(Draft, DescribesTheRecordedLab) {
   const std::vector<SurveyedNode> nodes{
       recorded("10.77.0.11", "lab/prod.txt"), recorded("10.77.0.12", "lab/mirror.txt"),
       recorded("10.77.0.13", "lab/load.txt"), recorded("10.77.0.14", "lab/dash.txt")};

@@ -75,13 +75,13 @@ TEST_F(NodeDeadMenTest, ANodeWithoutSystemdIsRefused) {
   EXPECT_THAT(armed.error().what, HasSubstr("systemd"));
 }
 
-TEST_F(NodeDeadMenTest, OneThatDoesNotWaitIsNotArmed) {
+TEST_F(NodeDeadMenTest, ArmingFailsIfTheTimerIsNotWaiting) {
   gone = true;
   EXPECT_FALSE(dead_men_.arm(dead_man(), {}));
 }
 
 // Someone stops the timer, or it fired: the fault may be over, and the run must not pass.
-TEST_F(NodeDeadMenTest, OneThatIsRemovedIsNoticed) {
+TEST_F(NodeDeadMenTest, ARemovedTimerIsNoticed) {
   ASSERT_TRUE(dead_men_.arm(dead_man(), {}));
   gone = true;
   const int before = extended;

@@ -89,7 +89,7 @@ TEST(ClusterLockTest, FailsIfStoppedWhileAcquiring) {
   EXPECT_FALSE(ClusterLock(*sim.set, "run on here").acquire(stop.get_token()));
 }
 
-TEST(ClusterLockTest, OneNodeIsEnoughAndProvesIt) {
+TEST(ClusterLockTest, OneReachableNodeIsEnoughForTheLock) {
   sim::SimCluster sim({"prod", "mirror"});
   sim["prod"].on = false;
   ClusterLock lock(*sim.set, "run on here");

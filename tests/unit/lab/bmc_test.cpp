@@ -42,7 +42,7 @@ TEST(Bmc, EachHasAGuidOfItsOwn) {
   EXPECT_NE(guid(node_with_bmc()), guid(other));
 }
 
-TEST(Bmc, ItsSwitchTakesPowerAndNothingElse) {
+TEST(Bmc, AcceptsOnlyPowerCommands) {
   for (const std::vector<std::string>& words :
        std::vector<std::vector<std::string>>{{},
                                              {"set"},

@@ -33,7 +33,7 @@ TEST_F(MachineKinds, AreChosenHereUnlessTheTopologySays) {
   EXPECT_EQ(lab->find("prod")->machine, MachineKind::automatic);
 }
 
-TEST_F(MachineKinds, OfOneNodeMayDifferFromThatOfTheOthers) {
+TEST_F(MachineKinds, MayDifferBetweenNodes) {
   const auto lab = load("machines: uml\n", ", machine: tcg");
   ASSERT_TRUE(lab) << to_string(lab.error());
   EXPECT_EQ(lab->find("prod")->machine, MachineKind::tcg);

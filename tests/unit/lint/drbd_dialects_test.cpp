@@ -62,7 +62,7 @@ TEST(DrbdDialects, WhatLinstorWritesOfEachNodeDiffersByDesign) {
 }
 
 // Planted: one file says that b has no copy, or another way to compare.
-TEST(DrbdDialects, WhatHoldsForAllIsStillCompared) {
+TEST(DrbdDialects, SharedOptionsAreStillCompared) {
   const std::string here =
       answers(with(kFile, {{"DISK_A", "/dev/vg/r0"}, {"DISK_B", "/dev/vg/r0"}, {"PEER", "b"}}));
   for (const auto& [from, to] :
@@ -80,7 +80,7 @@ TEST(DrbdDialects, AddressesOfConnectionsAreSeen) {
   EXPECT_THAT(outcome.found[0].command, HasSubstr("linstor node interface create a vpn"));
 }
 
-TEST(DrbdDialects, OptionsAreToldToWhoWritesTheFiles) {
+TEST(DrbdDialects, AdviceUsesTheCommandsOfTheResourcesManager) {
   DrbdFacts drbd = by_linstor().facts.drbd.front();
   EXPECT_EQ(set_drbd_option(drbd, "net { verify-alg crc32c; } handlers { split-brain \"a b\"; }"),
             "linstor resource-definition drbd-options --verify-alg crc32c --handler-split-brain "

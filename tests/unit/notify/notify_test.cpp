@@ -336,7 +336,7 @@ TEST_F(NotifyTest, NoErrorHoldsTheSecret) {
   EXPECT_THAT(to_string(silent.error()), Not(HasSubstr("t0ken")));
 }
 
-TEST(NotifyNames, OfOneKindTheyAreCounted) {
+TEST(NotifyNames, NotifiersOfOneKindAreNumbered) {
   std::vector<NotifyConfig> notify(3);
   notify[0].kind = notify[2].kind = NotifyConfig::Kind::ntfy;
   EXPECT_THAT(notifier_names(notify), testing::ElementsAre("ntfy", "url", "ntfy-2"));

@@ -105,7 +105,7 @@ TEST_F(KnownHostsFile, IsJudgedAsSshJudgesIt) {
   EXPECT_LT(accepted, static_cast<int>(files.size()) - 8);
 }
 
-TEST_F(KnownHostsFile, OfARevokedKeySaysSo) {
+TEST_F(KnownHostsFile, ARevokedKeyIsNamed) {
   const std::string here = fmt::format("[127.0.0.1]:{}", sshd_.port());
   const std::string file = sshd_.file("revoked");
   must_write(file, sshd_.known_hosts_line(here, "ed25519") +

@@ -115,7 +115,7 @@ TEST(Assemble, AnOperatorDoesNotReplaceANodeThatIsThere) {
 
 // The ingress does not reach prod, which is a member of DRBD's quorum as well: nothing had to be
 // started again, and nobody waited for DRBD.
-TEST(Assemble, WhoLostOnlyTheWayToTheServiceWaitedForNothingElse) {
+TEST(Assemble, ALostRouteIsNotBlamedOnDrbdsRecovery) {
   const mocks::KillProd plan;
   mocks::HistoryBuilder out;
   mocks::detail::Noise noise;

@@ -47,7 +47,7 @@ TEST(AssessReport, WhereNoOutageWasSeenItSaysHowLongOneCouldHaveBeen) {
 
 // The sentence about how little no loss proves is only said where there was none, and of runs in
 // which it would have been seen.
-TEST(Assess, NoLossIsSaidOfRunsThatWouldHaveSeenIt) {
+TEST(Assess, OnlyRunsWithAcknowledgedWritesCountAsLossless) {
   std::vector<AssessedRun> runs = recovering_runs();
   const std::size_t all = runs.size();
   EXPECT_THAT(render(assess(runs), {Format::markdown}),

@@ -117,7 +117,7 @@ TEST(Blocks, LostBlocksAreAlwaysUnsafeAndViolated) {
 }
 
 // A stale replica was promoted: what is missing is the end of what the first writer was told.
-TEST(Blocks, OfALaterWriterDoNotMakeALostEndADisorder) {
+TEST(Blocks, ALaterWriterDoesNotTurnALostTailIntoADisorder) {
   mocks::SyntheticRun run = mocks::kill_prod({.attended = true});
   mocks::add_canary(run, R"([["whole",0,139],["empty",140,199]])");
   mocks::add_later_writer(run);

@@ -81,7 +81,7 @@ TEST(NightPlan, WhatWasProvenBeforeAnUpgradeIsNotProven) {
   EXPECT_EQ(turns[1].last_proof, past[1].started_utc);
 }
 
-TEST(NightPlan, WhatOnlyWhoTagsItMeans) {
+TEST(NightPlan, SearchesAndRunbooksRunOnlyIfTaggedNightly) {
   Scenario threshold = scenario("threshold");
   threshold.threshold.emplace();
   Scenario attended = scenario("attended", false);

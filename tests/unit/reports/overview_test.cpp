@@ -182,7 +182,7 @@ TEST_F(Nights, FilesAreTheSameEachTimeAndLinkToTheRuns) {
     EXPECT_THAT(*first, HasSubstr("id=\"" + (*it)[1].str() + "\""));
 }
 
-TEST_F(Nights, WhatIsNoRunIsAnErrorAndOnlyBrokenRunsAreNone) {
+TEST_F(Nights, APathWithoutReadableRunsIsAnError) {
   const auto code = [](const std::vector<fs::path>& paths) {
     const auto input = read_overview(paths, mocks::nights_catalogue());
     return input ? std::string("read") : std::to_string(static_cast<int>(input.error().code));
@@ -243,7 +243,7 @@ TEST(Overview, WhatIsNotMeasuredIsUnknownAndNeverZero) {
   EXPECT_EQ(overview_of_runs({measured_run(0)}).scenarios.front().outage.n, 1U);
 }
 
-TEST(Overview, RedundancyThatWasNeverLostIsSaidToBe) {
+TEST(Overview, ShowsRedundancyThatWasNeverLost) {
   std::vector<StoredRun> runs{measured_run(0), measured_run(1), measured_run(2)};
   for (StoredRun& run : runs) run.report.rto.redundancy_ms = Bounds{0, 0};
   runs[1].report.rto.redundancy_ms = Bounds{8'000, 9'000};

@@ -118,7 +118,7 @@ TEST(ResultJson, HoldsEverythingThatTheSchemaPromises) {
 }
 
 // A node that nobody can fence is named, in every form of the report.
-TEST(PowerControl, OfEveryNodeIsInTheReport) {
+TEST(PowerControl, IsReportedForEveryNode) {
   mocks::SyntheticRun run = mocks::kill_prod();
   run.cluster.nodes[0].power.kind = PowerConfig::Kind::redfish;
   const RunReport report = assembled(run);

@@ -257,7 +257,7 @@ TEST_F(SuiteFolders, ARunThatIsGoneIsUnclearNotHeld) {
 }
 
 // Planted: files that were changed after the search.
-TEST_F(SuiteFolders, ASearchWhoseScenarioWasChangedIsNoSearch) {
+TEST_F(SuiteFolders, AChangedScenarioInvalidatesTheTrials) {
   begin(true);
   go([](double level) { return level >= 23 ? 120 : 60; });
   ASSERT_EQ(load().threshold->result.end, SearchEnd::found);

@@ -53,7 +53,7 @@ TEST(CompareThresholds, WhereLessIsWorseTheDirectionTurns) {
   EXPECT_TRUE(better.threshold->better);
 }
 
-TEST(CompareThresholds, WithinTheToleranceOrTooCoarseIsNoRegressionOfItsOwn) {
+TEST(CompareThresholds, ASmallOrCoarseDifferenceIsNotARegression) {
   EXPECT_EQ(compare(searched(6, 7), searched(4, 6)).outcome, CompareOutcome::unknown);  // 0 to 43 %
   CompareSettings wide;
   wide.rule_out = Tolerance{50, 0};
@@ -104,7 +104,7 @@ TEST(CompareThresholds, AnotherSearchIsNoComparison) {
   EXPECT_EQ(compare(searched(6, 7), words).outcome, CompareOutcome::unknown);
 }
 
-TEST(CompareThresholds, OneSidedAndTwice) {
+TEST(CompareThresholds, AMissingSearchIsUnknownAndADoubleOneIsRefused) {
   ComparisonReport report;
   ASSERT_TRUE(compare_thresholds({searched(6, 7)}, {}, report));
   EXPECT_EQ(report.outcome, CompareOutcome::unknown);

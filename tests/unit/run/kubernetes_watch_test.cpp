@@ -91,7 +91,7 @@ TEST(KubernetesWatch, PodsOfTheServiceAreFoundByTheirLabels) {
 }
 
 // 410 Gone, after the API server has forgotten: the watch ends, and a new one begins with all.
-TEST(KubernetesWatch, WhatIsNoObjectIsNotKept) {
+TEST(KubernetesWatch, ALineThatIsNotAnObjectIsDropped) {
   const Cluster cluster = cluster_with_pods("a=b");
   for (const char* line :
        {"", "{", R"({"type":"ERROR","object":{"kind":"Status","code":410,"reason":"Expired"}})"}) {

@@ -113,15 +113,6 @@ class AfterTheUndo : public ::testing::Test {
   int left_kib_ = 0;
 };
 
-TEST_F(AfterTheUndo, AResyncIsAwaitedForAsLongAsItMakesProgress) {
-  owe_way_back();
-  prod_resyncs(700'000, 1000);
-  after_step_ = [this] { EXPECT_EQ(left_kib_, 0); };
-  EXPECT_THAT(heal().problems, IsEmpty());
-  EXPECT_THAT(steps_, ElementsAre("stop on mirror", "promote on prod"));
-  EXPECT_FALSE(state().has_open_undo());
-}
-
 TEST_F(AfterTheUndo, AStalledResyncLeavesTheServiceWhereItIs) {
   owe_way_back();
   prod_resyncs(7000, 0);

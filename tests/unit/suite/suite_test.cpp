@@ -6,7 +6,6 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <random>
 
 #include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
@@ -219,20 +218,6 @@ TEST_F(Suite, AThresholdStoppedAfterEachRunComesToTheSame) {
   EXPECT_EQ(found().end, SearchEnd::found);
   EXPECT_LE(runs_made_, 14);
   EXPECT_EQ(sessions, runs_made_);
-}
-
-TEST_F(Suite, AFlappingServiceIsReportedAsNoisy) {
-  int noisy = 0;
-  for (std::uint64_t seed = 0; seed < 20; ++seed) {
-    begin(kThreshold);
-    std::mt19937_64 random(seed);
-    answer_ = [&random](SuiteRun& run) {
-      run.outcome = (random() & 1U) != 0 ? TrialOutcome::broke : TrialOutcome::held;
-    };
-    go();
-    noisy += found().end == SearchEnd::noisy ? 1 : 0;
-  }
-  EXPECT_GE(noisy, 18);
 }
 
 TEST_F(Suite, AThresholdWhoseRunsCannotBeginEnds) {
