@@ -15,8 +15,9 @@ using nlohmann::json;
 using std::chrono::minutes;
 using std::chrono::seconds;
 
-constexpr Nanos kStartStateMax = minutes(3);  // scaled
-constexpr Nanos kCollectMax = seconds(30);    // scaled
+constexpr Nanos kKubernetesBackMax = minutes(1);  // scaled
+constexpr Nanos kStartStateMax = minutes(3);      // scaled
+constexpr Nanos kCollectMax = seconds(30);        // scaled
 
 // Into RUN/nodes/NAME/. Best effort: missing.txt there names what could not be collected.
 void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder, Deadline deadline,
@@ -62,6 +63,10 @@ void verify(RunContext& run) {
   if (journal->open(UndoEntry::Stage::restore) != nullptr)
     return leave(clauses(run.redundancy.trouble, Msg::end_not_compared));
   run.phase("verify", "comparing every node with its state before the run");
+  // Users may be served before the API is up again, or before the watch next tries it.
+  const Deadline heard = run.within(run.emergency ? Nanos() : kKubernetesBackMax);
+  while (run.board->misses_kubernetes() && !heard.expired())
+    if (!sleep_until(heard.at_most(kLookPeriod), run.stop)) break;
   const std::vector<StateDifference> differences =
       wait_until_same(run.nodes, journal->before(), Footprint(run.cluster, journal->undos),
                       run.within(run.emergency ? Nanos() : kStartStateMax), {}, run.say);

@@ -192,7 +192,18 @@ Status LiveBoard::append(const Event& event) {
     const std::lock_guard lock(mutex_);
     split_brain_ = event.text;
   }
+  if (event.kind == kinds::kKubernetesNode || event.kind == kinds::kKubernetesClosed) {
+    const std::lock_guard lock(mutex_);
+    if (event.kind == kinds::kKubernetesNode) kubernetes_nodes_ = event.source;
+    if (kubernetes_nodes_ == event.source)
+      misses_kubernetes_ = event.kind == kinds::kKubernetesClosed;
+  }
   return inner_.append(event);
+}
+
+bool LiveBoard::misses_kubernetes() const {
+  const std::lock_guard lock(mutex_);
+  return misses_kubernetes_;
 }
 
 std::optional<TimeNs> LiveBoard::all_since(std::optional<TimeNs> SourceView::*moment) const {

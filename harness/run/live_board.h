@@ -64,6 +64,8 @@ class LiveBoard final : public HistoryWriter {
   bool sees_no_node() const;
   // Whether a node other than these has become DRBD Primary since `moment`.
   bool promoted_since(TimeNs moment, const std::vector<std::string>& except) const;
+  // Kubernetes' API has told of its nodes, but not since that watch was last interrupted.
+  bool misses_kubernetes() const;
   // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
   // Since when all service requests have succeeded; nullopt: not the case now.
@@ -100,6 +102,8 @@ class LiveBoard final : public HistoryWriter {
   std::map<std::string, TimeNs> promoted_at_;  // by node
   std::optional<std::uint64_t> drbd_changes_;
   std::string split_brain_;
+  std::optional<SourceId> kubernetes_nodes_;
+  bool misses_kubernetes_ = false;
 };
 
 }  // namespace ernstfall

@@ -105,6 +105,18 @@ TEST_F(LiveBoardTest, KnowsWhetherDrbdChanged) {
   EXPECT_EQ(board_->drbd_changes(), 1U);
 }
 
+TEST_F(LiveBoardTest, MissesKubernetesUntilItsNodesAreListedAgain) {
+  const auto misses_after = [&](SourceId source, std::string_view kind) {
+    EXPECT_TRUE(board_->append(Event{source, 0, std::string(kind), "{}"}));
+    return board_->misses_kubernetes();
+  };
+  EXPECT_FALSE(misses_after(write_, kinds::kKubernetesClosed)) << "it never answered";
+  EXPECT_FALSE(misses_after(write_, kinds::kKubernetesNode));
+  EXPECT_TRUE(misses_after(write_, kinds::kKubernetesClosed));
+  EXPECT_TRUE(misses_after(write_, kinds::kKubernetesOpen));
+  EXPECT_FALSE(misses_after(write_, kinds::kKubernetesNode));
+}
+
 TEST_F(LiveBoardTest, OnlyServiceSourcesCount) {
   const SourceId node =
       *board_->define_source({0, "node.reach@prod", "node.reach", "prod", kPeriod, kPeriod});
