@@ -47,7 +47,8 @@ END
     exec sleep infinity' bash "$root" &
   system=$!
   eventually 20 test -e "$root/run/entered" || return 1
-  inside useradd --create-home --shell /bin/bash you
+  # Two such systems see each other's processes, and their labs have the same path. `lab down` ends only its user's.
+  inside useradd --uid $((2000 + $$ % 50000)) --create-home --shell /bin/bash you
 }
 
 # Its mounts go with it, and so does every program that was started in it.
