@@ -15,6 +15,7 @@
 
 #ifdef __SANITIZE_ADDRESS__
 #include <sanitizer/common_interface_defs.h>
+#include <sanitizer/lsan_interface.h>
 #define TELL_SANITIZER(call) __sanitizer_##call
 #else
 #define TELL_SANITIZER(call)
@@ -52,6 +53,11 @@ Scheduler::Scheduler(std::uint64_t seed) : random_(seed) {
 
 Scheduler::~Scheduler() {
   current = nullptr;
+#ifdef __SANITIZE_ADDRESS__
+  // A simulated server may still be at work on requests whose client has given up.
+  for (const Fiber& fiber : fibers_)
+    if (fiber.stack != nullptr) __lsan_register_root_region(fiber.stack, kStackBytes);
+#endif
   for (void* stack : spare_stacks_) ::munmap(stack, kStackBytes);
 }
 
