@@ -98,10 +98,10 @@ set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as m
 # It also comes first on the processors, and would starve the tests that use real sockets and programs.
 set_tests_properties(unit.run unit.probes unit.load unit.remote unit.inject PROPERTIES DEPENDS e2e.owner)
 # The logic of these is simulated in `./test`. Here it meets real DRBD.
-lab_test(long 450 measurements lab test_kill_prod test_plain_cluster_file test_planted_delays)
+lab_test(long 420 measurements lab test_kill_prod test_plain_cluster_file test_planted_delays)
 lab_test(long 210 takeover lab test_synchronous_replica test_lagging_replica)
-lab_test(long 150 lost_data lab test_dead_volume test_lost_files)
-lab_test(long 210 night night)
+lab_test(long 130 lost_data lab test_dead_volume test_lost_files)
+lab_test(long 180 night night)
 lab_test(long 380 threshold threshold)
 lab_test(long 460 in_use in_use other_resource neighbours repair emergency long_resync pending)
 lab_test(long 200 two_resources in_use two_resources)
@@ -112,32 +112,32 @@ lab_test(long 530 every_fault faults)
 lab_test(long 140 lab_up lab test_killed_lab_up test_two_labs test_overlay)
 lab_test(long 220 accept_residue in_use accept)
 # The seeds kill the harness and cut it off at any moment. Only a lab shows what each family's scripts then do.
-lab_test(long 900 dead_man_at_every_step dead_man "at_every_step killed" "cut_off confirmed net disk node observer"
+lab_test(long 1000 dead_man_at_every_step dead_man "at_every_step killed" "cut_off confirmed net disk node observer"
          "cut_off confirmed unit drbd resource" "restarted confirmed net disk node observer" "restarted applying unit drbd resource"
          test_cut_short test_two_at_it test_planted test_own_state)
-lab_test(long 490 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
+lab_test(long 550 rehearsal_defects rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
          dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload")
 lab_test(long 220 rehearsal_coverage rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs)
 lab_test(long 300 rehearsal_under_load rehearsal ${two_machines} "takeovers 5 8" "under_load 4" same_data)
-lab_test(long 590 rehearsal_interrupted rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
+lab_test(long 700 rehearsal_interrupted rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
          prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies mirror_restarts same_data)
-lab_test(long 400 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
+lab_test(long 450 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
          finds_altered_file reset "file_system btrfs" has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
-lab_test(long 900 libvirt libvirt)
-lab_test(long 700 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
+lab_test(long 450 libvirt libvirt)
+lab_test(long 790 k3s k3s)  # skipped without ERNSTFALL_K3S and micromamba
 lab_test(long 630 quorum quorum)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 340 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 220 pods_twin pods_twin)
 set_tests_properties(e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
 lab_test(long 320 check_every_rule check)
 lab_test(long 80 twin twin)
-lab_test(long 700 own_cluster_whole own_cluster --all)
-lab_test(long 900 fresh_system fresh_system)
-lab_test(long 400 package package)  # skipped without a package
+lab_test(long 630 own_cluster_whole own_cluster --all)
+lab_test(long 830 fresh_system fresh_system)
+lab_test(long 430 package package)  # skipped without a package
 # Labs whose class is known.
-lab_test(long 1220 assess_failover assess failover)
+lab_test(long 1100 assess_failover assess failover)
 lab_test(long 330 assess_unfenced assess unfenced)
 lab_test(long 160 assess_asynchronous assess asynchronous)
 # Without KVM its machines are emulated, and soon too slow to be tested. It begins first: later it would wait until half of
@@ -147,9 +147,9 @@ set_tests_properties(e2e.libvirt PROPERTIES PROCESSORS 6 COST 3500)
 add_test(NAME seeds_find_defects COMMAND ${CMAKE_SOURCE_DIR}/.ci/session 19 ${CMAKE_SOURCE_DIR}/tests/sim/plant_defects)
 set_tests_properties(seeds_find_defects PROPERTIES LABELS long TIMEOUT 7200 COST 3000)
 
-# The fast tests with sanitizers. The shorter labs come after them: alone at the end they would leave a processor idle.
+# The fast tests with sanitizers. They begin when their build is about done, and before the shorter labs.
 add_test(NAME sanitized COMMAND ${CMAKE_SOURCE_DIR}/.ci/sanitize)
-set_tests_properties(sanitized PROPERTIES LABELS long TIMEOUT 3600 PROCESSORS 3 COST 450)
+set_tests_properties(sanitized PROPERTIES LABELS long TIMEOUT 3600 PROCESSORS 3 COST 600)
 
 if(ERNSTFALL_FUZZ)
   add_subdirectory(fuzz)
