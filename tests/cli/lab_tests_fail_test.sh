@@ -6,20 +6,28 @@ work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cat >"$work/ernstfall" <<'END'
 #!/bin/sh
-case "$1 $2" in "lab up" | "lab down") ;; "lab status") echo '{"nodes": []}' ;; *) exit 69 ;; esac
+case "$1 $2" in "lab up" | "lab down") ;; "lab status") echo '{"nodes": []}' ;; *) touch "$TMPDIR/refused"; exit 69 ;; esac
 END
 chmod +x "$work/ernstfall"
+ln -s ernstfall "$work/recorder"
+grep -m 1 '^net' "$top/tests/e2e/faults.tsv" >"$work/faults.tsv"
 sleep() { SECONDS=$((SECONDS + 1000)); } # every deadline passes at once
 export -f sleep
 export TMPDIR=$work XDG_CACHE_HOME=$work ERNSTFALL_K3S=$work/ernstfall ERNSTFALL_DRBD9=$work
 status=0
+keeps_logs() { grep -q 'its run folders and logs are in' "$work/said"; }
+wrong() { echo "FAILED: $1: $(tail -n 3 "$work/said")"; status=1; }
 for script in "$top"/tests/e2e/*_test.sh; do
   # These begin by making a whole system of their own.
-  case ${script##*/} in fresh_system_* | libvirt_* | package_*) continue ;; esac
-  timeout 120 "$script" "$work/ernstfall" >"$work/said" 2>&1
+  case ${script##*/} in fresh_system_* | libvirt_* | package_*) continue ;; rehearsal_*) set -- healthy ;; *) set -- ;; esac
+  rm -f "$work/refused"
+  timeout 120 "$script" "$work/ernstfall" --faults "$work/faults.tsv" "$@" >"$work/said" 2>&1
   ended=$?
-  case $ended in 0 | 124) ;; 77) continue ;; *) grep -q 'its run folders and logs are in' "$work/said" && continue ;; esac
-  echo "FAILED: ${script##*/} ends with $ended: $(tail -n 3 "$work/said")"
-  status=1
+  case $ended in 77) continue ;; 0 | 124) false ;; *) keeps_logs ;; esac || wrong "${script##*/} ends with $ended"
+  [ -e "$work/refused" ] && ! grep -E 'syntax error|command not found' "$work/said" || wrong "${script##*/} fails by itself"
+done
+for mishap in 'kill $$' 'check one true; misspelt_case; finish'; do
+  bash -c ". \"\$0\"; $mishap" "$top/tests/e2e/lab_functions.sh" "$work/ernstfall" >"$work/said" 2>&1
+  keeps_logs || wrong "no failure with logs after: $mishap"
 done
 exit $status

@@ -23,6 +23,7 @@ exec 3>&1 # what is said while a command's output goes into a file
 
 say() { printf '%s %s\n' "$(date -u +%T)" "$*" >&3; }
 bad() { say "FAILED: $*"; printf 'FAILED: %s\n' "$*" >>"$work/failures"; }
+command_not_found_handle() { bad "$1: command not found"; return 127; } # such as a misspelt case
 good() { passed=$((passed + 1)); say "ok: $*"; }
 check() { # TEXT COMMAND...
   local text=$1
@@ -30,11 +31,11 @@ check() { # TEXT COMMAND...
   if "$@"; then good "$text"; else bad "$text"; return 1; fi
 }
 # What a script has to end besides its lab. A trap of its own would lose the exit status.
-at_exit() { :; } # STATUS
+at_exit() { :; }
 cleanup() {
   local status=$?
   [ ! -s "$work/failures" ] || status=1
-  at_exit $status || true
+  at_exit || true
   [ $status -eq 0 ] || [ $status -eq 77 ] || "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 || true
   # The kept connections end with the lab; with a lab that stays, by themselves.
   [ -n "$keep_lab" ] || "$program" lab down --lab "$lab" --purge >/dev/null 2>&1 || true
@@ -42,6 +43,8 @@ cleanup() {
   exit $status
 }
 trap cleanup EXIT
+# Otherwise the status of the last command would count, and a test that ran out of time would lose its logs.
+trap 'exit 143' HUP INT TERM
 # This script's labs come before those of others. Only root may do that.
 first_on_the_processors() { renice -n -5 -p $$ >/dev/null 2>&1 || true; }
 # One connection per node, kept: a new one costs an emulated machine seconds. 0 and 1 are the command's answer, 2 is none
@@ -94,5 +97,5 @@ need_kubernetes() {
 finish() {
   [ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; return 1; }
   say "$passed passed"
-  [ $passed -gt 0 ] # a misspelt case tries nothing
+  [ $passed -gt 0 ]
 }
