@@ -36,19 +36,19 @@ class Gate {
   }
 
   // Until every scenario has its repeats, in turn. The same scenario is given up when it does not
-  // count twice: then it never will.
-  Result<ExitCode> make_missing_runs(const std::stop_token& stop) {
+  // count twice: then it never will. False: a run left the cluster dirty.
+  Result<bool> make_missing_runs(const std::stop_token& stop) {
     std::map<std::string, std::size_t> in_vain;
     while (const auto name = report_.plan.next_missing(report_.repeats)) {
       const auto scenario = std::ranges::find(scenarios_, *name, &Scenario::name);
       const std::size_t before = runs_of(*name);
       fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
       ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, settings_, stop));
-      if (made.loaded.report.verdict == RunVerdict::dirty) return ExitCode::dirty;
+      if (made.loaded.report.verdict == RunVerdict::dirty) return false;
       ERNSTFALL_CHECK(plan());
       if (runs_of(*name) == before && ++in_vain[*name] == 2) break;
     }
-    return ExitCode::pass;
+    return true;
   }
 
   Status compare() {
@@ -84,9 +84,8 @@ class Gate {
     return {};
   }
   std::size_t runs_of(const std::string& name) const {
-    for (const GateScenario& scenario : report_.plan.scenarios)
-      if (scenario.name == name) return scenario.now.size();
-    return 0;
+    const auto* scenario = find_by(report_.plan.scenarios, &GateScenario::name, name);
+    return scenario == nullptr ? 0 : scenario->now.size();
   }
 
   const Cluster& cluster_;
@@ -108,8 +107,8 @@ Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<S
     return gate.report();
   }
   if (!settings.dry_run) {
-    ERNSTFALL_TRY(const ExitCode code, gate.make_missing_runs(stop));
-    if (code == ExitCode::dirty) return std::nullopt;
+    ERNSTFALL_TRY(const bool clean, gate.make_missing_runs(stop));
+    if (!clean) return std::nullopt;
   }
   ERNSTFALL_CHECK(gate.compare());
   return gate.report();
