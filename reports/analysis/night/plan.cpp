@@ -109,7 +109,7 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   // Never-proven scenarios come first.
   std::ranges::stable_sort(
       turns, [](const NightTurn& a, const NightTurn& b) { return a.last_proof < b.last_proof; });
-  std::ranges::stable_partition(turns, &NightTurn::rehearses);
+  std::ranges::stable_sort(turns, std::greater(), &NightTurn::rehearses);
   return turns;
 }
 
