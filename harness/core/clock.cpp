@@ -4,6 +4,7 @@
 #include <fmt/chrono.h>
 
 #include <algorithm>
+#include <cmath>
 #include <cstdio>
 #include <ctime>
 #include <random>
@@ -55,7 +56,7 @@ std::optional<double> parse_utc(const std::string& text) {
   // NOLINTNEXTLINE(bugprone-unchecked-string-to-number-conversion): the widths rule out overflow
   if (std::sscanf(text.c_str(), "%4d-%2d-%2dT%2d:%2d:%lf%c", &utc.tm_year, &utc.tm_mon,
                   &utc.tm_mday, &utc.tm_hour, &utc.tm_min, &seconds, &end) != 7 ||
-      end != 'Z')
+      end != 'Z' || std::isnan(seconds) || seconds < 0 || seconds >= 61)
     return std::nullopt;
   utc.tm_year -= 1900;
   utc.tm_mon -= 1;

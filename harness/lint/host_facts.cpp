@@ -78,6 +78,15 @@ std::optional<double> parse_date(const std::vector<std::string>& words) {
   return *local - static_cast<double>(zone_s);
 }
 
+// "1766741820.123456789"; a `date` that does not know %N prints the seconds all the same.
+Result<double> parse_clock(const std::string& text) {
+  constexpr double kYear10000 = 253'402'300'800;
+  char* end = nullptr;
+  const double seconds = std::strtod(text.c_str(), &end);
+  if (end != text.c_str() && seconds >= 0 && seconds < kYear10000) return seconds;
+  return fail(Errc::protocol, "no time of day: {}", elide(trim(text), 80));
+}
+
 int whole_days(double seconds) {
   return static_cast<int>(std::floor(seconds / 86'400));
 }
@@ -124,8 +133,8 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   HostFacts host;
   host.node = node;
   host.answered = answers.whole();
-  host.clock = read_answer(answers, "clock", [asked](const std::string& text) {
-    const double there = std::strtod(text.c_str(), nullptr);
+  const Result<double> clock = answers.text("clock").and_then(parse_clock);
+  host.clock = clock.map([asked](double there) {
     return NodeClockFacts{there - asked.to_s, there - asked.from_s};
   });
   host.drbd_resources = answers.text("drbd-resources").and_then(parse_events2_resources);
@@ -164,12 +173,11 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.automatic_reboot = read_answer(answers, "automatic-reboot", parse_automatic_reboot);
   host.kubernetes = word("kubernetes");
   // By the node's own clock, as Kubernetes judges them.
-  const double now = std::strtod(answers.text("clock").value_or("").c_str(), nullptr);
-  host.certificates = answers.lines("certificates").map([now](const auto& lines) {
-    return parse_expiries(lines, now);
+  host.certificates = answers.lines("certificates").and_then([&](const auto& lines) {
+    return clock.map([&](double now) { return parse_expiries(lines, now); });
   });
-  host.etcd_snapshot = answers.text("etcd-snapshot").and_then([now](const std::string& text) {
-    return parse_snapshot(text, now);
+  host.etcd_snapshot = answers.text("etcd-snapshot").and_then([&](const std::string& text) {
+    return clock.and_then([&](double now) { return parse_snapshot(text, now); });
   });
   return host;
 }

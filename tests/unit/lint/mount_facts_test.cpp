@@ -81,8 +81,8 @@ TEST(ReplicatedPlaces, AreUnknownWhenTheNodeDoesNotTell) {
 }
 
 TEST(Dates, UnreadableDatesAreUnknown) {
-  for (const char* date :
-       {"-", "notAfter", "Okt 18 00:30:00 1970 GMT", "Oct 18 00:30:00 1970 CET"}) {
+  for (const char* date : {"-", "notAfter", "Okt 18 00:30:00 1970 GMT", "Oct 18 00:30:00 1970 CET",
+                           "Oct 18 00:30:1e83 1970 GMT", "Oct 18 00:30:nan 1970 GMT"}) {
     LintWorld world("home");
     ASSERT_TRUE(world.plant("prod", "host", "Oct 18 00:30:00 1970 GMT", date));
     EXPECT_EQ(state(world, "k8s.certificates"), State::unknown) << date;
@@ -90,6 +90,15 @@ TEST(Dates, UnreadableDatesAreUnknown) {
   LintWorld world("home");
   ASSERT_TRUE(world.plant("load", "host", "1970-01-01 00:10:00.000000000 +0000", "Jan  1 00:10"));
   EXPECT_EQ(state(world, "k8s.etcd-snapshot"), State::unknown);
+}
+
+TEST(Dates, NothingIsJudgedByAnUnreadableClock) {
+  for (const char* clock : {"never", "nan", "1e83"}) {
+    LintWorld world("home");
+    ASSERT_TRUE(world.plant("load", "host", "clock\n", fmt::format("clock\n{} ", clock)));
+    for (const char* rule : {"host.clock", "k8s.certificates", "k8s.etcd-snapshot"})
+      EXPECT_EQ(state(world, rule), State::unknown) << rule << " at " << clock;
+  }
 }
 
 }  // namespace
