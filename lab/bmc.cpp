@@ -14,6 +14,8 @@ using std::chrono::seconds;
 
 namespace {
 
+namespace fs = std::filesystem;
+
 constexpr Nanos kAnswersMax = seconds(20);
 constexpr Nanos kSwitchMax = seconds(30);
 

@@ -12,6 +12,8 @@ namespace ernstfall {
 
 namespace {
 
+namespace fs = std::filesystem;
+
 Status run(Argv argv, const fs::path& folder, const std::stop_token& stop,
            std::string stdin_text = {}) {
   ProcessSpec spec;

@@ -12,6 +12,7 @@
 #include "harness/cli/list_scenarios.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
+#include "harness/lint/lint.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/assessment.h"
 #include "reports/render.h"

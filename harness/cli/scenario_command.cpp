@@ -9,6 +9,7 @@
 #include "harness/cli/new_file.h"
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/faults/fault.h"

@@ -2,7 +2,7 @@
 #include "harness/core/parallel.h"
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
-#include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "harness/run/footprint.h"
 #include "harness/run/phases.h"
 #include "probes/service_folder.h"

@@ -14,6 +14,8 @@ namespace ernstfall {
 
 namespace {
 
+namespace fs = std::filesystem;
+
 constexpr const char* kSnapshotTag = "base";
 
 std::string emulated_cpu() {

@@ -132,21 +132,6 @@ std::vector<RoleSegment> seen_off_segments(const std::string& node, const RunFac
   return segments;
 }
 
-// A journal line records how long ago its node booted.
-std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalLine>& lines) {
-  std::map<std::string, TimeNs> begun;
-  for (const JournalLine& line : lines) {
-    if (line.node != node || line.boot.empty() || line.monotonic_ns <= 0) continue;
-    const TimeNs by = line.arrived - line.monotonic_ns;
-    const auto [at, first] = begun.emplace(line.boot, by);
-    if (!first) at->second = std::min(at->second, by);
-  }
-  std::vector<TimeNs> boots;
-  for (const auto& [boot, by] : begun) boots.push_back(by);
-  std::sort(boots.begin(), boots.end());
-  return boots;
-}
-
 // From the effect until Ernstfall or the cluster's fencing restored power. A node that restarts by
 // itself is only known to be off until the fault was confirmed.
 std::vector<RoleSegment> off_segments(const DrbdNodeTimeline& node, const RunFacts& facts,

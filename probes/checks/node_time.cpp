@@ -29,6 +29,21 @@ std::optional<std::pair<std::int64_t, std::int64_t>> stamps_of(std::string_view 
 
 }  // namespace
 
+// A journal line records how long ago its node booted.
+std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalLine>& lines) {
+  std::map<std::string, TimeNs> begun;
+  for (const JournalLine& line : lines) {
+    if (line.node != node || line.boot.empty() || line.monotonic_ns <= 0) continue;
+    const TimeNs by = line.arrived - line.monotonic_ns;
+    const auto [at, first] = begun.emplace(line.boot, by);
+    if (!first) at->second = std::min(at->second, by);
+  }
+  std::vector<TimeNs> boots;
+  for (const auto& [boot, by] : begun) boots.push_back(by);
+  std::sort(boots.begin(), boots.end());
+  return boots;
+}
+
 std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp) {
   // 2026-11-23T04:55:04.433412+00:00
   if (stamp.size() != 32 || stamp[4] != '-' || stamp[7] != '-' || stamp[10] != 'T' ||

@@ -30,6 +30,8 @@ struct JournalLine {
   bool kernel = false;
 };
 std::vector<JournalLine> journal_lines(const History& history);  // in order of arrival
+// When `node` booted, as far as its journal shows it.
+std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalLine>& lines);
 
 // "2026-11-23T04:55:04.433412+00:00" -> ns since 1970.
 std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp);

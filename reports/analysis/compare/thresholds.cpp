@@ -10,6 +10,8 @@
 namespace ernstfall {
 namespace {
 
+namespace fs = std::filesystem;
+
 constexpr double kWithoutEnd = std::numeric_limits<double>::infinity();
 
 // Resolution and repeats only change the precision of the answer. The definition of "broken" makes
