@@ -1,4 +1,4 @@
-// answers_fuzz: whatever a node or a service answers is read or refused, and never a crash. CONTRIBUTING.md says how it runs.
+// answers_fuzz: whatever a node or a service answers is read or refused, and never a crash. tests/README.md says how it runs.
 #include <cstddef>
 #include <cstdint>
 #include <string_view>
