@@ -97,5 +97,5 @@ need_kubernetes() {
 finish() {
   [ ! -s "$work/failures" ] || { say "what failed, once more:"; cat "$work/failures" >&3; return 1; }
   say "$passed passed"
-  [ $passed -gt 0 ]
+  [ $passed -gt 0 ] # a test that checked nothing has not passed
 }

@@ -106,10 +106,10 @@ std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
   for (NightTurn& turn : turns)
     if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
       turn.last_proof = proven.back()->started_utc;
-  // Never-proven scenarios come first.
-  std::ranges::stable_sort(
-      turns, [](const NightTurn& a, const NightTurn& b) { return a.last_proof < b.last_proof; });
-  std::ranges::stable_sort(turns, std::greater(), &NightTurn::rehearses);
+  // Rehearsals come first, then what was never proven, then the oldest proof.
+  std::ranges::stable_sort(turns, [](const NightTurn& a, const NightTurn& b) {
+    return a.rehearses() != b.rehearses() ? a.rehearses() : a.last_proof < b.last_proof;
+  });
   return turns;
 }
 
