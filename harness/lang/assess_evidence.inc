@@ -29,6 +29,8 @@ MESSAGE(ev_redundant_kept, "{0}: redundancy was never lost", "{0}: die Redundanz
 MESSAGE(ev_not_redundant, "{0}: redundancy not restored: {1}", "{0}: Redundanz nicht wiederhergestellt: {1}")
 MESSAGE(ev_redundancy_unknown, "{0}: it is unknown whether redundancy was restored", "{0}: ob die Redundanz wiederhergestellt wurde, ist nicht bekannt")
 MESSAGE(ev_fenced, "{0}: its power control ({1}) was confirmed to switch it off", "{0}: seine Stromsteuerung ({1}) hat ihn nachweislich abgeschaltet")
+MESSAGE(ev_self_fenced, "{0}: cut off from everyone, it reset itself and was booting after {1} (SBD)", "{0}: von allen getrennt, setzte er sich selbst zurück und startete nach {1} neu (SBD)")
+MESSAGE(ev_no_self_fence, "{0}: SBD runs there, but the node was not seen to reset itself while it was cut off", "{0}: dort läuft SBD, aber der Knoten hat sich während der Trennung nicht erkennbar zurückgesetzt")
 MESSAGE(ev_no_power, "{0}: the cluster file names no power control for it", "{0}: die Clusterdatei nennt keine Stromsteuerung für ihn")
 MESSAGE(ev_not_fenceable, "{0}: the cluster file says that the cluster cannot cut its power (label fenceable: false)", "{0}: laut Clusterdatei kann der Cluster ihm den Strom nicht abschalten (Label fenceable: false)")
 MESSAGE(ev_power_unproven, "{0}: no run has used its power control ({1})", "{0}: kein Lauf hat seine Stromsteuerung ({1}) benutzt")

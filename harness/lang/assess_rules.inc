@@ -44,9 +44,9 @@ MESSAGE(rule_redundancy, "redundancy restored after the fault", "Redundanz nach 
 MESSAGE(rule_redundancy_how, "check converged: every replica UpToDate and nothing out of sync, in every run of every single fault",
         "Prüfung converged: jede Replik UpToDate und nichts mehr abzugleichen, in jedem Lauf jeder einzelnen Störung")
 MESSAGE(rule_fencing, "a proven way to fence every data node, or a quorum that protects the data without fencing",
-        "jeder Knoten mit Daten nachweislich von außen abschaltbar (Fencing), oder ein Quorum, das dies für die Daten unnötig macht")
-MESSAGE(rule_fencing_how, "a run in which the node's power control was confirmed to switch it off, and no label fenceable: \"false\" on the node; or DRBD 9, quorum majority or all on every data node, at least three members, and a run in which a data node lost quorum",
-        "ein Lauf, in dem die Stromsteuerung des Knotens ihn nachweislich abgeschaltet hat, und kein Label fenceable: \"false\" am Knoten; oder DRBD 9, quorum majority oder all auf jedem Knoten mit Daten, mindestens drei Mitglieder und ein Lauf, in dem ein Knoten mit Daten sein Quorum verlor")
+        "jeder Knoten mit Daten nachweislich abschaltbar (Fencing), oder ein Quorum, das dies für die Daten unnötig macht")
+MESSAGE(rule_fencing_how, "a run in which the node's power control was confirmed to switch it off, and no label fenceable: \"false\" on the node, or one in which SBD reset the node while it was cut off from everyone; or DRBD 9, quorum majority or all on every data node, at least three members, and a run in which a data node lost quorum",
+        "ein Lauf, in dem die Stromsteuerung des Knotens ihn nachweislich abgeschaltet hat, und kein Label fenceable: \"false\" am Knoten, oder einer, in dem SBD den von allen getrennten Knoten zurückgesetzt hat; oder DRBD 9, quorum majority oder all auf jedem Knoten mit Daten, mindestens drei Mitglieder und ein Lauf, in dem ein Knoten mit Daten sein Quorum verlor")
 
 MESSAGE(need_node_lost, "{0} is lost", "{0} fällt aus")
 MESSAGE(need_node_lost_about, "every node without data that carries user traffic or votes in DRBD", "jeder Knoten ohne Daten, der Benutzeranfragen weiterleitet oder bei DRBD mitstimmt")

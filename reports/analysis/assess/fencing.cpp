@@ -1,5 +1,5 @@
-// fencing: whether a node with data can be kept from writing when unreachable: by its power, or by
-// DRBD's quorum.
+// fencing: whether a node with data can be kept from writing when unreachable: by its power, by its
+// own watchdog, or by DRBD's quorum.
 #include <algorithm>
 
 #include "harness/core/lists.h"
@@ -39,12 +39,34 @@ const AssessedRun* fenced_in(const std::vector<const AssessedRun*>& counted, con
   return nullptr;
 }
 
+// Cut off from everyone, the node reset itself before the undo, and there were never two writers.
+// One such run without a reset outweighs all others.
+std::optional<Statement> judge_watchdog(const std::vector<const AssessedRun*>& counted,
+                                        const Node& node) {
+  std::optional<Statement> answer;
+  for (const AssessedRun* run : counted) {
+    if (!run->run.environment.contains("node: " + node.name + " unit sbd.service") ||
+        !is_run_of(*run, {NeedKind::data_isolated, node.name, {}}))
+      continue;
+    const FaultResult& fault = run->run.report.faults.front();
+    if (!fault.reset_at || !fault.effect_at)
+      return Statement{RuleState::not_met, {}, {Msg::ev_no_self_fence, {node.name}}, ref_of(*run)};
+    const DurationValue after{to_ms(*fault.reset_at - *fault.effect_at)};
+    if (judge_safety(AssessRule::one_primary, *run, {}).state == RuleState::met)
+      answer = {RuleState::met, {}, {Msg::ev_self_fenced, {node.name, after}}, ref_of(*run)};
+  }
+  return answer;
+}
+
 std::vector<Statement> judge_power(const std::vector<const AssessedRun*>& counted,
                                    const Cluster& cluster) {
   std::vector<Statement> statements;
   for (const Node* node : data_nodes(cluster)) {
     const std::string kind(power_kind_name(node->power.kind));
-    if (node->power.kind == PowerConfig::Kind::none)
+    const std::optional<Statement> watchdog = judge_watchdog(counted, *node);
+    if (watchdog && (watchdog->state == RuleState::met || !can_be_fenced(*node)))
+      statements.push_back(*watchdog);
+    else if (node->power.kind == PowerConfig::Kind::none)
       statements.push_back({RuleState::not_met, {}, {Msg::ev_no_power, {node->name}}, {}});
     else if (says_unfenceable(*node))
       statements.push_back({RuleState::not_met, {}, {Msg::ev_not_fenceable, {node->name}}, {}});

@@ -23,7 +23,16 @@
 namespace ernstfall {
 namespace {
 
-void take_faults(RunReport& report, const RunFacts& facts) {
+std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<JournalLine>& lines) {
+  if (!fault.confirmed_at || !fault.undo_begin_at || fault.node_fate != NodeFate::stays)
+    return std::nullopt;
+  for (const TimeNs boot : boots_of(fault.node, lines))
+    if (boot > *fault.confirmed_at && boot < *fault.undo_begin_at) return boot;
+  return std::nullopt;
+}
+
+void take_faults(RunReport& report, const RunFacts& facts, const History& history) {
+  const std::vector<JournalLine> lines = journal_lines(history);
   report.start_skews = start_skews(facts);
   for (const FaultFacts& fault : facts.faults) {
     FaultResult result;
@@ -40,6 +49,7 @@ void take_faults(RunReport& report, const RunFacts& facts) {
     result.confirmed_by = fault.confirmed_by;
     result.dirty = fault.dirty;
     result.problem = fault.problem;
+    result.reset_at = reset_during(fault, lines);
     result.outcome = fault.skipped      ? FaultOutcome::skipped
                      : fault.dirty      ? FaultOutcome::dirty
                      : !fault.held()    ? FaultOutcome::not_seen
@@ -347,7 +357,7 @@ RunReport assemble(const AssembleInput& input) {
   const DrbdTimeline drbd = fold_drbd(input.history, input.cluster, facts);
   RunReport report;
   take_identity(report, input, facts);
-  take_faults(report, facts);
+  take_faults(report, facts, input.history);
   take_rto(report, rto, facts);
   report.past_ingress = past_ingress(input.history, report.rto);
   report.latencies = measure_latency(input.history, input.scenario, facts);

@@ -137,6 +137,8 @@ struct FaultResult {
   FaultOutcome outcome = FaultOutcome::not_seen;
   bool dirty = false;
   Text problem;
+  // When the node began to boot, if the fault left it running and had not been undone by then.
+  std::optional<TimeNs> reset_at;
 };
 
 // A line of the timeline.

@@ -65,6 +65,23 @@ TEST(Assess, LabelSaysThatANodeCannotBeFenced) {
   EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met);
 }
 
+TEST(Assess, AWatchdogCountsAsFencingOnlyWhereARunSawItResetTheNode) {
+  std::vector<AssessedRun> runs = homelab_runs();
+  AssessedRun& isolated = mocks::run_of(runs, "data-isolated-mirror");
+  std::optional<TimeNs>& reset_at = isolated.run.report.faults.front().reset_at;
+  reset_at = mocks::seconds_ns(22);
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met) << "without SBD";
+  isolated.run.environment["node: mirror unit sbd.service"] = "present";
+  EXPECT_THAT(evidence_of(assess(runs), AssessRule::fencing, RuleState::met),
+              Contains(HasSubstr(
+                  "mirror: cut off from everyone, it reset itself and was booting after 12.0 s")));
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::met);
+  AssessedRun again = isolated;
+  again.run.report.faults.front().reset_at.reset();
+  runs.push_back(again);
+  EXPECT_EQ(state_of(assess(runs), AssessRule::fencing), RuleState::not_met) << "once it did not";
+}
+
 TEST(Assess, NamesEverySinglePointOfFailure) {
   const Assessment a = assess(homelab_runs());
   std::vector<std::string> points;
