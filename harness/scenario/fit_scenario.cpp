@@ -35,6 +35,13 @@ Found standby(const Cluster& cluster) {
   return node_for(cluster, "drbd-secondary", "mirror");
 }
 
+Found second_ingress(const Cluster& cluster) {
+  const Found first = node_for(cluster, "ingress", {});
+  for (const Node& node : cluster.nodes)
+    if (node.has_role("ingress") && node.name != first) return node.name;
+  return std::nullopt;
+}
+
 // Where several nodes may run it, it is beside the data.
 Found service_node(const Cluster& cluster) {
   const Found holder = primary(cluster);
@@ -65,6 +72,8 @@ constexpr std::array kWords{
     Word{"service-node", "the service's node", "node with the role `service`", service_node, true},
     Word{"ingress", "the ingress", "node with the role `ingress`",
          [](const Cluster& cluster) { return node_for(cluster, "ingress", "load"); }},
+    Word{"second-ingress", "the second ingress", "second node with the role `ingress`",
+         second_ingress},
     Word{"control", "the control node", "node with the role `control`",
          [](const Cluster& cluster) { return node_for(cluster, "control", "load"); }},
     Word{"monitoring", "the monitoring node", "node with the role `monitoring`",
@@ -292,6 +301,7 @@ Cluster usual_cluster() {
   cluster.name = "any";
   for (const char* name : {"prod", "mirror", "load", "dash"})
     cluster.nodes.emplace_back().name = name;
+  cluster.nodes[2].roles = cluster.nodes[3].roles = {"ingress"};
   cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
   cluster.service.emplace().units = {"cloud.service"};
   cluster.service->pods = PodSelection{.selector = "app=cloud"};

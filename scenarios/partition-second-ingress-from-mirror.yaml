@@ -1,0 +1,31 @@
+# Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
+title: "{second-ingress} and {standby} do not see each other"
+cause: >-
+  no packet passes between {second-ingress} and {standby} for 20 s, in either direction
+effect: >-
+  users notice nothing, because they come in through {ingress}
+tags: [network, assess]
+
+baseline: 10s
+stable: 5s
+settle_max: 10min
+resync_max: 24h
+
+faults:
+  - {fault: net.partition, on: "{second-ingress}", hold: 20s, with: {from: "{standby}"}}
+
+# What asks the service has no rate here: it is asked as often as it can carry.
+probes:
+  - {probe: webdav.write, timeout: 2s}
+  - {probe: webdav.read, timeout: 2s}
+  - {probe: http.get, timeout: 2s, with: {path: "{health}"}}
+  - {probe: drbd.state, on: "*"}
+  - {probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}
+
+load:
+  - {load: ledger.webdav, size: 4KiB}
+  - {load: canary.block, rate: 10Hz, with: {path: "{volume}"}}
+
+expect:
+  rto_max: 60s
+  lost_max: 0
