@@ -7,7 +7,7 @@
 set(ernstfall_rows
   "cli"
   "reports"
-  "lint init twin notify analysis"
+  "lint init twin notify remedy analysis"
   "cli_base inject run"
   "probes load checks"
   "cluster config kubernetes scenario suite faults lab"
@@ -73,7 +73,7 @@ endfunction()
 set(ernstfall_test_rows
   "faults run inject remote"
   "probes load checks notify"
-  "scenario suite cluster lint twin init lab files core drbd process history")
+  "scenario suite cluster lint twin remedy init lab files core drbd process history")
 
 # ernstfall_tests(NAME DEPS...): every .cpp of tests/unit/NAME, as program test_NAME (tests/main.cpp).
 # Tests run with the source tree as working folder, so that they find tests/golden and scenarios.

@@ -29,7 +29,6 @@ namespace {
 
 constexpr Nanos kBootMax = minutes(8);
 constexpr Nanos kSetupMax = minutes(5);
-constexpr const char* kTopologyPath = "topology.path";
 
 // `kept`: the image that the lab has, if any.
 Result<std::string> ensure_image(const Topology& topology, const std::string& kept, const Say& say,
@@ -245,13 +244,8 @@ Status check_this_machine(const Topology& topology, const std::stop_token& stop)
 
 Result<fs::path> topology_file(const LabUpOptions& options) {
   if (!options.topology.empty()) return named_topology(options.topology);
-  // An existing lab remembers its topology file, since overlays are relative to it.
   if (!options.name.empty())
-    if (const auto store = LabStore::open(options.name)) {
-      const fs::path file(read_file(store->file(kTopologyPath)).value_or(""));
-      std::error_code ec;
-      return fs::exists(file, ec) ? file : store->file("topology.yaml");
-    }
+    if (const auto store = LabStore::open(options.name)) return store->topology_file();
   return shipped_topologies() / "homelab.yaml";
 }
 

@@ -70,6 +70,12 @@ Result<LabStore> LabStore::create(const std::string& lab, const std::string& top
   return LabStore(lab, folder);
 }
 
+std::filesystem::path LabStore::topology_file() const {
+  const std::filesystem::path original(read_file(file(kTopologyPath)).value_or(""));
+  std::error_code ec;
+  return std::filesystem::exists(original, ec) ? original : file("topology.yaml");
+}
+
 Result<Topology> LabStore::topology() const {
   return load_kept_topology(file("topology.yaml"), given_programs());
 }

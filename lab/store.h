@@ -55,6 +55,8 @@ inline std::string machine_process(const std::string& node) {
   return node + ".machine";
 }
 
+inline constexpr const char* kTopologyPath = "topology.path";
+
 // One lab's folder. Everything in it is written atomically.
 class LabStore {
  public:
@@ -70,6 +72,8 @@ class LabStore {
   }
 
   Result<Topology> topology() const;
+  // The file that it was made from, to which overlays are relative; its own copy if that is gone.
+  std::filesystem::path topology_file() const;
   // What the lab was made with: later commands may run in another environment.
   GivenPrograms given_programs() const;
   Status remember(GivenPrograms given) const;

@@ -4,7 +4,8 @@ include(GNUInstallDirs)
 set(data ${CMAKE_INSTALL_DATADIR}/ernstfall)
 
 install(TARGETS ernstfall RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
-install(DIRECTORY ${CMAKE_SOURCE_DIR}/scenarios DESTINATION ${data})
+install(DIRECTORY ${CMAKE_SOURCE_DIR}/scenarios ${CMAKE_SOURCE_DIR}/remedies DESTINATION ${data}
+        PATTERN .shellcheckrc EXCLUDE)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/lab DESTINATION ${data} USE_SOURCE_PERMISSIONS
         PATTERN "*.cpp" EXCLUDE PATTERN "*.h" EXCLUDE PATTERN CMakeLists.txt EXCLUDE)
 # A strict umask at the checkout says nothing about who may read it here.

@@ -15,6 +15,7 @@ struct Assessment;
 struct ComparisonReport;
 struct GateReport;
 struct History;
+struct Ladder;
 struct LintReport;
 struct NightReport;
 struct Overview;
@@ -39,6 +40,7 @@ struct View {
 Document page_of(const Assessment& assessment, const View& view);
 Document page_of(const ComparisonReport& report, const View& view);
 Document page_of(const GateReport& gate, const View& view);
+Document page_of(const Ladder& ladder, const View& view);
 Document page_of(const LintReport& report, const View& view);
 Document page_of(const NightReport& night, const View& view);
 Document page_of(const Overview& overview, const View& view);
@@ -49,6 +51,7 @@ Document page_of(const TrendReport& trend, const View& view);
 std::string render_json(const Assessment& assessment, const View& view = {});
 std::string render_json(const ComparisonReport& report, const View& view = {});
 std::string render_json(const GateReport& gate, const View& view = {});
+std::string render_json(const Ladder& ladder, const View& view = {});
 std::string render_json(const LintReport& report, const View& view = {});
 std::string render_json(const NightReport& night, const View& view = {});
 std::string render_json(const Overview& overview, const View& view = {});
@@ -57,6 +60,7 @@ std::string render_json(const SuiteReport& report, const View& view = {});
 std::string render_json(const TrendReport& trend, const View& view = {});
 
 std::string render_junit(const RunReport& report);
+std::string render_instructions(const Ladder& ladder, Language language);  // in Markdown
 std::string render_rubric_page();  // docs/reference/rubric.md
 std::string render_lint_page();    // the reference page of the rules of `check`
 

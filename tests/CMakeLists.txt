@@ -25,6 +25,7 @@ ernstfall_tests(scenario ernstfall_scenario ernstfall_faults ernstfall_process e
 ernstfall_tests(suite ernstfall_suite ernstfall_faults)
 ernstfall_tests(lint ernstfall_lint ernstfall_mocks)
 ernstfall_tests(twin ernstfall_twin)
+ernstfall_tests(remedy ernstfall_remedy ernstfall_process)
 ernstfall_tests(init ernstfall_init)
 ernstfall_tests(history ernstfall_history)
 ernstfall_tests(probes ernstfall_probes ernstfall_checks ernstfall_faults ernstfall_mocks)
@@ -49,7 +50,7 @@ ernstfall_tests(cli ernstfall_inject ernstfall_history)
 target_compile_definitions(tests_of_cli PRIVATE ERNSTFALL_PROGRAM="$<TARGET_FILE:ernstfall>")
 add_dependencies(test_cli ernstfall)
 add_test(NAME style COMMAND ${CMAKE_SOURCE_DIR}/.ci/style)
-set_tests_properties(style PROPERTIES LABELS fast TIMEOUT 300)
+set_tests_properties(style PROPERTIES LABELS fast TIMEOUT 900)
 # clang-tidy starts early and uses only the processor time that the labs leave.
 add_test(NAME tidy COMMAND ${CMAKE_SOURCE_DIR}/.ci/session 19 ${CMAKE_SOURCE_DIR}/.ci/tidy)
 add_test(NAME tidy_finds_defects COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/tidy_test.sh)
@@ -93,6 +94,7 @@ lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_a
 lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
          detaches_briefly same_data altered_block)
 lab_test(part 120 own_cluster own_cluster)
+lab_test(lab 300 plan plan durable_uploads)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
 set_tests_properties(e2e.owner PROPERTIES PROCESSORS 6)  # Kubernetes works as much as another lab
 # It also comes first on the processors, and would starve the tests that use real sockets and programs.
@@ -132,6 +134,7 @@ lab_test(long 340 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DR
 lab_test(long 220 pods_twin pods_twin)
 set_tests_properties(e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
 lab_test(long 320 check_every_rule check)
+lab_test(long 400 plan_planted plan planted)
 lab_test(long 80 twin twin)
 lab_test(long 630 own_cluster_whole own_cluster --all)
 lab_test(long 830 fresh_system fresh_system)

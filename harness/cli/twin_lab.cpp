@@ -12,6 +12,7 @@
 #include "harness/inject/executor.h"
 #include "harness/lint/gather.h"
 #include "harness/process/process.h"
+#include "harness/remote/trace.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/recovery_settings.h"
 #include "harness/twin/twin.h"
@@ -59,14 +60,6 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   return {};
 }
 
-// Runs in a child process: SSH needs threads, but entering a lab's namespace allows only one.
-Result<ProcessResult> run_own(Argv arguments, Nanos at_most) {
-  arguments.insert(arguments.begin(), own_image().string());
-  ProcessSpec spec;
-  spec.argv = std::move(arguments);
-  return run_process(spec, Deadline::after(at_most), {});
-}
-
 bool is_made_like(const std::string& lab, const std::filesystem::path& topology) {
   const auto store = LabStore::open(lab);
   if (!store) return true;  // there is none yet
@@ -77,15 +70,37 @@ bool is_made_like(const std::string& lab, const std::filesystem::path& topology)
 
 }  // namespace
 
+Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced) {
+  if (traced == Traced::yes && !traced_to().empty())
+    arguments.insert(arguments.begin(), {"--trace", traced_to().string()});
+  arguments.insert(arguments.begin(), own_image().string());
+  ProcessSpec spec;
+  spec.argv = std::move(arguments);
+  return run_process(spec, Deadline::after(at_most), {});
+}
+
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology) {
+  if (!is_made_like(lab, topology)) {
+    fmt::print(stderr, "the cluster of lab {} has changed since it was copied: a new copy\n", lab);
+    ERNSTFALL_CHECK(lab_down(lab, true));
+  }
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_own({"lab", "up", "--lab", lab, "--topology", topology.string()},
+                        std::chrono::minutes(30), Traced::no));
+  fmt::print(stderr, "{}", said.err);
+  if (!said.ok()) return fail(Errc::unreachable, "lab {} did not come up", lab);
+  return open_cluster({{}, lab});
+}
+
 Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(cluster_file));
   ERNSTFALL_TRY(const std::filesystem::path cache, cache_folder());
   const std::filesystem::path folder = cache / "twins";
   ERNSTFALL_CHECK(make_directories(folder));
   std::filesystem::path file = folder / (cluster.name + ".yaml");
-  ERNSTFALL_TRY(
-      const ProcessResult said,
-      run_own({"lab", "topology", "--like", cluster_file.string()}, std::chrono::minutes(5)));
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_own({"lab", "topology", "--like", cluster_file.string()},
+                        std::chrono::minutes(5), Traced::yes));
   std::error_code ec;
   if (said.ok()) {
     ERNSTFALL_CHECK(write_file_atomic(file, said.out));
@@ -101,18 +116,7 @@ Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_fi
 Result<Cluster> open_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster like, load_cluster(cluster_file));
   ERNSTFALL_TRY(const std::filesystem::path topology, write_twin(cluster_file));
-  const std::string lab = twin_name(like);
-  if (!is_made_like(lab, topology)) {
-    fmt::print(stderr, "{} has changed since it was copied: a new copy\n", like.name);
-    ERNSTFALL_CHECK(lab_down(lab, true));
-  }
-  ERNSTFALL_TRY(const ProcessResult said,
-                run_own({"lab", "up", "--lab", lab, "--topology", topology.string()},
-                        std::chrono::minutes(30)));
-  fmt::print(stderr, "{}", said.err);
-  if (!said.ok())
-    return fail(Errc::unreachable, "the copy of cluster {} did not come up", like.name);
-  ERNSTFALL_TRY(Cluster twin, open_cluster({{}, lab}));
+  ERNSTFALL_TRY(Cluster twin, start_twin(twin_name(like), topology));
   twin.guards.windows = std::move(like.guards.windows);
   twin.notify = std::move(like.notify);
   twin.accepted = std::move(like.accepted);

@@ -5,8 +5,17 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/core/result.h"
+#include "harness/process/process.h"
 
 namespace ernstfall::cli {
+
+// Runs this program in a child process: SSH needs threads, but entering a lab's namespace allows
+// only one.
+enum class Traced { no, yes };  // into the file of --trace
+Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced);
+
+// Starts a lab, anew if it was made from another topology, and enters its network.
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology);
 
 // Writes the topology to the cache folder and returns its path. Keeps the previous file if the
 // nodes are unreachable.

@@ -12,6 +12,7 @@
 #include "harness/core/json.h"
 #include "harness/inject/power.h"
 #include "harness/lint/lint.h"
+#include "harness/remedy/remedy.h"
 #include "harness/run/runbook_steps.h"
 #include "lab/lab.h"
 #include "lab/topology.h"
@@ -162,6 +163,7 @@ struct SchemaOptions {
 std::string schema_text(const SchemaOptions& options) {
   const FileFormat format = options.kind == "scenario"  ? scenario_format(catalogue())
                             : options.kind == "cluster" ? cluster_format()
+                            : options.kind == "remedy"  ? remedy_format()
                                                         : topology_format();
   return options.markdown ? format.key_tables : format.json_schema;
 }
@@ -181,9 +183,9 @@ void add_validate(CLI::App& app, Context& context) {
 
   auto schema = std::make_shared<SchemaOptions>();
   CLI::App* print = app.add_subcommand("schema", "print the keys of a file format");
-  print->add_option("kind", schema->kind, "scenario, cluster or topology")
+  print->add_option("kind", schema->kind, "scenario, cluster, topology or remedy")
       ->required()
-      ->check(CLI::IsMember({"scenario", "cluster", "topology"}));
+      ->check(CLI::IsMember({"scenario", "cluster", "topology", "remedy"}));
   print->add_flag("--markdown", schema->markdown,
                   "print Markdown tables (default: JSON Schema, draft 2020-12)");
   print->callback([schema] { fmt::print("{}", schema_text(*schema)); });

@@ -18,6 +18,11 @@ int& trace_file() {
   return file;
 }
 
+std::filesystem::path& trace_path() {
+  static std::filesystem::path path;
+  return path;
+}
+
 class TracedRemote final : public Remote {
  public:
   TracedRemote(std::string node, std::unique_ptr<Remote> remote)
@@ -68,7 +73,12 @@ class TracedRemote final : public Remote {
 Status trace_commands(const std::filesystem::path& file) {
   trace_file() = ::open(file.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0600);
   if (trace_file() < 0) return tl::unexpected(errno_error(file, "cannot write the trace"));
+  trace_path() = file;
   return {};
+}
+
+const std::filesystem::path& traced_to() {
+  return trace_path();
 }
 
 std::unique_ptr<Remote> with_trace(const std::string& node_name, std::unique_ptr<Remote> remote) {

@@ -12,6 +12,8 @@ namespace ernstfall {
 
 // From now on, for every Remote that make_remote() makes. Errc::io.
 Status trace_commands(const std::filesystem::path& file);
+// For a child process that asks the same nodes; empty: there is no trace.
+const std::filesystem::path& traced_to();
 
 // `remote`, traced if tracing is on.
 std::unique_ptr<Remote> with_trace(const std::string& node_name, std::unique_ptr<Remote> remote);

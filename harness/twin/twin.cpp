@@ -160,9 +160,9 @@ void rename_for_lab(Topology& lab) {
 
 }  // namespace
 
-std::string twin_name(const Cluster& cluster) {
+std::string twin_name(const Cluster& cluster, const char* ending) {
   constexpr std::size_t kMaxName = 27;  // 32 with the ending
-  return name_in_lab(cluster.name, kMaxName) + "-twin";
+  return name_in_lab(cluster.name, kMaxName) + ending;
 }
 
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,

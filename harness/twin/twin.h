@@ -12,7 +12,8 @@
 
 namespace ernstfall {
 
-std::string twin_name(const Cluster& cluster);  // the lab's name: "home-twin"
+// The lab's name: "home-twin". `ending` has at most five characters.
+std::string twin_name(const Cluster& cluster, const char* ending = "-twin");
 
 // Pure. Errc::unsupported if the cluster has no DRBD pair. `versions` is keyed as in reports:
 // "drbd@prod". `kubernetes` holds the cluster's timeouts, or nothing if the lab cannot run it.

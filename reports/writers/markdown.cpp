@@ -1,6 +1,7 @@
 // markdown: a document for a wiki page or a merge request.
 #include <fmt/core.h>
 
+#include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/markup.h"
@@ -92,6 +93,13 @@ class DocumentMarkdown {
 
  private:
   std::string word(const Text& text) const { return escape_markdown(say(l_, text)); }
+  // Nothing is escaped in it, so that it can be pasted from the file too.
+  std::string code(const Text& command) const {
+    const std::string text = on_one_line(say(l_, command));
+    std::string fence = "`";
+    while (text.find(fence) != std::string::npos) fence += '`';
+    return fence.size() == 1 ? fence + text + fence : fence + " " + text + " " + fence;
+  }
   std::string heading(const Text& title) const {
     return title.empty() ? std::string() : "\n### " + word(title) + "\n";
   }
@@ -124,7 +132,7 @@ class DocumentMarkdown {
 
   std::string cell(const Cell& cell) const {
     std::string text = cell.mark.empty() ? "" : "**" + word(cell.mark) + "** ";
-    text += word(cell.text);
+    text += cell.is_command ? code(cell.text) : word(cell.text);
     std::string more;
     for (const Link& one : cell.links) more += (more.empty() ? "" : ", ") + link(one);
     if (!more.empty()) text += (text.empty() ? "" : " ") + more;

@@ -51,6 +51,7 @@ void add_inject(CLI::App& app, Context& context);    // inject_command.cpp
 void add_report(CLI::App& app, Context& context);    // report_command.cpp: report, recheck
 void add_compare(CLI::App& app, Context& context);   // compare_command.cpp
 void add_assess(CLI::App& app, Context& context);    // assess_command.cpp
+void add_plan(CLI::App& app, Context& context);      // plan_command.cpp
 void add_night(CLI::App& app, Context& context);     // night_command.cpp
 void add_accept(CLI::App& app, Context& context);    // accept_command.cpp
 void add_gate(CLI::App& app, Context& context);      // gate_command.cpp

@@ -72,7 +72,7 @@ TEST_P(ReferencePage, HasTheTablesOfKeysThatTheProgramPrints) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Kinds, ReferencePage,
-                         ::testing::Values("cluster", "scenario", "topology"));
+                         ::testing::Values("cluster", "scenario", "topology", "remedy"));
 
 TEST(ReferencePages, TheWordsInBracesAreThoseThatTheProgramPrints) {
   const std::string printed = printed_schema("scenario");

@@ -1,0 +1,38 @@
+// plan: what the parts of `ernstfall plan` share.
+#pragma once
+
+#include "harness/cli/one_run.h"
+#include "reports/analysis/ladder/ladder.h"
+
+namespace ernstfall::cli {
+
+struct PlanRequest {
+  ClusterOption cluster;
+  std::string folder = "plan";
+  std::string remedies;   // a folder with the owner's own
+  std::string scenarios;  // see scenario_folder()
+  std::vector<std::string> only;
+  std::vector<std::string> without;
+  std::vector<std::string> set;  // "NAME=VALUE"
+  Nanos target = std::chrono::seconds(60);
+  bool dry_run = false;
+  Output output;
+};
+
+// The real cluster, and the remedies for it.
+struct PlanSubject {
+  Cluster cluster;
+  Remedies remedies;
+  Variables variables;
+};
+
+// Leaves out each open step that needs one which is neither in place nor recommended.
+void leave_out_dependents(Ladder& ladder);
+// The page, and the files of the recommended steps. Returns the page's path.
+Result<std::filesystem::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
+                                         const Ladder& ladder);
+// Makes the twin and measures each step on it, writing the plan after each. Call while the process
+// still has one thread.
+Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder);
+
+}  // namespace ernstfall::cli

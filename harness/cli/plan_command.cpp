@@ -1,0 +1,207 @@
+// plan_command: `ernstfall plan`: which steps lead to `ha`, which of them are in place, and their
+// files. The real cluster is only read.
+#include "harness/cli/base/signals.h"
+#include "harness/cli/options.h"
+#include "harness/cli/plan.h"
+#include "harness/cli/twin_lab.h"
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/core/units.h"
+#include "harness/inject/executor.h"
+
+namespace ernstfall::cli {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Nanos kCheckMax = std::chrono::seconds(60);
+
+Result<PlanSubject> read_subject(const PlanRequest& request) {
+  PlanSubject subject;
+  ERNSTFALL_TRY(subject.remedies, load_remedies(request.remedies));
+  ERNSTFALL_TRY(subject.cluster, read_cluster(request.cluster));
+  ERNSTFALL_CHECK(needs_of(subject.cluster));
+  Variables set;
+  for (const std::string& pair : request.set) {
+    const std::size_t equals = pair.find('=');
+    if (equals == std::string::npos)
+      return fail(Errc::usage, "--set {}: expected NAME=VALUE", pair);
+    set[pair.substr(0, equals)] = pair.substr(equals + 1);
+  }
+  ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, set));
+  return subject;
+}
+
+Result<Ladder> list_steps(const PlanRequest& request, const PlanSubject& subject) {
+  ERNSTFALL_TRY(const auto chosen,
+                choose_remedies(subject.remedies, request.only, request.without));
+  Ladder ladder;
+  ladder.cluster = subject.cluster.name;
+  ladder.target_ms = to_ms(request.target.count());
+  ladder.is_whole = request.only.empty();
+  for (const Remedy& remedy : subject.remedies.all) {
+    Rung rung{fit_remedy(remedy, subject.remedies, subject.variables)};
+    rung.folder = fmt::format("{}-{}", ladder.rungs.size() + 1, remedy.name);
+    if (!rung.step.lacks.empty())
+      rung.state = RungState::does_not_fit;
+    else if (!contains(chosen, remedy.name))
+      rung.state = RungState::left_out;
+    ladder.rungs.push_back(std::move(rung));
+  }
+  return ladder;
+}
+
+Result<bool> is_in_place(const Step& step, const NodeSet& nodes, const std::stop_token& stop) {
+  for (const StepScript& script : step.scripts) {
+    ERNSTFALL_TRY(const ExecResult said, exec_script(*nodes.remote(script.node), script.text,
+                                                     {"check"}, Deadline::after(kCheckMax), stop));
+    if (said.ok()) continue;
+    if (trim(said.out).ends_with("not in place")) return false;
+    return fail_at(Errc::protocol, script.node, "{}: {}", step.remedy.name, said.summary());
+  }
+  return true;
+}
+
+// The least of "rtt min/avg/max/mdev = 20.1/20.4/21.0/0.3 ms".
+std::optional<double> round_trip_ms(const NodeSet& nodes, const Variables& variables,
+                                    const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("standby")) return std::nullopt;
+  const std::string said =
+      exec_ok(*nodes.remote(variables.at("primary")),
+              {"ping", "-q", "-c", "5", "-i", "0.2", "-w", "3", variables.at("standby_address")},
+              Deadline::after(kCheckMax), stop)
+          .value_or("");
+  const std::size_t at = said.rfind("= ");
+  if (at == std::string::npos) return std::nullopt;
+  return parse_number<double>(split(said.substr(at + 2), '/').front());
+}
+
+// Also those that are left out: a twin has to have what the cluster has.
+Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
+  Cluster cluster = subject.cluster;
+  ERNSTFALL_CHECK(enter_namespace_of(cluster));
+  for (Node& node : cluster.nodes) node.power = {};
+  const std::stop_token stop = stop_on_signals();
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
+  for (Rung& rung : ladder.rungs) {
+    if (rung.state == RungState::does_not_fit ||
+        !is_in_cluster_file(rung.step.remedy, cluster, subject.variables))
+      continue;
+    ERNSTFALL_TRY(const bool in_place, is_in_place(rung.step, *nodes, stop));
+    if (in_place) rung.state = RungState::in_place;
+  }
+  ladder.round_trip_ms = round_trip_ms(*nodes, subject.variables, stop);
+  return {};
+}
+
+// This process will enter the twin's network, so a dry run asks the nodes.
+Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder) {
+  Argv argv{"plan", "--dry-run", "--json", "--cluster", subject.cluster.source.string()};
+  argv.insert(argv.end(), {"--output", ""});
+  if (!request.remedies.empty()) argv.insert(argv.end(), {"--remedies", request.remedies});
+  for (const std::string& pair : request.set) argv.insert(argv.end(), {"--set", pair});
+  ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
+  const auto answer = nlohmann::json::parse(said.out, nullptr, false);
+  if (!answer.is_object()) return fail(Errc::unreachable, "{}", trim(said.err));
+  if (const std::string why = json_text_at(answer, {"not_asked"}); !why.empty())
+    return fail(Errc::unreachable, "{}", why);
+  if (const auto& time = answer.at("round_trip_ms"); time.is_number())
+    ladder.round_trip_ms = time.get<double>();
+  for (std::size_t i = 0; i < ladder.rungs.size(); ++i)
+    if (json_text_at(answer.at("steps").at(i), {"state"}) == rung_state_name(RungState::in_place))
+      ladder.rungs[i].state = RungState::in_place;
+  return {};
+}
+
+Status write_step_files(const fs::path& folder, const Step& step, const Cluster& after) {
+  ERNSTFALL_CHECK(make_directories(folder));
+  for (const StepCommand& command : step.commands(false))
+    ERNSTFALL_CHECK(write_file_atomic(folder / command.script->file, command.script->text));
+  return write_file_atomic(folder / "cluster.yaml", dump_cluster(after));
+}
+
+// Those of an earlier plan may be of a step that has done harm since. Nothing else is removed.
+void remove_step_files(const fs::path& files) {
+  std::error_code ec;
+  for (const auto& step : fs::directory_iterator(files, ec)) {
+    for (const auto& file : fs::directory_iterator(step.path(), ec))
+      if (file.path().filename() == "cluster.yaml" ||
+          read_file(file.path()).value_or("").starts_with(kScriptHead))
+        fs::remove(file.path(), ec);
+    if (step.is_directory(ec)) fs::remove(step.path(), ec);
+  }
+}
+
+Result<ExitCode> plan(const PlanRequest& request) {
+  ERNSTFALL_TRY(const PlanSubject subject, read_subject(request));
+  ERNSTFALL_TRY(Ladder ladder, list_steps(request, subject));
+  if (request.folder.empty() && !request.dry_run)
+    return fail(Errc::usage, "--output: expected a folder for the runs");
+  if (!request.dry_run)
+    ERNSTFALL_CHECK(ask_nodes_in_child(request, subject, ladder));
+  else if (const Status asked = ask_nodes(subject, ladder); !asked)
+    ladder.not_asked = to_string(asked.error());
+  leave_out_dependents(ladder);
+  if (!request.dry_run) ERNSTFALL_CHECK(measure_on_twin(request, subject, ladder));
+  request.output.print(ladder);
+  if (!request.folder.empty()) {
+    ERNSTFALL_TRY(const fs::path page, write_plan(request, subject, ladder));
+    request.output.print_path(page);
+  }
+  if (!request.dry_run) return exit_code_for(ladder);
+  return ladder.not_asked.empty() ? ExitCode::pass : ExitCode::inconclusive;
+}
+
+}  // namespace
+
+void leave_out_dependents(Ladder& ladder) {
+  const auto name = [](const Rung& rung) { return rung.step.remedy.name; };
+  for (Rung& rung : ladder.rungs)
+    for (const std::string& need : rung.step.remedy.needs) {
+      const Rung* needed = find_by(ladder.rungs, name, need);
+      if (rung.state != RungState::unproven || needed->is_recommended() ||
+          needed->state == RungState::in_place)
+        continue;
+      rung.state = RungState::left_out;
+      rung.detail = need;
+    }
+}
+
+Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
+                            const Ladder& ladder) {
+  const fs::path files = fs::path(request.folder) / "files";
+  ERNSTFALL_CHECK(make_directories(files));
+  remove_step_files(files);
+  Cluster after = subject.cluster;
+  for (const Rung& rung : ladder.rungs) {
+    if (!rung.is_recommended()) continue;
+    after = cluster_after(rung.step.remedy, after, subject.variables);
+    ERNSTFALL_CHECK(write_step_files(files / rung.folder, rung.step, after));
+  }
+  ERNSTFALL_CHECK(
+      write_file_atomic(files / "README.md", render_instructions(ladder, request.output.language)));
+  return write_report(request.folder, "plan", ladder, request.output.language);
+}
+
+void add_plan(CLI::App& app, Context& context) {
+  const auto [command, options] = add_command<PlanRequest>(
+      app, context, "plan", plan, "the steps to HA, each measured on a twin; only reads the nodes");
+  add_cluster_options(*command, options->cluster);
+  command->add_flag("--dry-run", options->dry_run,
+                    "list the steps and write their files at once, unproven");
+  command->add_option("--output", options->folder, "folder for the page, the files and the runs")
+      ->capture_default_str();
+  add_parsed(*command, "--target", options->target, parse_duration, "longest acceptable outage")
+      ->default_str(duration_literal(options->target));
+  command->add_option("--without", options->without, "remedies to leave out")->delimiter(',');
+  command
+      ->add_option("--only", options->only,
+                   "only these remedies and what they need, without whole assessments")
+      ->delimiter(',');
+  command->add_option("--set", options->set, "NAME=VALUE: a variable of the scripts");
+  command->add_option("--remedies", options->remedies, "folder with further remedies");
+  add_scenarios_option(*command, options->scenarios);
+  add_output_options(*command, options->output);
+}
+
+}  // namespace ernstfall::cli

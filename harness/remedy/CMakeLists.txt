@@ -1,0 +1,1 @@
+ernstfall_module(remedy ernstfall_lang ernstfall_config ernstfall_cluster)

@@ -1,0 +1,174 @@
+// remedy: reads remedy.yaml and the scripts that it names.
+#include "harness/remedy/remedy.h"
+
+#include <algorithm>
+
+#include "harness/cluster/cluster_keys.h"
+#include "harness/core/installed.h"
+#include "harness/core/lists.h"
+#include "harness/remedy/variables.h"
+
+namespace ernstfall {
+namespace remedy_file {
+namespace {
+
+namespace fs = std::filesystem;
+using yaml::Keys;
+using yaml::required;
+
+constexpr const char* kEndOfFile = "END-OF-FILE";
+
+// Editors on Windows save line ends and a mark that a shell would take for commands.
+Result<std::string> read_script(const fs::path& file) {
+  ERNSTFALL_TRY(std::string text, yaml::read_config(file));
+  if (text.starts_with("\xEF\xBB\xBF")) text.erase(0, 3);
+  std::erase(text, '\r');
+  if (!text.ends_with('\n')) text += '\n';
+  return text;
+}
+
+// A line that ends in " <FILE", for a file beside the script, gets that file as a here-document.
+Result<std::string> with_its_files(const fs::path& script) {
+  ERNSTFALL_TRY(const std::string text, read_script(script));
+  std::string whole;
+  for (const std::string& line : split(text.substr(0, text.size() - 1), '\n')) {
+    const std::size_t at = line.rfind(" <");
+    const std::string name = at == std::string::npos ? "" : line.substr(at + 2);
+    std::error_code ec;
+    if (!is_alphanumeric(name, "._-") || !fs::is_regular_file(script.parent_path() / name, ec)) {
+      whole += line + '\n';
+      continue;
+    }
+    ERNSTFALL_TRY(const std::string content, read_script(script.parent_path() / name));
+    whole += fmt::format("{0} <<'{1}'\n{2}{1}\n", line.substr(0, at), kEndOfFile, content);
+  }
+  return whole;
+}
+
+yaml::Format one_of(const std::vector<std::string>& known, const char* what) {
+  return {{{"enum", known}}, [known, what](std::string_view key, const std::string& name) {
+            return contains(known, name)
+                       ? std::string()
+                       : fmt::format("{}: {}", key, unknown_name(name, known, what).what);
+          }};
+}
+
+void phrase_keys(Keys& keys, Phrase& phrase) {
+  keys.text("en", phrase.english, required("in English"));
+  keys.text("de", phrase.german, {"in German", "the English one"});
+}
+
+void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
+  const yaml::Format node = one_of(node_variables(), "node");
+  keys.distinct_words("on", part.on, node, required("the nodes, in this order"));
+  keys.refuse_empty("on", "on: the list is empty");
+  keys.text("script", part.script, yaml::plain_name(), required("a file in this folder"));
+  keys.words("packages", part.packages,
+             yaml::like("^[a-z0-9][a-z0-9+.-]+$", " is no name of a Debian package"),
+             "Debian packages, installed first");
+  keys.texts("twin_copies", part.twin_copies, one_of(variable_names(), "variable"), node,
+             "for a file that the owner has to bring: the variable with its path -> the node from "
+             "which a twin takes it");
+  if (!keys.reading() || part.script.empty()) return;
+  if (const auto text = with_its_files(folder / part.script))
+    part.text = *text;
+  else
+    keys.refuse("script", "script: " + to_string(text.error()));
+}
+
+void change_keys(Keys& keys, ClusterFileChange& change) {
+  keys.texts("roles", change.roles, one_of(node_variables(), "node"), yaml::plain_name(),
+             "node -> a role that it gains");
+  keys.boolean("moves_address", change.moves_address,
+               "`service.resolve` becomes `service_address`");
+  keys.boolean("usual_runbook", change.usual_runbook, "it gains the runbook that scenarios assume");
+  keys.mapping(
+      "runbook", change.runbook,
+      [](Keys& inner, Runbook& runbook) {
+        runbook_keys(inner, runbook, required("what the operator does"));
+      },
+      "replaces `steps` and `restore` of the runbook");
+}
+
+void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
+                 const std::vector<std::string>& names) {
+  keys.integer("order", remedy.order, 0, 1000, "lower ones come first");
+  keys.mapping("what", remedy.title, phrase_keys, required("what it is, in a few words"));
+  keys.mapping("cost", remedy.cost, phrase_keys, required("what it costs from then on"));
+  keys.mapping("before", remedy.before, phrase_keys, "what the owner has to see to first");
+  keys.mapping("unproven", remedy.unproven, phrase_keys, "what a twin cannot show");
+  keys.distinct_words("needs", remedy.needs,
+                      keys.reading() ? one_of(names, "remedy") : yaml::plain_name(),
+                      "remedies that must be in place; they have a lower `order`");
+  keys.distinct_words("proven_by", remedy.proven_by, yaml::plain_name(),
+                      required("scenarios that are run before and after it"));
+  keys.refuse_empty("proven_by", "proven_by: the list is empty");
+  keys.boolean("stops_service", remedy.stops_service,
+               "the service is stopped before the parts, and started after them");
+  keys.list(
+      "parts", remedy.parts, "a part",
+      [&folder](Keys& inner, RemedyPart& part) { part_keys(inner, part, folder); },
+      "the scripts, in this order; undone in the opposite one");
+  keys.mapping("cluster_file", remedy.cluster_file, change_keys,
+               "what changes in the cluster file");
+}
+
+Status add_folders(const fs::path& root, std::map<std::string, fs::path>& folders) {
+  std::error_code ec;
+  bool any = false;
+  for (const auto& entry : fs::directory_iterator(root, ec)) {
+    if (!fs::exists(entry.path() / "remedy.yaml", ec)) continue;
+    const std::string name = entry.path().filename().string();
+    if (!is_alphanumeric(name, "-_"))
+      return fail_at(Errc::usage, entry.path().string(),
+                     "expected letters, digits and \"-\" in the name of a remedy");
+    folders[name] = entry.path();
+    any = true;
+  }
+  if (any) return {};
+  return fail_at(Errc::usage, root.string(), "expected folders with a remedy.yaml each");
+}
+
+}  // namespace
+}  // namespace remedy_file
+
+Result<Remedies> load_remedies(const std::filesystem::path& own) {
+  using namespace remedy_file;
+  const fs::path shipped = data_folder() / "remedies";
+  std::map<std::string, fs::path> folders;
+  ERNSTFALL_CHECK(add_folders(shipped, folders));
+  if (!own.empty()) ERNSTFALL_CHECK(add_folders(own, folders));
+  std::vector<std::string> names;
+  for (const auto& [name, folder] : folders) names.push_back(name);
+  Remedies remedies;
+  ERNSTFALL_TRY(remedies.common, read_script(shipped / "common.sh"));
+  ERNSTFALL_TRY(remedies.pause_service, read_script(shipped / "pause-service.sh"));
+  for (const std::string& name : names) {
+    Remedy& remedy = remedies.all.emplace_back();
+    remedy.name = name;
+    const fs::path file = folders[name] / "remedy.yaml";
+    ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
+    ERNSTFALL_CHECK(yaml::read_keys(text, file, "the remedy", [&](Keys& keys) {
+      remedy_keys(keys, remedy, file.parent_path(), names);
+    }));
+  }
+  std::ranges::stable_sort(remedies.all, {}, &Remedy::order);
+  for (const Remedy& remedy : remedies.all)
+    for (const std::string& need : remedy.needs)
+      if (find_by(remedies.all, &Remedy::name, need)->order >= remedy.order)
+        return fail_at(Errc::usage, (folders[remedy.name] / "remedy.yaml").string(),
+                       "it needs {}, so expected a higher order than that has", need);
+  return remedies;
+}
+
+FileFormat remedy_format() {
+  FileFormat format = yaml::describe_file(
+      "remedy", "One change that brings a cluster closer to `ha`.", [](yaml::Keys& keys) {
+        Remedy remedy;
+        remedy_file::remedy_keys(keys, remedy, {}, {});
+      });
+  format.key_tables += "\n## Variables\n\n" + variables_table();
+  return format;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,70 @@
+// remedy: one change that brings a cluster closer to `ha`, read from its folder in remedies/.
+// docs/reference/remedy-file.md describes the files.
+#pragma once
+
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/cluster/runbook.h"
+#include "harness/config/file_format.h"
+#include "harness/core/result.h"
+#include "harness/lang/language.h"
+
+namespace ernstfall {
+
+struct Phrase {
+  std::string english;
+  std::string german;  // empty: the English one stands in
+
+  const std::string& in(Language language) const {
+    return language == Language::german && !german.empty() ? german : english;
+  }
+};
+
+// A script, and the nodes on which it runs, one after the other.
+struct RemedyPart {
+  std::vector<std::string> on;  // "primary", "witness" ...
+  std::string script;           // its file, in the remedy's folder
+  std::string text = {};        // with the files that it reads filled in
+  std::vector<std::string> packages = {};
+  // A file that the owner has to bring: the variable with its path -> the node that has it in a twin.
+  std::map<std::string, std::string> twin_copies = {};
+};
+
+// What has to change in the cluster file afterwards.
+struct ClusterFileChange {
+  std::map<std::string, std::string> roles;  // "second_ingress" -> "ingress"
+  bool moves_address = false;
+  bool usual_runbook = false;
+  std::optional<Runbook> runbook;
+};
+
+struct Remedy {
+  std::string name;  // of its folder
+  int order = 50;
+  Phrase title;
+  Phrase cost;
+  Phrase before;    // what the owner has to see to first
+  Phrase unproven;  // what a twin cannot show
+  std::vector<std::string> needs;
+  std::vector<std::string> proven_by;  // scenarios
+  bool stops_service = false;
+  std::vector<RemedyPart> parts;
+  ClusterFileChange cluster_file;
+};
+
+struct Remedies {
+  std::vector<Remedy> all;    // in the order in which they are taken
+  std::string common;         // shell functions for every script
+  std::string pause_service;  // the script around a remedy that stops the service
+};
+
+// The shipped ones and, unless `own` is empty, those in that folder, which replace their namesakes.
+// Errc::usage, with file, line and column.
+Result<Remedies> load_remedies(const std::filesystem::path& own = {});
+FileFormat remedy_format();
+
+}  // namespace ernstfall

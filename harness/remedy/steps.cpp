@@ -1,0 +1,136 @@
+// steps: a script is the cluster's variables, the shared functions, and the remedy's own.
+#include "harness/remedy/steps.h"
+
+#include "harness/cluster/pods_runbook.h"
+#include "harness/core/lists.h"
+
+namespace ernstfall {
+namespace {
+
+std::string without_interpreter(const std::string& script) {
+  return script.starts_with("#!") ? script.substr(script.find('\n') + 1) : script;
+}
+
+std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std::string& node,
+                         const std::string& common, const Variables& variables) {
+  std::string text =
+      fmt::format("{} As root on {}: sh THIS-FILE apply|undo|check\nset -eu\n", kScriptHead, node);
+  const auto set = [&text](const std::string& name, const std::string& value) {
+    text += name + "=" + shell_quote_word(value) + "\n";
+  };
+  set("remedy", remedy.name);
+  set("node", node);
+  set("packages", join(part.packages, " "));
+  std::vector<std::string> unset;
+  for (const auto& [name, value] : variables) {
+    if (use_of_variable(part.text + common, name) == VariableUse::none) continue;
+    set(name, value);
+    if (value.empty()) unset.push_back(name);
+  }
+  set("unset", join(unset, " "));
+  // No command may read the rest of a script that arrives on standard input.
+  return fmt::format("{}\n{}\n{}\nmain \"$@\" </dev/null\n", text, without_interpreter(part.text),
+                     without_interpreter(common));
+}
+
+std::vector<std::string> variables_needed(const std::vector<RemedyPart>& parts,
+                                          const ClusterFileChange& change) {
+  std::vector<std::string> names;
+  for (const std::string& name : variable_names())
+    if (change.roles.contains(name) || std::ranges::any_of(parts, [&](const RemedyPart& part) {
+          return contains(part.on, name) || use_of_variable(part.text, name) == VariableUse::needed;
+        }))
+      names.push_back(name);
+  return names;
+}
+
+}  // namespace
+
+std::vector<StepCommand> Step::commands(bool undo) const {
+  std::vector<StepCommand> all;
+  for (const StepScript& script : scripts)
+    all.insert(undo ? all.begin() : all.end(), {&script, undo ? "undo" : "apply"});
+  if (!pause_service) return all;
+  all.insert(all.begin(), {&*pause_service, "apply"});
+  all.push_back({&*pause_service, "undo"});
+  return all;
+}
+
+Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables) {
+  Step step{.remedy = remedy, .lacks = {}, .unset = {}, .scripts = {}, .pause_service = {}};
+  const RemedyPart pause{{"manager"}, "pause-service.sh", remedies.pause_service};
+  std::vector<RemedyPart> parts = remedy.parts;
+  if (remedy.stops_service) parts.push_back(pause);
+  for (const std::string& name : variables_needed(parts, remedy.cluster_file)) {
+    if (!variables.contains(name))
+      step.lacks.push_back(name);
+    else if (variables.at(name).empty())
+      step.unset.push_back(name);
+  }
+  if (!step.lacks.empty()) return step;
+  const auto script = [&](const RemedyPart& part, const std::string& on, std::size_t number) {
+    const std::string& node = variables.at(on);
+    StepScript made{node, fmt::format("{}-{}-{}", number, node, part.script),
+                    whole_script(remedy, part, node, remedies.common, variables)};
+    for (const auto& [path, from] : part.twin_copies)
+      if (variables.contains(path) && variables.contains(from))
+        made.copies[variables.at(path)] = variables.at(from);
+    return made;
+  };
+  for (const RemedyPart& part : remedy.parts)
+    for (const std::string& on : part.on)
+      step.scripts.push_back(script(part, on, step.scripts.size() + 1));
+  if (remedy.stops_service) step.pause_service = script(pause, "manager", 0);
+  return step;
+}
+
+Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& variables) {
+  const ClusterFileChange& change = remedy.cluster_file;
+  for (const auto& [variable, role] : change.roles) {
+    const auto node = std::ranges::find(cluster.nodes, variables.at(variable), &Node::name);
+    if (node->has_role(role)) continue;
+    node->roles.push_back(role);
+    // In scenarios a role stands for the first node that has it, which must stay the same.
+    std::rotate(node, node + 1, cluster.nodes.end());
+  }
+  if (change.moves_address && cluster.service && !variables.at("service_address").empty())
+    cluster.service->resolve_address = variables.at("service_address");
+  std::optional<Runbook> runbook = change.runbook;
+  if (change.usual_runbook)
+    runbook = cluster.serves_from_pods() ? pods_runbook(*cluster.service->pods) : usual_runbook();
+  if (runbook) {
+    if (!cluster.runbook) cluster.runbook.emplace();
+    cluster.runbook->steps = runbook->steps;
+    cluster.runbook->restore = runbook->restore;
+  }
+  return cluster;
+}
+
+bool has_runbook(const Cluster& cluster) {
+  return cluster.runbook && !cluster.runbook->steps.empty();
+}
+
+bool is_in_cluster_file(const Remedy& remedy, const Cluster& cluster, const Variables& variables) {
+  const ClusterFileChange& change = remedy.cluster_file;
+  if (change.usual_runbook && !has_runbook(cluster)) return false;
+  return std::ranges::all_of(change.roles, [&](const auto& role) {
+    return cluster.find_node(variables.at(role.first))->has_role(role.second);
+  });
+}
+
+Result<std::vector<std::string>> choose_remedies(const Remedies& remedies,
+                                                 const std::vector<std::string>& only,
+                                                 const std::vector<std::string>& without) {
+  const std::vector<std::string> names = pluck(remedies.all, &Remedy::name);
+  for (const auto* given : {&only, &without})
+    for (const std::string& name : *given)
+      if (!contains(names, name)) return tl::unexpected(unknown_name(name, names, "remedy"));
+  std::vector<std::string> chosen = only.empty() ? names : only;
+  for (std::size_t i = 0; i < chosen.size(); ++i)
+    for (const std::string& need : find_by(remedies.all, &Remedy::name, chosen[i])->needs)
+      add_once(chosen, need);
+  std::erase_if(chosen, [&without](const std::string& name) { return contains(without, name); });
+  return chosen;
+}
+
+}  // namespace ernstfall

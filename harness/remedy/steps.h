@@ -1,0 +1,47 @@
+// steps: remedies fitted to one cluster: which apply, their scripts for each node, and the cluster
+// file afterwards. The owner takes these scripts home, and a twin runs its own. Pure.
+#pragma once
+
+#include "harness/remedy/remedy.h"
+#include "harness/remedy/variables.h"
+
+namespace ernstfall {
+
+inline constexpr std::string_view kScriptHead = "#!/bin/sh\n# A step of `ernstfall plan`.";
+
+// Called as `sh FILE apply|undo|check`, as root on its node.
+struct StepScript {
+  std::string node;
+  std::string file;  // "2-prod-member.sh"
+  std::string text;
+  std::map<std::string, std::string> copies = {};  // in a twin: path -> the node that has the file
+};
+struct StepCommand {
+  const StepScript* script;
+  const char* action;
+};
+
+struct Step {
+  Remedy remedy;
+  std::vector<std::string> lacks;  // variables that the cluster has nothing for; then no scripts
+  std::vector<std::string> unset;  // variables that the owner has yet to set
+  std::vector<StepScript> scripts;
+  std::optional<StepScript> pause_service;
+
+  std::vector<StepCommand> commands(bool undo) const;  // in order
+};
+
+Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables);
+
+Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& variables);
+bool has_runbook(const Cluster& cluster);  // with steps of its own
+// Whether the cluster file has the roles that the remedy would add, and any runbook for the usual one.
+bool is_in_cluster_file(const Remedy& remedy, const Cluster& cluster, const Variables& variables);
+
+// Those in `only` (empty: all) with what they need, and none of `without`. Errc::usage for an
+// unknown name.
+Result<std::vector<std::string>> choose_remedies(const Remedies& remedies,
+                                                 const std::vector<std::string>& only,
+                                                 const std::vector<std::string>& without);
+
+}  // namespace ernstfall

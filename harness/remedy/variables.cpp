@@ -1,0 +1,187 @@
+// variables: which part of a cluster each variable stands for.
+#include "harness/remedy/variables.h"
+
+#include <array>
+
+#include "harness/core/lists.h"
+
+namespace ernstfall {
+namespace remedy_variables {
+namespace {
+
+using Value = std::optional<std::string>;
+
+struct Variable {
+  std::string_view name;
+  std::string_view meaning;
+  // `known` has those above it in the table.
+  Value (*find)(const Cluster& cluster, const Variables& known);
+};
+
+bool is_one_of(const Node& node, const Variables& known, const std::vector<std::string>& names) {
+  return std::ranges::any_of(names, [&](const std::string& name) {
+    return known.contains(name) && known.at(name) == node.name;
+  });
+}
+
+Value with_role(const Cluster& cluster, std::string_view role) {
+  for (const Node& node : cluster.nodes)
+    if (node.has_role(role)) return node.name;
+  return std::nullopt;
+}
+
+// Prefers a node that has the role.
+Value other_than(const Cluster& cluster, const Variables& known,
+                 const std::vector<std::string>& taken, std::string_view role) {
+  Value any;
+  for (const Node& node : cluster.nodes) {
+    if (is_one_of(node, known, taken) || node.has_role("drbd-secondary")) continue;
+    if (node.has_role(role)) return node.name;
+    if (!any && !node.is_protected) any = node.name;
+  }
+  return any;
+}
+
+bool has_volume(const Cluster& cluster) {
+  return cluster.drbd && !cluster.drbd->mount.empty();
+}
+
+using C = const Cluster&;
+using V = const Variables&;
+constexpr std::array kNodes{
+    Variable{"primary", "the node with the role `drbd-primary`",
+             [](C c, V) { return with_role(c, "drbd-primary"); }},
+    Variable{"standby", "the node with the role `drbd-secondary`",
+             [](C c, V) { return with_role(c, "drbd-secondary"); }},
+    Variable{"control", "the node with the role `control`",
+             [](C c, V) { return with_role(c, "control"); }},
+    Variable{"manager", "who starts the service: the control node for pods, else the Primary",
+             [](C c, V) {
+               if (c.serves_from_pods()) return with_role(c, "control");
+               return c.service && !c.service->units.empty() ? with_role(c, "drbd-primary")
+                                                             : Value();
+             }},
+    Variable{"ingress", "the node with the role `ingress`",
+             [](C c, V) { return with_role(c, "ingress"); }},
+    Variable{"witness", "a node without data, the control node if it can be",
+             [](C c, V known) { return other_than(c, known, {"primary"}, "control"); }},
+    Variable{"second_ingress", "a node without data that is not the first ingress",
+             [](C c, V known) {
+               return other_than(c, known, {"primary", "ingress"}, "ingress");
+             }}};
+
+constexpr std::array kOthers{
+    Variable{"resource", "`drbd.resource`",
+             [](C c, V) { return c.drbd ? Value(c.drbd->resource) : Value(); }},
+    Variable{"volume", "`drbd.mount`",
+             [](C c, V) { return has_volume(c) ? Value(c.drbd->mount) : Value(); }},
+    Variable{"mount_unit", "its systemd unit",
+             [](C c, V) { return has_volume(c) ? Value(mount_unit(c.drbd->mount)) : Value(); }},
+    Variable{
+        "namespace", "`service.pods.namespace`",
+        [](C c, V) { return c.serves_from_pods() ? Value(c.service->pods->name_space) : Value(); }},
+    Variable{
+        "pods", "`service.pods.selector`",
+        [](C c, V) { return c.serves_from_pods() ? Value(c.service->pods->selector) : Value(); }},
+    Variable{"units", "`service.units`, separated by commas",
+             [](C c, V) {
+               return c.service && !c.service->units.empty() ? Value(join(c.service->units, ","))
+                                                             : Value();
+             }},
+    Variable{"service_host", "the host name in `service.url`",
+             [](C c, V) { return c.service ? Value(host_of_url(c.service->url)) : Value(); }},
+    Variable{"health", "`service.health.path`",
+             [](C c, V) { return c.service ? Value(c.service->health.path) : Value(); }},
+    Variable{"service_port", "where the nodes with data answer in plain HTTP: 9200",
+             [](C, V) { return Value("9200"); }},
+    Variable{
+        "certificate",
+        "the service's certificate and key on the second ingress: `/etc/ssl/cloud/ingress.pem`",
+        [](C, V) { return Value("/etc/ssl/cloud/ingress.pem"); }},
+    Variable{"service_address", "the address that moves between both ingresses; you have to set it",
+             [](C, V) { return Value(""); }}};
+
+void look_up(const Variable& variable, const Cluster& cluster, const Variables& set,
+             Variables& known) {
+  const std::string name(variable.name);
+  if (const Value value = set.contains(name) ? set.at(name) : variable.find(cluster, known))
+    known[name] = *value;
+}
+
+}  // namespace
+}  // namespace remedy_variables
+
+Error unknown_name(const std::string& name, const std::vector<std::string>& known,
+                   const char* what) {
+  const auto nearest = nearest_name(name, known);
+  return {Errc::usage,
+          fmt::format("\"{}\" is no {}; {}", elide(name, 80), what,
+                      nearest ? fmt::format("did you mean \"{}\"?", *nearest)
+                              : "expected one of " + join(known, ", ")),
+          {}};
+}
+
+std::vector<std::string> node_variables() {
+  std::vector<std::string> names;
+  for (const auto& variable : remedy_variables::kNodes) names.emplace_back(variable.name);
+  return names;
+}
+
+std::vector<std::string> variable_names() {
+  std::vector<std::string> names = node_variables();
+  for (const std::string& node : node_variables()) names.push_back(node + "_address");
+  for (const auto& variable : remedy_variables::kOthers) names.emplace_back(variable.name);
+  return names;
+}
+
+Result<Variables> variables_of(const Cluster& cluster, const Variables& set) {
+  using namespace remedy_variables;
+  for (const auto& [name, value] : set)
+    if (!contains(variable_names(), name))
+      return tl::unexpected(unknown_name(name, variable_names(), "variable"));
+  Variables known;
+  for (const Variable& variable : kNodes) {
+    look_up(variable, cluster, set, known);
+    const std::string name(variable.name);
+    if (!known.contains(name)) continue;
+    const Node* node = cluster.find_node(known[name]);
+    if (node == nullptr)
+      return tl::unexpected(unknown_name(known[name], pluck(cluster.nodes, &Node::name), "node"));
+    const std::string address = name + "_address";
+    known[address] = set.contains(address) ? set.at(address) : node->address;
+  }
+  for (const Variable& variable : kOthers) look_up(variable, cluster, set, known);
+  for (const auto& [name, value] : known)
+    if (!is_alphanumeric(value, name == "mount_unit" ? ":_.-\\" : "/:_.,=@-"))
+      return fail(Errc::usage,
+                  "{} is \"{}\", which cannot stand in a configuration file as it is; give another "
+                  "with --set {}=VALUE",
+                  name, elide(value, 80), name);
+  if (const std::string& address = known["service_address"];
+      !address.empty() && !is_ip_address(address))
+    return fail(Errc::usage, "--set service_address={}: expected an IP address", address);
+  return known;
+}
+
+std::string variables_table() {
+  std::string table = "| variable | by default |\n|---|---|\n";
+  for (const auto& variable : remedy_variables::kNodes)
+    table += fmt::format("| `{0}`, `{0}_address` | {1} |\n", variable.name, variable.meaning);
+  for (const auto& variable : remedy_variables::kOthers)
+    table += fmt::format("| `{}` | {} |\n", variable.name, variable.meaning);
+  return table;
+}
+
+VariableUse use_of_variable(const std::string& script, const std::string& name) {
+  VariableUse use = VariableUse::none;
+  for (const std::string& word : {"$" + name, "${" + name})
+    for (std::size_t at = script.find(word); at != script.npos; at = script.find(word, at + 1)) {
+      const std::string next = script.substr(at + word.size(), 2);
+      if (!next.empty() && is_alphanumeric(next.substr(0, 1), "_")) continue;
+      if (next != ":-" || word[1] != '{') return VariableUse::needed;
+      use = VariableUse::if_there;
+    }
+  return use;
+}
+
+}  // namespace ernstfall

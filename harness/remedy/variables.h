@@ -1,0 +1,31 @@
+// variables: a cluster's names and addresses, as the scripts of remedies know them.
+#pragma once
+
+#include <map>
+#include <string>
+#include <vector>
+
+#include "harness/cluster/cluster.h"
+
+namespace ernstfall {
+
+// Lacks what the cluster has not. An empty value is one that only the owner knows.
+using Variables = std::map<std::string, std::string>;
+
+// `set`: what the owner gave with --set. Errc::usage for an unknown name or node, and for a value
+// that would be more than a word in a configuration file.
+Result<Variables> variables_of(const Cluster& cluster, const Variables& set);
+
+std::vector<std::string> variable_names();
+std::vector<std::string> node_variables();  // those that name a node; each has a NAME_address
+std::string variables_table();              // for the reference page
+
+// Errc::usage, with the nearest of `known`; `what` is "remedy".
+Error unknown_name(const std::string& name, const std::vector<std::string>& known,
+                   const char* what);
+
+// How a shell script reads a variable: as `$name`, or only as `${name:-}`.
+enum class VariableUse { none, if_there, needed };
+VariableUse use_of_variable(const std::string& script, const std::string& name);
+
+}  // namespace ernstfall

@@ -1,0 +1,77 @@
+#!/bin/sh
+# Tells Pacemaker what to run. Once is enough: it passes that on to the other node.
+
+is_configured() { cibadmin --query --xpath '//clone[@id="pair"]' >/dev/null 2>&1; }
+in_place() { is_configured && { mountpoint -q "$volume" || crm_resource --locate -r files 2>&1 | grep -q 'running on'; }; }
+both_joined() { [ "$(cibadmin --query --scope status | grep -c 'join="member"')" = 2 ]; }
+
+apply() {
+  within 180 both_joined
+  # Twice the watchdog's time: by then a lost node has reset itself.
+  crm_attribute --name stonith-watchdog-timeout --update 14s
+  cibadmin --modify --scope configuration --xml-pipe <<END
+<configuration>
+  <resources>
+    <clone id="pair">
+      <meta_attributes id="pair-meta">
+        <nvpair id="pair-promotable" name="promotable" value="true"/>
+        <nvpair id="pair-notify" name="notify" value="true"/>
+      </meta_attributes>
+      <primitive id="replica" class="ocf" provider="linbit" type="drbd">
+        <instance_attributes id="replica-params">
+          <nvpair id="replica-resource" name="drbd_resource" value="$resource"/>
+          <!-- The 0: a node that was reset does not know what it has missed, and is never promoted alone. -->
+          <nvpair id="replica-scores" name="adjust_master_score" value="0 10 1000 10000"/>
+        </instance_attributes>
+        <operations>
+          <op id="replica-start" name="start" interval="0" timeout="240s"/>
+          <op id="replica-stop" name="stop" interval="0" timeout="100s"/>
+          <op id="replica-promote" name="promote" interval="0" timeout="90s"/>
+          <op id="replica-demote" name="demote" interval="0" timeout="90s"/>
+          <op id="replica-notify" name="notify" interval="0" timeout="90s"/>
+          <op id="replica-primary" name="monitor" interval="10s" timeout="40s" role="Promoted"/>
+          <op id="replica-secondary" name="monitor" interval="11s" timeout="40s" role="Unpromoted"/>
+        </operations>
+      </primitive>
+    </clone>
+    <group id="volume">
+      <primitive id="free-volume" class="systemd" type="free-volume">
+        <operations>
+          <op id="free-start" name="start" interval="0" timeout="60s"/>
+          <op id="free-stop" name="stop" interval="0" timeout="60s"/>
+        </operations>
+      </primitive>
+      <primitive id="files" class="ocf" provider="heartbeat" type="Filesystem">
+        <instance_attributes id="files-params">
+          <nvpair id="files-device" name="device" value="$(drbdadm sh-dev "$resource")"/>
+          <nvpair id="files-directory" name="directory" value="$volume"/>
+          <nvpair id="files-type" name="fstype" value="$(systemctl show -p Type --value "$mount_unit")"/>
+          <nvpair id="files-options" name="options" value="$(systemctl show -p Options --value "$mount_unit")"/>
+        </instance_attributes>
+        <operations>
+          <op id="files-start" name="start" interval="0" timeout="120s"/>
+          <op id="files-stop" name="stop" interval="0" timeout="120s"/>
+          <op id="files-monitor" name="monitor" interval="20s" timeout="60s"/>
+        </operations>
+      </primitive>
+    </group>
+  </resources>
+  <constraints>
+    <rsc_colocation id="volume-with-data" score="INFINITY" rsc="volume" with-rsc="pair" with-rsc-role="Promoted"/>
+    <rsc_order id="data-before-volume" first="pair" first-action="promote" then="volume" then-action="start"/>
+    <rsc_location id="home" rsc="pair">
+      <rule id="home-rule" role="Promoted" score="100">
+        <expression id="home-node" attribute="#uname" operation="eq" value="$primary"/>
+      </rule>
+    </rsc_location>
+  </constraints>
+</configuration>
+END
+}
+
+undo() {
+  is_configured || return 0
+  crm_attribute --name stop-all-resources --update true
+  crm_resource --wait --timeout 180s
+  cibadmin --erase --force
+}

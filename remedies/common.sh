@@ -1,0 +1,114 @@
+#!/bin/sh
+# What the scripts of all steps share. Each defines apply, undo and in_place.
+
+# The files as they were before this step.
+kept=/var/lib/ernstfall-remedies/$remedy
+
+die() { echo "$remedy on $node: $*" >&2; exit 1; }
+
+within() { # SECONDS COMMAND...: tries until it succeeds
+  until_s=$(($(date +%s) + $1))
+  shift
+  until "$@"; do
+    [ "$(date +%s)" -lt $until_s ] || die "waited in vain for: $*"
+    sleep 1
+  done
+}
+
+keep() { # FILE: before its first change
+  [ ! -e "$kept/before$1" ] && [ ! -e "$kept/absent$1" ] || return 0
+  if [ -e "$1" ]; then
+    mkdir -p "$kept/before${1%/*}" && cp -p "$1" "$kept/before$1"
+  else
+    mkdir -p "$kept/absent${1%/*}" && : >"$kept/absent$1"
+  fi
+  sync
+}
+
+put() { # FILE [MODE]: from standard input
+  keep "$1"
+  mkdir -p "${1%/*}"
+  cat >"$1.new"
+  chmod "${2:-$(stat -c %a "$1" 2>/dev/null || echo 644)}" "$1.new"
+  sync "$1.new"
+  mv "$1.new" "$1"
+}
+
+edit() { # FILE COMMAND...: the file becomes what the command makes of it
+  file=$1
+  shift
+  text=$("$@" <"$file")
+  printf '%s\n' "$text" | put "$file"
+}
+
+# Somebody may have edited them since, so what they hold now is kept too.
+restore_files() {
+  for was in before absent; do
+    [ ! -d "$kept/$was" ] || find "$kept/$was" -type f | while read -r copy; do
+      file=${copy#"$kept/$was"}
+      mkdir -p "$kept/undone${file%/*}"
+      [ ! -e "$file" ] || mv "$file" "$kept/undone$file"
+      if [ $was = before ]; then mv "$copy" "$file"; else rm "$copy"; fi
+    done
+  done
+  systemctl daemon-reload
+}
+
+is_running() { # UNIT: now, and after a restart of the node
+  systemctl -q is-active "$1" && systemctl -q is-enabled "$1"
+}
+start_unit() { # UNIT...
+  systemctl -q enable "$@"
+  systemctl restart "$@"
+}
+stop_unit() { # UNIT...
+  for unit; do ! systemctl cat "$unit" >/dev/null 2>&1 || systemctl -q disable --now "$unit"; done
+}
+
+kube() { k3s kubectl --request-timeout=20s --namespace "$namespace" "$@"; }
+service_units() { echo "${units:-}" | tr , ' '; }
+
+drbd_option() { # NAME: its value in the running resource
+  drbdsetup show --show-defaults "$resource" | awk -v name="$1" '$1 == name {sub(/;.*/, "", $2); print $2; exit}'
+}
+set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
+  config=$(drbdadm dump "$resource" | sed -n 's/^# defined at \(.*\):[0-9]*$/\1/p' | head -n 1)
+  [ "$(grep -c '^[[:space:]]*resource[[:space:]]' "$config")" = 1 ] || die "expected $resource in a file of its own"
+  if grep -qE "^([^#]*[[:space:]{;])?$2[[:space:]][^;{]*;" "$config"; then
+    edit "$config" sed -E "s|^(([^#]*[[:space:]{;])?$2[[:space:]]+)[^;{]*;|\\1$3;|"
+  elif grep -qE "^[[:space:]]*$1[[:space:]]*\\{" "$config"; then
+    edit "$config" sed -E "s|^[[:space:]]*$1[[:space:]]*\\{|&\\n    $2 $3;|"
+  else
+    edit "$config" sed -E "s|^[[:space:]]*resource[[:space:]][^{]*\\{|&\\n  $1 { $2 $3; }|"
+  fi
+  drbdadm dump "$resource" | grep -F -- "$3;" | grep -qw -- "$2" || die "cannot set $2 in $config"
+}
+has_both_copies() { drbdadm dstate "$resource" | grep -q '^UpToDate/UpToDate'; }
+
+install_packages() {
+  for package in $packages; do
+    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' ||
+      DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$package" </dev/null
+  done
+}
+
+main() {
+  case ${1:-} in apply | undo | check) ;; *) echo "usage: sh THIS-FILE apply|undo|check" >&2; exit 64 ;; esac
+  if [ "$1" = check ]; then # only reads
+    if in_place 2>/dev/null; then echo "in place"; else echo "not in place"; exit 1; fi
+    exit
+  fi
+  [ "$(uname -n | cut -d . -f 1)" = "${node%%.*}" ] || { echo "this script is for $node, and this is $(uname -n)" >&2; exit 64; }
+  for name in $unset; do
+    eval "[ -n \"\$$name\" ]" || { echo "set $name at the top of this script, or with: ernstfall plan --set" >&2; exit 64; }
+  done
+  if [ "$1" = undo ]; then
+    undo
+  elif ! in_place 2>/dev/null; then
+    install_packages
+    apply
+    within 180 in_place
+  fi
+  sync
+  echo "$remedy on $node: $1 is done"
+}

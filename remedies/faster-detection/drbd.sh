@@ -1,0 +1,17 @@
+#!/bin/sh
+# DRBD notices a silent peer after ping-int (seconds) and ping-timeout (tenths of a second).
+
+in_place() { [ "$(drbd_option ping-int)" -le 3 ]; }
+
+apply() {
+  set_drbd_option net ping-int 3
+  set_drbd_option net connect-int 3
+  # The default of half a second takes a full home line for a dead one.
+  set_drbd_option net ping-timeout 20
+  drbdadm net-options "$resource"
+}
+
+undo() {
+  restore_files
+  drbdadm net-options "$resource"
+}

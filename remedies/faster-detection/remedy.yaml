@@ -1,0 +1,10 @@
+order: 20
+what:
+  en: DRBD notices a lost peer sooner
+  de: DRBD bemerkt einen verlorenen Partner früher
+cost:
+  en: A line that stalls for five seconds counts as cut, and a short resync follows.
+  de: Eine Leitung, die fünf Sekunden stockt, gilt als getrennt; danach folgt ein kurzer Abgleich.
+proven_by: [isolate-mirror]
+parts:
+  - {on: [standby, primary], script: drbd.sh}

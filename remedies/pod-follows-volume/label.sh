@@ -1,0 +1,35 @@
+#!/bin/sh
+# Tells Kubernetes where the volume is, and keeps a pod that starts without it from writing to the empty folder.
+
+in_place() { is_running volume-label.service && systemctl cat volume-label.service | grep -qF "volume-label $volume"; }
+
+below_the_mount() { # ATTRIBUTE
+  # shellcheck disable=SC2016 # the inner shell's
+  unshare --mount sh -c '! mountpoint -q "$1" || umount -l "$1"; chattr "$0" "$1"' "$1" "$volume"
+}
+
+apply() {
+  below_the_mount +i
+  put /usr/local/sbin/volume-label 755 <volume-label
+  put /etc/systemd/system/volume-label.service <<END
+[Unit]
+Description=Kubernetes knows whether the volume is here
+
+[Service]
+ExecStart=/usr/local/sbin/volume-label $volume
+Restart=always
+
+[Install]
+WantedBy=multi-user.target
+END
+  start_unit volume-label.service
+}
+
+undo() {
+  if [ -e "$kept/absent/etc/systemd/system/volume-label.service" ]; then
+    stop_unit volume-label.service
+    below_the_mount -i
+  fi
+  restore_files
+  ! systemctl -q is-active volume-label.service || systemctl restart volume-label.service
+}

@@ -1,0 +1,13 @@
+order: 40
+what:
+  en: A runbook for the takeover
+  de: Ein Runbook für die Übernahme
+cost:
+  en: Somebody has to be awake, and has to make sure that the old Primary is off.
+  de: Jemand muss wach sein und sicherstellen, dass der alte Primary aus ist.
+unproven:
+  en: How soon that person reacts. The scenario assumes a time.
+  de: Wie schnell diese Person reagiert. Das Szenario nimmt eine Zeit an.
+proven_by: [kill-prod-attended]
+cluster_file:
+  usual_runbook: true

@@ -1,0 +1,67 @@
+#!/bin/sh
+# The address belongs to the first ingress, unless that is lost, or only the second one reaches the service.
+
+in_place() { is_running keepalived.service && grep -qF "$service_address" /etc/keepalived/keepalived.conf; }
+
+apply() {
+  if [ "$node" = "$ingress" ]; then
+    own=$ingress_address peer=$second_ingress_address priority=120
+  else
+    own=$second_ingress_address peer=$ingress_address priority=100
+  fi
+  # A control node that has just booted is too busy to serve users well.
+  is_up=/bin/true
+  [ "$node" != "${control:-}" ] || ! systemctl -q is-enabled k3s.service || is_up='/bin/systemctl -q is-active k3s.service'
+  device=$(ip -o route get "$peer" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+  put /etc/keepalived/address-is-here 755 <<END
+#!/bin/sh
+# Runs when $service_address has come to this node. If your hoster routes that address, call its API here.
+END
+  put /etc/keepalived/keepalived.conf <<END
+global_defs {
+  enable_script_security
+  script_user root
+}
+vrrp_script serves {
+  script "/usr/bin/curl -fsk -m 2 -o /dev/null --resolve $service_host:443:$own https://$service_host$health"
+  interval 2
+  timeout 4
+  fall 2
+  rise 1
+  init_fail
+  weight -60
+}
+vrrp_script is_up {
+  script "$is_up"
+  interval 5
+  fall 3
+  rise 3
+  init_fail
+  weight -40
+}
+vrrp_instance service {
+  interface $device
+  virtual_router_id 77
+  priority $priority
+  advert_int 1
+  unicast_src_ip $own
+  unicast_peer {
+    $peer
+  }
+  virtual_ipaddress {
+    $service_address/32
+  }
+  track_script {
+    serves
+    is_up
+  }
+  notify_master /etc/keepalived/address-is-here
+}
+END
+  start_unit keepalived.service
+}
+
+undo() {
+  stop_unit keepalived.service
+  restore_files
+}

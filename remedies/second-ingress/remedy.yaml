@@ -1,0 +1,28 @@
+order: 80
+what:
+  en: A second ingress, and an address that moves
+  de: Ein zweiter Ingress und eine Adresse, die umzieht
+cost:
+  en: An address to rent, and a second copy of the certificate to renew.
+  de: Eine Adresse zur Miete und eine zweite Kopie des Zertifikats, die erneuert werden muss.
+before:
+  en: >-
+    Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
+    Both nodes with data must answer in plain HTTP (port 9200, or --set service_port=PORT). Afterwards, point the service's name at the new address.
+  de: >-
+    Legen Sie Zertifikat und Schlüssel als eine Datei auf den zweiten Ingress (/etc/ssl/cloud/ingress.pem oder --set certificate=PFAD), und halten Sie dort Port 443 frei.
+    Beide Knoten mit Daten müssen in einfachem HTTP antworten (Port 9200 oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen.
+unproven:
+  en: >-
+    A hoster's failover address. The twin moves its own by ARP. At a hoster, /etc/keepalived/address-is-here has to call an API,
+    which takes longer and may allow only one move in minutes.
+  de: >-
+    Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Beim Anbieter muss /etc/keepalived/address-is-here eine API aufrufen,
+    was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
+proven_by: [kill-control, partition-load-from-prod]
+parts:
+  - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
+  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl]}
+cluster_file:
+  roles: {second_ingress: ingress}
+  moves_address: true

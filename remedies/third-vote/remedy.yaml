@@ -1,0 +1,18 @@
+order: 60
+what:
+  en: A third vote
+  de: Eine dritte Stimme
+cost:
+  en: Corosync on both nodes with data, and a small daemon on a third.
+  de: Corosync auf beiden Knoten mit Daten und ein kleiner Dienst auf einem dritten.
+before:
+  en: >-
+    Votes travel unencrypted (UDP 5405, TCP 5403), so the three addresses must be on a private network or VPN.
+    The standby's way to the Primary must not lead through the witness.
+  de: >-
+    Die Stimmen reisen unverschlüsselt (UDP 5405, TCP 5403); die drei Adressen müssen daher in einem privaten Netz oder VPN liegen.
+    Der Weg vom Standby zum Primary darf nicht über den Zeugen führen.
+proven_by: [partition-prod-from-mirror]
+parts:
+  - {on: [witness], script: witness.sh, packages: [corosync-qnetd]}
+  - {on: [primary, standby], script: member.sh, packages: [corosync, corosync-qdevice]}

@@ -1,0 +1,205 @@
+// ladder: compares the runs before and after a step.
+#include "reports/analysis/ladder/ladder.h"
+
+#include <algorithm>
+#include <array>
+
+#include "harness/core/lists.h"
+#include "probes/catalog.h"
+#include "probes/probe.h"
+
+namespace ernstfall {
+namespace ladder_figures {
+namespace {
+
+constexpr double kSameWithinMs = 3000;
+constexpr double kSameUploadWithinMs = 100;
+
+Change compare(double before, double after, double same_within) {
+  if (std::abs(after - before) < std::max(same_within, std::max(before, after) / 3))
+    return Change::same;
+  return after < before ? Change::better : Change::worse;
+}
+
+// Only the test ended it, or nothing did.
+bool is_open(const OutageValue& value) {
+  return value.ended_by_test_ms || !value.upper_ms;
+}
+
+std::optional<double> median_upload_ms(const std::vector<FaultFigures>& all) {
+  std::vector<double> times;
+  for (const FaultFigures& figures : all)
+    if (figures.upload_ms) times.push_back(*figures.upload_ms);
+  if (times.empty()) return std::nullopt;
+  std::ranges::sort(times);
+  return times[times.size() / 2];
+}
+
+// For each scenario its harmful run, else its newest that counts, else its newest.
+std::vector<FaultFigures> one_for_each_scenario(const std::vector<AssessedRun>& runs) {
+  std::vector<FaultFigures> all;
+  for (const AssessedRun& run : runs) {
+    FaultFigures figures = figures_of(run);
+    const auto known = std::ranges::find_if(
+        all, [&](const FaultFigures& other) { return other.run.scenario == figures.run.scenario; });
+    if (known == all.end())
+      all.push_back(std::move(figures));
+    else if (!known->is_harmful && (figures.is_harmful || figures.counts || !known->counts))
+      *known = std::move(figures);
+  }
+  return all;
+}
+
+FaultChange change_between(const FaultFigures* before, const FaultFigures& after) {
+  FaultChange change{.before = {}, .after = after};
+  if (before != nullptr) change.before = *before;
+  if (before == nullptr || !before->counts || !after.counts) return change;
+  if (!after.is_pair) change.outage = change_of(before->outage, after.outage);
+  if (before->one_copy && after.one_copy)
+    change.one_copy = change_of(*before->one_copy, *after.one_copy);
+  if (before->loss_window_ms && after.loss_window_ms)
+    change.loss = (before->lost > 0) == (after.lost > 0) ? Change::same
+                  : after.lost == 0                      ? Change::better
+                                                         : Change::worse;
+  return change;
+}
+
+RungState state_of(const Rung& rung) {
+  const auto any = [&rung](const auto& holds) { return std::ranges::any_of(rung.faults, holds); };
+  const Change upload = change_of_upload(rung.upload_before_ms, rung.upload_ms);
+  const auto any_is = [&](Change wanted) {
+    return upload == wanted || any([wanted](const FaultChange& fault) {
+             return contains(std::array{fault.outage, fault.loss, fault.one_copy}, wanted);
+           });
+  };
+  if (any([](const FaultChange& fault) {
+        return fault.after.is_harmful && !(fault.before && fault.before->is_harmful);
+      }))
+    return RungState::harms;
+  if (any([](const FaultChange& fault) { return fault.loss == Change::worse; }))
+    return RungState::harms;
+  if (any_is(Change::better)) return RungState::helps;
+  if (rung.faults.empty() || any([](const FaultChange& fault) {
+        return fault.loss == Change::unknown ||
+               (fault.outage == Change::unknown && !fault.after.is_pair);
+      }))
+    return RungState::unclear;
+  return any_is(Change::worse) ? RungState::worse : RungState::nothing;
+}
+
+}  // namespace
+}  // namespace ladder_figures
+
+FaultFigures figures_of(const AssessedRun& run) {
+  const RunReport& report = run.run.report;
+  FaultFigures figures;
+  figures.run = {run.run.folder, report.run_id, report.scenario, run.run.has_page};
+  figures.title = report.title;
+  figures.sibling = run.scenario.compare_with;
+  figures.counts = !left_out(run.run);
+  figures.is_harmful =
+      report.cluster_class == ClusterClass::unsafe || report.verdict == RunVerdict::dirty;
+  figures.is_pair = run.scenario.faults.size() > 1;
+  figures.outage = report.rto.outage();
+  figures.lost = std::max(report.rpo.lost, report.rpo.broken);
+  if (figures.lost > 0)
+    figures.loss_window_ms = 1000 * report.rpo.seconds.value_or(0);
+  else if (report.rpo.acknowledged > 0 && report.rpo.unaudited + report.rpo.stuck == 0)
+    figures.loss_window_ms = 0;
+  if (report.rto.redundancy_ms) figures.one_copy = time_value(*report.rto.redundancy_ms);
+  const ProbeLatency* upload = find_by(report.latencies, &ProbeLatency::probe, kWebdavWrite.name);
+  if (upload != nullptr && upload->before.p50) figures.upload_ms = upload->before.p50->ms;
+  return figures;
+}
+
+Change change_of(const OutageValue& before, const OutageValue& after) {
+  using namespace ladder_figures;
+  if (!before.lower_ms || !after.lower_ms) return Change::unknown;
+  if (is_open(before) && !is_open(after))
+    return *after.lower_ms <= *before.lower_ms ? Change::better : Change::unknown;
+  if (!is_open(before) && is_open(after))
+    return *after.lower_ms > *before.lower_ms ? Change::worse : Change::unknown;
+  if (!before.upper_ms || !after.upper_ms) return Change::unknown;
+  // How long the test held its fault says nothing about the cluster.
+  return compare(before.after_test().lower_ms.value_or(0), after.after_test().lower_ms.value_or(0),
+                 kSameWithinMs);
+}
+
+Change change_of_upload(std::optional<double> before_ms, std::optional<double> after_ms) {
+  if (!before_ms || !after_ms) return Change::unknown;
+  return ladder_figures::compare(*before_ms, *after_ms, ladder_figures::kSameUploadWithinMs);
+}
+
+std::string_view rung_state_name(RungState state) {
+  static constexpr std::array<std::string_view, 10> kNames{
+      "unproven", "in-place", "left-out", "does-not-fit", "failed",
+      "unclear",  "nothing",  "helps",    "worse",        "harms"};
+  return kNames.at(static_cast<std::size_t>(state));
+}
+
+bool Rung::is_recommended() const {
+  return contains(std::array{RungState::unproven, RungState::unclear, RungState::nothing,
+                             RungState::helps, RungState::worse},
+                  state);
+}
+
+void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
+                const std::vector<AssessedRun>& after) {
+  using namespace ladder_figures;
+  const std::vector<FaultFigures> earlier = one_for_each_scenario(before);
+  const std::vector<FaultFigures> now = one_for_each_scenario(after);
+  const auto scenario = [](const FaultFigures& one) { return one.run.scenario; };
+  std::vector<FaultFigures> compared;
+  rung.faults.clear();
+  for (const FaultFigures& figures : now) {
+    const FaultFigures* was = find_by(earlier, scenario, scenario(figures));
+    if (was == nullptr) was = find_by(earlier, scenario, figures.sibling);
+    if (was != nullptr) compared.push_back(*was);
+    rung.faults.push_back(change_between(was, figures));
+  }
+  rung.upload_before_ms = median_upload_ms(compared);
+  rung.upload_ms = median_upload_ms(now);
+  rung.state = state_of(rung);
+}
+
+const Assessment* Ladder::newest() const {
+  if (end) return &*end;
+  const Assessment* found = start ? &*start : nullptr;
+  for (const Rung& rung : rungs)
+    if (rung.assessment && rung.is_recommended()) found = &*rung.assessment;
+  return found;
+}
+
+std::vector<std::string> Ladder::needed_by(const Rung& rung) const {
+  std::vector<std::string> names;
+  for (const Rung& other : rungs)
+    if (other.is_recommended() && contains(other.step.remedy.needs, rung.step.remedy.name))
+      names.push_back(other.step.remedy.name);
+  return names;
+}
+
+const NeedResult* worst_single_fault(const Assessment& assessment) {
+  const auto length = [](const NeedResult* result) {
+    return std::pair(ladder_figures::is_open(result->worst), result->worst.lower_ms);
+  };
+  const NeedResult* worst = nullptr;
+  for (const NeedResult& result : assessment.needs)
+    if (!result.need.is_pair() && result.worst.lower_ms &&
+        (worst == nullptr || length(&result) > length(worst)))
+      worst = &result;
+  return worst;
+}
+
+ExitCode exit_code_for(const Ladder& ladder) {
+  const auto any = [&ladder](RungState state) {
+    return contains(ladder.rungs, &Rung::state, state);
+  };
+  if (any(RungState::harms)) return ExitCode::violated;
+  if (any(RungState::failed) || any(RungState::unproven)) return ExitCode::inconclusive;
+  if (!ladder.is_whole) return any(RungState::unclear) ? ExitCode::inconclusive : ExitCode::pass;
+  if (!ladder.end || ladder.end->cluster_class == ClusterClass::unknown)
+    return ExitCode::inconclusive;
+  return ladder.end->cluster_class == ClusterClass::ha ? ExitCode::pass : ExitCode::violated;
+}
+
+}  // namespace ernstfall

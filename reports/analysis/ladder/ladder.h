@@ -1,0 +1,88 @@
+// ladder: the steps from a cluster as it is to `ha`, and what each brought on a twin.
+#pragma once
+
+#include "harness/remedy/steps.h"
+#include "reports/analysis/assess/assessment.h"
+
+namespace ernstfall {
+
+// What one run shows.
+struct FaultFigures {
+  RunRef run;
+  std::string title;
+  std::string sibling;  // `compare_with` of its scenario
+  bool counts = false;
+  bool is_harmful = false;  // an invariant was broken, or the cluster was left broken
+  bool is_pair = false;     // of faults, under which only the data has to survive
+  OutageValue outage;
+  std::uint64_t lost = 0;
+  std::optional<double> loss_window_ms;  // 0: nothing was lost
+  std::optional<OutageValue> one_copy;   // the time without a second copy
+  std::optional<double> upload_ms;       // median, before the fault
+};
+FaultFigures figures_of(const AssessedRun& run);
+
+enum class Change { unknown, same, better, worse };
+// Single runs scatter, so less than a third, or less than a few seconds, is the same.
+Change change_of(const OutageValue& before, const OutageValue& after);
+Change change_of_upload(std::optional<double> before_ms, std::optional<double> after_ms);
+
+struct FaultChange {
+  std::optional<FaultFigures> before;  // none: the scenario did not fit the cluster then
+  FaultFigures after;
+  Change outage = Change::unknown;
+  Change loss = Change::unknown;
+  Change one_copy = Change::unknown;
+};
+
+enum class RungState {
+  unproven,  // not measured yet
+  in_place,  // on the real cluster
+  left_out,  // by the owner, or with a remedy that it needs
+  does_not_fit,
+  failed,   // on the twin
+  unclear,  // its runs do not tell
+  nothing,
+  helps,  // and may have a price
+  worse,
+  harms,
+};
+std::string_view rung_state_name(RungState state);  // "in-place"
+
+struct Rung {
+  Step step;
+  RungState state = RungState::unproven;
+  std::string detail = {};  // left_out: the remedy that it lacks; failed: the error
+  std::string folder = {};  // of its files, below the plan's
+  std::vector<FaultChange> faults = {};
+  std::optional<double> upload_before_ms = {};
+  std::optional<double> upload_ms = {};
+  // From the newest run of each scenario up to here.
+  std::optional<Assessment> assessment = {};
+
+  bool is_recommended() const;  // the owner gets its files
+};
+// Compares each run in `after` with its scenario's in `before`, or else with that of its sibling.
+void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
+                const std::vector<AssessedRun>& after);
+
+struct Ladder {
+  std::string cluster;
+  std::string not_asked;  // why it is not known which steps are in place; empty: it is
+  double target_ms = 0;
+  std::optional<double> round_trip_ms;  // between the real Primary and its standby
+  std::optional<TwinOf> twin;
+  std::map<std::string, std::string> twin_versions;
+  std::optional<Assessment> start;
+  std::vector<Rung> rungs;
+  std::optional<Assessment> end;  // a whole one, of the twin with every step
+  bool is_whole = true;           // false: only some remedies were asked for
+
+  const Assessment* newest() const;  // nullptr: nothing is measured
+  std::vector<std::string> needed_by(const Rung& rung) const;
+};
+// The single fault that cut users off for longest; nullptr: none was measured.
+const NeedResult* worst_single_fault(const Assessment& assessment);
+ExitCode exit_code_for(const Ladder& ladder);
+
+}  // namespace ernstfall

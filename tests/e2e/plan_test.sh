@@ -1,0 +1,64 @@
+#!/usr/bin/env bash
+# plan_test: one lab stands for a real cluster. `plan` measures remedies on a twin of it, and its written commands are pasted
+# as a user would paste them.
+# usage: plan_test PROGRAM [--lab NAME] [durable_uploads] [planted]
+set -uo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+topology=$top/tests/e2e/topologies/other-names.yaml
+unset ERNSTFALL_OPENCLOUD
+bring_lab_up
+at_exit() { "$program" lab down --lab "$lab-plan" --purge >/dev/null 2>&1; }
+page=$work/plan/plan.json
+
+plan_ends_with() { # STATUS ARGUMENT...
+  local expected=$1
+  shift
+  "$program" --trace "$work/trace" plan --cluster "$files/cluster.yaml" --output "$work/plan" "$@" >"$work/plan.log" 2>&1
+  [ $? -eq "$expected" ] || { tail -n 20 "$work/plan.log" >&3; return 1; }
+}
+step_has() { json_has "$page" ".steps[] | select(.remedy == \"$1\") | $2" ".steps[] | select(.remedy == \"$1\")"; }
+is_now() { plan_ends_with 0 --dry-run --output "$work/again" && page=$work/again/plan.json step_has "$1" ".state == \"$2\""; }
+paste() { # HEADING: every command below it in the instructions
+  local line
+  while read -r line; do
+    (ssh() { "$program" lab ssh "${1#root@}" --lab "$lab" -- "${@:2}"; } && cd "$work/plan/files" && eval "$line") >>"$work/node.log" 2>&1 ||
+      { tail -n 5 "$work/node.log" >&3; return 1; }
+  done < <(sed -n "/^#* $1/,/^#/p" "$work/plan/files/README.md" | grep -o 'ssh root@.*\.sh')
+}
+serves() { on_node curie 'curl -fk https://localhost/status.php'; }
+
+durable_uploads() {
+  check "a plan of one remedy" plan_ends_with 0 --only durable-uploads || return
+  check "finds that it ends the loss" step_has durable-uploads \
+    '.state == "helps" and .faults[0].before.lost > 0 and .faults[0].after.lost == 0 and .upload_ms > 0'
+  check "and changed nothing on the cluster" on_node atlas '! grep dirsync /proc/mounts && [ ! -e /var/lib/ernstfall-remedies ]'
+  check "the twin is gone" test "$("$program" lab status --lab "$lab-plan" --json | jq .exists)" = false
+  check "its commands take the step" paste 'Take the step'
+  check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
+  check "users are served" eventually 20 serves
+  check "and the next plan recognises it" is_now durable-uploads in-place
+  check "its commands take it back" paste 'Take it back'
+  check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
+  check "users are served again" eventually 20 serves
+
+  check "files at once for an option of DRBD" plan_ends_with 0 --dry-run --only faster-detection
+  on_node atlas 'cp /etc/drbd.d/files.res /root/before.res'
+  check "which take that step" paste 'Take the step'
+  check "in the running resource" is_now faster-detection in-place
+  check "and take it back" paste 'Take it back'
+  check "to the byte" on_node atlas 'cmp /etc/drbd.d/files.res /root/before.res && drbdsetup show files --show-defaults | grep "ping-int.*10;"'
+}
+
+planted() {
+  local options=(--remedies "$top/tests/e2e/remedies" --only "promote-alone,placebo")
+  check "a plan with a harmful remedy fails" plan_ends_with 1 "${options[@]}" || return
+  check "promotion without a third vote does harm" step_has promote-alone '.state == "harms" and .files == null'
+  check "and nobody gets its files" test ! -e "$work/plan/files/1-promote-alone"
+  check "the placebo, on a twin without that, brings nothing" step_has placebo '.state == "nothing"'
+  check "the same command again" plan_ends_with 1 "${options[@]}"
+  check "makes no new run" test "$(find "$work/plan/runs" -name meta.json | wc -l)" = 3
+}
+
+[ $# -gt 0 ] || set -- durable_uploads planted
+for case in "$@"; do $case; done
+finish

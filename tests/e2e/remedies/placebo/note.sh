@@ -1,0 +1,4 @@
+#!/bin/sh
+in_place() { [ -e /etc/placebo ]; }
+apply() { echo taken | put /etc/placebo; }
+undo() { restore_files; }

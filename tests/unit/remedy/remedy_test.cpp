@@ -1,0 +1,145 @@
+// remedy_test: remedies are read, and fitted to clusters.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/core/files.h"
+#include "harness/core/lists.h"
+#include "harness/process/process.h"
+#include "harness/remedy/steps.h"
+#include "tests/mocks/temp_folder.h"
+
+namespace ernstfall::remedy_test {
+namespace {
+
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using testing::UnorderedElementsAre;
+
+Cluster four_nodes() {
+  Cluster cluster;
+  for (const auto& [name, roles] :
+       std::vector<std::pair<std::string, Argv>>{{"dirac", {}},
+                                                 {"atlas", {"drbd-primary"}},
+                                                 {"borg", {"drbd-secondary"}},
+                                                 {"curie", {"ingress", "control"}}}) {
+    Node& node = cluster.nodes.emplace_back();
+    node.name = name;
+    node.roles = roles;
+    node.address = fmt::format("192.0.2.{}", cluster.nodes.size());
+  }
+  cluster.drbd = DrbdConfig{"files", {"atlas", "borg"}};
+  cluster.service.emplace().url = "https://files.example/";
+  cluster.service->pods = PodSelection{.selector = "app=files"};
+  return cluster;
+}
+
+Step step_for(const std::string& name, const Cluster& cluster, const Variables& set = {}) {
+  const Remedies remedies = load_remedies().value();
+  return fit_remedy(*find_by(remedies.all, &Remedy::name, name), remedies,
+                    variables_of(cluster, set).value());
+}
+
+ProcessResult run_sh(const Argv& argv, const std::string& script) {
+  return run_process({argv, script}, Deadline::after(std::chrono::seconds(60)), {}).value();
+}
+
+TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
+  const Remedies remedies = load_remedies().value();
+  for (const Remedy& remedy : remedies.all) {
+    const Step step = step_for(remedy.name, four_nodes());
+    EXPECT_THAT(step.lacks, IsEmpty()) << remedy.name;
+    EXPECT_THAT(remedy.cost.german, Not(IsEmpty())) << remedy.name;
+    for (const StepCommand& command : step.commands(false)) {
+      const std::string& text = command.script->text;
+      EXPECT_EQ(run_sh({"sh", "-n"}, text).err, "") << command.script->file;
+      for (const char* of_the_lab : {"prod", "mirror", "10.77."})
+        EXPECT_THAT(text, Not(HasSubstr(of_the_lab))) << command.script->file;
+    }
+  }
+  EXPECT_THAT(step_for("pod-follows-volume", four_nodes()).scripts.back().text,
+              AllOf(HasSubstr("app=files"), HasSubstr("--output-watch-events")));
+}
+
+TEST(Remedy, AScriptRefusesAnotherNode) {
+  const ProcessResult said =
+      run_sh({"sh", "-s", "undo"}, step_for("third-vote", four_nodes()).scripts.front().text);
+  EXPECT_EQ(said.exit_code, 64);
+  EXPECT_THAT(said.err, HasSubstr("this script is for curie"));
+}
+
+TEST(Remedy, TheWayBackIsInTheOppositeOrderWhileTheServiceIsStopped) {
+  const Step step = step_for("durable-uploads", four_nodes());
+  std::vector<std::string> lines;
+  for (const StepCommand& command : step.commands(true))
+    lines.push_back(command.script->file + " " + command.action);
+  EXPECT_THAT(lines, ElementsAre("0-curie-pause-service.sh apply", "3-curie-service.sh undo",
+                                 "2-borg-mount.sh undo", "1-atlas-mount.sh undo",
+                                 "0-curie-pause-service.sh undo"));
+}
+
+TEST(Remedy, SaysWhatTheClusterLacksAndWhatTheOwnerHasToSet) {
+  Cluster cluster = four_nodes();
+  EXPECT_THAT(step_for("second-ingress", cluster).unset, ElementsAre("service_address"));
+  cluster.nodes.erase(cluster.nodes.begin());
+  cluster.service->pods.reset();
+  cluster.service->units = {"cloud.service"};
+  EXPECT_THAT(step_for("second-ingress", cluster).lacks, testing::Contains("second_ingress"));
+  EXPECT_THAT(step_for("pod-follows-volume", cluster).lacks, testing::Contains("pods"));
+  EXPECT_THAT(step_for("durable-uploads", cluster).lacks, IsEmpty());
+}
+
+TEST(Remedy, TheFirstIngressStaysTheFirst) {
+  const Cluster cluster = four_nodes();
+  const Variables variables = variables_of(cluster, {{"service_address", "192.0.2.9"}}).value();
+  const Remedy remedy = step_for("second-ingress", cluster).remedy;
+  const Cluster after = cluster_after(remedy, cluster, variables);
+  EXPECT_EQ(after.service->resolve_address, "192.0.2.9");
+  EXPECT_FALSE(is_in_cluster_file(remedy, cluster, variables));
+  EXPECT_TRUE(is_in_cluster_file(remedy, after, variables));
+  EXPECT_EQ(variables_of(after, {})->at("ingress"), "curie");
+  EXPECT_EQ(variables_of(after, {})->at("second_ingress"), "dirac");
+}
+
+TEST(Remedy, RefusesValuesThatAreNoWords) {
+  const auto problem = [](const Variables& set) {
+    return variables_of(four_nodes(), set).error().what;
+  };
+  EXPECT_THAT(problem({{"volume", "/srv/a\"b"}}),
+              HasSubstr("cannot stand in a configuration file"));
+  EXPECT_THAT(problem({{"witnes", "dirac"}}), HasSubstr("did you mean \"witness\""));
+  EXPECT_THAT(problem({{"witness", "dirak"}}), HasSubstr("did you mean \"dirac\""));
+  EXPECT_THAT(problem({{"service_address", "files.example"}}), HasSubstr("expected an IP address"));
+}
+
+TEST(Remedy, AChoiceTakesAlongWhatItNeeds) {
+  const Remedies remedies = load_remedies().value();
+  EXPECT_THAT(choose_remedies(remedies, {"automatic-promotion"}, {"third-vote"}).value(),
+              UnorderedElementsAre("automatic-promotion", "pod-follows-volume"));
+  EXPECT_THAT(choose_remedies(remedies, {}, {"runbok"}).error().what, HasSubstr("\"runbook\""));
+}
+
+TEST(Remedy, AnOwnOneIsReadAsEditorsSaveItAndItsMistakesHaveAPlace) {
+  const TempFolder own;
+  const std::filesystem::path folder = own.path() / "mine";
+  ASSERT_TRUE(make_directories(folder));
+  ASSERT_TRUE(write_file_atomic(folder / "a.sh", "\xEF\xBB\xBF#!/bin/sh\r\ncat <a.conf"));
+  ASSERT_TRUE(write_file_atomic(folder / "a.conf", "$HOME\r\n"));
+  const auto load = [&](const std::string& rest) {
+    EXPECT_TRUE(write_file_atomic(folder / "remedy.yaml",
+                                  "what: {en: a}\ncost: {en: b}\nproven_by: [c]\n" + rest));
+    return load_remedies(own.path());
+  };
+  const Remedies read = load("order: 0\nparts: [{on: [primary], script: a.sh}]\n").value();
+  EXPECT_EQ(run_sh({"sh"}, read.all.front().parts.front().text).out, "$HOME\n");
+  const auto problem = [&](const std::string& rest) { return to_string(load(rest).error()); };
+  EXPECT_THAT(problem("parts: [{on: [primery], script: a.sh}]\n"),
+              AllOf(HasSubstr("remedy.yaml:4:15"), HasSubstr("did you mean \"primary\"")));
+  EXPECT_THAT(problem("parts: [{on: [primary], script: b.sh}]\n"), HasSubstr("b.sh"));
+  EXPECT_THAT(problem("needs: [third-vote]\n"), HasSubstr("expected a higher order"));
+}
+
+}  // namespace
+}  // namespace ernstfall::remedy_test
