@@ -8,10 +8,10 @@ apply() {
   set_drbd_option net connect-int 3
   # The default of half a second takes a full home line for a dead one.
   set_drbd_option net ping-timeout 20
-  drbdadm net-options "$resource"
+  drbdadm adjust "$resource"
 }
 
 undo() {
   restore_files
-  drbdadm net-options "$resource"
+  drbdadm adjust "$resource"
 }

@@ -8,10 +8,10 @@ apply() {
   # At the default of 250 KiB/s, users' writes all but stop a resync.
   set_drbd_option disk c-min-rate 1M
   # DRBD refuses to shrink a log that is in use at that moment.
-  within 120 drbdadm disk-options "$resource"
+  within 120 drbdadm adjust "$resource"
 }
 
 undo() {
   restore_files
-  within 120 drbdadm disk-options "$resource"
+  within 120 drbdadm adjust "$resource"
 }

@@ -13,11 +13,11 @@ page=$work/plan/plan.json
 plan_ends_with() { # STATUS ARGUMENT...
   local expected=$1
   shift
-  "$program" --trace "$work/trace" plan --cluster "$files/cluster.yaml" --output "$work/plan" "$@" >"$work/plan.log" 2>&1
+  "$program" --trace "$work/trace" plan --cluster "$files/cluster.yaml" --output "${into:-$work/plan}" "$@" >"$work/plan.log" 2>&1
   [ $? -eq "$expected" ] || { tail -n 20 "$work/plan.log" >&3; return 1; }
 }
 step_has() { json_has "$page" ".steps[] | select(.remedy == \"$1\") | $2" ".steps[] | select(.remedy == \"$1\")"; }
-is_now() { plan_ends_with 0 --dry-run --output "$work/again" && page=$work/again/plan.json step_has "$1" ".state == \"$2\""; }
+is_now() { into=$work/again plan_ends_with 0 --dry-run && page=$work/again/plan.json step_has "$1" ".state == \"$2\""; }
 paste() { # HEADING: every command below it in the instructions
   local line
   while read -r line; do
@@ -25,6 +25,7 @@ paste() { # HEADING: every command below it in the instructions
       { tail -n 5 "$work/node.log" >&3; return 1; }
   done < <(sed -n "/^#* $1/,/^#/p" "$work/plan/files/README.md" | grep -o 'ssh root@.*\.sh')
 }
+count_runs() { find "$work/plan/runs" -name meta.json | wc -l; }
 serves() { on_node curie 'curl -fk https://localhost/status.php'; }
 
 durable_uploads() {
@@ -50,13 +51,14 @@ durable_uploads() {
 }
 
 planted() {
-  local options=(--remedies "$top/tests/e2e/remedies" --only "promote-alone,placebo")
+  local runs options=(--remedies "$top/tests/e2e/remedies" --only "promote-alone,placebo")
   check "a plan with a harmful remedy fails" plan_ends_with 1 "${options[@]}" || return
   check "promotion without a third vote does harm" step_has promote-alone '.state == "harms" and .files == null'
   check "and nobody gets its files" test ! -e "$work/plan/files/1-promote-alone"
   check "the placebo, on a twin without that, brings nothing" step_has placebo '.state == "nothing"'
+  runs=$(count_runs)
   check "the same command again" plan_ends_with 1 "${options[@]}"
-  check "makes no new run" test "$(find "$work/plan/runs" -name meta.json | wc -l)" = 3
+  check "makes no new run" test "$(count_runs)" = "$runs"
 }
 
 [ $# -gt 0 ] || set -- durable_uploads planted

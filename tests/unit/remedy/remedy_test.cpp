@@ -122,7 +122,7 @@ TEST(Remedy, AChoiceTakesAlongWhatItNeeds) {
 }
 
 TEST(Remedy, AnOwnOneIsReadAsEditorsSaveItAndItsMistakesHaveAPlace) {
-  const TempFolder own;
+  const testing_support::TempFolder own;
   const std::filesystem::path folder = own.path() / "mine";
   ASSERT_TRUE(make_directories(folder));
   ASSERT_TRUE(write_file_atomic(folder / "a.sh", "\xEF\xBB\xBF#!/bin/sh\r\ncat <a.conf"));
