@@ -44,6 +44,8 @@ vrrp_instance service {
   virtual_router_id 77
   priority $priority
   advert_int 1
+  # A node that is cut off announces the address too, and neighbours would believe it for a minute.
+  garp_master_refresh 2
   unicast_src_ip $own
   unicast_peer {
     $peer
