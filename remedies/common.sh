@@ -1,5 +1,5 @@
 #!/bin/sh
-# What the scripts of all steps share. Each defines apply, undo and in_place.
+# What the scripts of all steps share. Each defines apply, undo and in_place, and may define can_apply.
 
 # The files as they were before this step.
 kept=/var/lib/ernstfall-remedies/$remedy
@@ -61,6 +61,23 @@ start_unit() { # UNIT...
   systemctl -q enable "$@"
   systemctl restart "$@"
 }
+start_service() { # NAME DESCRIPTION COMMAND: from now on, and again whenever it ends
+  put "/etc/systemd/system/$1.service" <<END
+[Unit]
+Description=$2
+After=network-online.target
+
+[Service]
+ExecStart=$3
+SuccessExitStatus=143
+Restart=always
+RestartSec=1s
+
+[Install]
+WantedBy=multi-user.target
+END
+  start_unit "$1.service"
+}
 stop_unit() { # UNIT...
   for unit; do ! systemctl cat "$unit" >/dev/null 2>&1 || systemctl -q disable --now "$unit"; done
 }
@@ -71,9 +88,12 @@ service_units() { echo "${units:-}" | tr , ' '; }
 drbd_option() { # NAME: its value in the running resource
   drbdsetup show --show-defaults "$resource" | awk -v name="$1" '$1 == name {sub(/;.*/, "", $2); print $2; exit}'
 }
-set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
+find_drbd_file() { # sets config
   config=$(drbdadm dump "$resource" | sed -n 's/^# defined at \(.*\):[0-9]*$/\1/p' | head -n 1)
   [ "$(grep -c '^[[:space:]]*resource[[:space:]]' "$config")" = 1 ] || die "expected $resource in a file of its own"
+}
+set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
+  find_drbd_file
   if grep -qE "^([^#]*[[:space:]{;])?$2[[:space:]][^;{]*;" "$config"; then
     edit "$config" sed -E "s|^(([^#]*[[:space:]{;])?$2[[:space:]]+)[^;{]*;|\\1$3;|"
   elif grep -qE "^[[:space:]]*$1[[:space:]]*\\{" "$config"; then
@@ -85,15 +105,15 @@ set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm 
 }
 has_both_copies() { drbdadm dstate "$resource" | grep -q '^UpToDate/UpToDate'; }
 
-install_packages() {
+install_packages() { # APT-OPTION...
   for package in $packages; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' ||
-      DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$package" </dev/null
+      DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" "$package" </dev/null
   done
 }
 
 main() {
-  case ${1:-} in apply | undo | check) ;; *) echo "usage: sh THIS-FILE apply|undo|check" >&2; exit 64 ;; esac
+  case ${1:-} in prepare | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|apply|undo|check" >&2; exit 64 ;; esac
   if [ "$1" = check ]; then # only reads
     if in_place 2>/dev/null; then echo "in place"; else echo "not in place"; exit 1; fi
     exit
@@ -105,9 +125,14 @@ main() {
   if [ "$1" = undo ]; then
     undo
   elif ! in_place 2>/dev/null; then
-    install_packages
-    apply
-    within 180 in_place
+    ! command -v can_apply >/dev/null || can_apply
+    if [ "$1" = prepare ]; then
+      install_packages --download-only
+    else
+      install_packages
+      apply
+      within 180 in_place
+    fi
   fi
   sync
   echo "$remedy on $node: $1 is done"

@@ -8,6 +8,12 @@ in_place() {
   if [ -n "${pods:-}" ]; then left=$(pods_left) && [ -z "$left" ]; else ! service_units | xargs systemctl -q is-active; fi
 }
 
+# Its way back starts one pod.
+can_apply() {
+  [ -z "${pods:-}" ] || [ "$(kube get deployment --selector "${pods:-}" -o name | wc -w)" = 1 ] ||
+    die "expected one Deployment with the labels ${pods:-}"
+}
+
 apply() {
   if [ -n "${pods:-}" ]; then kube scale deployment --selector "${pods:-}" --replicas=0; else service_units | xargs systemctl stop; fi
 }

@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: "{primary} loses power while {standby} is behind"
 cause: >-
-  the replication link is cut, and 20 s later, with writes that {standby} never saw, the power of {primary}
+  the replication link is cut, and 40 s later, with writes that {standby} never saw, the power of {primary}
 effect: >-
   nothing promotes {standby}, whose copy is old: users are cut off until {primary} is back, and nothing is lost
 tags: [node, power, network, drbd, pair, assess]
@@ -14,9 +14,10 @@ resync_max: 24h
 node_back_max: 5min
 
 # The cut is on the standby, where it outlives the power of the Primary.
+# A Primary that waits for its peer to be fenced writes again only after half a minute.
 faults:
-  - {fault: net.partition, on: "{standby}", hold: 70s, with: {from: "{primary}"}}
-  - {fault: node.power-off, on: "{primary}", at: 20s, hold: 30s}
+  - {fault: net.partition, on: "{standby}", hold: 90s, with: {from: "{primary}"}}
+  - {fault: node.power-off, on: "{primary}", at: 40s, hold: 30s}
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:

@@ -4,6 +4,7 @@
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/plan_twin.h"
+#include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
 #include "reports/analysis/assess/plan.h"
 
@@ -84,6 +85,8 @@ class Measuring {
     twin_.add(remedy);
     const Result<AssessedRuns> runs = measure(remedy.name, remedy.proven_by, true);
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
+    // What went wrong before this step began is not its fault.
+    if (!runs && !twin_.has_begun_last()) return tl::unexpected(runs.error());
     if (runs) {
       judge_rung(rung, newest_, *runs);
     } else {

@@ -3,7 +3,10 @@
 
 #include <yaml-cpp/yaml.h>
 
+#include <cmath>
+
 #include "harness/cli/twin_lab.h"
+#include "harness/cluster/pods_runbook.h"
 #include "harness/config/keys.h"
 #include "harness/core/hash.h"
 #include "harness/core/lists.h"
@@ -37,6 +40,12 @@ void add_line(YAML::Node& topology, const Cluster& cluster, std::optional<double
   for (const char* way : {"out", "in"})
     site[way] =
         fmt::format("{:.0f}kbit", std::clamp(rate > 0 ? rate : kFastest, 1e5, kFastest) / 1000);
+}
+
+// A round trip differs a little each time it is measured, so only its magnitude counts.
+std::string line_identity(const Cluster& cluster, const Ladder& ladder) {
+  return fmt::format("{} {}", cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
+                     std::ilogb(std::max(1.0, ladder.round_trip_ms.value_or(0))));
 }
 
 // The nodes of a lab reach no archive, so the remedies' packages are in its image.
@@ -126,7 +135,8 @@ Result<std::unique_ptr<PlanTwin>> PlanTwin::start(const PlanRequest& request,
   ERNSTFALL_TRY(const std::string original, read_file(model));
   return std::make_unique<PlanTwin>(
       subject, std::move(twin), std::move(variables),
-      original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : ""));
+      original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") +
+          (request.cluster.file.empty() ? "" : line_identity(subject.cluster, ladder)));
 }
 
 PlanTwin::PlanTwin(const PlanSubject& subject, Cluster cluster, Variables variables,
@@ -152,10 +162,10 @@ void PlanTwin::drop_last() {
 Status PlanTwin::catch_up(const std::stop_token& stop) {
   if (must_reset_) {
     fmt::print(stderr, "plan: resetting the twin\n");
+    applied_ = 0;
     ERNSTFALL_TRY(const ProcessResult said, run_own({"lab", "reset", "--lab", plain_.name},
                                                     std::chrono::minutes(10), Traced::no));
     if (!said.ok()) return fail(Errc::unreachable, "{}", trim(said.err));
-    applied_ = 0;
     must_reset_ = false;
   }
   while (applied_ < steps_.size()) {
@@ -193,7 +203,7 @@ Cluster PlanTwin::cluster() const {
 std::string PlanTwin::identity() const {
   std::string all = identity_;
   for (const Step& step : steps_) {
-    all += step.remedy.name;
+    all += step.remedy.name + subject_.remedies.common;
     for (const RemedyPart& part : step.remedy.parts) all += join(part.on, " ") + part.text;
   }
   for (const std::string& name : node_variables())

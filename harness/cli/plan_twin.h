@@ -22,6 +22,7 @@ class PlanTwin {
   void drop_last();
   void distrust() { must_reset_ = true; }  // a run has left it broken
   Status catch_up(const std::stop_token& stop);
+  bool has_begun_last() const { return applied_ == steps_.size(); }
 
   Cluster cluster() const;       // with every step that was added
   std::string identity() const;  // changes with the topology and with any of their scripts

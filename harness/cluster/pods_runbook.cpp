@@ -80,4 +80,14 @@ std::vector<OperatorStep> restart_service(const ServiceConfig& service) {
            1}};
 }
 
+bool has_runbook(const Cluster& cluster) {
+  return cluster.runbook && !cluster.runbook->steps.empty();
+}
+
+Runbook runbook_of(const Cluster& cluster) {
+  if (has_runbook(cluster)) return *cluster.runbook;
+  const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
+  return only_pods ? pods_runbook(*cluster.service->pods) : usual_runbook();
+}
+
 }  // namespace ernstfall

@@ -14,6 +14,9 @@ std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string
 std::vector<OperatorStep> give_volume_back();
 // For a cluster whose volume is a systemd mount unit.
 Runbook pods_runbook(const PodSelection& pods);
+bool has_runbook(const Cluster& cluster);  // with steps of its own
+// Its own, or else the usual one for the way in which its service runs.
+Runbook runbook_of(const Cluster& cluster);
 // Repair steps that restart the service where it runs; none if the file does not say how it runs.
 std::vector<OperatorStep> restart_service(const ServiceConfig& service);
 

@@ -13,8 +13,8 @@ std::string without_interpreter(const std::string& script) {
 
 std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std::string& node,
                          const std::string& common, const Variables& variables) {
-  std::string text =
-      fmt::format("{} As root on {}: sh THIS-FILE apply|undo|check\nset -eu\n", kScriptHead, node);
+  std::string text = fmt::format(
+      "{} As root on {}: sh THIS-FILE prepare|apply|undo|check\nset -eu\n", kScriptHead, node);
   const auto set = [&text](const std::string& name, const std::string& value) {
     text += name + "=" + shell_quote_word(value) + "\n";
   };
@@ -50,9 +50,15 @@ std::vector<StepCommand> Step::commands(bool undo) const {
   std::vector<StepCommand> all;
   for (const StepScript& script : scripts)
     all.insert(undo ? all.begin() : all.end(), {&script, undo ? "undo" : "apply"});
-  if (!pause_service) return all;
-  all.insert(all.begin(), {&*pause_service, "apply"});
-  all.push_back({&*pause_service, "undo"});
+  if (pause_service) {
+    all.insert(all.begin(), {&*pause_service, "apply"});
+    all.push_back({&*pause_service, "undo"});
+  }
+  if (undo) return all;
+  // Every node refuses what it must before the first one changes, and before users are cut off.
+  std::vector<StepCommand> first;
+  for (const StepScript& script : scripts) first.push_back({&script, "prepare"});
+  all.insert(all.begin(), first.begin(), first.end());
   return all;
 }
 
@@ -96,18 +102,13 @@ Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& va
   if (change.moves_address && cluster.service && !variables.at("service_address").empty())
     cluster.service->resolve_address = variables.at("service_address");
   std::optional<Runbook> runbook = change.runbook;
-  if (change.usual_runbook)
-    runbook = cluster.serves_from_pods() ? pods_runbook(*cluster.service->pods) : usual_runbook();
+  if (change.usual_runbook) runbook = runbook_of(cluster);
   if (runbook) {
     if (!cluster.runbook) cluster.runbook.emplace();
     cluster.runbook->steps = runbook->steps;
     cluster.runbook->restore = runbook->restore;
   }
   return cluster;
-}
-
-bool has_runbook(const Cluster& cluster) {
-  return cluster.runbook && !cluster.runbook->steps.empty();
 }
 
 bool is_in_cluster_file(const Remedy& remedy, const Cluster& cluster, const Variables& variables) {

@@ -34,7 +34,6 @@ struct Step {
 Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables);
 
 Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& variables);
-bool has_runbook(const Cluster& cluster);  // with steps of its own
 // Whether the cluster file has the roles that the remedy would add, and any runbook for the usual one.
 bool is_in_cluster_file(const Remedy& remedy, const Cluster& cluster, const Variables& variables);
 

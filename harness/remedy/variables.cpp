@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "harness/config/yaml_decoder.h"
 #include "harness/core/lists.h"
 
 namespace ernstfall {
@@ -77,6 +78,11 @@ constexpr std::array kOthers{
              [](C c, V) { return has_volume(c) ? Value(c.drbd->mount) : Value(); }},
     Variable{"mount_unit", "its systemd unit",
              [](C c, V) { return has_volume(c) ? Value(mount_unit(c.drbd->mount)) : Value(); }},
+    Variable{"line_kib_per_s", "`drbd.line_rate`, in KiB/s",
+             [](C c, V) {
+               const double bits = c.drbd ? c.drbd->line_bits_per_s : 0;
+               return bits > 0 ? Value(fmt::format("{:.0f}", bits / 8 / 1024)) : Value();
+             }},
     Variable{
         "namespace", "`service.pods.namespace`",
         [](C c, V) { return c.serves_from_pods() ? Value(c.service->pods->name_space) : Value(); }},
@@ -113,11 +119,8 @@ void look_up(const Variable& variable, const Cluster& cluster, const Variables& 
 
 Error unknown_name(const std::string& name, const std::vector<std::string>& known,
                    const char* what) {
-  const auto nearest = nearest_name(name, known);
   return {Errc::usage,
-          fmt::format("\"{}\" is no {}; {}", elide(name, 80), what,
-                      nearest ? fmt::format("did you mean \"{}\"?", *nearest)
-                              : "expected one of " + join(known, ", ")),
+          fmt::format("\"{}\" is no {}{}", elide(name, 80), what, yaml::suggestion(name, known)),
           {}};
 }
 

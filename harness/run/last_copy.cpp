@@ -71,15 +71,21 @@ class CopyGuard {
   }
 
   // "The Primary dies while its replica is behind" is a test that a class rests on, so a timed step
-  // may follow a cut. DRBD 9 with a third member calls that replica Outdated; only a lab goes on then.
+  // may follow a cut. DRBD 9 with a third member then calls that replica Outdated, and a watchdog
+  // resets its node; only a cluster whose data may be risked goes on then.
   bool own_copy_remains() {
-    const bool may_be_outdated = cluster_.disposable && step_.at &&
+    const bool may_be_outdated = cluster_.may_be_destroyed() && step_.at &&
                                  find_fault(step_.fault)->traits.has(FaultTrait::power_cut);
     const auto is_good = [may_be_outdated](const auto& volume) {
       const std::string& disk = volume.second.disk;
       return disk == "UpToDate" || (may_be_outdated && disk == "Outdated");
     };
-    bool remains = false;
+    const auto is_down = [this](const Node& node) {
+      const auto seen = resources_[own_].find(node.name);
+      return node.has_role("drbd-secondary") && !targets_.contains(node.name) &&
+             (seen == resources_[own_].end() || seen->second->volumes.empty());
+    };
+    bool remains = may_be_outdated && std::ranges::any_of(cluster_.nodes, is_down);
     for (const auto& [node, replica] : resources_[own_]) {
       if (!targets_.contains(node))
         remains = remains ||

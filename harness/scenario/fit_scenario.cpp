@@ -225,12 +225,6 @@ std::vector<LoadSpec> for_each_volume(const std::vector<LoadSpec>& loads, const 
   return all;
 }
 
-Runbook runbook_of(const Cluster& cluster) {
-  if (cluster.runbook && !cluster.runbook->steps.empty()) return *cluster.runbook;
-  const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
-  return only_pods ? pods_runbook(*cluster.service->pods) : usual_runbook();
-}
-
 }  // namespace
 
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {

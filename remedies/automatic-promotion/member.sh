@@ -35,11 +35,16 @@ find_watchdog() {
   die "there is no watchdog"
 }
 
-apply() {
+can_apply() {
   grep -q '^version: 8' /proc/drbd || die "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
   [ "$(drbdadm sh-resources | wc -w)" = 1 ] || die "DRBD has further resources here, which this step would stop"
   systemctl -q is-active corosync.service || die "Corosync does not run; the step third-vote comes first"
   [ "$node" != "$primary" ] || [ -e "$kept/units" ] || has_both_copies || die "both copies must be UpToDate"
+  [ -c /dev/watchdog0 ] || modprobe --dry-run softdog || die "there is no watchdog"
+  find_drbd_file
+}
+
+apply() {
   watchdog=$(find_watchdog)
   hand_over
   # A Primary that loses its peer acknowledges nothing until the peer is reset, or barred from promotion.

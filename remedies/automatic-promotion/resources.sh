@@ -35,6 +35,10 @@ apply() {
       </primitive>
     </clone>
     <group id="volume">
+      <!-- With the rule below: a Primary that loses its disk serves on, from the standby's. -->
+      <meta_attributes id="volume-meta">
+        <nvpair id="volume-stays" name="resource-stickiness" value="1000"/>
+      </meta_attributes>
       <primitive id="free-volume" class="systemd" type="free-volume">
         <operations>
           <op id="free-start" name="start" interval="0" timeout="60s"/>
@@ -60,7 +64,9 @@ apply() {
     <rsc_colocation id="volume-with-data" score="INFINITY" rsc="volume" with-rsc="pair" with-rsc-role="Promoted"/>
     <rsc_order id="data-before-volume" first="pair" first-action="promote" then="volume" then-action="start"/>
     <rsc_location id="home" rsc="pair">
-      <rule id="home-rule" role="Promoted" score="100">
+      <!-- Enough to win against an equal copy, too little to win against a better one, and nothing without data. -->
+      <rule id="home-rule" role="Promoted" score="9000" boolean-op="and">
+        <expression id="home-has-data" attribute="master-replica" operation="gt" type="number" value="0"/>
         <expression id="home-node" attribute="#uname" operation="eq" value="$primary"/>
       </rule>
     </rsc_location>

@@ -14,8 +14,11 @@ unmount() {
   ! mountpoint -q "$volume" || { systemctl stop "$mount_unit" && mounted=yes; }
 }
 
-apply() {
+can_apply() {
   [ "$(systemctl show -p Type --value "$mount_unit")" = ext4 ] || die "expected ext4 in $mount_unit, or in /etc/fstab"
+}
+
+apply() {
   unmount
   now=$(options)
   put "/etc/systemd/system/$mount_unit.d/durable.conf" <<END

@@ -11,18 +11,7 @@ below_the_mount() { # ATTRIBUTE
 apply() {
   below_the_mount +i
   put /usr/local/sbin/volume-label 755 <volume-label
-  put /etc/systemd/system/volume-label.service <<END
-[Unit]
-Description=Kubernetes knows whether the volume is here
-
-[Service]
-ExecStart=/usr/local/sbin/volume-label $volume
-Restart=always
-
-[Install]
-WantedBy=multi-user.target
-END
-  start_unit volume-label.service
+  start_service volume-label "Kubernetes knows whether the volume is here" "/usr/local/sbin/volume-label $volume"
 }
 
 undo() {

@@ -5,9 +5,10 @@ deployment() { kube get deployment --selector "$pods" -o "$1"; }
 tolerations() { deployment 'jsonpath={.items[0].spec.template.spec.tolerations}'; }
 in_place() { is_running pod-mover.service && tolerations | grep -q node.kubernetes.io/unreachable; }
 
+can_apply() { [ "$(deployment name | wc -w)" = 1 ] || die "expected one Deployment with the labels $pods"; }
+
 apply() {
   name=$(deployment name)
-  [ "$(echo "$name" | wc -w)" = 1 ] || die "expected one Deployment with the labels $pods"
   mkdir -p "$kept"
   [ -s "$kept/revision" ] ||
     deployment 'jsonpath={.items[0].metadata.annotations.deployment\.kubernetes\.io/revision}' >"$kept/revision"
@@ -17,19 +18,7 @@ apply() {
     "template": {"spec": {"nodeSelector": {"volume": "cloud"}, "tolerations": ['"${own:+$own,}"'
       {"key": "node.kubernetes.io/unreachable", '"$stays"'}, {"key": "node.kubernetes.io/not-ready", '"$stays"'}]}}}}'
   put /usr/local/sbin/pod-mover 755 <pod-mover
-  put /etc/systemd/system/pod-mover.service <<END
-[Unit]
-Description=Moves the service's pod to the node that has its volume
-After=k3s.service
-
-[Service]
-ExecStart=/usr/local/sbin/pod-mover $namespace $pods
-Restart=always
-
-[Install]
-WantedBy=multi-user.target
-END
-  start_unit pod-mover.service
+  start_service pod-mover "Moves the service's pod to the node that has its volume" "/usr/local/sbin/pod-mover $namespace $pods"
 }
 
 undo() {

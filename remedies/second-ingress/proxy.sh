@@ -1,10 +1,14 @@
 #!/bin/sh
 # A second way in that needs neither Kubernetes nor the first ingress: it asks both nodes with data who serves.
 
-in_place() { is_running second-ingress.service; }
+in_place() { is_running second-ingress.service && ss -Hltn sport = 443 | grep -q .; }
+
+can_apply() {
+  [ -s "$certificate" ] || die "$certificate is missing: the service's certificate and its key, in one file"
+  systemctl -q is-active second-ingress.service || ! ss -Hltn sport = 443 | grep -q . || die "port 443 is in use"
+}
 
 apply() {
-  [ -s "$certificate" ] || die "$certificate is missing: the service's certificate and its key, in one file"
   put /etc/haproxy/second-ingress.cfg <<END
 global
   user haproxy
@@ -28,21 +32,7 @@ listen service
   server $primary $primary_address:$service_port
   server $standby $standby_address:$service_port
 END
-  put /etc/systemd/system/second-ingress.service <<END
-[Unit]
-Description=The second way in
-After=network-online.target
-
-[Service]
-Type=notify
-ExecStart=/usr/sbin/haproxy -Ws -f /etc/haproxy/second-ingress.cfg
-SuccessExitStatus=143
-Restart=always
-
-[Install]
-WantedBy=multi-user.target
-END
-  start_unit second-ingress.service
+  start_service second-ingress "The second way in" "/usr/sbin/haproxy -W -db -f /etc/haproxy/second-ingress.cfg"
 }
 
 undo() {

@@ -3,8 +3,11 @@
 
 in_place() { is_running corosync-qdevice.service && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
 
-apply() {
+can_apply() {
   ! systemctl -q is-active pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
+}
+
+apply() {
   # Its package makes Corosync wait for it, and it would reset this node.
   ! systemctl -q is-enabled sbd.service 2>/dev/null || systemctl -q disable sbd.service
   put /etc/corosync/corosync.conf <<END

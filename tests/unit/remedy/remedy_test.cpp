@@ -31,6 +31,7 @@ Cluster four_nodes() {
     node.address = fmt::format("192.0.2.{}", cluster.nodes.size());
   }
   cluster.drbd = DrbdConfig{"files", {"atlas", "borg"}};
+  cluster.drbd->line_bits_per_s = 20e6;
   cluster.service.emplace().url = "https://files.example/";
   cluster.service->pods = PodSelection{.selector = "app=files"};
   return cluster;
@@ -78,6 +79,21 @@ TEST(Remedy, TheWayBackIsInTheOppositeOrderWhileTheServiceIsStopped) {
   EXPECT_THAT(lines, ElementsAre("0-curie-pause-service.sh apply", "3-curie-service.sh undo",
                                  "2-borg-mount.sh undo", "1-atlas-mount.sh undo",
                                  "0-curie-pause-service.sh undo"));
+}
+
+TEST(Remedy, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
+  const Step step = step_for("durable-uploads", four_nodes());
+  EXPECT_THAT(
+      pluck(step.commands(false), [](const auto& one) { return std::string(one.action); }),
+      ElementsAre("prepare", "prepare", "prepare", "apply", "apply", "apply", "apply", "undo"));
+  const auto prepare = [](const std::string& can_apply) {
+    return run_sh({"sh", "-s", "prepare"},
+                  "set -eu; remedy=r node=$(uname -n) unset= packages=\n"
+                  "in_place() { false; }; apply() { echo changed; }; can_apply() { " +
+                      can_apply + "; }\n" + load_remedies()->common + "main \"$@\"");
+  };
+  EXPECT_THAT(prepare("true").out, AllOf(HasSubstr("is done"), Not(HasSubstr("changed"))));
+  EXPECT_EQ(prepare("die no").exit_code, 1);
 }
 
 TEST(Remedy, SaysWhatTheClusterLacksAndWhatTheOwnerHasToSet) {

@@ -76,7 +76,7 @@ TEST(Guards, NeverTheLastQuorum) {
               HasSubstr("last-quorum"));
 }
 
-TEST(Guards, OnlyALabMayCutThePowerBesideAnOutdatedCopy) {
+TEST(Guards, CuttingThePowerBesideAnOutdatedOrAbsentCopyNeedsALabOrConsent) {
   ClusterState state;
   std::string& disk = state.nodes["mirror"].drbd.emplace().volumes[0].disk;
   disk = "Outdated";
@@ -88,6 +88,15 @@ TEST(Guards, OnlyALabMayCutThePowerBesideAnOutdatedCopy) {
   EXPECT_FALSE(check_last_copy(step("drbd.detach", {"prod"}, timed.step.at), state, lab));
   disk = "Inconsistent";
   EXPECT_FALSE(check_last_copy(timed, state, lab));
+
+  state.nodes.erase("mirror");
+  state.unreachable["mirror"] = "its watchdog has reset it";
+  Cluster real = pair_and_load(false);
+  real.nodes[1].roles = {"drbd-secondary"};
+  EXPECT_FALSE(check_last_copy(timed, state, real));
+  real.destruction_confirmed = true;
+  EXPECT_TRUE(check_last_copy(timed, state, real));
+  EXPECT_FALSE(check_last_copy(step("node.power-off", {"prod"}), state, real));
 }
 
 TEST(Guards, NeverTheLastGoodCopy) {
