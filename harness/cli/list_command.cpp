@@ -99,7 +99,7 @@ void list_lint(bool json) {
   Json all = Json::array();
   for (const LintRule* rule : lint_rules()) {
     const std::string title = say(Language::english, rule->title);
-    const std::string why = say(Language::english, rule->why);
+    const std::string why = say(Language::english, rule->explanation());
     if (json)
       all.push_back({{"name", rule->id},
                      {"severity", lint_severity_name(rule->severity)},

@@ -16,6 +16,7 @@ struct PlanRequest {
   std::vector<std::string> set;  // "NAME=VALUE"
   Nanos target = std::chrono::seconds(60);
   bool dry_run = false;
+  bool small = false;
   Output output;
 };
 

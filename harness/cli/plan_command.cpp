@@ -42,7 +42,7 @@ Result<Ladder> list_steps(const PlanRequest& request, const PlanSubject& subject
   for (const Remedy& remedy : subject.remedies.all) {
     Rung rung{fit_remedy(remedy, subject.remedies, subject.variables)};
     rung.folder = fmt::format("{}-{}", ladder.rungs.size() + 1, remedy.name);
-    if (!rung.step.lacks.empty())
+    if (!rung.step.fits())
       rung.state = RungState::does_not_fit;
     else if (!contains(chosen, remedy.name))
       rung.state = RungState::left_out;
@@ -76,6 +76,16 @@ std::optional<double> round_trip_ms(const NodeSet& nodes, const Variables& varia
   return parse_number<double>(split(said.substr(at + 2), '/').front());
 }
 
+std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
+                                          const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
+  const char* ask = R"sh(blockdev --getsize64 "$(drbdadm sh-ll-dev "$0" | head -n 1)")sh";
+  return parse_number<std::uint64_t>(
+      trim(exec_ok(*nodes.remote(variables.at("primary")),
+                   {"sh", "-c", ask, variables.at("resource")}, Deadline::after(kCheckMax), stop)
+               .value_or("")));
+}
+
 // Also those that are left out: a twin has to have what the cluster has.
 Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
   Cluster cluster = subject.cluster;
@@ -91,6 +101,7 @@ Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
     if (in_place) rung.state = RungState::in_place;
   }
   ladder.round_trip_ms = round_trip_ms(*nodes, subject.variables, stop);
+  ladder.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
   return {};
 }
 
@@ -107,6 +118,8 @@ Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject
     return fail(Errc::unreachable, "{}", why);
   if (const auto& time = answer.at("round_trip_ms"); time.is_number())
     ladder.round_trip_ms = time.get<double>();
+  if (const auto& size = answer.at("volume_bytes"); size.is_number())
+    ladder.volume_bytes = size.get<std::uint64_t>();
   for (std::size_t i = 0; i < ladder.rungs.size(); ++i)
     if (json_text_at(answer.at("steps").at(i), {"state"}) == rung_state_name(RungState::in_place))
       ladder.rungs[i].state = RungState::in_place;
@@ -189,6 +202,8 @@ void add_plan(CLI::App& app, Context& context) {
   add_cluster_options(*command, options->cluster);
   command->add_flag("--dry-run", options->dry_run,
                     "list the steps and write their files at once, unproven");
+  command->add_flag("--small", options->small,
+                    "give the twin a small volume: quicker, but its resyncs are too short");
   command->add_option("--output", options->folder, "folder for the page, the files and the runs")
       ->capture_default_str();
   add_parsed(*command, "--target", options->target, parse_duration, "longest acceptable outage")

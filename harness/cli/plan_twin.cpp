@@ -14,6 +14,7 @@
 #include "harness/twin/twin.h"
 #include "lab/lab.h"
 #include "lab/store.h"
+#include "lab/topology_drbd.h"
 
 namespace ernstfall::cli {
 namespace {
@@ -42,19 +43,33 @@ void add_line(YAML::Node& topology, const Cluster& cluster, std::optional<double
         fmt::format("{:.0f}kbit", std::clamp(rate > 0 ? rate : kFastest, 1e5, kFastest) / 1000);
 }
 
+// The disk is sparse. After a crash DRBD sends its activity log again, which long use has filled.
+void add_volume(YAML::Node& topology, std::uint64_t bytes) {
+  constexpr std::uint64_t kMiB = 1U << 20U;
+  const std::uint64_t mebibytes = std::clamp<std::uint64_t>(bytes / kMiB, 96, kMiB);
+  topology["drbd"]["size"] = fmt::format("{}MiB", mebibytes);
+  const YAML::Node disk = std::as_const(topology)["drbd"]["disk"];
+  const auto extents = disk ? disk["al-extents"].as<std::uint64_t>(kLabExtents) : kLabExtents;
+  // The file that fills the log needs room: 4 MiB an extent, and a little more.
+  if (mebibytes >= 5 * extents) topology["volume"]["full_activity_log"] = true;
+}
+
 // A round trip differs a little each time it is measured, so only its magnitude counts.
-std::string line_identity(const Cluster& cluster, const Ladder& ladder) {
-  return fmt::format("{} {}", cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
+std::string copied_identity(const Cluster& cluster, const Ladder& ladder, const Topology& lab) {
+  return fmt::format("{} {} {}", lab.drbd_bytes, cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
                      std::ilogb(std::max(1.0, ladder.round_trip_ms.value_or(0))));
 }
 
 // The nodes of a lab reach no archive, so the remedies' packages are in its image.
 Result<std::string> plan_topology(const fs::path& model, const std::string& name,
-                                  const Cluster& cluster, const Ladder& ladder) {
+                                  const Cluster& cluster, const Ladder& ladder, bool small) {
   ERNSTFALL_TRY(const std::string text, yaml::read_config(model));
   ERNSTFALL_TRY(YAML::Node topology, yaml::parse_document(text, model.string()));
   topology["lab"] = name;
-  if (std::as_const(topology)["twin"]) add_line(topology, cluster, ladder.round_trip_ms);
+  if (std::as_const(topology)["twin"]) {
+    add_line(topology, cluster, ladder.round_trip_ms);
+    if (ladder.volume_bytes && !small) add_volume(topology, *ladder.volume_bytes);
+  }
   std::set<std::string> packages;
   for (const Rung& rung : ladder.rungs)
     if (rung.is_recommended() || rung.state == RungState::in_place)
@@ -122,7 +137,8 @@ Result<std::unique_ptr<PlanTwin>> PlanTwin::start(const PlanRequest& request,
                                                   const Ladder& ladder) {
   const std::string name = twin_name(subject.cluster, "-plan");
   ERNSTFALL_TRY(const fs::path model, model_of(request, subject.cluster));
-  ERNSTFALL_TRY(const std::string text, plan_topology(model, name, subject.cluster, ladder));
+  ERNSTFALL_TRY(const std::string text,
+                plan_topology(model, name, subject.cluster, ladder, request.small));
   const fs::path file = fs::absolute(request.folder) / "twin.yaml";
   ERNSTFALL_CHECK(write_file_atomic(file, text));
   ERNSTFALL_TRY(const Topology lab, load_topology(file, programs_in_environment()));
@@ -136,7 +152,7 @@ Result<std::unique_ptr<PlanTwin>> PlanTwin::start(const PlanRequest& request,
   return std::make_unique<PlanTwin>(
       subject, std::move(twin), std::move(variables),
       original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") +
-          (request.cluster.file.empty() ? "" : line_identity(subject.cluster, ladder)));
+          (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, ladder, lab)));
 }
 
 PlanTwin::PlanTwin(const PlanSubject& subject, Cluster cluster, Variables variables,
@@ -177,8 +193,9 @@ Status PlanTwin::catch_up(const std::stop_token& stop) {
 }
 
 Status PlanTwin::apply(const Step& step, const std::stop_token& stop) const {
-  if (!step.lacks.empty())
-    return fail(Errc::unsupported, "the twin has no {}", join(step.lacks, ", "));
+  if (!step.fits())
+    return fail(Errc::unsupported, "the twin differs from the cluster in: {}",
+                join(step.lacks.empty() ? step.excluded_by : step.lacks, ", "));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(plain_));
   for (const StepCommand& command : step.commands(false)) {
     const StepScript& script = *command.script;
@@ -196,7 +213,7 @@ Status PlanTwin::apply(const Step& step, const std::stop_token& stop) const {
 Cluster PlanTwin::cluster() const {
   Cluster cluster = plain_;
   for (const Step& step : steps_)
-    if (step.lacks.empty()) cluster = cluster_after(step.remedy, cluster, variables_);
+    if (step.fits()) cluster = cluster_after(step.remedy, cluster, variables_);
   return cluster;
 }
 

@@ -67,3 +67,8 @@ MESSAGE(la_new_cluster_file, "The cluster file changes too: from here on use {0}
 MESSAGE(la_verify, "Verify it, with real faults", "Ihn prüfen, mit echten Störungen")
 MESSAGE(la_take_back, "Take it back", "Ihn zurücknehmen")
 MESSAGE(la_at_last, "At last", "Zum Schluss")
+MESSAGE(la_pair_consent, "One scenario cuts the Primary's power while the standby is behind. It only runs with guards.max_nodes: 2 in the cluster file and with --i-know-what-i-do={0}, and without it the class stays unknown. Make a backup first.", "Ein Szenario schaltet dem Primary den Strom ab, während der Standby zurückliegt. Es läuft nur mit guards.max_nodes: 2 in der Clusterdatei und mit --i-know-what-i-do={0}; ohne es bleibt die Einstufung unknown. Legen Sie vorher ein Backup an.")
+MESSAGE(la_change, "change", "Änderung")
+MESSAGE(la_excluded, "not for a cluster with: {0}", "nicht für einen Cluster mit: {0}")
+MESSAGE(la_advice, "{0} (step {1} of `ernstfall plan`)", "{0} (Schritt {1} von `ernstfall plan`)")
+MESSAGE(la_advice_sentence, "To mend it, {0}. {1}", "Abhilfe: {0}. {1}")

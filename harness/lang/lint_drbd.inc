@@ -45,8 +45,7 @@ MESSAGE(lint_flushes_why, "A power cut loses acknowledged writes unless the cach
 MESSAGE(lint_protocol, "writes are acknowledged before the other node has them on disk", "Schreibvorgänge werden bestätigt, bevor sie beim anderen Knoten auf der Platte sind")
 MESSAGE(lint_protocol_why, "When this node is lost, its last acknowledged writes are lost too.", "Geht dieser Knoten verloren, gehen auch seine letzten bestätigten Schreibvorgänge verloren.")
 MESSAGE(lint_long_resync, "a crash of the Primary means a long resync", "auf einen Absturz des Primary folgt ein langer Abgleich")
-MESSAGE(lint_long_resync_why, "There is only one good copy until the whole activity log is resynced; csums-alg sends only blocks that differ, and fewer al-extents shrink the log but slow down scattered writes.",
-        "Bis das ganze Activity Log abgeglichen ist, gibt es nur eine gute Kopie; csums-alg sendet nur abweichende Blöcke, weniger al-extents verkleinern das Log, bremsen aber verstreutes Schreiben.")
+MESSAGE(lint_long_resync_why, "There is only one good copy until the whole activity log is resynced; csums-alg sends only blocks that differ.", "Bis das ganze Activity Log abgeglichen ist, gibt es nur eine gute Kopie; csums-alg sendet nur abweichende Blöcke.")
 MESSAGE(lint_long_resync_what, "{0}: {1} min or more at {2} Mbit/s", "{0}: {1} min oder mehr bei {2} Mbit/s")
 MESSAGE(lint_long_resync_assumed, "{0}: {1} min or more if the line has {2} Mbit/s; set drbd.line_rate", "{0}: {1} min oder mehr, falls die Leitung {2} Mbit/s hat; drbd.line_rate angeben")
 MESSAGE(lint_verify, "the copies can never be compared", "die Kopien lassen sich nie vergleichen")

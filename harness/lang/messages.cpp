@@ -15,25 +15,6 @@ const MessageEntry& entry_of(Msg id) {
   return all_messages()[static_cast<std::size_t>(id)];
 }
 
-std::string value_in(Language language, const TextValue& value) {
-  if (const auto* name = std::get_if<std::string>(&value)) return *name;
-  if (const auto* time = std::get_if<DurationValue>(&value)) return duration_in(language, time->ms);
-  if (const auto* outage = std::get_if<OutageValue>(&value)) return outage_in(language, *outage);
-  if (const auto* count = std::get_if<CountValue>(&value)) return count_in(language, count->count);
-  if (const auto* number = std::get_if<NumberValue>(&value))
-    return number_in(language, number->value, number->decimals);
-  if (const auto* figure = std::get_if<FigureValue>(&value))
-    return figure_in(language, figure->english);
-  if (const auto* moment = std::get_if<UtcValue>(&value)) return time_in(language, moment->utc);
-  std::vector<std::string> items;
-  bool commas = false;
-  for (const Text& text : std::get<std::vector<Text>>(value)) {
-    items.push_back(say(language, text));
-    commas = commas || items.back().find(", ") != std::string::npos;
-  }
-  return join(items, commas ? "; " : ", ");
-}
-
 // Replaces every letter by one that no name and no node uses.
 std::string marked(std::string_view english) {
   std::string text;
@@ -46,6 +27,31 @@ std::string marked(std::string_view english) {
       text += c;
   }
   return text;
+}
+
+std::string phrase_in(Language language, const Phrase& phrase) {
+  if (language == Language::marked) return marked(phrase.english);
+  return language == Language::german && !phrase.german.empty() ? phrase.german : phrase.english;
+}
+
+std::string value_in(Language language, const TextValue& value) {
+  if (const auto* name = std::get_if<std::string>(&value)) return *name;
+  if (const auto* time = std::get_if<DurationValue>(&value)) return duration_in(language, time->ms);
+  if (const auto* outage = std::get_if<OutageValue>(&value)) return outage_in(language, *outage);
+  if (const auto* count = std::get_if<CountValue>(&value)) return count_in(language, count->count);
+  if (const auto* number = std::get_if<NumberValue>(&value))
+    return number_in(language, number->value, number->decimals);
+  if (const auto* figure = std::get_if<FigureValue>(&value))
+    return figure_in(language, figure->english);
+  if (const auto* moment = std::get_if<UtcValue>(&value)) return time_in(language, moment->utc);
+  if (const auto* phrase = std::get_if<Phrase>(&value)) return phrase_in(language, *phrase);
+  std::vector<std::string> items;
+  bool commas = false;
+  for (const Text& text : std::get<std::vector<Text>>(value)) {
+    items.push_back(say(language, text));
+    commas = commas || items.back().find(", ") != std::string::npos;
+  }
+  return join(items, commas ? "; " : ", ");
 }
 
 // Replaces each {0|run|runs} by the form that fits its value.

@@ -51,10 +51,16 @@ struct UtcValue {
   std::string utc;
 };
 
+// Words that come from a file in both languages, such as a remedy's.
+struct Phrase {
+  std::string english;
+  std::string german;  // empty: the English one stands in
+};
+
 // A name or something that a node said stays as it is; several Texts are joined by commas, or by
 // semicolons where one of them has a comma.
 using TextValue = std::variant<std::string, DurationValue, OutageValue, CountValue, NumberValue,
-                               FigureValue, UtcValue, std::vector<Text>>;
+                               FigureValue, UtcValue, Phrase, std::vector<Text>>;
 
 struct Text {
   Msg id{};  // the first message is "{0}": nothing but its value, or nothing at all

@@ -6,6 +6,8 @@
 
 #include "harness/config/yaml_decoder.h"
 #include "harness/core/lists.h"
+#include "harness/lang/messages.h"
+#include "harness/remedy/advice.h"
 
 namespace ernstfall {
 namespace {
@@ -93,6 +95,12 @@ std::vector<const LintRule*> lint_rules() {
         drbd_version_rules(), k8s_rules(), k8s_pod_rules(), k8s_service_rules(), service_rules()})
     for (const LintRule& rule : table) all.push_back(&rule);
   return all;
+}
+
+Text LintRule::explanation() const {
+  if (remedy.empty()) return why;
+  const RemedyAdvice advice = advice_of(remedy);
+  return sentences(why, {Msg::la_advice_sentence, {inner(advice.change), inner(advice.cost)}});
 }
 
 const LintRule* find_lint_rule(std::string_view id) {

@@ -106,7 +106,10 @@ struct LintRule {
   Msg why;
   std::string_view source;
   LintCost cost = LintCost::none;
+  std::string_view remedy = {};  // the step of `plan` that mends it
   Judge judge;
+
+  Text explanation() const;  // why, and what its remedy changes and costs
 };
 
 // By family, in the order of the reference page.

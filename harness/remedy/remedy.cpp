@@ -27,20 +27,32 @@ Result<std::string> read_script(const fs::path& file) {
   return text;
 }
 
-// A line that ends in " <FILE", for a file beside the script, gets that file as a here-document.
-Result<std::string> with_its_files(const fs::path& script) {
+// A file beside the script, or with "../" beside its folder.
+std::optional<fs::path> file_near(const fs::path& script, const std::string& name) {
+  std::error_code ec;
+  const fs::path file = script.parent_path() / name;
+  if (!is_alphanumeric(name.substr(name.starts_with("../") ? 3 : 0), "._-") ||
+      !fs::is_regular_file(file, ec))
+    return std::nullopt;
+  return file;
+}
+
+// A line ". FILE" becomes that file, and one that ends in " <FILE" gets it as a here-document.
+Result<std::string> with_its_files(const fs::path& script, bool may_source = true) {
   ERNSTFALL_TRY(const std::string text, read_script(script));
   std::string whole;
   for (const std::string& line : split(text.substr(0, text.size() - 1), '\n')) {
     const std::size_t at = line.rfind(" <");
-    const std::string name = at == std::string::npos ? "" : line.substr(at + 2);
-    std::error_code ec;
-    if (!is_alphanumeric(name, "._-") || !fs::is_regular_file(script.parent_path() / name, ec)) {
+    if (const auto file = file_near(script, line.starts_with(". ") ? line.substr(2) : "");
+        file && may_source) {
+      ERNSTFALL_TRY(const std::string content, with_its_files(*file, false));
+      whole += content;
+    } else if (const auto input = file_near(script, at == line.npos ? "" : line.substr(at + 2))) {
+      ERNSTFALL_TRY(const std::string content, read_script(*input));
+      whole += fmt::format("{0} <<'{1}'\n{2}{1}\n", line.substr(0, at), kEndOfFile, content);
+    } else {
       whole += line + '\n';
-      continue;
     }
-    ERNSTFALL_TRY(const std::string content, read_script(script.parent_path() / name));
-    whole += fmt::format("{0} <<'{1}'\n{2}{1}\n", line.substr(0, at), kEndOfFile, content);
   }
   return whole;
 }
@@ -94,12 +106,16 @@ void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
                  const std::vector<std::string>& names) {
   keys.integer("order", remedy.order, 0, 1000, "lower ones come first");
   keys.mapping("what", remedy.title, phrase_keys, required("what it is, in a few words"));
+  keys.mapping("change", remedy.change, phrase_keys,
+               "what to do, as half a sentence; the advice of reports, `assess` and `check`");
   keys.mapping("cost", remedy.cost, phrase_keys, required("what it costs from then on"));
   keys.mapping("before", remedy.before, phrase_keys, "what the owner has to see to first");
   keys.mapping("unproven", remedy.unproven, phrase_keys, "what a twin cannot show");
   keys.distinct_words("needs", remedy.needs,
                       keys.reading() ? one_of(names, "remedy") : yaml::plain_name(),
                       "remedies that must be in place; they have a lower `order`");
+  keys.distinct_words("unless", remedy.unless, one_of(variable_names(), "variable"),
+                      "variables; it does not fit a cluster that has one of them");
   keys.distinct_words("proven_by", remedy.proven_by, yaml::plain_name(),
                       required("scenarios that are run before and after it"));
   keys.refuse_empty("proven_by", "proven_by: the list is empty");

@@ -11,18 +11,9 @@
 #include "harness/cluster/runbook.h"
 #include "harness/config/file_format.h"
 #include "harness/core/result.h"
-#include "harness/lang/language.h"
+#include "harness/lang/text.h"
 
 namespace ernstfall {
-
-struct Phrase {
-  std::string english;
-  std::string german;  // empty: the English one stands in
-
-  const std::string& in(Language language) const {
-    return language == Language::german && !german.empty() ? german : english;
-  }
-};
 
 // A script, and the nodes on which it runs, one after the other.
 struct RemedyPart {
@@ -46,10 +37,12 @@ struct Remedy {
   std::string name;  // of its folder
   int order = 50;
   Phrase title;
+  Phrase change;  // what to do; reports, `assess` and `check` advise it in these words
   Phrase cost;
   Phrase before;    // what the owner has to see to first
   Phrase unproven;  // what a twin cannot show
   std::vector<std::string> needs;
+  std::vector<std::string> unless;     // variables: it is not for a cluster that has one of them
   std::vector<std::string> proven_by;  // scenarios
   bool stops_service = false;
   std::vector<RemedyPart> parts;

@@ -63,7 +63,12 @@ std::vector<StepCommand> Step::commands(bool undo) const {
 }
 
 Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables) {
-  Step step{.remedy = remedy, .lacks = {}, .unset = {}, .scripts = {}, .pause_service = {}};
+  Step step{.remedy = remedy,
+            .lacks = {},
+            .excluded_by = {},
+            .unset = {},
+            .scripts = {},
+            .pause_service = {}};
   const RemedyPart pause{{"manager"}, "pause-service.sh", remedies.pause_service};
   std::vector<RemedyPart> parts = remedy.parts;
   if (remedy.stops_service) parts.push_back(pause);
@@ -73,7 +78,9 @@ Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables&
     else if (variables.at(name).empty())
       step.unset.push_back(name);
   }
-  if (!step.lacks.empty()) return step;
+  for (const std::string& name : remedy.unless)
+    if (variables.contains(name)) step.excluded_by.push_back(name);
+  if (!step.fits()) return step;
   const auto script = [&](const RemedyPart& part, const std::string& on, std::size_t number) {
     const std::string& node = variables.at(on);
     StepScript made{node, fmt::format("{}-{}-{}", number, node, part.script),

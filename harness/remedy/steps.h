@@ -24,10 +24,12 @@ struct StepCommand {
 struct Step {
   Remedy remedy;
   std::vector<std::string> lacks;  // variables that the cluster has nothing for; then no scripts
-  std::vector<std::string> unset;  // variables that the owner has yet to set
+  std::vector<std::string> excluded_by;  // those of `unless` that it has
+  std::vector<std::string> unset;        // variables that the owner has yet to set
   std::vector<StepScript> scripts;
   std::optional<StepScript> pause_service;
 
+  bool fits() const { return lacks.empty() && excluded_by.empty(); }
   std::vector<StepCommand> commands(bool undo) const;  // in order
 };
 

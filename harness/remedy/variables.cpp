@@ -64,6 +64,14 @@ constexpr std::array kNodes{
              }},
     Variable{"ingress", "the node with the role `ingress`",
              [](C c, V) { return with_role(c, "ingress"); }},
+    Variable{"tiebreaker", "a member of `drbd.nodes` without data; only DRBD 9 has one",
+             [](C c, V) {
+               for (const Node& node : c.nodes)
+                 if (c.runs_drbd(node.name) && !node.has_role("drbd-primary") &&
+                     !node.has_role("drbd-secondary"))
+                   return Value(node.name);
+               return Value();
+             }},
     Variable{"witness", "a node without data, the control node if it can be",
              [](C c, V known) { return other_than(c, known, {"primary"}, "control"); }},
     Variable{"second_ingress", "a node without data that is not the first ingress",

@@ -62,6 +62,7 @@ class StreamFolder {
 
   void take_poll(const Event& event) {
     auto polled = parse_events2_dump(event.text, resource_);
+    if (polled && !polled->observed()) out_.down_at.push_back(event.at);
     if (!polled || !polled->observed()) return;
     DrbdObservation poll{event.at, true, false, *polled, &event};
     out_.polls.push_back(poll);

@@ -49,6 +49,7 @@ struct DrbdNodeTimeline {
   std::vector<DrbdObservation> polls;   // as read, in order
   std::vector<RoleSegment> segments;    // contiguous from window_begin to window_end, in order
   std::vector<std::pair<TimeNs, std::string>> stalls;  // since when, and why
+  std::vector<TimeNs> down_at;  // polls that it answered without having the resource up
   // The latest possible start of each boot. A boot clears any earlier role.
   std::vector<TimeNs> boots;
 };

@@ -1,6 +1,7 @@
 // no-split-brain: DRBD never found that two nodes had diverged. A handshake has two ends, so it is
 // enough that one of the two was monitored whenever it could have happened.
 #include <algorithm>
+#include <iterator>
 
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
@@ -13,20 +14,28 @@ namespace {
 
 constexpr TimeNs kMaxUnheard = 15 * kNsPerSecond;
 
-// Stretches in which neither of the two was heard by its own stream and neither was without power.
+// Stretches in which neither of the two was heard by its own stream, was without power, or said
+// that its resource was down.
 std::vector<std::pair<TimeNs, TimeNs>> unheard(const DrbdNodeTimeline& a,
                                                const DrbdNodeTimeline& b) {
   using Knowledge = RoleSegment::Knowledge;
   const auto deaf = [](const RoleSegment& s) {
     return s.knowledge == Knowledge::blind || s.knowledge == Knowledge::peer;
   };
+  std::vector<TimeNs> down_at;
+  std::ranges::merge(a.down_at, b.down_at, std::back_inserter(down_at));
   std::vector<std::pair<TimeNs, TimeNs>> result;
   for (const RoleSegment& left : a.segments) {
     if (!deaf(left)) continue;
     for (const RoleSegment& right : b.segments) {
       if (!deaf(right)) continue;
-      const TimeNs begin = std::max(left.begin, right.begin);
+      TimeNs begin = std::max(left.begin, right.begin);
       const TimeNs end = std::min(left.end, right.end);
+      for (const TimeNs down : down_at) {
+        if (down <= begin || down >= end) continue;
+        if (down - begin > kMaxUnheard) result.emplace_back(begin, down);
+        begin = down;
+      }
       if (end - begin > kMaxUnheard) result.emplace_back(begin, end);
     }
   }

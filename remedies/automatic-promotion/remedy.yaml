@@ -2,6 +2,9 @@ order: 70
 what:
   en: Automatic promotion, with a watchdog in place of fencing
   de: Automatische Hochstufung, mit einem Watchdog statt Fencing
+change:
+  en: have Pacemaker promote the standby, with watchdog self-fencing (SBD) of a node that hangs or loses its quorum
+  de: Pacemaker den Standby hochstufen lassen; ein Watchdog (SBD) setzt einen Knoten zurück, der hängt oder sein Quorum verliert
 cost:
   en: >-
     A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its line drops. Uploads wait meanwhile.
@@ -16,6 +19,7 @@ unproven:
   en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
   de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume, third-vote]
+unless: [tiebreaker]
 proven_by: [isolate-prod, isolate-mirror]
 stops_service: true
 parts:

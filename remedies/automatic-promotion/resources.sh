@@ -9,6 +9,8 @@ apply() {
   within 180 both_joined
   # Twice the watchdog's time: by then a lost node has reset itself.
   crm_attribute --name stonith-watchdog-timeout --update 14s
+  # Pacemaker would take one step at a time on a busy node, which a takeover always is.
+  crm_attribute --name load-threshold --update 1000%
   cibadmin --modify --scope configuration --xml-pipe <<END
 <configuration>
   <resources>
@@ -34,35 +36,38 @@ apply() {
         </operations>
       </primitive>
     </clone>
-    <group id="volume">
+    <primitive id="free-volume" class="systemd" type="free-volume">
+      <operations>
+        <op id="free-start" name="start" interval="0" timeout="60s"/>
+        <op id="free-stop" name="stop" interval="0" timeout="60s"/>
+      </operations>
+    </primitive>
+    <primitive id="files" class="ocf" provider="heartbeat" type="Filesystem">
       <!-- With the rule below: a Primary that loses its disk serves on, from the standby's. -->
-      <meta_attributes id="volume-meta">
-        <nvpair id="volume-stays" name="resource-stickiness" value="1000"/>
+      <meta_attributes id="files-meta">
+        <nvpair id="files-stay" name="resource-stickiness" value="2000"/>
       </meta_attributes>
-      <primitive id="free-volume" class="systemd" type="free-volume">
-        <operations>
-          <op id="free-start" name="start" interval="0" timeout="60s"/>
-          <op id="free-stop" name="stop" interval="0" timeout="60s"/>
-        </operations>
-      </primitive>
-      <primitive id="files" class="ocf" provider="heartbeat" type="Filesystem">
-        <instance_attributes id="files-params">
-          <nvpair id="files-device" name="device" value="$(drbdadm sh-dev "$resource")"/>
-          <nvpair id="files-directory" name="directory" value="$volume"/>
-          <nvpair id="files-type" name="fstype" value="$(systemctl show -p Type --value "$mount_unit")"/>
-          <nvpair id="files-options" name="options" value="$(systemctl show -p Options --value "$mount_unit")"/>
-        </instance_attributes>
-        <operations>
-          <op id="files-start" name="start" interval="0" timeout="120s"/>
-          <op id="files-stop" name="stop" interval="0" timeout="120s"/>
-          <op id="files-monitor" name="monitor" interval="20s" timeout="60s"/>
-        </operations>
-      </primitive>
-    </group>
+      <instance_attributes id="files-params">
+        <nvpair id="files-device" name="device" value="$(drbdadm sh-dev "$resource")"/>
+        <nvpair id="files-directory" name="directory" value="$volume"/>
+        <nvpair id="files-type" name="fstype" value="$(systemctl show -p Type --value "$mount_unit")"/>
+        <nvpair id="files-options" name="options" value="$(systemctl show -p Options --value "$mount_unit")"/>
+      </instance_attributes>
+      <operations>
+        <op id="files-start" name="start" interval="0" timeout="120s"/>
+        <op id="files-stop" name="stop" interval="0" timeout="120s"/>
+        <op id="files-monitor" name="monitor" interval="20s" timeout="60s"/>
+      </operations>
+    </primitive>
   </resources>
   <constraints>
-    <rsc_colocation id="volume-with-data" score="INFINITY" rsc="volume" with-rsc="pair" with-rsc-role="Promoted"/>
-    <rsc_order id="data-before-volume" first="pair" first-action="promote" then="volume" then-action="start"/>
+    <rsc_colocation id="files-with-data" score="INFINITY" rsc="files" with-rsc="pair" with-rsc-role="Promoted"/>
+    <rsc_order id="data-before-files" first="pair" first-action="promote" then="files" then-action="start"/>
+    <!-- It stops between the unmount and the demotion, but no takeover waits for its start. -->
+    <rsc_colocation id="free-with-files" score="INFINITY" rsc="free-volume" with-rsc="files"/>
+    <rsc_order id="free-last" first="files" first-action="start" then="free-volume" then-action="start" symmetrical="false" kind="Optional"/>
+    <rsc_order id="free-after-files" first="files" first-action="stop" then="free-volume" then-action="stop" symmetrical="false" kind="Optional"/>
+    <rsc_order id="free-before-data" first="free-volume" first-action="stop" then="pair" then-action="demote" symmetrical="false" kind="Optional"/>
     <rsc_location id="home" rsc="pair">
       <!-- Enough to win against an equal copy, too little to win against a better one, and nothing without data. -->
       <rule id="home-rule" role="Promoted" score="9000" boolean-op="and">

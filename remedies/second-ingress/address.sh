@@ -39,12 +39,19 @@ vrrp_script is_up {
   init_fail
   weight -40
 }
+# A node that is cut off would take the address, and draw users away for seconds when it is back.
+vrrp_script is_connected {
+  script "/bin/sh -c 'ping -qc 1 -W 1 $primary_address || ping -qc 1 -W 1 $standby_address || ping -qc 1 -W 1 $peer'"
+  interval 4
+  fall 2
+  rise 1
+}
 vrrp_instance service {
   interface $device
   virtual_router_id 77
   priority $priority
   advert_int 1
-  # A node that is cut off announces the address too, and neighbours would believe it for a minute.
+  # After both have held the address, neighbours would believe the wrong one for a minute.
   garp_master_refresh 2
   unicast_src_ip $own
   unicast_peer {
@@ -56,6 +63,7 @@ vrrp_instance service {
   track_script {
     serves
     is_up
+    is_connected
   }
   notify_master /etc/keepalived/address-is-here
 }

@@ -2,6 +2,9 @@ order: 80
 what:
   en: A second ingress, and an address that moves
   de: Ein zweiter Ingress und eine Adresse, die umzieht
+change:
+  en: give users a second route to the service, through a second ingress and an address that moves (the hoster's failover IP, or VRRP)
+  de: Benutzern einen zweiten Weg zum Dienst geben, über einen zweiten Ingress und eine Adresse, die umzieht (Failover-IP des Anbieters oder VRRP)
 cost:
   en: An address to rent, and a second copy of the certificate to renew.
   de: Eine Adresse zur Miete und eine zweite Kopie des Zertifikats, die erneuert werden muss.
@@ -22,7 +25,7 @@ unproven:
 proven_by: [kill-control, partition-load-from-prod]
 parts:
   - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
-  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl]}
+  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping]}
 cluster_file:
   roles: {second_ingress: ingress}
   moves_address: true

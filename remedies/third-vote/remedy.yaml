@@ -2,6 +2,9 @@ order: 60
 what:
   en: A third vote
   de: Eine dritte Stimme
+change:
+  en: give Corosync a third vote, from corosync-qnetd on a node without data
+  de: Corosync eine dritte Stimme geben, durch corosync-qnetd auf einem Knoten ohne Daten
 cost:
   en: Corosync on both nodes with data, and a small daemon on a third.
   de: Corosync auf beiden Knoten mit Daten und ein kleiner Dienst auf einem dritten.
@@ -12,6 +15,7 @@ before:
   de: >-
     Die Stimmen reisen unverschlüsselt (UDP 5405, TCP 5403); die drei Adressen müssen daher in einem privaten Netz oder VPN liegen.
     Der Weg vom Standby zum Primary darf nicht über den Zeugen führen.
+unless: [tiebreaker]
 proven_by: [partition-prod-from-mirror]
 parts:
   - {on: [witness], script: witness.sh, packages: [corosync-qnetd]}

@@ -42,6 +42,7 @@ ReportJson of_rung(const Rung& rung) {
           {"detail", or_null(rung.detail)},
           {"needs", remedy.needs},
           {"lacks", rung.step.lacks},
+          {"excluded_by", rung.step.excluded_by},
           {"unset", rung.step.unset},
           {"cost", remedy.cost.english},
           {"unproven", or_null(remedy.unproven.english)},
@@ -66,6 +67,7 @@ std::string render_json(const Ladder& ladder, const View& /*view*/) {
                         {"not_asked", or_null(ladder.not_asked)},
                         {"target_ms", ladder.target_ms},
                         {"round_trip_ms", or_null(ladder.round_trip_ms)},
+                        {"volume_bytes", or_null(ladder.volume_bytes)},
                         {"steps", json_list(ladder.rungs, ladder_json::of_rung)},
                         {"start", ladder_json::of_assessment(ladder.start)},
                         {"end", ladder_json::of_assessment(ladder.end)}};

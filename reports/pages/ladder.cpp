@@ -146,8 +146,7 @@ class LadderPage {
       add(Msg::la_as_it_is, ladder_.start, Text());
     }
     for (const Rung& rung : ladder_.rungs) {
-      const Text title =
-          with_note(rung_title(ladder_, rung, view_.language), rung.step.remedy.name);
+      const Text title = with_note(rung_title(ladder_, rung), rung.step.remedy.name);
       add(view_.brief() ? Text(rung.folder) : title, rung.assessment, rung_result(ladder_, rung));
     }
     if (ladder_.end) add(Msg::la_all_steps, ladder_.end, Text());
@@ -193,12 +192,13 @@ class LadderPage {
                              {Msg::la_before, {inner(upload_text(*rung.upload_before_ms))}})),
           tone_of_change(change_of_upload(rung.upload_before_ms, rung.upload_ms)));
     const Remedy& remedy = rung.step.remedy;
-    notes.items.emplace_back(labelled(Msg::la_cost, remedy.cost.in(view_.language)));
+    if (!remedy.change.english.empty())
+      notes.items.emplace_back(labelled(Msg::la_change, remedy.change));
+    notes.items.emplace_back(labelled(Msg::la_cost, remedy.cost));
     if (!remedy.unproven.english.empty())
-      notes.items.emplace_back(labelled(Msg::la_not_provable, remedy.unproven.in(view_.language)),
-                               Tone::unclear);
+      notes.items.emplace_back(labelled(Msg::la_not_provable, remedy.unproven), Tone::unclear);
     if (rung.is_recommended()) notes.items.emplace_back(Link{"files/README.md", Msg::la_files});
-    return {rung_title(ladder_, rung, view_.language), {std::move(table), std::move(notes)}};
+    return {rung_title(ladder_, rung), {std::move(table), std::move(notes)}};
   }
 
   Table every_fault(const Assessment& end) const {

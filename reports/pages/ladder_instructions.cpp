@@ -21,16 +21,16 @@ Items step_commands(Msg title, const Rung& rung, bool undo) {
   return items;
 }
 
-Section step_instructions(const Ladder& ladder, const Rung& rung, Language language) {
+Section step_instructions(const Ladder& ladder, const Rung& rung) {
   const Remedy& remedy = rung.step.remedy;
   const ClusterFileChange& change = remedy.cluster_file;
   const std::string cluster_file = rung.folder + "/cluster.yaml";
-  Section section{rung_title(ladder, rung, language)};
+  Section section{rung_title(ladder, rung)};
   const auto say_if = [&section](bool holds, const Text& text) {
     if (holds) section.parts.emplace_back(Paragraph{text});
   };
   say_if(true, labelled(Msg::la_result, rung_result(ladder, rung).text));
-  say_if(!remedy.before.english.empty(), labelled(Msg::la_first, remedy.before.in(language)));
+  say_if(!remedy.before.english.empty(), labelled(Msg::la_first, remedy.before));
   say_if(!rung.step.unset.empty(), {Msg::la_unset, {join(rung.step.unset, ", ")}});
   say_if(remedy.stops_service, Msg::la_stops_service);
   section.parts.emplace_back(step_commands(Msg::la_take, rung, false));
@@ -54,7 +54,7 @@ std::string render_instructions(const Ladder& ladder, Language language) {
   std::string last;
   for (const Rung& rung : ladder.rungs) {
     if (!rung.is_recommended()) continue;
-    page.sections.push_back(step_instructions(ladder, rung, language));
+    page.sections.push_back(step_instructions(ladder, rung));
     last = rung.folder;
   }
   if (last.empty()) return write_markdown(page, language);
@@ -62,7 +62,9 @@ std::string render_instructions(const Ladder& ladder, Language language) {
   const std::string assess = shell_quote(
       {"ernstfall", "assess", "--cluster", last + "/cluster.yaml", "--runs", "../real", "--output",
        "../real", "--target", fmt::format("{:g}s", ladder.target_ms / 1000), "--yes"});
-  page.sections.push_back({Msg::la_at_last, {Items{{}, {to_paste(assess)}}}});
+  page.sections.push_back(
+      {Msg::la_at_last,
+       {Items{{}, {to_paste(assess)}}, Paragraph{{Msg::la_pair_consent, {ladder.cluster}}}}});
   return write_markdown(page, language);
 }
 

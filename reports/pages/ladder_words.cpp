@@ -23,7 +23,8 @@ Cell rung_state_cell(const Rung& rung) {
     case RungState::left_out:
       return rung.detail.empty() ? Text(Msg::la_left_out) : Text(Msg::la_lacks_step, {rung.detail});
     case RungState::does_not_fit:
-      return Text(Msg::la_does_not_fit, {join(rung.step.lacks, ", ")});
+      return rung.step.lacks.empty() ? Text(Msg::la_excluded, {join(rung.step.excluded_by, ", ")})
+                                     : Text(Msg::la_does_not_fit, {join(rung.step.lacks, ", ")});
     case RungState::failed:
       return with_notes({Msg::la_failed, Tone::bad}, {rung.detail});
     case RungState::unclear:
@@ -44,9 +45,9 @@ Cell rung_state_cell(const Rung& rung) {
 
 }  // namespace
 
-Text rung_title(const Ladder& ladder, const Rung& rung, Language language) {
-  return fmt::format("{}. {}", &rung - ladder.rungs.data() + 1,
-                     rung.step.remedy.title.in(language));
+Text rung_title(const Ladder& ladder, const Rung& rung) {
+  Text title(fmt::format("{}. ", &rung - ladder.rungs.data() + 1));
+  return title += rung.step.remedy.title;
 }
 
 Cell rung_result(const Ladder& ladder, const Rung& rung) {

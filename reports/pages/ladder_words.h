@@ -6,7 +6,7 @@
 
 namespace ernstfall {
 
-Text rung_title(const Ladder& ladder, const Rung& rung, Language language);  // "3. Durable uploads"
+Text rung_title(const Ladder& ladder, const Rung& rung);  // "3. Durable uploads"
 Cell rung_result(const Ladder& ladder, const Rung& rung);
 
 }  // namespace ernstfall

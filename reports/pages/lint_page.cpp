@@ -32,7 +32,7 @@ std::string render_lint_page() {
     page +=
         fmt::format("| `{}`{} | {} | {} | {} | {} |\n", rule->id, rule->blocks_upgrade ? " ●" : "",
                     lint_severity_name(rule->severity), say(Language::english, rule->title),
-                    say(Language::english, rule->why), source);
+                    say(Language::english, rule->explanation()), source);
   }
   return page;
 }

@@ -33,6 +33,7 @@ durable_uploads() {
   check "finds that it ends the loss" step_has durable-uploads \
     '.state == "helps" and .faults[0].before.lost > 0 and .faults[0].after.lost == 0 and .upload_ms > 0'
   check "and changed nothing on the cluster" on_node atlas '! grep dirsync /proc/mounts && [ ! -e /var/lib/ernstfall-remedies ]'
+  check "its twin had the cluster's size" grep -q 'size: 96MiB' "$work/plan/twin.yaml"
   check "the twin is gone" test "$("$program" lab status --lab "$lab-plan" --json | jq .exists)" = false
   check "its commands take the step" paste 'Take the step'
   check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'

@@ -153,6 +153,7 @@ const LintRule kDrbdOptionRules[] = {
      .title = Msg::lint_long_resync,
      .why = Msg::lint_long_resync_why,
      .source = "drbd.conf(5): al-extents, csums-alg",
+     .remedy = "short-resync",
      .judge = judge_crash_resync},
     {.id = "drbd.dual-primary",
      .severity = LintSeverity::error,

@@ -94,6 +94,7 @@ const LintRule kServiceRules[] = {
      .title = Msg::lint_durable,
      .why = Msg::lint_durable_why,
      .source = "docs/explanation/failover.md",
+     .remedy = "durable-uploads",
      .judge = judge_durable_uploads},
     {.id = "service.certificate",
      .severity = LintSeverity::error,

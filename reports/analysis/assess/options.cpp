@@ -5,6 +5,7 @@
 
 #include "harness/core/text.h"
 #include "harness/faults/fault.h"
+#include "harness/remedy/advice.h"
 #include "reports/analysis/assess/rules.h"
 
 namespace ernstfall {
@@ -23,20 +24,25 @@ GapOption option(Msg what, Msg trade_off, const Values& values = {}) {
   return {{what, values}, {trade_off, values}};
 }
 
+GapOption remedy(std::string_view name) {
+  const RemedyAdvice advice = advice_of(name);
+  return {advice.change, advice.cost};
+}
+
 std::vector<GapOption> take_over(AssessRule rule, const std::string& lost,
                                  const std::string& other) {
   const Values names{other, lost};
-  std::vector<GapOption> options{option(Msg::opt_promoter, Msg::opt_promoter_cost, names),
+  std::vector<GapOption> options{remedy("automatic-promotion"),
+                                 option(Msg::opt_promoter, Msg::opt_promoter_cost, names),
                                  option(Msg::opt_pacemaker, Msg::opt_pacemaker_cost, names)};
-  if (rule == AssessRule::served_again)
-    options.push_back(option(Msg::opt_runbook, Msg::opt_runbook_cost, names));
+  if (rule == AssessRule::served_again) options.push_back(remedy("runbook"));
   return options;
 }
 
 std::vector<GapOption> for_node(const Node& node) {
   std::vector<GapOption> options;
   if (node.has_role("ingress")) {
-    options.push_back(option(Msg::opt_floating, Msg::opt_floating_cost, {node.name}));
+    options.push_back(remedy("second-ingress"));
     options.push_back(option(Msg::opt_dns, Msg::opt_dns_cost, {node.name}));
   }
   if (node.has_role("control"))
@@ -52,21 +58,15 @@ bool same(const Text& a, const Text& b) {
 
 std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster) {
   if (rule == AssessRule::redundancy) return {option(Msg::opt_resync, Msg::opt_resync_cost)};
-  if (rule == AssessRule::target && !is_moving_pod(cluster))
-    return {option(Msg::opt_timeouts, Msg::opt_timeouts_cost)};
+  if (rule == AssessRule::target && !is_moving_pod(cluster)) return {remedy("faster-detection")};
   const Node* node = cluster.find_node(need.node);
   if (need.node == kServiceNode) return {option(Msg::opt_move_sooner, Msg::opt_move_sooner_cost)};
   switch (need.kind) {
     case NeedKind::data_power:
     case NeedKind::data_isolated:
+    case NeedKind::data_hang:
     case NeedKind::restart:
       return take_over(rule, need.node, other_data_node(cluster, need.node));
-    case NeedKind::data_hang: {
-      // DRBD runs on in the kernel, so a quorum alone notices nothing.
-      auto options = take_over(rule, need.node, other_data_node(cluster, need.node));
-      options.push_back(option(Msg::opt_self_fencing, Msg::opt_self_fencing_cost, {need.node}));
-      return options;
-    }
     case NeedKind::node_lost:
       return node == nullptr ? std::vector<GapOption>{} : for_node(*node);
     case NeedKind::link:
@@ -99,7 +99,7 @@ std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster,
     return options;
   }
   options.push_back(option(Msg::opt_amt, Msg::opt_amt_cost, {node.name}));
-  options.push_back(option(Msg::opt_self_fencing, Msg::opt_self_fencing_cost, {node.name}));
+  options.push_back(remedy("automatic-promotion"));
   options.push_back(option(Msg::opt_plug, Msg::opt_plug_cost, {node.name}));
   return options;
 }
@@ -109,7 +109,8 @@ std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Clust
   if (state == RuleState::untested)
     return {canary ? option(Msg::opt_canary, Msg::opt_canary_cost)
                    : option(Msg::opt_run, Msg::opt_run_cost)};
-  if (rule == AssessRule::service_loss) return {option(Msg::opt_protocol, Msg::opt_protocol_cost)};
+  if (rule == AssessRule::service_loss)
+    return {remedy("durable-uploads"), option(Msg::opt_protocol, Msg::opt_protocol_cost)};
   if (is_moving_pod(cluster) && rule_entry(rule).breaks)
     return {option(Msg::opt_fence_pods, Msg::opt_fence_pods_cost),
             option(Msg::opt_one_node_volume, Msg::opt_one_node_volume_cost)};

@@ -70,7 +70,8 @@ struct Ladder {
   std::string cluster;
   std::string not_asked;  // why it is not known which steps are in place; empty: it is
   double target_ms = 0;
-  std::optional<double> round_trip_ms;  // between the real Primary and its standby
+  std::optional<double> round_trip_ms;        // between the real Primary and its standby
+  std::optional<std::uint64_t> volume_bytes;  // of the real Primary's disk
   std::optional<TwinOf> twin;
   std::map<std::string, std::string> twin_versions;
   std::optional<Assessment> start;

@@ -5,6 +5,7 @@
 
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
+#include "harness/remedy/advice.h"
 #include "reports/analysis/run/drbd_quorum.h"
 #include "reports/analysis/run/protocol_advice.h"
 
@@ -58,17 +59,20 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   const bool no_takeover = report.rto.recovered_by != RecoveredBy::itself &&
                            report.rto.recovered_by != RecoveredBy::operator_steps;
   if (no_takeover && report.attended && cluster.serves_from_pods())
-    report.next_steps.push_back({Msg::next_runbook_moves_pod, {victim}});
+    report.next_steps.push_back(advice_of("pod-follows-volume").change);
   else if (no_takeover)
     report.next_steps.push_back(
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
-            : Text(Msg::next_write_runbook, {survivor}));
+            : advice_of("runbook").change);
   const Quorum quorum = quorum_of(report, cluster, settings, survivor);
   if (quorum == Quorum::on) {
-    report.next_steps.push_back({Msg::next_promoter_quorum, {survivor, victim}});
+    report.next_steps.push_back(advice_of("drbd-reactor").change);
     return;
   }
+  if (quorum == Quorum::unsupported)
+    for (const char* remedy : {"third-vote", "automatic-promotion"})
+      report.next_steps.push_back(advice_of(remedy).change);
   report.next_steps.push_back(quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()));
   const Node* const away = cluster.find_node(victim_of(report));
   const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
@@ -98,14 +102,15 @@ bool reads_failed_too(const RunReport& report) {
 void suggest_for_area(RunReport& report) {
   const FaultResult& fault = report.faults.front();
   const std::string area = fault.fault.substr(0, fault.fault.find('.'));
+  const Text second_way = labelled(Msg::next_way, advice_of("second-ingress").change);
   if (report.past_ingress)
-    report.next_steps.push_back(Msg::next_way);
+    report.next_steps.push_back(second_way);
   else if (fault.traits.has(FaultTrait::volume_full))
     report.next_steps.push_back(Msg::next_full);
   else if (area == "disk")
     report.next_steps.push_back(Msg::next_disk);
   else if (area == "net")
-    report.next_steps.push_back(reads_failed_too(report) ? Msg::next_way : Msg::next_net);
+    report.next_steps.push_back(reads_failed_too(report) ? second_way : Text(Msg::next_net));
   else if (area == "unit" && report.rto.recovered_by == RecoveredBy::undo)
     report.next_steps.push_back(Msg::next_unit);
   else if (area == "resource")
@@ -137,8 +142,8 @@ void suggest_for_losses(RunReport& report, bool protocol_explains) {
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
                              report.blocks->lost == 0 && report.blocks->unaudited == 0;
   const bool is_opencloud = report.product == kOpenCloudProduct;
-  if (drbd_kept_all)
-    report.next_steps.push_back(is_opencloud ? Msg::next_durable_opencloud : Msg::next_flush);
+  if (const RemedyAdvice durable = advice_of("durable-uploads"); drbd_kept_all)
+    report.next_steps.push_back(labelled(durable.change, durable.cost));
   else
     report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
   if (is_opencloud && report.rpo.broken > 0) report.next_steps.push_back(Msg::next_resume_uploads);

@@ -187,6 +187,21 @@ TEST(NoSplitBrain, SilenceOfBothEndsIsUnknown) {
   EXPECT_EQ(judge_drbd("no-split-brain", out.finish()).verdict, Verdict::unknown);
 }
 
+TEST(NoSplitBrain, ANodeThatSaysItsResourceIsDownShakesNoHands) {
+  const auto down_until = [](int until_s) {
+    HistoryBuilder out = healthy(20);
+    for (const char* node : {"prod", "mirror"})
+      out.event(out.source("drbd.state", node), 20, kinds::kDrbdStreamClosed, "{}");
+    for (int at_s = 22; at_s < until_s; at_s += 2)
+      out.event(out.source("drbd.state", "mirror"), at_s, kinds::kDrbdPoll, "exists -\n");
+    out.drbd_open("prod", 50, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
+    out.drbd_open("mirror", 50, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");
+    return judge_drbd("no-split-brain", out.finish()).verdict;
+  };
+  EXPECT_EQ(down_until(50), Verdict::pass);
+  EXPECT_EQ(down_until(30), Verdict::unknown);
+}
+
 TEST(NoSplitBrain, EventsFromOneNodeAreEnough) {
   HistoryBuilder out = healthy(60);
   std::erase_if(out.history.events, [&](const Event& e) {

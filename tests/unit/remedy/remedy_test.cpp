@@ -4,7 +4,9 @@
 
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
+#include "harness/lang/messages.h"
 #include "harness/process/process.h"
+#include "harness/remedy/advice.h"
 #include "harness/remedy/steps.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -50,8 +52,9 @@ ProcessResult run_sh(const Argv& argv, const std::string& script) {
 TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
   const Remedies remedies = load_remedies().value();
   for (const Remedy& remedy : remedies.all) {
-    const Step step = step_for(remedy.name, four_nodes());
-    EXPECT_THAT(step.lacks, IsEmpty()) << remedy.name;
+    Step step = step_for(remedy.name, four_nodes());
+    if (!step.fits()) step = step_for(remedy.name, four_nodes(), {{"tiebreaker", "curie"}});
+    EXPECT_TRUE(step.fits()) << remedy.name;
     EXPECT_THAT(remedy.cost.german, Not(IsEmpty())) << remedy.name;
     for (const StepCommand& command : step.commands(false)) {
       const std::string& text = command.script->text;
@@ -105,6 +108,23 @@ TEST(Remedy, SaysWhatTheClusterLacksAndWhatTheOwnerHasToSet) {
   EXPECT_THAT(step_for("second-ingress", cluster).lacks, testing::Contains("second_ingress"));
   EXPECT_THAT(step_for("pod-follows-volume", cluster).lacks, testing::Contains("pods"));
   EXPECT_THAT(step_for("durable-uploads", cluster).lacks, IsEmpty());
+}
+
+TEST(Remedy, PacemakersStepsAreNotForAClusterWithDrbdsOwnQuorum) {
+  Cluster cluster = four_nodes();
+  EXPECT_TRUE(step_for("third-vote", cluster).fits());
+  cluster.drbd->nodes.emplace_back("curie");
+  EXPECT_THAT(step_for("third-vote", cluster).excluded_by, ElementsAre("tiebreaker"));
+}
+
+TEST(Remedy, AdviceIsInTheWordsOfItsFile) {
+  const Remedies remedies = load_remedies().value();
+  for (const Remedy& remedy : remedies.all) {
+    const Text change = advice_of(remedy.name).change;
+    ASSERT_THAT(remedy.change.german, Not(IsEmpty())) << remedy.name;
+    EXPECT_THAT(change.english(), AllOf(HasSubstr(remedy.change.english), HasSubstr(remedy.name)));
+    EXPECT_THAT(say(Language::german, change), HasSubstr(remedy.change.german));
+  }
 }
 
 TEST(Remedy, TheFirstIngressStaysTheFirst) {

@@ -103,7 +103,7 @@ TEST(Assemble, AVolumeThatDiedWithoutQuorumCouldHaveWaitedOrBeenReplaced) {
   const RunReport report = assembled(run);
   EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("on-no-quorum suspend-io")));
   EXPECT_THAT(report.next_steps,
-              testing::Contains(HasSubstr("write a runbook that promotes mirror")));
+              testing::Contains(HasSubstr("write a runbook that promotes the standby")));
 }
 
 TEST(Assemble, AnOperatorDoesNotReplaceANodeThatIsThere) {

@@ -56,7 +56,7 @@ TEST(Advice, SaysNothingOfAQuorumThatIsThere) {
   const std::string there = advice_for("9.3.3", "majority", 3);
   EXPECT_THAT(there, Not(HasSubstr("diskless")));
   EXPECT_THAT(there, Not(HasSubstr("move to DRBD 9")));
-  EXPECT_THAT(there, HasSubstr("promote mirror automatically"));
+  EXPECT_THAT(there, HasSubstr("promoter promote the standby"));
   EXPECT_EQ(advice_for("9.0.7", "2", 3), there) << "two of three are a quorum, since 9.0.7";
   EXPECT_THAT(advice_for("9.3.3", "1", 3), HasSubstr("switch DRBD's quorum on"));
   EXPECT_THAT(advice_for("9.3.3", "off", 3), HasSubstr("switch DRBD's quorum on"));

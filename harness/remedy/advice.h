@@ -1,0 +1,17 @@
+// advice: what reports, `assess` and `check` say where a shipped remedy is the answer.
+#pragma once
+
+#include <string_view>
+
+#include "harness/lang/text.h"
+
+namespace ernstfall {
+
+struct RemedyAdvice {
+  Text change;  // half a sentence, which also names the step
+  Text cost;    // whole sentences
+};
+// Only the step's name if the remedies cannot be read: a report must not fail for that.
+RemedyAdvice advice_of(std::string_view remedy);
+
+}  // namespace ernstfall

@@ -1,0 +1,57 @@
+#!/bin/sh
+# Hands DRBD and the volume over to drbd-reactor, which mounts it on whichever node DRBD allows to become Primary.
+
+. ../hand-over.sh
+
+snippet=/etc/drbd-reactor.d/$resource.toml
+in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml; }
+
+can_apply() {
+  command -v drbd-reactor >/dev/null || die "drbd-reactor is not installed"
+  [ $(($(drbdadm --version | sed -n 's/^DRBDADM_VERSION_CODE=//p'))) -ge $((0x091d00)) ] || die "drbd-reactor needs drbd-utils 9.29 or later"
+  drbdadm dump "$resource" | grep -qw "$tiebreaker" || die "$tiebreaker is no member of $resource"
+  [ -e "$kept/units" ] || [ "$(drbd_option quorum)" != off ] || die "switch DRBD's quorum on first, on every member"
+  can_hand_over
+}
+
+apply() {
+  watchdog=$(find_watchdog)
+  hand_over
+  set_drbd_option options auto-promote no
+  # Writes that wait for a quorum would keep the volume from being unmounted.
+  set_drbd_option options on-no-quorum io-error
+  set_drbd_option options on-no-data-accessible io-error
+  set_drbd_option options on-suspended-primary-outdated force-secondary
+  set_drbd_option net rr-conflict retry-connect
+  put /usr/local/sbin/feed-watchdog 755 <feed-watchdog
+  put /etc/systemd/system/feed-watchdog.service <<END
+[Unit]
+Description=Resets this node if its programs hang while it has the volume
+
+[Service]
+ExecStart=/usr/local/sbin/feed-watchdog $watchdog
+CPUWeight=1000
+END
+  files="device=$(drbdadm sh-dev "$resource") directory=$volume fstype=$(systemctl show -p Type --value "$mount_unit")"
+  options=$(systemctl show -p Options --value "$mount_unit")
+  put "$snippet" <<END
+[[promoter]]
+[promoter.resources.$resource]
+start = ["feed-watchdog.service", "free-volume.service", "ocf:heartbeat:Filesystem files $files run_fsck=no options=${options:-defaults}"]
+on-drbd-demote-failure = "reboot-immediate"
+preferred-nodes = ["$primary", "$standby"]
+# The standby waits 12 s: a Primary that is cut off may keep its quorum for two ping intervals longer.
+sleep-before-promote-factor = 6
+END
+  systemctl daemon-reload
+  start_unit drbd-reactor.service
+}
+
+undo() {
+  [ -e "$kept/units" ] || return 0
+  stop_unit drbd-reactor.service
+  systemctl stop "drbd-services@$(systemd-escape "$resource").target"
+  drbdadm down "$resource"
+  restore_files
+  hand_back
+}
