@@ -24,7 +24,7 @@ namespace ernstfall {
 namespace {
 
 std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<JournalLine>& lines) {
-  if (!fault.confirmed_at || !fault.undo_begin_at || fault.node_fate != NodeFate::stays)
+  if (!fault.confirmed_at || !fault.undo_begin_at || loses_memory(fault.node_fate))
     return std::nullopt;
   for (const TimeNs boot : boots_of(fault.node, lines))
     if (boot > *fault.confirmed_at && boot < *fault.undo_begin_at) return boot;

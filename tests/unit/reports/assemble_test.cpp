@@ -15,6 +15,23 @@ using report_testing::drop_events;
 using testing::HasSubstr;
 using testing::Not;
 
+TEST(Assemble, ANodeThatBootsWhileItIsCutOffHasResetItself) {
+  const auto reset_at = [](const std::string& fault, double boot_s) {
+    mocks::SyntheticRun run = mocks::kill_prod();
+    mocks::HistoryBuilder out;
+    out.history = run.history;
+    out.journal("prod", boot_s + 2, "", "", "Linux version 6.1", true, boot_s, "another");
+    run.history = out.finish();
+    for (Event& event : run.history.events)
+      if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
+        event.text.replace(at, std::string("node.power-off").size(), fault);
+    return assembled(run).faults.front().reset_at;
+  };
+  EXPECT_TRUE(reset_at("net.isolate", 45));
+  EXPECT_FALSE(reset_at("net.isolate", 1));
+  EXPECT_FALSE(reset_at("node.power-off", 45));
+}
+
 TEST(Assemble, UnattendedKillProdIsBackupLikeAndSaysWhy) {
   const RunReport report = assembled(mocks::kill_prod());
   EXPECT_EQ(report.verdict, RunVerdict::violated);
