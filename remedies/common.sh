@@ -103,7 +103,6 @@ set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm 
   fi
   drbdadm dump "$resource" | grep -F -- "$3;" | grep -qw -- "$2" || die "cannot set $2 in $config"
 }
-has_both_copies() { drbdadm dstate "$resource" | grep -q '^UpToDate/UpToDate'; }
 
 install_packages() { # APT-OPTION...
   for package in $packages; do

@@ -1,11 +1,14 @@
 // plan_measure: measures the twin as it is, then after each step. Runs that are there already
 // count, so the same command resumes.
+#include <functional>
+
 #include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/plan_twin.h"
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
+#include "harness/run/run_folder.h"
 #include "reports/analysis/assess/plan.h"
 
 namespace ernstfall::cli {
@@ -15,6 +18,7 @@ namespace fs = std::filesystem;
 
 // After a step, or after a way back, until a run can begin.
 constexpr Nanos kTwinFitMax = std::chrono::minutes(3);
+constexpr const char* kLeftBroken = "left-broken";
 
 using AssessedRuns = std::vector<AssessedRun>;
 
@@ -26,8 +30,10 @@ AssessedRuns runs_named(AssessedRuns runs, const std::vector<std::string>& scena
 }
 
 Result<AssessedRuns> runs_in(const fs::path& folder) {
-  if (!is_folder_of_runs(folder)) return AssessedRuns();
-  ERNSTFALL_TRY(AssessedRuns runs, read_assessed({folder}, catalogue()));
+  std::vector<fs::path> folders{folder, folder / kLeftBroken};
+  std::erase_if(folders, std::not_fn(is_folder_of_runs));
+  if (folders.empty()) return AssessedRuns();
+  ERNSTFALL_TRY(AssessedRuns runs, read_assessed(folders, catalogue()));
   // One that was interrupted says nothing about a twin that has been reset since.
   std::erase_if(runs, [](const AssessedRun& run) {
     std::error_code ec;
@@ -53,6 +59,9 @@ class Measuring {
     ERNSTFALL_TRY(const std::vector<std::string> scenarios, of_an_assessment());
     ERNSTFALL_TRY(const AssessedRuns runs, measure("all steps", scenarios, false));
     ERNSTFALL_TRY(ladder_.end, assess(runs));
+    // It is of the twin after the last step, so it says more than that step's own runs.
+    for (Rung& rung : ladder_.rungs)
+      if (rung.step.remedy.name == last_step_) rung.assessment = ladder_.end;
     ERNSTFALL_CHECK(write_report(folder(), "assessment", *ladder_.end, request_.output.language));
     return {};
   }
@@ -129,11 +138,24 @@ class Measuring {
     return fs::path(request_.folder) / "runs" / (last_step_ + "-" + twin_.identity());
   }
 
+  // A run that has left the twin broken still counts, but would refuse every later one in its
+  // folder, although a reset has mended the twin.
+  Result<AssessedRuns> runs_so_far() {
+    for (fs::path run; !(run = find_unhealed_run(folder(), twin_.cluster().name)).empty();) {
+      ERNSTFALL_CHECK(make_directories(folder() / kLeftBroken));
+      std::error_code ec;
+      fs::rename(run, folder() / kLeftBroken / run.filename(), ec);
+      if (ec) return fail_at(Errc::io, run.string(), "cannot be moved: {}", ec.message());
+      twin_.distrust();
+    }
+    return runs_in(folder());
+  }
+
   // Skips scenarios that do not fit the twin.
   Result<AssessedRuns> measure(const std::string& what, const std::vector<std::string>& names,
                                bool ends_at_harm) {
     ERNSTFALL_TRY(const std::vector<Scenario> scenarios, fitting());
-    ERNSTFALL_TRY(AssessedRuns runs, runs_in(folder()));
+    ERNSTFALL_TRY(AssessedRuns runs, runs_so_far());
     const auto any = [&runs](const auto& holds) { return std::ranges::any_of(runs, holds); };
     for (std::size_t i = 0; i < names.size(); ++i) {
       const Scenario* scenario = find_by(scenarios, &Scenario::name, names[i]);
@@ -146,7 +168,7 @@ class Measuring {
       ERNSTFALL_CHECK(twin_.catch_up(stop_));
       fmt::print(stderr, "plan: {}: run {} of {}: {}\n", what, i + 1, names.size(), names[i]);
       ERNSTFALL_CHECK(run_when_fit(*scenario));
-      ERNSTFALL_TRY(runs, runs_in(folder()));
+      ERNSTFALL_TRY(runs, runs_so_far());
     }
     return runs_named(runs, names, true);
   }
