@@ -207,6 +207,13 @@ Status PlanTwin::apply(const Step& step, const std::stop_token& stop) const {
                                                      Deadline::after(kStepScriptMax), stop));
     if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
   }
+  // Resizing the activity log empties it, and the next resync would look shorter than it is.
+  const Argv fill_log{"sh", "-c",
+                      R"(! systemctl cat "$0" >/dev/null 2>&1 || systemctl restart "$0")",
+                      "fill-activity-log.service"};
+  if (variables_.contains("primary"))
+    ERNSTFALL_CHECK(exec_ok(*nodes->remote(variables_.at("primary")), fill_log,
+                            Deadline::after(kStepScriptMax), stop));
   return {};
 }
 
