@@ -85,12 +85,28 @@ stop_unit() { # UNIT...
 kube() { k3s kubectl --request-timeout=20s --namespace "$namespace" "$@"; }
 service_units() { echo "${units:-}" | tr , ' '; }
 
+# A backup or a shell on the volume would fail the unmount when the service is already stopped.
+can_unmount() {
+  for pid in $(find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$1" -o -lname "$1/*" \) 2>/dev/null | cut -d / -f 3 | sort -u); do
+    [ "$(readlink "/proc/$pid/ns/mnt")" = "$(readlink /proc/self/ns/mnt)" ] || continue
+    for unit in $(service_units); do ! grep -qsF "/$unit" "/proc/$pid/cgroup" || continue 2; done
+    die "process $pid ($(cat "/proc/$pid/comm")) uses $1, which this step unmounts"
+  done
+}
+
 drbd_option() { # NAME: its value in the running resource
   drbdsetup show --show-defaults "$resource" | awk -v name="$1" '$1 == name {sub(/;.*/, "", $2); print $2; exit}'
 }
 find_drbd_file() { # sets config
   config=$(drbdadm dump "$resource" | sed -n 's/^# defined at \(.*\):[0-9]*$/\1/p' | head -n 1)
   [ "$(grep -c '^[[:space:]]*resource[[:space:]]' "$config")" = 1 ] || die "expected $resource in a file of its own"
+}
+# DRBD will take over the whole file, also what somebody has edited and not applied yet.
+can_adjust() {
+  find_drbd_file
+  [ "$action" = prepare ] && [ ! -e "$kept/before$config" ] || return 0
+  pending=$(drbdadm -d adjust "$resource")
+  [ -z "$pending" ] || die "DRBD runs otherwise than $config says; this step would also do: $pending"
 }
 set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
   find_drbd_file
@@ -113,6 +129,7 @@ install_packages() { # APT-OPTION...
 
 main() {
   case ${1:-} in prepare | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|apply|undo|check" >&2; exit 64 ;; esac
+  action=$1
   if [ "$1" = check ]; then # only reads
     if in_place 2>/dev/null; then echo "in place"; else echo "not in place"; exit 1; fi
     exit

@@ -7,7 +7,8 @@ can_hand_over() {
   [ "$(drbdadm sh-resources | wc -w)" = 1 ] || die "DRBD has further resources here, which this step would stop"
   [ "$node" != "$primary" ] || [ -e "$kept/units" ] || [ "$(good_copies)" -ge 2 ] || die "both copies must be UpToDate"
   [ -c /dev/watchdog0 ] || modprobe --dry-run softdog || die "there is no watchdog"
-  find_drbd_file
+  can_adjust
+  can_unmount "$volume"
 }
 
 # The mount, what promotes for it, and what starts DRBD for that.

@@ -69,6 +69,7 @@ struct Node {
   std::string place = {};     // "file:line:col"; empty when it comes from no file
 
   bool has_role(std::string_view role) const;
+  bool has_copy() const { return has_role("drbd-primary") || has_role("drbd-secondary"); }
   std::vector<std::string> addresses() const;  // all of them, `address` first
 };
 

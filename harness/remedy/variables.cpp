@@ -67,9 +67,7 @@ constexpr std::array kNodes{
     Variable{"tiebreaker", "a member of `drbd.nodes` without data; only DRBD 9 has one",
              [](C c, V) {
                for (const Node& node : c.nodes)
-                 if (c.runs_drbd(node.name) && !node.has_role("drbd-primary") &&
-                     !node.has_role("drbd-secondary"))
-                   return Value(node.name);
+                 if (c.runs_drbd(node.name) && !node.has_copy()) return Value(node.name);
                return Value();
              }},
     Variable{"witness", "a node without data, the control node if it can be",
@@ -172,6 +170,13 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set) {
       !address.empty() && !is_ip_address(address))
     return fail(Errc::usage, "--set service_address={}: expected an IP address", address);
   return known;
+}
+
+std::string source_of_variable(const std::string& name) {
+  for (const auto& [known, meaning, find] : remedy_variables::kOthers)
+    if (known == name && meaning.starts_with('`'))
+      return std::string(meaning.substr(1, meaning.find('`', 1) - 1));
+  return name;
 }
 
 std::string variables_table() {

@@ -19,6 +19,8 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set);
 std::vector<std::string> variable_names();
 std::vector<std::string> node_variables();  // those that name a node; each has a NAME_address
 std::string variables_table();              // for the reference page
+// The key of the cluster file that it comes from, as `drbd.line_rate`; else its name.
+std::string source_of_variable(const std::string& name);
 
 // Errc::usage, with the nearest of `known`; `what` is "remedy".
 Error unknown_name(const std::string& name, const std::vector<std::string>& known,

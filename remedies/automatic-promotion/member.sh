@@ -8,6 +8,7 @@ in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service;
 can_apply() {
   grep -q '^version: 8' /proc/drbd || die "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
   systemctl -q is-active corosync.service || die "Corosync does not run; the step third-vote comes first"
+  [ "$action" = apply ] || corosync-quorumtool -s | grep -qx 'Nodes: *2' || die "Corosync does not see both nodes"
   can_hand_over
 }
 

@@ -5,6 +5,12 @@ is_configured() { cibadmin --query --xpath '//clone[@id="pair"]' >/dev/null 2>&1
 in_place() { is_configured && { mountpoint -q "$volume" || crm_resource --locate -r files 2>&1 | grep -q 'running on'; }; }
 both_joined() { [ "$(cibadmin --query --scope status | grep -c 'join="member"')" = 2 ]; }
 
+# The way back erases Pacemaker's whole configuration.
+can_apply() {
+  ! grep -s '<primitive' /var/lib/pacemaker/cib/cib.xml | grep -qvE 'id="(replica|files|free-volume)"' ||
+    die "Pacemaker has other resources here"
+}
+
 apply() {
   within 180 both_joined
   # Twice the watchdog's time: by then a lost node has reset itself.

@@ -16,6 +16,7 @@ unmount() {
 
 can_apply() {
   [ "$(systemctl show -p Type --value "$mount_unit")" = ext4 ] || die "expected ext4 in $mount_unit, or in /etc/fstab"
+  can_unmount "$volume"
 }
 
 apply() {

@@ -2,7 +2,7 @@
 # DRBD notices a silent peer after ping-int (seconds) and ping-timeout (tenths of a second).
 
 in_place() { [ "$(drbd_option ping-int)" -le 3 ]; }
-can_apply() { find_drbd_file; }
+can_apply() { can_adjust; }
 
 apply() {
   set_drbd_option net ping-int 3

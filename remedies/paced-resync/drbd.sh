@@ -6,7 +6,7 @@ half=$((${line_kib_per_s} / 2))
 
 # DRBD takes this rate over from its peer, so the running value says nothing about this node's file.
 in_place() { [ "$(drbd_option c-max-rate | tr -d k)" -le $half ] && [ -z "$(drbdadm -d adjust "$resource")" ]; }
-can_apply() { find_drbd_file; }
+can_apply() { [ "$(drbd_option c-max-rate)" = ${half}k ] || can_adjust; }
 
 apply() {
   set_drbd_option disk c-max-rate ${half}k

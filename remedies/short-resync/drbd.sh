@@ -2,7 +2,7 @@
 # After a crash DRBD sends the whole activity log again: 4 MiB for each extent.
 
 in_place() { [ "$(drbd_option al-extents)" -le 257 ]; }
-can_apply() { find_drbd_file; }
+can_apply() { can_adjust; }
 
 apply() {
   set_drbd_option disk al-extents 257

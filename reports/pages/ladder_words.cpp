@@ -23,8 +23,9 @@ Cell rung_state_cell(const Rung& rung) {
     case RungState::left_out:
       return rung.detail.empty() ? Text(Msg::la_left_out) : Text(Msg::la_lacks_step, {rung.detail});
     case RungState::does_not_fit:
-      return rung.step.lacks.empty() ? Text(Msg::la_excluded, {join(rung.step.excluded_by, ", ")})
-                                     : Text(Msg::la_does_not_fit, {join(rung.step.lacks, ", ")});
+      if (rung.step.lacks.empty())
+        return Text(Msg::la_excluded, {join(rung.step.excluded_by, ", ")});
+      return Text(Msg::la_does_not_fit, {join(pluck(rung.step.lacks, source_of_variable), ", ")});
     case RungState::failed:
       return with_notes({Msg::la_failed, Tone::bad}, {rung.detail});
     case RungState::unclear:

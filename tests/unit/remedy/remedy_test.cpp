@@ -49,6 +49,13 @@ ProcessResult run_sh(const Argv& argv, const std::string& script) {
   return run_process({argv, script}, Deadline::after(std::chrono::seconds(60)), {}).value();
 }
 
+ProcessResult prepare(const std::string& can_apply) {
+  return run_sh({"sh", "-s", "prepare"},
+                "set -eu; remedy=r node=$(uname -n) unset= packages=\n"
+                "in_place() { false; }; apply() { echo changed; }; can_apply() { " +
+                    can_apply + "; }\n" + load_remedies()->common + "main \"$@\"");
+}
+
 TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
   const Remedies remedies = load_remedies().value();
   for (const Remedy& remedy : remedies.all) {
@@ -91,19 +98,31 @@ TEST(Remedy, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
   EXPECT_THAT(
       pluck(step.commands(false), [](const auto& one) { return std::string(one.action); }),
       ElementsAre("prepare", "prepare", "prepare", "apply", "apply", "apply", "apply", "undo"));
-  const auto prepare = [](const std::string& can_apply) {
-    return run_sh({"sh", "-s", "prepare"},
-                  "set -eu; remedy=r node=$(uname -n) unset= packages=\n"
-                  "in_place() { false; }; apply() { echo changed; }; can_apply() { " +
-                      can_apply + "; }\n" + load_remedies()->common + "main \"$@\"");
-  };
   EXPECT_THAT(prepare("true").out, AllOf(HasSubstr("is done"), Not(HasSubstr("changed"))));
   EXPECT_EQ(prepare("die no").exit_code, 1);
+}
+
+TEST(Remedy, RefusesWhileAnotherProgramUsesTheVolume) {
+  const testing_support::TempFolder folder;
+  const std::string volume = "volume='" + folder.path().string() + "'; ";
+  EXPECT_EQ(prepare(volume + "can_unmount $volume").exit_code, 0);
+  for (const char* use : {"cd $volume", "exec 5>$volume/backup"})
+    EXPECT_THAT(prepare(volume + use + "; can_unmount $volume").err, HasSubstr("(sh) uses")) << use;
+}
+
+TEST(Remedy, RefusesToApplyWhatSomebodyElseLeftInDrbdsFile) {
+  const auto with_pending = [](const std::string& commands) {
+    return prepare("resource=r; find_drbd_file() { config=/r.res; }; drbdadm() { echo " + commands +
+                   "; }; can_adjust");
+  };
+  EXPECT_EQ(with_pending("").exit_code, 0);
+  EXPECT_THAT(with_pending("drbdsetup detach 0").err, HasSubstr("would also do: drbdsetup detach"));
 }
 
 TEST(Remedy, SaysWhatTheClusterLacksAndWhatTheOwnerHasToSet) {
   Cluster cluster = four_nodes();
   EXPECT_THAT(step_for("second-ingress", cluster).unset, ElementsAre("service_address"));
+  EXPECT_EQ(source_of_variable("line_kib_per_s"), "drbd.line_rate");
   cluster.nodes.erase(cluster.nodes.begin());
   cluster.service->pods.reset();
   cluster.service->units = {"cloud.service"};
