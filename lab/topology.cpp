@@ -26,7 +26,6 @@ using yaml::required;
 constexpr std::uint64_t kMinMemory = 128U << 20U;
 constexpr std::uint64_t kMaxMemory = 64ULL << 30U;
 constexpr std::uint64_t kMinDisk = 16U << 20U;
-constexpr std::uint64_t kMaxDisk = 1ULL << 40U;
 
 bool is_lab_name(const std::string& name) {
   return !name.empty() && name.size() <= 32 &&

@@ -141,6 +141,7 @@ struct Topology {
   std::uint64_t data_disk_bytes() const;  // holds every resource
   // Writing to so many extents fills the activity log; 0: it is left as it is.
   std::uint64_t extents_to_touch() const;
+  std::uint64_t volume_bytes_needed() const;  // for those and the older files
   // Whether the lab demotes the Primary for a snapshot of disks, which else looks like a crash.
   bool demotes_for_snapshot() const {
     return !ingress.empty() && service_manager.empty() &&

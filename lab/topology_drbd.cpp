@@ -82,6 +82,13 @@ std::uint64_t Topology::extents_to_touch() const {
   return std::uint64_t{extents} + extents / 16;
 }
 
+// ext4 makes one inode per 16 KiB. A quarter more leaves room for its own structures.
+std::uint64_t Topology::volume_bytes_needed() const {
+  const std::uint64_t per_file = std::max<std::uint64_t>(volume.file_bytes + 4096, 16U << 10U);
+  return (static_cast<std::uint64_t>(volume.files) * per_file + extents_to_touch() * (4U << 20U)) /
+         4 * 5;
+}
+
 bool Topology::runs_drbd(std::string_view node) const {
   const std::vector<std::string> members = drbd_members();
   return std::find(members.begin(), members.end(), node) != members.end();

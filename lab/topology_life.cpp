@@ -52,12 +52,7 @@ void volume_content_keys(yaml::Keys& keys, Topology& lab) {
     keys.refuse("full_activity_log",
                 "full_activity_log: not with a \"manager\": the lab has to demote the Primary for "
                 "a snapshot");
-  // ext4 makes one inode per 16 KiB. A quarter more leaves room for its own structures.
-  const std::uint64_t per_file = std::max<std::uint64_t>(volume.file_bytes + 4096, 16U << 10U);
-  const std::uint64_t needed =
-      (static_cast<std::uint64_t>(volume.files) * per_file + lab.extents_to_touch() * (4U << 20U)) /
-      4 * 5;
-  if (needed > lab.drbd_bytes)
+  if (const std::uint64_t needed = lab.volume_bytes_needed(); needed > lab.drbd_bytes)
     keys.refuse(fmt::format(R"(volume: this needs {}, and "size" in "drbd" is {})",
                             format_bytes(needed), format_bytes(lab.drbd_bytes)));
 }
@@ -95,7 +90,7 @@ void other_resources_key(yaml::Keys& keys, Topology& lab) {
     if (!lab.in_pair(resource.primary))
       inner.refuse("primary", fmt::format("primary: expected {} or {}, which have the disks",
                                           lab.drbd_primary, lab.drbd_secondary));
-    inner.bytes("size", resource.bytes, 16U << 20U, 1ULL << 40U, "");
+    inner.bytes("size", resource.bytes, 16U << 20U, kMaxDisk, "");
   };
   keys.named("others", lab.drbd_others, "resource", one,
              "name -> a further resource on the pair, which the cluster file does not mention",

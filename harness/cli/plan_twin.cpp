@@ -13,6 +13,7 @@
 #include "harness/inject/executor.h"
 #include "harness/twin/twin.h"
 #include "lab/lab.h"
+#include "lab/life/files.h"
 #include "lab/store.h"
 #include "lab/topology_drbd.h"
 
@@ -44,14 +45,11 @@ void add_line(YAML::Node& topology, const Cluster& cluster, std::optional<double
 }
 
 // The disk is sparse. After a crash DRBD sends its activity log again, which long use has filled.
-void add_volume(YAML::Node& topology, std::uint64_t bytes) {
-  constexpr std::uint64_t kMiB = 1U << 20U;
-  const std::uint64_t mebibytes = std::clamp<std::uint64_t>(bytes / kMiB, 96, kMiB);
+void add_volume(YAML::Node& topology, Topology lab, std::uint64_t bytes) {
+  const std::uint64_t mebibytes = std::min(std::max(bytes, lab.drbd_bytes), kMaxDisk) >> 20U;
   topology["drbd"]["size"] = fmt::format("{}MiB", mebibytes);
-  const YAML::Node disk = std::as_const(topology)["drbd"]["disk"];
-  const auto extents = disk ? disk["al-extents"].as<std::uint64_t>(kLabExtents) : kLabExtents;
-  // The file that fills the log needs room: 4 MiB an extent, and a little more.
-  if (mebibytes >= 5 * extents) topology["volume"]["full_activity_log"] = true;
+  lab.volume.full_activity_log = true;
+  if (lab.volume_bytes_needed() <= mebibytes << 20U) topology["volume"]["full_activity_log"] = true;
 }
 
 // A round trip differs a little each time it is measured, so only its magnitude counts.
@@ -68,7 +66,8 @@ Result<std::string> plan_topology(const fs::path& model, const std::string& name
   topology["lab"] = name;
   if (std::as_const(topology)["twin"]) {
     add_line(topology, cluster, ladder.round_trip_ms);
-    if (ladder.volume_bytes && !small) add_volume(topology, *ladder.volume_bytes);
+    ERNSTFALL_TRY(const Topology lab, load_topology(model, programs_in_environment()));
+    if (ladder.volume_bytes && !small) add_volume(topology, lab, *ladder.volume_bytes);
   }
   std::set<std::string> packages;
   for (const Rung& rung : ladder.rungs)
@@ -208,9 +207,7 @@ Status PlanTwin::apply(const Step& step, const std::stop_token& stop) const {
     if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
   }
   // Resizing the activity log empties it, and the next resync would look shorter than it is.
-  const Argv fill_log{"sh", "-c",
-                      R"(! systemctl cat "$0" >/dev/null 2>&1 || systemctl restart "$0")",
-                      "fill-activity-log.service"};
+  const Argv fill_log{"sh", "-c", fill_activity_log("restart")};
   if (variables_.contains("primary"))
     ERNSTFALL_CHECK(exec_ok(*nodes->remote(variables_.at("primary")), fill_log,
                             Deadline::after(kStepScriptMax), stop));

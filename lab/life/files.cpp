@@ -106,6 +106,12 @@ Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& 
   return LifeFiles(store, topology).of(node);
 }
 
+std::string fill_activity_log(std::string_view order) {
+  return fmt::format(
+      "! mountpoint -q /srv/cloud || ! systemctl cat {0} >/dev/null 2>&1 || systemctl {1} {0}\n",
+      "fill-activity-log.service", order);
+}
+
 std::vector<std::string> neighbour_jobs(const Topology& topology, const std::string& node) {
   std::vector<std::string> jobs;
   if (contains(topology.neighbours.backup, node)) jobs.emplace_back("backup");

@@ -17,6 +17,9 @@ struct LifeFile {
 Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& topology,
                                          const std::string& node);
 
+// A script that does nothing on a node without the volume or the key. `order`: "start" or "restart".
+std::string fill_activity_log(std::string_view order);
+
 // Each is a service with a timer of the same name: "backup".
 std::vector<std::string> neighbour_jobs(const Topology& topology, const std::string& node);
 
