@@ -65,8 +65,7 @@ std::string who_waits_for_users(const Cluster& cluster) {
 void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, Draft& draft) {
   draft.cluster.service->pods = route.pods;
   for (Node& node : draft.cluster.nodes)
-    if (node.has_role("drbd-primary") || node.has_role("drbd-secondary"))
-      node.roles.emplace_back("service");
+    if (node.has_copy()) node.roles.emplace_back("service");
   // A program of the node's own that passes users on: Kubernetes' ingress is one of its pods.
   for (const SurveyedNode& one : surveyed) {
     Node* node = find_by(draft.cluster.nodes, &Node::name, one.name);

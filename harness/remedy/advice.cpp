@@ -8,10 +8,12 @@
 namespace ernstfall {
 
 RemedyAdvice advice_of(std::string_view remedy) {
-  static const Remedies kShipped = load_remedies().value_or(Remedies());
+  static const Result<Remedies> kShipped = load_remedies();
   const std::string name(remedy);
-  const Remedy* found = find_by(kShipped.all, &Remedy::name, name);
-  if (found == nullptr) return {"ernstfall plan --only " + name, {}};
+  const Text bare = "ernstfall plan --only " + name;
+  if (!kShipped) return {with_note(bare, to_string(kShipped.error())), {}};
+  const Remedy* found = find_by(kShipped->all, &Remedy::name, name);
+  if (found == nullptr) return {bare, {}};
   return {{Msg::la_advice, {found->change, name}}, found->cost};
 }
 

@@ -11,7 +11,7 @@ struct RemedyAdvice {
   Text change;  // half a sentence, which also names the step
   Text cost;    // whole sentences
 };
-// Only the step's name if the remedies cannot be read: a report must not fail for that.
+// If the remedies cannot be read, the step's name and the error: a report must not fail for that.
 RemedyAdvice advice_of(std::string_view remedy);
 
 }  // namespace ernstfall

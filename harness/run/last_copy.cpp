@@ -74,18 +74,18 @@ class CopyGuard {
   // may follow a cut. DRBD 9 with a third member then calls that replica Outdated, and a watchdog
   // resets its node; only a cluster whose data may be risked goes on then.
   bool own_copy_remains() {
-    const bool may_be_outdated = cluster_.may_be_destroyed() && step_.at &&
-                                 find_fault(step_.fault)->traits.has(FaultTrait::power_cut);
-    const auto is_good = [may_be_outdated](const auto& volume) {
+    const bool may_risk_data = cluster_.may_be_destroyed() && step_.at &&
+                               find_fault(step_.fault)->traits.has(FaultTrait::power_cut);
+    const auto is_good = [may_risk_data](const auto& volume) {
       const std::string& disk = volume.second.disk;
-      return disk == "UpToDate" || (may_be_outdated && disk == "Outdated");
+      return disk == "UpToDate" || (may_risk_data && disk == "Outdated");
     };
-    const auto is_down = [this](const Node& node) {
+    const auto is_down_or_silent = [this](const Node& node) {
       const auto seen = resources_[own_].find(node.name);
       return node.has_role("drbd-secondary") && !targets_.contains(node.name) &&
              (seen == resources_[own_].end() || seen->second->volumes.empty());
     };
-    bool remains = may_be_outdated && std::ranges::any_of(cluster_.nodes, is_down);
+    bool remains = may_risk_data && std::ranges::any_of(cluster_.nodes, is_down_or_silent);
     for (const auto& [node, replica] : resources_[own_]) {
       if (!targets_.contains(node))
         remains = remains ||

@@ -3,8 +3,8 @@ what:
   en: Automatic promotion by DRBD 9's quorum
   de: Automatische Hochstufung durch das Quorum von DRBD 9
 change:
-  en: have drbd-reactor's promoter promote the standby; DRBD's quorum keeps a lost Primary from writing
-  de: den Promoter von drbd-reactor den Standby hochstufen lassen; das DRBD-Quorum hält einen verlorenen Primary vom Schreiben ab
+  en: have drbd-reactor's promoter promote the standby; DRBD's quorum keeps a lost Primary from writing, and a watchdog resets one that hangs
+  de: den Promoter von drbd-reactor den Standby hochstufen lassen; das DRBD-Quorum hält einen verlorenen Primary vom Schreiben ab, und ein Watchdog setzt einen hängenden zurück
 cost:
   en: >-
     A Primary that stalls for 15 s is reset, and one that loses both other members stops serving.

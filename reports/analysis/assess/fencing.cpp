@@ -147,7 +147,7 @@ const FaultResult* quorum_cut(const AssessedRun& run, const Cluster& cluster) {
   for (const FaultResult& fault : run.run.report.faults) {
     const Node* node = cluster.find_node(fault.node);
     if (node == nullptr || fault.outcome != FaultOutcome::held) continue;
-    if (!node->has_role("drbd-primary") && !node->has_role("drbd-secondary")) continue;
+    if (!node->has_copy()) continue;
     if (fault.traits.has(FaultTrait::quorum_lost) || cuts_every_member(run, fault)) return &fault;
   }
   return nullptr;

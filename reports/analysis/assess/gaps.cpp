@@ -6,6 +6,8 @@
 
 #include "harness/core/lists.h"
 #include "reports/analysis/assess/options.h"
+#include "reports/analysis/run/drbd_quorum.h"
+#include "reports/analysis/run/protocol_advice.h"
 
 namespace ernstfall {
 namespace {
@@ -83,7 +85,7 @@ void add_data_options(Gap& gap, const Cluster& cluster,
 }
 
 Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster& cluster,
-           const std::vector<EarlyProtocol>& protocols) {
+           const std::vector<EarlyProtocol>& protocols, bool drbd_nine) {
   Gap gap{result.rule, result.state, {}, {}, {}};
   const bool missed = result.state == RuleState::not_met;
   std::set<std::size_t> needs;
@@ -96,7 +98,7 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     const FaultNeed& need = assessment.needs[*statement.need].need;
     titles.push_back(need.title());
     if (missed && !is_safety_rule(result.rule))
-      add_options(gap.options, options_for(result.rule, need, cluster));
+      add_options(gap.options, options_for(result.rule, need, cluster, drbd_nine));
   }
   const bool canary =
       result.rule == AssessRule::block_loss || result.rule == AssessRule::write_order;
@@ -105,7 +107,7 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     for (const Node& node : cluster.nodes) {
       if (!is_open(result, node)) continue;
       nodes.push_back({Msg::name_only, {node.name}});
-      add_options(gap.options, fencing_options(node, cluster, quorum_is_on(result)));
+      add_options(gap.options, fencing_options(node, cluster, quorum_is_on(result), drbd_nine));
     }
     gap.missing = {Msg::gap_fencing, {nodes}};
     return gap;
@@ -157,13 +159,22 @@ void find_single_points(Assessment& assessment, const Cluster& cluster,
 }
 
 void find_gaps(Assessment& assessment, const Cluster& cluster,
-               const std::vector<EarlyProtocol>& protocols) {
+               const std::vector<const AssessedRun*>& runs) {
+  std::vector<EarlyProtocol> protocols;
+  bool drbd_nine = false;
+  for (const AssessedRun* run : runs) {
+    if (lost_acknowledged_data(run->run.report))
+      add_protocols(protocols, early_protocols(run->run.environment));
+    for (const auto& [program, version] : run->run.report.versions)
+      if (program.starts_with("drbd@") && quorum_support(version) == QuorumSupport::there)
+        drbd_nine = true;
+  }
   for (const ClusterClass value :
        {ClusterClass::backup_like, ClusterClass::data_ha, ClusterClass::ha}) {
     NextClass next{value, {}};
     for (const RuleResult& result : assessment.rules)
       if (rule_entry(result.rule).needed == value && result.state != RuleState::met)
-        next.gaps.push_back(gap_of(result, assessment, cluster, protocols));
+        next.gaps.push_back(gap_of(result, assessment, cluster, protocols, drbd_nine));
     if (!next.gaps.empty()) assessment.next.push_back(std::move(next));
   }
 }

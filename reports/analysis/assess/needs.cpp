@@ -129,8 +129,7 @@ bool is_moving_pod(const Cluster& cluster) {
 }
 
 bool holds_data(const Cluster& cluster, const Node& node) {
-  return node.has_role("drbd-primary") || node.has_role("drbd-secondary") ||
-         (is_moving_pod(cluster) && node.has_role("service"));
+  return node.has_copy() || (is_moving_pod(cluster) && node.has_role("service"));
 }
 
 const std::vector<NeedEntry>& assessment_needs() {

@@ -7,6 +7,7 @@
 #include "harness/faults/fault.h"
 #include "harness/remedy/advice.h"
 #include "reports/analysis/assess/rules.h"
+#include "reports/analysis/run/drbd_quorum.h"
 
 namespace ernstfall {
 namespace {
@@ -15,8 +16,7 @@ using Values = std::vector<TextValue>;
 
 std::string other_data_node(const Cluster& cluster, const std::string& node) {
   for (const Node& other : cluster.nodes)
-    if (other.name != node && (other.has_role("drbd-primary") || other.has_role("drbd-secondary")))
-      return other.name;
+    if (other.name != node && other.has_copy()) return other.name;
   return {};
 }
 
@@ -29,12 +29,18 @@ GapOption remedy(std::string_view name) {
   return {advice.change, advice.cost};
 }
 
-std::vector<GapOption> take_over(AssessRule rule, const std::string& lost,
-                                 const std::string& other) {
-  const Values names{other, lost};
-  std::vector<GapOption> options{remedy("automatic-promotion"),
-                                 option(Msg::opt_promoter, Msg::opt_promoter_cost, names),
-                                 option(Msg::opt_pacemaker, Msg::opt_pacemaker_cost, names)};
+std::vector<GapOption> take_over(AssessRule rule, const std::string& lost, const Cluster& cluster,
+                                 bool drbd_nine) {
+  std::vector<GapOption> options;
+  if (!drbd_nine) options.push_back(remedy("automatic-promotion"));
+  const GapOption reactor = remedy("drbd-reactor");
+  if (drbd_nine && cluster.drbd && cluster.drbd->nodes.size() >= kQuorumMembers)
+    options.push_back(reactor);
+  else
+    options.push_back({{Msg::opt_promoter, {inner(reactor.what)}},
+                       {Msg::opt_promoter_cost, {lost, inner(reactor.trade_off)}}});
+  options.push_back(
+      option(Msg::opt_pacemaker, Msg::opt_pacemaker_cost, {other_data_node(cluster, lost), lost}));
   if (rule == AssessRule::served_again) options.push_back(remedy("runbook"));
   return options;
 }
@@ -56,7 +62,8 @@ bool same(const Text& a, const Text& b) {
 
 }  // namespace
 
-std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster) {
+std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster,
+                                   bool drbd_nine) {
   if (rule == AssessRule::redundancy) return {option(Msg::opt_resync, Msg::opt_resync_cost)};
   if (rule == AssessRule::target && !is_moving_pod(cluster)) return {remedy("faster-detection")};
   const Node* node = cluster.find_node(need.node);
@@ -66,7 +73,7 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
     case NeedKind::data_isolated:
     case NeedKind::data_hang:
     case NeedKind::restart:
-      return take_over(rule, need.node, other_data_node(cluster, need.node));
+      return take_over(rule, need.node, cluster, drbd_nine);
     case NeedKind::node_lost:
       return node == nullptr ? std::vector<GapOption>{} : for_node(*node);
     case NeedKind::link:
@@ -85,7 +92,8 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
   return {};
 }
 
-std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on) {
+std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on,
+                                       bool drbd_nine) {
   const GapOption quorum =
       quorum_on ? option(Msg::opt_prove_quorum, Msg::opt_prove_quorum_cost,
                          {node.name, join(faults_with({FaultTrait::quorum_lost}), ", ")})
@@ -99,7 +107,7 @@ std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster,
     return options;
   }
   options.push_back(option(Msg::opt_amt, Msg::opt_amt_cost, {node.name}));
-  options.push_back(remedy("automatic-promotion"));
+  if (!drbd_nine) options.push_back(remedy("automatic-promotion"));
   options.push_back(option(Msg::opt_plug, Msg::opt_plug_cost, {node.name}));
   return options;
 }

@@ -5,10 +5,12 @@
 
 namespace ernstfall {
 
-// For a recovery rule that a need did not meet. `replica`: the other node with data.
-std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster);
+// For a recovery rule that a need did not meet. The step with Pacemaker refuses DRBD 9.
+std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const Cluster& cluster,
+                                   bool drbd_nine);
 // For a node with data that nothing keeps from writing.
-std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on);
+std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on,
+                                       bool drbd_nine);
 // For a rule that was not tested, or that is about the data.
 std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Cluster& cluster);
 

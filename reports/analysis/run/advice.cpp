@@ -77,7 +77,8 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   const Node* const away = cluster.find_node(victim_of(report));
   const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
   report.next_steps.push_back(
-      {no_power ? Msg::next_promoter_no_power : Msg::next_promoter, {survivor, victim}});
+      with_note({Msg::next_promoter, {inner(advice_of("drbd-reactor").change), victim}},
+                no_power ? Text(Msg::next_no_power) : Text()));
 }
 
 // If reads fail too, the service is not just waiting for a replica.
@@ -161,8 +162,7 @@ std::string survivor_of(const RunReport& report, const Cluster& cluster) {
   for (const std::string& name : cluster.drbd->nodes) {
     if (name == victim_of(report)) continue;
     const Node* const node = cluster.find_node(name);
-    if (node != nullptr && (node->has_role("drbd-primary") || node->has_role("drbd-secondary")))
-      return name;
+    if (node != nullptr && node->has_copy()) return name;
     if (other.empty()) other = name;
   }
   return other;

@@ -113,6 +113,28 @@ TEST(Assess, SaysWhatStandsBeforeTheNextClassAndWhatItCosts) {
                              HasSubstr("watchdog self-fencing"), HasSubstr("smart plug")));
 }
 
+TEST(Assess, OffersOnlyThePromotionThatRunsOnThisDrbd) {
+  const auto options_with = [](const char* drbd, bool third_member) {
+    std::vector<AssessedRun> runs = homelab_runs();
+    for (AssessedRun& run : runs) {
+      run.run.report.versions = {{"drbd@prod", drbd}, {"drbd@mirror", drbd}};
+      if (third_member) run.cluster.drbd->nodes.emplace_back("load");
+    }
+    std::string options;
+    const Assessment assessment = assess(runs);
+    for (const NextClass& next : assessment.next)
+      for (const Gap& gap : next.gaps)
+        for (const GapOption& option : gap.options) options += option.what.english() + "\n";
+    return options;
+  };
+  const auto by_pacemaker = HasSubstr("step automatic-promotion");
+  const auto by_reactor = HasSubstr("step drbd-reactor");
+  const auto quorum_first = HasSubstr("a quorum of three; then");
+  EXPECT_THAT(options_with("8.4.11", false), AllOf(by_pacemaker, by_reactor, quorum_first));
+  EXPECT_THAT(options_with("9.3.3", false), AllOf(Not(by_pacemaker), by_reactor, quorum_first));
+  EXPECT_THAT(options_with("9.3.3", true), AllOf(Not(by_pacemaker), by_reactor, Not(quorum_first)));
+}
+
 TEST(Assess, AcknowledgedBlocksLostIsUnsafe) {
   std::vector<AssessedRun> runs = recovering_runs();
   mocks::run_of(runs, "data-power-prod").run.report.checks.clear();
