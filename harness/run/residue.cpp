@@ -61,12 +61,13 @@ bool is_managed_unit(std::string_view name) {
                                 "var-lib-docker-", "var-lib-containers-"}) ||
          is_of_a_pod(name, "-pods-", "-volume", "-plugins-kubernetes.io-");
 }
-// Runs only during a login, on demand, or from a timer.
+// Runs only during a login, on demand, or from a timer. drbd-reactor starts drbd@ with its first
+// attempt to promote; the resource itself is compared anyway.
 bool comes_and_goes(std::string_view name) {
   return starts_with_any(
       name, {"user@", "user-runtime-dir@", "ssh@", "sshd@", "dbus.", "dbus-broker.", "polkit.",
              "packagekit.", "udisks2.", "fwupd", "apt-daily", "anacron.", "logrotate.", "man-db.",
-             "fstrim.", "e2scrub", "systemd-hostnamed.", "systemd-timedated."});
+             "fstrim.", "e2scrub", "systemd-hostnamed.", "systemd-timedated.", "drbd@"});
 }
 
 // The word after `key`; empty: there is none.

@@ -50,7 +50,7 @@ END
 undo() {
   [ -e "$kept/units" ] || return 0
   stop_unit drbd-reactor.service
-  systemctl stop "drbd-services@$(systemd-escape "$resource").target"
+  for target in drbd-services drbd; do systemctl stop "$target@$(systemd-escape "$resource").target"; done
   drbdadm down "$resource"
   restore_files
   hand_back

@@ -19,7 +19,7 @@ struct PlantedChange {
   bool restarted = false;
 };
 
-bool makes_dirty(const PlantedChange& change) {
+std::vector<StateDifference> differences_by(const PlantedChange& change) {
   Cluster cluster;
   cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
   cluster.service.emplace().units = {"cloud.service"};
@@ -36,7 +36,11 @@ bool makes_dirty(const PlantedChange& change) {
   sections[change.section] = change.is;
   if (change.restarted) sections["boot"] = "second\n";
   const Footprint footprint(cluster, {undo});
-  const std::vector<StateDifference> found = state_differences(before, state, &footprint);
+  return state_differences(before, state, &footprint);
+}
+
+bool makes_dirty(const PlantedChange& change) {
+  const std::vector<StateDifference> found = differences_by(change);
   EXPECT_FALSE(found.empty()) << "not even a note: " << change.was << " -> " << change.is;
   return std::ranges::any_of(found, &StateDifference::ours);
 }
@@ -59,6 +63,12 @@ TEST(RunFootprint, WhatNoFaultCanHaveCausedIsANote) {
            {"node.power-off", "prod", "units", "backup.service running", "", true},
            {"node.power-off", "prod", "mounts", "/dev/sdb1 /mnt/backup ext4 rw", "", true}})
     EXPECT_FALSE(makes_dirty(change)) << change.fault << ": " << change.was << " -> " << change.is;
+}
+
+TEST(RunFootprint, TheUnitThatAPromoterStartsOnDemandCountsOnlyIfItFails) {
+  EXPECT_TRUE(
+      differences_by({"node.reboot", "prod", "units", "drbd@r0.service exited", "", true}).empty());
+  EXPECT_TRUE(makes_dirty({"node.reboot", "prod", "failed-units", "", "drbd@r0.service", true}));
 }
 
 TEST(RunFootprint, OurMarksAreDirtyOnEveryNode) {
