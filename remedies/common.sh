@@ -131,8 +131,11 @@ main() {
   case ${1:-} in prepare | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|apply|undo|check" >&2; exit 64 ;; esac
   action=$1
   if [ "$1" = check ]; then # only reads
-    if in_place 2>/dev/null; then echo "in place"; else echo "not in place"; exit 1; fi
-    exit
+    if said=$(in_place 2>&1); then echo "in place"; exit; fi
+    # A misspelled variable is a mistake in the script, not a step that is missing.
+    case $said in *"parameter not set"* | *"unbound variable"*) die "$said" ;; esac
+    echo "not in place"
+    exit 1
   fi
   [ "$(uname -n | cut -d . -f 1)" = "${node%%.*}" ] || { echo "this script is for $node, and this is $(uname -n)" >&2; exit 64; }
   for name in $unset; do

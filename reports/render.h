@@ -60,7 +60,9 @@ std::string render_json(const SuiteReport& report, const View& view = {});
 std::string render_json(const TrendReport& trend, const View& view = {});
 
 std::string render_junit(const RunReport& report);
-std::string render_instructions(const Ladder& ladder, Language language);  // in Markdown
+// In Markdown. `taken`: the folders of steps in place, which get only their way back.
+std::string render_instructions(const Ladder& ladder, Language language,
+                                const std::vector<std::string>& taken = {});
 std::string render_rubric_page();  // docs/reference/rubric.md
 std::string render_lint_page();    // the reference page of the rules of `check`
 

@@ -1,5 +1,6 @@
 // plan_command: `ernstfall plan`: which steps lead to `ha`, which of them are in place, and their
 // files. The real cluster is only read.
+#include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/options.h"
 #include "harness/cli/plan.h"
@@ -16,9 +17,35 @@ namespace fs = std::filesystem;
 
 constexpr Nanos kCheckMax = std::chrono::seconds(60);
 
+// A script without `undo` would else be found out when somebody needs the way back.
+Status check_script(const fs::path& file, const std::string& text) {
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_process({{"sh", "-n"}, text}, Deadline::after(kCheckMax), {}));
+  if (!said.ok()) return fail_at(Errc::usage, file.string(), "{}", trim(said.err));
+  std::string packed = "\n" + text;
+  std::erase_if(packed, [](char one) { return one == ' ' || one == '\t'; });
+  for (const char* function : {"in_place", "apply", "undo"})
+    if (packed.find(fmt::format("\n{}()", function)) == std::string::npos)
+      return fail_at(Errc::usage, file.string(), "expected a line that begins with {}()", function);
+  return {};
+}
+
+Status check_remedy(const Remedy& remedy, const PlanRequest& request) {
+  for (const RemedyPart& part : remedy.parts)
+    ERNSTFALL_CHECK(check_script(remedy.folder / part.script, part.text));
+  std::error_code ec;
+  for (const std::string& name : remedy.proven_by)
+    if (const auto found = find_scenario(name, request.cluster.file);
+        !found && !fs::exists(fs::path(request.scenarios) / (name + ".yaml"), ec))
+      return fail_at(Errc::usage, (remedy.folder / "remedy.yaml").string(), "proven_by: {}",
+                     found.error().what);
+  return {};
+}
+
 Result<PlanSubject> read_subject(const PlanRequest& request) {
   PlanSubject subject;
   ERNSTFALL_TRY(subject.remedies, load_remedies(request.remedies));
+  for (const Remedy& remedy : subject.remedies.all) ERNSTFALL_CHECK(check_remedy(remedy, request));
   ERNSTFALL_TRY(subject.cluster, read_cluster(request.cluster));
   ERNSTFALL_CHECK(needs_of(subject.cluster));
   Variables set;
@@ -110,6 +137,7 @@ Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject
   Argv argv{"plan", "--dry-run", "--json", "--cluster", subject.cluster.source.string()};
   argv.insert(argv.end(), {"--output", ""});
   if (!request.remedies.empty()) argv.insert(argv.end(), {"--remedies", request.remedies});
+  if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
   for (const std::string& pair : request.set) argv.insert(argv.end(), {"--set", pair});
   ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
   const auto answer = nlohmann::json::parse(said.out, nullptr, false);
@@ -133,16 +161,24 @@ Status write_step_files(const fs::path& folder, const Step& step, const Cluster&
   return write_file_atomic(folder / "cluster.yaml", dump_cluster(after));
 }
 
-// Those of an earlier plan may be of a step that has done harm since. Nothing else is removed.
-void remove_step_files(const fs::path& files) {
+// Those of an earlier plan may be of a step that has done harm since. Those of a step that is in
+// place now are its way back, so their folders stay, and are returned. Nothing else is removed.
+std::vector<std::string> remove_step_files(const fs::path& files, const Ladder& ladder) {
+  std::vector<std::string> taken;
   std::error_code ec;
   for (const auto& step : fs::directory_iterator(files, ec)) {
+    if (const Rung* rung = find_by(ladder.rungs, &Rung::folder, step.path().filename().string());
+        rung != nullptr && rung->state == RungState::in_place) {
+      taken.push_back(rung->folder);
+      continue;
+    }
     for (const auto& file : fs::directory_iterator(step.path(), ec))
       if (file.path().filename() == "cluster.yaml" ||
           read_file(file.path()).value_or("").starts_with(kScriptHead))
         fs::remove(file.path(), ec);
     if (step.is_directory(ec)) fs::remove(step.path(), ec);
   }
+  return taken;
 }
 
 Result<ExitCode> plan(const PlanRequest& request) {
@@ -184,15 +220,15 @@ Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subje
                             const Ladder& ladder) {
   const fs::path files = fs::path(request.folder) / "files";
   ERNSTFALL_CHECK(make_directories(files));
-  remove_step_files(files);
+  const std::vector<std::string> taken = remove_step_files(files, ladder);
   Cluster after = subject.cluster;
   for (const Rung& rung : ladder.rungs) {
     if (!rung.is_recommended()) continue;
     after = cluster_after(rung.step.remedy, after, subject.variables);
     ERNSTFALL_CHECK(write_step_files(files / rung.folder, rung.step, after));
   }
-  ERNSTFALL_CHECK(
-      write_file_atomic(files / "README.md", render_instructions(ladder, request.output.language)));
+  ERNSTFALL_CHECK(write_file_atomic(files / "README.md",
+                                    render_instructions(ladder, request.output.language, taken)));
   return write_report(request.folder, "plan", ladder, request.output.language);
 }
 

@@ -72,7 +72,8 @@ void phrase_keys(Keys& keys, Phrase& phrase) {
 
 void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
   const yaml::Format node = one_of(node_variables(), "node");
-  keys.distinct_words("on", part.on, node, required("the nodes, in this order"));
+  keys.distinct_words("on", part.on, node,
+                      required("[variables](#variables) that name nodes, in this order"));
   keys.refuse_empty("on", "on: the list is empty");
   keys.text("script", part.script, yaml::plain_name(), required("a file in this folder"));
   keys.words("packages", part.packages,
@@ -104,10 +105,14 @@ void change_keys(Keys& keys, ClusterFileChange& change) {
 
 void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
                  const std::vector<std::string>& names) {
-  keys.integer("order", remedy.order, 0, 1000, "lower ones come first");
-  keys.mapping("what", remedy.title, phrase_keys, required("what it is, in a few words"));
+  keys.integer("order", remedy.order, 0, 1000,
+               "lower ones come first; the shipped ones have 10 to 80");
+  keys.mapping(
+      "what", remedy.title, phrase_keys,
+      required("what it is, in a few words. This and the next four have the keys `en` and `de`"));
   keys.mapping("change", remedy.change, phrase_keys,
-               "what to do, as half a sentence; the advice of reports, `assess` and `check`");
+               "what to do, as half a sentence; reports, `assess` and `check` advise the shipped "
+               "ones in these words");
   keys.mapping("cost", remedy.cost, phrase_keys, required("what it costs from then on"));
   keys.mapping("before", remedy.before, phrase_keys, "what the owner has to see to first");
   keys.mapping("unproven", remedy.unproven, phrase_keys, "what a twin cannot show");
@@ -162,6 +167,7 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   for (const std::string& name : names) {
     Remedy& remedy = remedies.all.emplace_back();
     remedy.name = name;
+    remedy.folder = folders[name];
     const fs::path file = folders[name] / "remedy.yaml";
     ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
     ERNSTFALL_CHECK(yaml::read_keys(text, file, "the remedy", [&](Keys& keys) {
@@ -172,7 +178,7 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   for (const Remedy& remedy : remedies.all)
     for (const std::string& need : remedy.needs)
       if (find_by(remedies.all, &Remedy::name, need)->order >= remedy.order)
-        return fail_at(Errc::usage, (folders[remedy.name] / "remedy.yaml").string(),
+        return fail_at(Errc::usage, (remedy.folder / "remedy.yaml").string(),
                        "it needs {}, so expected a higher order than that has", need);
   return remedies;
 }

@@ -35,6 +35,7 @@ struct ClusterFileChange {
 
 struct Remedy {
   std::string name;  // of its folder
+  std::filesystem::path folder;
   int order = 50;
   Phrase title;
   Phrase change;  // what to do; reports, `assess` and `check` advise it in these words

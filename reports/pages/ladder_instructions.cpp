@@ -1,4 +1,5 @@
 // ladder_instructions: the README beside a plan's files: the commands for each step, to paste.
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "reports/pages/ladder_words.h"
 #include "reports/render.h"
@@ -47,12 +48,17 @@ Section step_instructions(const Ladder& ladder, const Rung& rung) {
 
 }  // namespace
 
-std::string render_instructions(const Ladder& ladder, Language language) {
+std::string render_instructions(const Ladder& ladder, Language language,
+                                const std::vector<std::string>& taken) {
   Document page;
   page.title = {Msg::la_how_title, {ladder.cluster}};
   page.sections.push_back({{}, {Paragraph{Msg::la_how}}});
   std::string last;
   for (const Rung& rung : ladder.rungs) {
+    if (contains(taken, rung.folder))
+      page.sections.push_back({rung_title(ladder, rung),
+                               {Paragraph{labelled(Msg::la_result, Msg::la_in_place)},
+                                step_commands(Msg::la_take_back, rung, true)}});
     if (!rung.is_recommended()) continue;
     page.sections.push_back(step_instructions(ladder, rung));
     last = rung.folder;

@@ -13,11 +13,11 @@ page=$work/plan/plan.json
 plan_ends_with() { # STATUS ARGUMENT...
   local expected=$1
   shift
-  "$program" --trace "$work/trace" plan --cluster "$files/cluster.yaml" --output "${into:-$work/plan}" "$@" >"$work/plan.log" 2>&1
+  "$program" --trace "$work/trace" plan --cluster "$files/cluster.yaml" --output "$work/plan" "$@" >"$work/plan.log" 2>&1
   [ $? -eq "$expected" ] || { tail -n 20 "$work/plan.log" >&3; return 1; }
 }
 step_has() { json_has "$page" ".steps[] | select(.remedy == \"$1\") | $2" ".steps[] | select(.remedy == \"$1\")"; }
-is_now() { into=$work/again plan_ends_with 0 --dry-run && page=$work/again/plan.json step_has "$1" ".state == \"$2\""; }
+is_now() { plan_ends_with 0 --dry-run --only "$1" && step_has "$1" ".state == \"$2\""; }
 paste() { # HEADING: every command below it in the instructions
   local line
   while read -r line; do
@@ -38,8 +38,8 @@ durable_uploads() {
   check "its commands take the step" paste 'Take the step'
   check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
   check "users are served" eventually 20 serves
-  check "and the next plan recognises it" is_now durable-uploads in-place
-  check "its commands take it back" paste 'Take it back'
+  check "the next plan recognises it" is_now durable-uploads in-place
+  check "and keeps the commands that take it back" paste 'Take it back'
   check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
   check "users are served again" eventually 20 serves
 

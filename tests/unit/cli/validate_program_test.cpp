@@ -31,6 +31,27 @@ std::vector<fs::path> bad_files(const std::string& kind) {
   return files;
 }
 
+TEST_F(Program, PlanRefusesARemedyThatCouldNotBeTakenOrTakenBack) {
+  const auto refusal = [this](const std::string& scenario, const std::string& script) {
+    write("mine/a.sh", script);
+    write("mine/remedy.yaml",
+          "what: {en: a}\ncost: {en: b}\nparts: [{on: [primary], script: a.sh}]\nproven_by: [" +
+              scenario + "]\n");
+    const ProcessResult said = run(
+        {"plan", "--dry-run", "--cluster", "none.yaml", "--remedies", elsewhere_.path().string()});
+    EXPECT_EQ(said.exit_code, 64);
+    return said.err;
+  };
+  const std::string half = "in_place() { :; }\napply () { :; }\n";
+  const std::string whole = half + "undo() { :; }\n";
+  EXPECT_THAT(refusal("kill-prod", whole), HasSubstr("none.yaml")) << "the remedy is good";
+  EXPECT_THAT(refusal("kill-prod", half), AllOf(HasSubstr("a.sh"), HasSubstr("undo()")));
+  EXPECT_THAT(refusal("kill-prod", whole + "fi\n"), AllOf(HasSubstr("a.sh"), HasSubstr("4:")));
+  EXPECT_THAT(refusal("kill-servce", whole),
+              AllOf(HasSubstr("remedy.yaml"), HasSubstr("kill-service")));
+  EXPECT_THAT(created(), IsEmpty());
+}
+
 TEST_F(Program, ValidateKnowsWhereABlockCanaryMayNotWrite) {
   const auto with = [this](const std::string& load) {
     const fs::path file =
