@@ -50,7 +50,9 @@ END
 undo() {
   [ -e "$kept/units" ] || return 0
   stop_unit drbd-reactor.service
-  for target in drbd-services drbd; do systemctl stop "$target@$(systemd-escape "$resource").target"; done
+  # Stopping a target does not wait for its units, and two `drbdadm down` at once can hang for good.
+  escaped=$(systemd-escape "$resource")
+  systemctl stop "drbd-services@$escaped.target" "drbd-promote@$escaped.service" "drbd@$escaped.target" "drbd@$escaped.service"
   drbdadm down "$resource"
   restore_files
   hand_back
