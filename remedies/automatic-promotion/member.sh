@@ -4,11 +4,12 @@
 . ../hand-over.sh
 
 in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service; }
+corosync_has_both_nodes() { corosync-quorumtool -s | grep -qx 'Nodes: *2'; }
 
 can_apply() {
   grep -q '^version: 8' /proc/drbd || die "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
   systemctl -q is-active corosync.service || die "Corosync does not run; the step third-vote comes first"
-  [ "$action" = apply ] || corosync-quorumtool -s | grep -qx 'Nodes: *2' || die "Corosync does not see both nodes"
+  [ "$action" = apply ] || within 30 corosync_has_both_nodes
   can_hand_over
 }
 
