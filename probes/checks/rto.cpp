@@ -255,6 +255,13 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
   }
   result.outage_observed = true;
   result.outage = chosen->longest;
+  if (facts.undo_begin_at() && result.outage->first_bad_at > facts.undone_at().value_or(kForever)) {
+    const auto at_undo = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
+      return outage.first_bad_at <= *facts.undo_begin_at() &&
+             outage.ended_by.value_or(kForever) > *facts.undo_begin_at();
+    });
+    result.follows_recovery = !at_undo->longest;
+  }
   if (result.outage->last_good == nullptr) {
     result.problem = {Msg::rto_no_good_before, {chosen->source->name}};
     return result;

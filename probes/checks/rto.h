@@ -68,7 +68,9 @@ struct RtoMeasurement {
   double period_ms = 0;
   TimeNs observed_until = 0;  // end of the deciding probe's last evidence
   std::size_t outages = 0;    // of the deciding probe, over the whole run
-  Text problem;               // why there is no answer; empty when there is one
+  // `outage` began after the undo, and users were served before that: as on a manager's way back.
+  bool follows_recovery = false;
+  Text problem;  // why there is no answer; empty when there is one
 };
 
 // The longest outage from the runbook's way back on, as `outage` and its bounds. None: no way back

@@ -52,12 +52,12 @@ Text quorum_advice(Quorum quorum, const std::string& survivor, const TextValue& 
 
 void suggest_recovery(RunReport& report, const Cluster& cluster, const Environment& settings) {
   const std::string survivor = survivor_of(report, cluster);
-  if (survivor.empty()) return;
+  // Something promotes already; what kept the class down is elsewhere.
+  if (survivor.empty() || report.rto.recovered_by == RecoveredBy::itself) return;
   const TextValue victim = inner(victim_text(report));
   const bool attended_known =
       report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
-  const bool no_takeover = report.rto.recovered_by != RecoveredBy::itself &&
-                           report.rto.recovered_by != RecoveredBy::operator_steps;
+  const bool no_takeover = report.rto.recovered_by != RecoveredBy::operator_steps;
   if (no_takeover && report.attended && cluster.serves_from_pods())
     report.next_steps.push_back(advice_of("pod-follows-volume").change);
   else if (no_takeover)

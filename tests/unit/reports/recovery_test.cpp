@@ -66,6 +66,27 @@ TEST(Advice, SaysNothingOfAQuorumThatIsThere) {
   EXPECT_THAT(advice_for("8.4.11", "", 2), HasSubstr("move to DRBD 9"));
 }
 
+// With a second, longer outage from 112 s to 132 s, after the power is back.
+RunReport with_a_way_back(mocks::SyntheticRun run) {
+  for (Sample& sample : run.history.samples)
+    if (sample.started > seconds_ns(112) && sample.started < seconds_ns(132) &&
+        run.history.sources.at(sample.source).name.starts_with("webdav."))
+      sample.outcome = Outcome::failed;
+  return assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+}
+
+TEST(Recovery, ALongWayBackDoesNotHideThatATakeoverWorked) {
+  const RunReport taken_over = with_a_way_back(takeover());
+  EXPECT_GT(taken_over.rto.lower_ms, 19'000) << "it is still the longest outage";
+  EXPECT_EQ(taken_over.rto.recovered_by, RecoveredBy::itself);
+  for (const Text& step : taken_over.next_steps)
+    EXPECT_THAT(step.english(), Not(HasSubstr("promot")));
+  const RunReport waited =
+      with_a_way_back(mocks::kill_prod({.power_on_s = 25, .service_up_s = 30}));
+  EXPECT_GT(waited.rto.lower_ms, 19'000);
+  EXPECT_EQ(waited.rto.recovered_by, RecoveredBy::undo);
+}
+
 TEST(Advice, IsNeverRecoveredNotRecovered) {
   mocks::SyntheticRun run = mocks::kill_prod({.service_up_s = 1000});
   const RunReport report =
