@@ -107,7 +107,8 @@ std::string spare_address(const Topology& lab) {
 // The same nodes have the same jobs as in the real cluster.
 Result<Variables> twin_variables(const PlanSubject& subject, const Cluster& twin,
                                  const Topology& lab) {
-  Variables set{{"service_address", spare_address(lab)}};
+  Variables set{{"service_address", spare_address(lab)},
+                {"mount_options", subject.variables.at("mount_options")}};
   const std::vector<Node>& real = subject.cluster.nodes;
   for (const std::string& name : node_variables())
     if (const auto found = subject.variables.find(name); found != subject.variables.end()) {
@@ -222,7 +223,7 @@ Cluster PlanTwin::cluster() const {
 }
 
 std::string PlanTwin::identity() const {
-  std::string all = identity_;
+  std::string all = identity_ + variables_.at("mount_options");
   for (const Step& step : steps_) {
     all += step.remedy.name + subject_.remedies.common;
     for (const RemedyPart& part : step.remedy.parts) all += join(part.on, " ") + part.text;

@@ -84,6 +84,8 @@ constexpr std::array kOthers{
              [](C c, V) { return has_volume(c) ? Value(c.drbd->mount) : Value(); }},
     Variable{"mount_unit", "its systemd unit",
              [](C c, V) { return has_volume(c) ? Value(mount_unit(c.drbd->mount)) : Value(); }},
+    Variable{"mount_options", "what makes ext4 durable: `dirsync,nodelalloc`",
+             [](C, V) { return Value("dirsync,nodelalloc"); }},
     Variable{"line_kib_per_s", "`drbd.line_rate`, in KiB/s",
              [](C c, V) {
                const double bits = c.drbd ? c.drbd->line_bits_per_s : 0;

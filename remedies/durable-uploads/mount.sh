@@ -2,7 +2,9 @@
 # With these options a file's name is on both disks before the upload is acknowledged, and its blocks before the name.
 
 options() { systemctl show -p Options --value "$mount_unit"; }
-in_place() { options | grep dirsync | grep -q nodelalloc; }
+in_place() {
+  for option in $(echo "$mount_options" | tr , ' '); do options | tr , '\n' | grep -qx "$option" || return 1; done
+}
 
 # A remount cannot change dirsync.
 mount_again() { # WAS-MOUNTED
@@ -24,7 +26,7 @@ apply() {
   now=$(options)
   put "/etc/systemd/system/$mount_unit.d/durable.conf" <<END
 [Mount]
-Options=${now:+$now,}dirsync,nodelalloc
+Options=${now:+$now,}$mount_options
 END
   for unit in $(service_units); do
     put "/etc/systemd/system/$unit.d/durable.conf" <<END

@@ -15,6 +15,13 @@ cost:
 before:
   en: If Helm or a manifest manages the Deployment, set OC_ASYNC_UPLOADS=false there too.
   de: Verwaltet Helm oder ein Manifest das Deployment, setzen Sie OC_ASYNC_UPLOADS=false auch dort.
+unproven:
+  en: >-
+    With OpenCloud, an upload of the last seconds before a crash can stay "in processing", with its content intact.
+    --set mount_options=sync prevents that, and large uploads take four times as long, or more over a line.
+  de: >-
+    Mit OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
+    --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
 proven_by: [kill-prod]
 stops_service: true
 parts:

@@ -25,7 +25,8 @@ std::string replace_tables(
   std::string table;
   std::istringstream lines(page);
   for (std::string line; std::getline(lines, line);) {
-    if (line == kTableBegin || (!table.empty() && line.starts_with('|'))) {
+    if (line == kTableBegin || line == "| variable | by default |" ||
+        (!table.empty() && line.starts_with('|'))) {
       table += line + "\n";
       continue;
     }
