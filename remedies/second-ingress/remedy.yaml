@@ -11,10 +11,12 @@ cost:
 before:
   en: >-
     Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
-    Both nodes with data must answer in plain HTTP (port 9200, or --set service_port=PORT). Afterwards, point the service's name at the new address.
+    Both nodes with data must answer in plain HTTP (port 9200, or --set service_port=PORT). Afterwards, point the service's name at the new address,
+    and only then verify: OpenCloud calls itself by that name.
   de: >-
     Legen Sie Zertifikat und Schlüssel als eine Datei auf den zweiten Ingress (/etc/ssl/cloud/ingress.pem oder --set certificate=PFAD), und halten Sie dort Port 443 frei.
-    Beide Knoten mit Daten müssen in einfachem HTTP antworten (Port 9200 oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen.
+    Beide Knoten mit Daten müssen in einfachem HTTP antworten (Port 9200 oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen,
+    und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf.
 unproven:
   en: >-
     A hoster's failover address. The twin moves its own by ARP. At a hoster, /etc/keepalived/address-is-here has to call an API,
@@ -26,6 +28,7 @@ proven_by: [kill-control, partition-load-from-prod]
 parts:
   - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
   - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping]}
+  - {on: [primary, standby], script: name.sh}
 cluster_file:
   roles: {second_ingress: ingress}
   moves_address: true
