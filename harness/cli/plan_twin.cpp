@@ -46,7 +46,7 @@ void add_line(YAML::Node& topology, const Cluster& cluster, std::optional<double
 
 // The disk is sparse. After a crash DRBD sends its activity log again, which long use has filled.
 void add_volume(YAML::Node& topology, Topology lab, std::uint64_t bytes) {
-  const std::uint64_t mebibytes = std::min(std::max(bytes, lab.drbd_bytes), kMaxDisk) >> 20U;
+  const std::uint64_t mebibytes = std::clamp<std::uint64_t>(bytes, 96U << 20U, kMaxDisk) >> 20U;
   topology["drbd"]["size"] = fmt::format("{}MiB", mebibytes);
   lab.volume.full_activity_log = true;
   if (lab.volume_bytes_needed() <= mebibytes << 20U) topology["volume"]["full_activity_log"] = true;
