@@ -1,8 +1,8 @@
 #!/bin/sh
 # What the scripts of all steps share. Each defines apply, undo and in_place, and may define can_apply.
 
-# The files as they were before this step.
-kept=/var/lib/ernstfall-remedies/$remedy
+# The files as they were before this script; another of the same step may run on this node too.
+kept=/var/lib/ernstfall-remedies/$remedy/$part
 
 die() { echo "$remedy on $node: $*" >&2; exit 1; }
 

@@ -161,23 +161,36 @@ Status write_step_files(const fs::path& folder, const Step& step, const Cluster&
   return write_file_atomic(folder / "cluster.yaml", dump_cluster(after));
 }
 
-// Those of an earlier plan may be of a step that has done harm since. Those of a step that is in
-// place now are its way back, so their folders stay, and are returned. Nothing else is removed.
-std::vector<std::string> remove_step_files(const fs::path& files, const Ladder& ladder) {
-  std::vector<std::string> taken;
+void remove_step_files(const fs::path& folder) {
   std::error_code ec;
-  for (const auto& step : fs::directory_iterator(files, ec)) {
-    if (const Rung* rung = find_by(ladder.rungs, &Rung::folder, step.path().filename().string());
-        rung != nullptr && rung->state == RungState::in_place) {
-      taken.push_back(rung->folder);
-      continue;
+  for (const auto& file : fs::directory_iterator(folder, ec))
+    if (file.path().filename() == "cluster.yaml" ||
+        read_file(file.path()).value_or("").starts_with(kScriptHead))
+      fs::remove(file.path(), ec);
+  fs::remove(folder, ec);
+}
+
+// An earlier plan's files may be the way back of a step that was taken, wholly or in part, so only
+// those go that are written anew or that the twin has spoken against. Returns the folders of the
+// steps that are in place.
+std::vector<std::string> clear_earlier_files(const fs::path& files, const Ladder& ladder) {
+  std::vector<std::string> earlier;
+  std::error_code ec;
+  for (const auto& entry : fs::directory_iterator(files, ec))
+    if (entry.is_directory(ec)) earlier.push_back(entry.path().filename().string());
+  // A new remedy changes the numbers of those after it.
+  const auto unnumbered = [](const std::string& name) { return name.substr(name.find('-') + 1); };
+  std::vector<std::string> taken;
+  for (const Rung& rung : ladder.rungs)
+    for (const std::string& folder : earlier) {
+      if (unnumbered(folder) != rung.step.remedy.name) continue;
+      if (rung.state == RungState::in_place) {
+        fs::rename(files / folder, files / rung.folder, ec);
+        taken.push_back(rung.folder);
+      } else if (rung.state != RungState::left_out && rung.state != RungState::does_not_fit) {
+        remove_step_files(files / folder);
+      }
     }
-    for (const auto& file : fs::directory_iterator(step.path(), ec))
-      if (file.path().filename() == "cluster.yaml" ||
-          read_file(file.path()).value_or("").starts_with(kScriptHead))
-        fs::remove(file.path(), ec);
-    if (step.is_directory(ec)) fs::remove(step.path(), ec);
-  }
   return taken;
 }
 
@@ -220,7 +233,7 @@ Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subje
                             const Ladder& ladder) {
   const fs::path files = fs::path(request.folder) / "files";
   ERNSTFALL_CHECK(make_directories(files));
-  const std::vector<std::string> taken = remove_step_files(files, ladder);
+  const std::vector<std::string> taken = clear_earlier_files(files, ladder);
   Cluster after = subject.cluster;
   for (const Rung& rung : ladder.rungs) {
     if (!rung.is_recommended()) continue;

@@ -66,8 +66,10 @@ Result<std::string> plan_topology(const fs::path& model, const std::string& name
   topology["lab"] = name;
   if (std::as_const(topology)["twin"]) {
     add_line(topology, cluster, ladder.round_trip_ms);
-    ERNSTFALL_TRY(const Topology lab, load_topology(model, programs_in_environment()));
-    if (ladder.volume_bytes && !small) add_volume(topology, lab, *ladder.volume_bytes);
+    if (ladder.volume_bytes && !small) {
+      ERNSTFALL_TRY(const Topology lab, load_topology(model, programs_in_environment()));
+      add_volume(topology, lab, *ladder.volume_bytes);
+    }
   }
   std::set<std::string> packages;
   for (const Rung& rung : ladder.rungs)
@@ -107,8 +109,8 @@ std::string spare_address(const Topology& lab) {
 // The same nodes have the same jobs as in the real cluster.
 Result<Variables> twin_variables(const PlanSubject& subject, const Cluster& twin,
                                  const Topology& lab) {
-  Variables set{{"service_address", spare_address(lab)},
-                {"mount_options", subject.variables.at("mount_options")}};
+  Variables set{{"service_address", spare_address(lab)}};
+  for (const std::string& name : setting_variables()) set[name] = subject.variables.at(name);
   const std::vector<Node>& real = subject.cluster.nodes;
   for (const std::string& name : node_variables())
     if (const auto found = subject.variables.find(name); found != subject.variables.end()) {
@@ -208,7 +210,7 @@ Status PlanTwin::apply(const Step& step, const std::stop_token& stop) const {
     if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
   }
   // Resizing the activity log empties it, and the next resync would look shorter than it is.
-  const Argv fill_log{"sh", "-c", fill_activity_log("restart")};
+  const Argv fill_log{"sh", "-c", refill_activity_log()};
   if (variables_.contains("primary"))
     ERNSTFALL_CHECK(exec_ok(*nodes->remote(variables_.at("primary")), fill_log,
                             Deadline::after(kStepScriptMax), stop));
@@ -223,7 +225,8 @@ Cluster PlanTwin::cluster() const {
 }
 
 std::string PlanTwin::identity() const {
-  std::string all = identity_ + variables_.at("mount_options");
+  std::string all = identity_;
+  for (const std::string& name : setting_variables()) all += variables_.at(name);
   for (const Step& step : steps_) {
     all += step.remedy.name + subject_.remedies.common;
     for (const RemedyPart& part : step.remedy.parts) all += join(part.on, " ") + part.text;

@@ -19,6 +19,7 @@ std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std
     text += name + "=" + shell_quote_word(value) + "\n";
   };
   set("remedy", remedy.name);
+  set("part", part.script);
   set("node", node);
   set("packages", join(part.packages, " "));
   std::vector<std::string> unset;

@@ -17,6 +17,7 @@ struct Variable {
   std::string_view meaning;
   // `known` has those above it in the table.
   Value (*find)(const Cluster& cluster, const Variables& known);
+  bool is_setting = false;
 };
 
 bool is_one_of(const Node& node, const Variables& known, const std::vector<std::string>& names) {
@@ -85,7 +86,7 @@ constexpr std::array kOthers{
     Variable{"mount_unit", "its systemd unit",
              [](C c, V) { return has_volume(c) ? Value(mount_unit(c.drbd->mount)) : Value(); }},
     Variable{"mount_options", "what makes ext4 durable: `dirsync,nodelalloc`",
-             [](C, V) { return Value("dirsync,nodelalloc"); }},
+             [](C, V) { return Value("dirsync,nodelalloc"); }, true},
     Variable{"line_kib_per_s", "`drbd.line_rate`, in KiB/s",
              [](C c, V) {
                const double bits = c.drbd ? c.drbd->line_bits_per_s : 0;
@@ -138,6 +139,13 @@ std::vector<std::string> node_variables() {
   return names;
 }
 
+std::vector<std::string> setting_variables() {
+  std::vector<std::string> names;
+  for (const auto& variable : remedy_variables::kOthers)
+    if (variable.is_setting) names.emplace_back(variable.name);
+  return names;
+}
+
 std::vector<std::string> variable_names() {
   std::vector<std::string> names = node_variables();
   for (const std::string& node : node_variables()) names.push_back(node + "_address");
@@ -175,7 +183,7 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set) {
 }
 
 std::string source_of_variable(const std::string& name) {
-  for (const auto& [known, meaning, find] : remedy_variables::kOthers)
+  for (const auto& [known, meaning, find, is_setting] : remedy_variables::kOthers)
     if (known == name && meaning.starts_with('`'))
       return std::string(meaning.substr(1, meaning.find('`', 1) - 1));
   return name;

@@ -18,7 +18,9 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set);
 
 std::vector<std::string> variable_names();
 std::vector<std::string> node_variables();  // those that name a node; each has a NAME_address
-std::string variables_table();              // for the reference page
+// Those that say how a remedy works and not where, so a twin gets the same values.
+std::vector<std::string> setting_variables();
+std::string variables_table();  // for the reference page
 // The key of the cluster file that it comes from, as `drbd.line_rate`; else its name.
 std::string source_of_variable(const std::string& name);
 

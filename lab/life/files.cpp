@@ -106,10 +106,12 @@ Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& 
   return LifeFiles(store, topology).of(node);
 }
 
-std::string fill_activity_log(std::string_view order) {
-  return fmt::format(
-      "! mountpoint -q /srv/cloud || ! systemctl cat {0} >/dev/null 2>&1 || systemctl {1} {0}\n",
-      "fill-activity-log.service", order);
+std::string fill_activity_log() {
+  return "! mountpoint -q /srv/cloud || systemctl start fill-activity-log.service\n";
+}
+
+std::string refill_activity_log() {
+  return "systemctl stop fill-activity-log.service 2>/dev/null || exit 0\n" + fill_activity_log();
 }
 
 std::vector<std::string> neighbour_jobs(const Topology& topology, const std::string& node) {

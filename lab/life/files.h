@@ -17,8 +17,9 @@ struct LifeFile {
 Result<std::vector<LifeFile>> life_files(const LabStore& store, const Topology& topology,
                                          const std::string& node);
 
-// A script that does nothing on a node without the volume or the key. `order`: "start" or "restart".
-std::string fill_activity_log(std::string_view order);
+// Scripts that do nothing on a node without the volume.
+std::string fill_activity_log();
+std::string refill_activity_log();  // nor in a lab without `volume.full_activity_log`
 
 // Each is a service with a timer of the same name: "backup".
 std::vector<std::string> neighbour_jobs(const Topology& topology, const std::string& node);

@@ -44,7 +44,7 @@ Status Guests::check_life(Deadline deadline, const std::stop_token& stop) {
                                other.name)});
   if (topology_.volume.full_activity_log)
     for (const std::string& node : {topology_.drbd_primary, topology_.drbd_secondary})
-      all.push_back({node, "activity log", fill_activity_log("start")});
+      all.push_back({node, "activity log", fill_activity_log()});
   return scripts(all, deadline, stop);
 }
 

@@ -17,13 +17,18 @@ plan_ends_with() { # STATUS ARGUMENT...
   [ $? -eq "$expected" ] || { tail -n 20 "$work/plan.log" >&3; return 1; }
 }
 step_has() { json_has "$page" ".steps[] | select(.remedy == \"$1\") | $2" ".steps[] | select(.remedy == \"$1\")"; }
-is_now() { plan_ends_with 0 --dry-run --only "$1" && step_has "$1" ".state == \"$2\""; }
+is_now() { plan_ends_with 0 --dry-run "${@:3}" && step_has "$1" ".state == \"$2\""; } # REMEDY STATE OPTION...
 paste() { # HEADING: every command below it in the instructions
   local line
   while read -r line; do
     (ssh() { "$program" lab ssh "${1#root@}" --lab "$lab" -- "${@:2}"; } && cd "$work/plan/files" && eval "$line") >>"$work/node.log" 2>&1 ||
       { tail -n 5 "$work/node.log" >&3; return 1; }
   done < <(sed -n "/^#* $1/,/^#/p" "$work/plan/files/README.md" | grep -o 'ssh root@.*\.sh')
+}
+without_nodes() { # ARGUMENT...
+  sed 's/10\.78\.0\.2/10.78.0.3/' "$files/cluster.yaml" >"$files/gone.yaml"
+  "$program" plan --cluster "$files/gone.yaml" --output "$work/plan" "$@" >"$work/plan.log" 2>&1
+  json_has "$page" '.not_asked | length > 0'
 }
 count_runs() { find "$work/plan/runs" -name meta.json | wc -l; }
 serves() { on_node curie 'curl -fk https://localhost/status.php'; }
@@ -39,14 +44,17 @@ durable_uploads() {
   check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
   check "users are served" eventually 20 serves
   check "the next plan recognises it" is_now durable-uploads in-place
-  check "and keeps the commands that take it back" paste 'Take it back'
+  check "also one that has further remedies before it" is_now durable-uploads in-place --only durable-uploads --remedies "$top/tests/e2e/remedies"
+  check "a plan that reaches no node and leaves the step out" without_nodes --dry-run --only short-resync
+  check "then one that reaches them" is_now durable-uploads in-place --only durable-uploads
+  check "keep the commands that take it back" paste 'Take it back'
   check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
   check "users are served again" eventually 20 serves
 
   check "files at once for an option of DRBD" plan_ends_with 0 --dry-run --only faster-detection
   on_node atlas 'cp /etc/drbd.d/files.res /root/before.res'
   check "which take that step" paste 'Take the step'
-  check "in the running resource" is_now faster-detection in-place
+  check "in the running resource" is_now faster-detection in-place --only faster-detection
   check "and take it back" paste 'Take it back'
   check "to the byte" on_node atlas 'cmp /etc/drbd.d/files.res /root/before.res && drbdsetup show files --show-defaults | grep "ping-int.*10;"'
 }

@@ -51,7 +51,7 @@ ProcessResult run_sh(const Argv& argv, const std::string& script) {
 
 ProcessResult prepare(const std::string& can_apply) {
   return run_sh({"sh", "-s", "prepare"},
-                "set -eu; remedy=r node=$(uname -n) unset= packages=\n"
+                "set -eu; remedy=r part=p node=$(uname -n) unset= packages=\n"
                 "in_place() { false; }; apply() { echo changed; }; can_apply() { " +
                     can_apply + "; }\n" + load_remedies()->common + "main \"$@\"");
 }
@@ -91,6 +91,16 @@ TEST(Remedy, TheWayBackIsInTheOppositeOrderWhileTheServiceIsStopped) {
   EXPECT_THAT(lines, ElementsAre("0-curie-pause-service.sh apply", "3-curie-service.sh undo",
                                  "2-borg-mount.sh undo", "1-atlas-mount.sh undo",
                                  "0-curie-pause-service.sh undo"));
+}
+
+TEST(Remedy, TwoScriptsOnOneNodeDoNotRestoreEachOthersFiles) {
+  std::vector<std::string> folders;
+  const Step step = step_for("second-ingress", four_nodes(), {{"ingress", "atlas"}});
+  for (const StepScript& script : step.scripts)
+    if (const std::string& text = script.text; script.node == "atlas")
+      folders.push_back(run_sh({"sh"}, text.substr(0, text.rfind("main ")) + "echo $kept").out);
+  EXPECT_THAT(folders, ElementsAre("/var/lib/ernstfall-remedies/second-ingress/address.sh\n",
+                                   "/var/lib/ernstfall-remedies/second-ingress/name.sh\n"));
 }
 
 TEST(Remedy, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
