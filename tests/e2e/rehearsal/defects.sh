@@ -5,11 +5,11 @@ never_paused() {
   check "the result shows no pause" json_has "$result" '.rehearsals[0].pause_ms == 0' .rehearsals
   check "DRBD saw no event" not_seen mirror 'dmesg | diff /run/dmesg-before - | grep "^>.*drbd"'
 }
-# For the cases after it, mirror's DRBD lies on a disk without device-mapper.
+# For the cases after it, mirror's DRBD lies on a disk without device-mapper. udev opens a device now and then, hence --retry.
 plain_disk() {
-  plant mirror 'disk=/dev/$(ls /sys/class/block/dm-0/slaves) && drbdadm down r0 && dmsetup remove data &&
+  plant mirror 'disk=/dev/$(ls /sys/class/block/dm-0/slaves) && drbdadm down r0 && dmsetup remove --retry data &&
     sed -i "s,/dev/mapper/data,$disk," /etc/drbd.d/r0.res && mkdir -p /etc/systemd/system/drbd-r0.service.d &&
-    printf "[Service]\nExecStartPre=-dmsetup remove data\n" >/etc/systemd/system/drbd-r0.service.d/plain.conf &&
+    printf "[Service]\nExecStartPre=-dmsetup remove --retry data\n" >/etc/systemd/system/drbd-r0.service.d/plain.conf &&
     systemctl daemon-reload && sync && drbdadm up r0'
   check "mirror replicates to a plain disk" eventually 120 is_standby_again
 }
