@@ -1,4 +1,6 @@
 // baseline: waits for the steady state that a fault is to disturb.
+#include <cmath>
+
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
@@ -23,6 +25,16 @@ void outlast_page_cache(RunContext& run) {
   sleep_until(Deadline::after(left), run.stop);
 }
 
+// Until the loads have written enough to detect a loss, if that is worth waiting for.
+Nanos time_for_writes(const Scenario& fitted) {
+  constexpr double kLongestWaitS = 600;
+  double rate_hz = 0;
+  for (const LoadSpec& load : fitted.loads)
+    if (!load.on_volume) rate_hz += load.rate_hz;
+  const auto writes = static_cast<double>(kMinAcknowledgedWrites);
+  return rate_hz * kLongestWaitS < writes ? Nanos() : Nanos(std::llround(writes / rate_hz * 1e9));
+}
+
 }  // namespace
 
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
@@ -32,8 +44,10 @@ bool hold_baseline(RunContext& run) {
   run.phase("baseline",
             fmt::format("the steady state must hold for {}", format_duration(run.fitted.baseline)));
   outlast_page_cache(run);
-  const Deadline deadline =
-      Deadline::after(run.fitted.baseline + run.cluster.scaled(std::chrono::seconds(20)));
+  const Nanos slack = run.cluster.scaled(std::chrono::seconds(20));
+  const Deadline steady_by = Deadline::after(run.fitted.baseline + slack);
+  const Deadline written_by =
+      Deadline::after(std::max(run.fitted.baseline, time_for_writes(run.fitted)) + slack);
   const std::uint64_t writes_needed = run.scenario.writes_to_service() ? kMinAcknowledgedWrites : 0;
   // On a busy node the load may begin long after the first probe, and needs the same time.
   const TimeNs begun = run.clock.now();
@@ -43,7 +57,7 @@ bool hold_baseline(RunContext& run) {
     trouble = run.board->service_trouble(now, run.fitted.baseline.count());
     const bool enough = now - begun >= run.fitted.baseline.count() &&
                         run.board->acknowledged_writes() >= writes_needed;
-    if ((trouble.empty() && enough) || deadline.expired() ||
+    if ((trouble.empty() ? enough || written_by.expired() : steady_by.expired()) ||
         !sleep_until(Deadline::after(kLookPeriod), run.stop))
       break;
   }

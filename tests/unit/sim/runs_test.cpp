@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/cli/base/command.h"
+#include "harness/core/lists.h"
 #include "harness/process/process.h"
 #include "probes/checks/drbd_timeline.h"
 #include "tests/sim/simulation.h"
@@ -80,6 +81,20 @@ TEST(SimulatedDrbd, GoesThroughTheStatesOfRecordedRuns) {
       EXPECT_EQ(states_of_mirror(simulation.last_run, 100ms),
                 states_of_mirror(recorded.path() / "runs" / name, 100ms));
     });
+}
+
+// 0.2Hz is what a slow service gets, and 20 writes then outlast the usual wait for a steady state.
+TEST(SimulatedRun, WaitsUntilASlowLedgerCanShowALoss) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    Scenario scenario = simulation.scenario("isolate-mirror");
+    scenario.loads = {{.rate_hz = 0.2, .rate_fixed = true}};
+    const std::optional<RunReport> report = simulation.run(scenario);
+    ASSERT_TRUE(report);
+    const CheckResult* rpo = find_by(report->checks, &CheckResult::name, "rpo");
+    ASSERT_NE(rpo, nullptr);
+    EXPECT_EQ(rpo->verdict, Verdict::pass) << rpo->message.english();
+  });
 }
 
 }  // namespace
