@@ -3,7 +3,8 @@ title: a pod of the service is evicted
 cause: >-
   one pod of the service is deleted with its grace period, as an eviction does it
 effect: >-
-  its controller makes a new one, which users reach once it is Ready
+  its controller makes a new one, which users reach once it is Ready. A Deployment does not wait for the
+  old one, so a service that is slow to end has two writers
 tags: [process, kubernetes]
 
 baseline: 10s

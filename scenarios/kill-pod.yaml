@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: a pod of the service is killed
 cause: >-
-  one pod of the service is deleted without any time to tidy up
+  one pod of the service is deleted with one second to tidy up
 effect: >-
   its controller makes a new one, which users reach once it is Ready
 tags: [process, kubernetes, assess]

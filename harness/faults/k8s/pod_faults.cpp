@@ -48,7 +48,8 @@ Result<PodSelection> pods_of(const FaultRequest& fault) {
   return PodSelection{.name_space = space.text, .selector = selector.text};
 }
 
-// With the grace period of the pods, or none at all.
+// With the grace period of the pods, or the shortest. With 0 the API forgets a pod at once, and its
+// kubelet lets it run for its own grace period, beside the pod that replaces it.
 Result<FaultPlan> plan_pods(const FaultRequest& fault, bool at_once) {
   ERNSTFALL_TRY(const PodSelection pods, pods_of(fault));
   const ParamValue& count = fault.param("count");
@@ -59,7 +60,7 @@ Result<FaultPlan> plan_pods(const FaultRequest& fault, bool at_once) {
       plan_on_control(
           fault, {embedded::k8s_pods_sh},
           {pods.name_space, pods.selector, fmt::format("{:.0f}", count.number),
-           anywhere.number != 0 ? "yes" : "no", at_once ? "0" : "own"},
+           anywhere.number != 0 ? "yes" : "no", at_once ? "1" : "own"},
           fmt::format("{} {} pods {} of namespace {}{}", at_once ? "kill" : "delete",
                       all ? std::string("all") : count.text, pods.selector, pods.name_space,
                       anywhere.number != 0 ? "" : " on " + fault.node.name),
@@ -73,7 +74,7 @@ Result<FaultPlan> plan_pod_delete(const FaultRequest& fault) {
   return plan_pods(fault, false);
 }
 
-// k8s.pod-kill: pods end at once, without a grace period.
+// k8s.pod-kill: pods are killed, as by kubectl delete --now.
 Result<FaultPlan> plan_pod_kill(const FaultRequest& fault) {
   return plan_pods(fault, true);
 }
@@ -95,7 +96,7 @@ std::vector<FaultType> pod_faults() {
   using namespace k8s;
   return {
       {.name = "k8s.pod-delete",
-       .summary = "delete a node's pods gracefully",
+       .summary = "delete a node's pods gracefully; a Deployment starts the next meanwhile",
        .params = {kPodsParams.begin(), kPodsParams.end()},
        .precondition = kPodsNeed,
        .confirmed_by = kPodsConfirmedBy,
@@ -104,7 +105,7 @@ std::vector<FaultType> pod_faults() {
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 
       {.name = "k8s.pod-kill",
-       .summary = "delete a node's pods with no grace period",
+       .summary = "delete a node's pods with a grace period of one second, then kill them",
        .params = {kPodsParams.begin(), kPodsParams.end()},
        .precondition = kPodsNeed,
        .confirmed_by = kPodsConfirmedBy,

@@ -55,6 +55,13 @@ TEST_F(K8s, ADeletedPodThatDoesNotEndIsNotGone) {
   EXPECT_THAT(bench.undone(*soft).err, HasSubstr("not gone yet"));
 }
 
+TEST_F(K8s, AKilledPodThatIsSlowToEndDoesNotRunBesideTheNext) {
+  const auto kill = plan("k8s.pod-kill", cloud);
+  bench.write("hangs", "");
+  ASSERT_TRUE(bench.apply(*kill).ok);
+  EXPECT_TRUE(bench.confirm(*kill).ok);
+}
+
 TEST_F(K8s, PodsThatDoNotComeBackAreNotUndone) {
   const auto kill = plan("k8s.pod-kill", cloud);
   bench.write("no-controller", "");

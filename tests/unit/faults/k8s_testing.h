@@ -43,7 +43,7 @@ sub bring_back { # what the controller of a pod does
   push @pods, \%new;
 }
 sub pending { my @free = grep { ($_->{CORDONED} // "") ne "true" } @nodes; for my $p (@pods) { if (@free && !$p->{NODE}) { $p->{NODE} = $free[0]{NAME}; $p->{READY} = "True" } } put("pods", @pods) }
-sub forget_pod { my ($p) = @_; @pods = grep { $_ ne $p } @pods; if (on("zombie")) { open(my $z, ">>", "$W/zombies"); print $z "$p->{UID}\n" } bring_back($p) }
+sub forget_pod { my ($p, $runs) = @_; @pods = grep { $_ ne $p } @pods; if ($runs || on("zombie")) { open(my $z, ">>", "$W/zombies"); print $z "$p->{UID}\n" } bring_back($p) }
 if ($w[0] eq "get" && $o{raw}) {
   if ($w[1] =~ m{^/api/v1/nodes/(.*)/proxy/runningpods/}) {
     exit 1 if on("deaf-kubelet");
@@ -77,7 +77,9 @@ elsif ($w[0] eq "get" && $w[1] eq "pods") {
   my ($p) = grep { $_->{NS} eq $1 && $_->{NAME} eq $2 } @pods; $p or exit 1;
   $body =~ /"uid":"$p->{UID}"/ or do { print STDERR "conflict: another UID\n"; exit 1 };
   exit 0 if on("deaf");
-  if (on("hangs") && $body !~ /"gracePeriodSeconds":0/) { $p->{LEAVING} = "now" } else { forget_pod($p) }
+  # Without any grace the API forgets a pod, and the kubelet gives it its own grace period.
+  if (on("hangs") && $body !~ /"gracePeriodSeconds":[01],/) { $p->{LEAVING} = "now" }
+  else { forget_pod($p, on("hangs") && $body =~ /"gracePeriodSeconds":0/) }
   put("pods", @pods);
 } elsif ($w[0] eq "drain") {
   if (on("budget")) { print STDERR "Cannot evict pod as it would violate the pod's disruption budget.\n"; exit 1 }
