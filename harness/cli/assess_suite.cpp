@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include "harness/cli/base/command.h"
 #include "harness/cli/base/scenario_check.h"
 #include "harness/cli/base/signals.h"
 #include "harness/cli/none_fits.h"
@@ -11,12 +12,21 @@
 #include "harness/core/units.h"
 #include "harness/run/cluster_state.h"
 #include "reports/analysis/archive/proof.h"
+#include "reports/analysis/archive/runs.h"
 #include "reports/analysis/assess/plan.h"
 
 namespace ernstfall::cli {
 namespace {
 
 namespace fs = std::filesystem;
+
+// Reading a history takes long, so the result is asked first.
+bool counts_for_assessment(const RunSummary& run) {
+  const auto result = read_summary(run.folder);
+  if (!result || result->not_judged != std::vector<std::string>{"rto"}) return false;
+  Siblings siblings;
+  return !left_out_of_assessment(read_run(run.folder, catalogue(), siblings));
+}
 
 // Those of nights, too.
 Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Cluster& cluster) {
@@ -25,6 +35,8 @@ Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Clus
   ERNSTFALL_TRY(Remembered known, memory.recall(cluster.name));
   // An assessment looks into each run.
   std::erase_if(known.runs, [](const RunSummary& run) { return run.folder.empty(); });
+  for (RunSummary& run : known.runs)
+    if (!run.counts) run.counts = counts_for_assessment(run);
   return std::move(known.runs);
 }
 

@@ -162,7 +162,7 @@ class Measuring {
       if (ends_at_harm && any([](const AssessedRun& run) { return figures_of(run).is_harmful; }))
         break;
       if (scenario == nullptr || any([&](const AssessedRun& run) {
-            return run.run.report.scenario == names[i] && !left_out(run.run);
+            return run.run.report.scenario == names[i] && !left_out_of_assessment(run.run);
           }))
         continue;
       ERNSTFALL_CHECK(twin_.catch_up(stop_));

@@ -123,6 +123,19 @@ std::optional<LeftOutRun> left_out(const StoredRun& run) {
   return std::nullopt;
 }
 
+std::optional<LeftOutRun> left_out_of_assessment(const StoredRun& run) {
+  const RunReport& report = run.report;
+  std::optional<LeftOutRun> out = left_out(run);
+  if (!out || out->why.id != Msg::lo_inconclusive) return out;
+  const auto held = [](const FaultResult& fault) { return fault.outcome == FaultOutcome::held; };
+  std::vector<Msg> open;
+  for (const CheckResult& check : report.checks)
+    if (check.verdict != Verdict::pass) open.push_back(check.message.id);
+  if (open == std::vector{Msg::rto_inside} && std::ranges::all_of(report.faults, held))
+    return std::nullopt;
+  return out;
+}
+
 RunSummary summary_of(const StoredRun& run) {
   const RunReport& report = run.report;
   RunSummary row;

@@ -39,6 +39,9 @@ struct LeftOutRun {
 
 // Why a run does not count; nullopt: it does.
 std::optional<LeftOutRun> left_out(const StoredRun& run);
+// An assessment has its own target, so a run counts whose only open question is whether its outage
+// kept to the scenario's limit.
+std::optional<LeftOutRun> left_out_of_assessment(const StoredRun& run);
 
 RunSummary summary_of(const StoredRun& run);
 

@@ -40,7 +40,7 @@ SortedRuns sort_runs(const std::vector<AssessedRun>& runs, Assessment& assessmen
   sorted.may_hide.resize(assessment.needs.size());
   sorted.unreadable.resize(assessment.needs.size());
   for (const AssessedRun& run : runs) {
-    const auto out = left_out(run.run);
+    const auto out = left_out_of_assessment(run.run);
     if (run.run.problem.empty()) sorted.readable.push_back(&run);
     if (out) assessment.left_out.push_back(*out);
     if (!out) sorted.counted.push_back(&run);

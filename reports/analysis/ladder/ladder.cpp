@@ -96,7 +96,7 @@ FaultFigures figures_of(const AssessedRun& run) {
   figures.run = {run.run.folder, report.run_id, report.scenario, run.run.has_page};
   figures.title = report.title;
   figures.sibling = run.scenario.compare_with;
-  figures.counts = !left_out(run.run);
+  figures.counts = !left_out_of_assessment(run.run);
   figures.is_harmful =
       report.cluster_class == ClusterClass::unsafe || report.verdict == RunVerdict::dirty;
   figures.is_pair = run.scenario.faults.size() > 1;

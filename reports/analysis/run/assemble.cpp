@@ -65,7 +65,8 @@ RecoveredBy who_recovered(const RtoMeasurement& rto, const RunFacts& facts) {
   const TimeNs up = *rto.outage->ended_by;
   const std::vector<OperatorFacts>& repairs = facts.aftermath.repairs;
   if (!repairs.empty() && up > repairs.front().begin) return RecoveredBy::repair;
-  if (facts.undo_begin_at() && up > *facts.undo_begin_at() && !rto.follows_recovery)
+  if (facts.undo_begin_at() && up > *facts.undo_begin_at() && !rto.follows_recovery &&
+      !std::ranges::all_of(facts.faults, only_kills_pods))
     return RecoveredBy::undo;
   const auto first_step = facts.first_operator_step_at();
   return first_step && *first_step <= up ? RecoveredBy::operator_steps : RecoveredBy::itself;

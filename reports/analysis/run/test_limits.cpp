@@ -5,6 +5,10 @@
 
 namespace ernstfall {
 
+bool only_kills_pods(const FaultFacts& fault) {
+  return fault.traits.has(FaultTrait::pods_deleted) && fault.traits.has(FaultTrait::process_dies);
+}
+
 std::optional<TimeNs> test_stepped_in(const RunFacts& facts, TimeNs after, TimeNs before) {
   std::optional<TimeNs> latest;
   const auto take = [&](TimeNs at) {
@@ -13,7 +17,7 @@ std::optional<TimeNs> test_stepped_in(const RunFacts& facts, TimeNs after, TimeN
   for (const FaultFacts& fault : facts.faults) {
     const bool ends_alone =
         fault.traits.has_any({FaultTrait::node_restarts, FaultTrait::rehearsal}) ||
-        (fault.traits.has(FaultTrait::pods_deleted) && fault.traits.has(FaultTrait::process_dies));
+        only_kills_pods(fault);
     if (fault.undo_begin_at && !ends_alone) take(*fault.undo_begin_at);
   }
   if (!facts.aftermath.repairs.empty()) take(facts.aftermath.repairs.front().begin);

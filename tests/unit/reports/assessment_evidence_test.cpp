@@ -4,6 +4,7 @@
 
 #include <random>
 
+#include "harness/lang/messages.h"
 #include "reports/analysis/assess/assessment.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_assessment.h"
@@ -126,6 +127,20 @@ TEST(Assess, RunThatDoesNotCountLeavesItsFaultUntestedAndHidesNothing) {
   run.run.report.checks[1].verdict = Verdict::fail;
   a = assess(runs);
   EXPECT_EQ(a.cluster_class, ClusterClass::unsafe);
+}
+
+TEST(Assess, AnOutageAroundTheScenariosOwnLimitIsHeldAgainstTheTarget) {
+  std::vector<AssessedRun> runs = recovering_runs();
+  RunReport& report = mocks::run_of(runs, "data-isolated-prod").run.report;
+  report.verdict = RunVerdict::inconclusive;
+  CheckResult& rto = report.checks.emplace_back();
+  rto.name = "rto";
+  rto.message = {Msg::rto_inside, {"4 s to 23 s", "webdav.write", "15 s"}};
+  EXPECT_EQ(assess(runs).cluster_class, ClusterClass::ha);
+  report.rto.upper_ms = 3'600'000;
+  EXPECT_NE(assess(runs).cluster_class, ClusterClass::ha);
+  report.checks.front().verdict = Verdict::unknown;
+  EXPECT_THAT(assess(runs).left_out, testing::SizeIs(1)) << "something else is unknown too";
 }
 
 // What a run that cannot be read would have shown is not known, be there another one of its fault.
