@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/core/units.h"
+#include "harness/drbd/managers.h"
 
 namespace ernstfall {
 namespace patience {
@@ -46,10 +47,9 @@ Nanos cache_time_of(const NodeState& node) {
 std::string manager_in(const ClusterState& state, const Cluster& cluster) {
   for (const auto& [name, node] : state.nodes) {
     if (!cluster.runs_drbd(name)) continue;
-    for (const std::string& line : split(section_of(node, "units"), '\n')) {
-      if (line.starts_with("pacemaker.service ")) return "Pacemaker";
-      if (line.starts_with("drbd-reactor.service ")) return "drbd-reactor";
-    }
+    for (const std::string& line : split(section_of(node, "units"), '\n'))
+      for (const DrbdManager& manager : kDrbdManagers)
+        if (line.starts_with(fmt::format("{} ", manager.unit))) return std::string(manager.name);
   }
   return {};
 }

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/drbd/managers.h"
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
 #include "harness/remedy/advice.h"
@@ -65,6 +66,12 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
             : advice_of("runbook").change);
+  for (const DrbdManager& manager : kDrbdManagers)
+    if (settings.contains(fmt::format("node: {} unit {}", survivor, manager.unit))) {
+      report.next_steps.push_back({no_takeover ? Msg::next_manager_log : Msg::next_manager_alone,
+                                   {std::string(manager.name), survivor}});
+      return;
+    }
   const Quorum quorum = quorum_of(report, cluster, settings, survivor);
   if (quorum == Quorum::on) {
     report.next_steps.push_back(advice_of("drbd-reactor").change);
@@ -143,11 +150,15 @@ void suggest_for_losses(RunReport& report, bool protocol_explains) {
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
                              report.blocks->lost == 0 && report.blocks->unaudited == 0;
   const bool is_opencloud = report.product == kOpenCloudProduct;
-  if (const RemedyAdvice durable = advice_of("durable-uploads"); drbd_kept_all)
+  const RemedyAdvice durable = advice_of("durable-uploads");
+  if (drbd_kept_all)
     report.next_steps.push_back(labelled(durable.change, durable.cost));
   else
     report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
-  if (is_opencloud && report.rpo.broken > 0) report.next_steps.push_back(Msg::next_resume_uploads);
+  if (!is_opencloud || report.rpo.broken == 0) return;
+  // The step may be in place already.
+  if (drbd_kept_all) report.next_steps.push_back(durable.limit);
+  report.next_steps.push_back(Msg::next_resume_uploads);
 }
 
 }  // namespace

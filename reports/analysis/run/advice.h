@@ -13,9 +13,9 @@ bool takes_node_away(const RunReport& report);
 // A promotion of the other copy would have helped.
 bool promotion_helps(const RunReport& report, const Cluster& cluster);
 
-// Fills next_steps.
 // The first step of the takeover that failed; nullptr: none did.
 const OperatorFacts* failed_runbook_step(const RunFacts& facts);
+// Fills next_steps.
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Environment& settings);
 

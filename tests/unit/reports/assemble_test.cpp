@@ -15,6 +15,12 @@ using report_testing::drop_events;
 using testing::HasSubstr;
 using testing::Not;
 
+void rename_fault(mocks::SyntheticRun& run, const std::string& fault) {
+  for (Event& event : run.history.events)
+    if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
+      event.text.replace(at, std::string("node.power-off").size(), fault);
+}
+
 TEST(Assemble, ANodeThatBootsWhileItIsCutOffHasResetItself) {
   const auto reset_at = [](const std::string& fault, double boot_s) {
     mocks::SyntheticRun run = mocks::kill_prod();
@@ -22,14 +28,24 @@ TEST(Assemble, ANodeThatBootsWhileItIsCutOffHasResetItself) {
     out.history = run.history;
     out.journal("prod", boot_s + 2, "", "", "Linux version 6.1", true, boot_s, "another");
     run.history = out.finish();
-    for (Event& event : run.history.events)
-      if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
-        event.text.replace(at, std::string("node.power-off").size(), fault);
+    rename_fault(run, fault);
     return assembled(run).faults.front().reset_at;
   };
   EXPECT_TRUE(reset_at("net.isolate", 45));
   EXPECT_FALSE(reset_at("net.isolate", 1));
   EXPECT_FALSE(reset_at("node.power-off", 45));
+}
+
+TEST(Assemble, APodThatStartsAfterTheHoldHasStillRecoveredByItself) {
+  const auto recovered_by = [](const std::string& fault) {
+    mocks::SyntheticRun run = mocks::kill_prod();
+    rename_fault(run, fault);
+    return assembled(run).rto.recovered_by;
+  };
+  EXPECT_EQ(recovered_by("k8s.pod-kill"), RecoveredBy::itself);
+  EXPECT_EQ(recovered_by("k8s.pod-delete"), RecoveredBy::itself);
+  EXPECT_EQ(recovered_by("k8s.pod-pause"), RecoveredBy::undo);
+  EXPECT_EQ(recovered_by("unit.kill"), RecoveredBy::undo) << "its undo starts the unit";
 }
 
 TEST(Assemble, UnattendedKillProdIsBackupLikeAndSaysWhy) {
@@ -100,6 +116,23 @@ mocks::SyntheticRun without_quorum(bool attended) {
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "drbd.quorum-loss");
   return run;
+}
+
+TEST(Assemble, DoesNotAdviseAManagerWhereOneRuns) {
+  const auto advice = [](bool attended, const std::string& unit) {
+    const mocks::SyntheticRun run = mocks::kill_prod({.attended = attended});
+    AssembleInput input{run.history, run.cluster, run.scenario, 71, false, "", {}};
+    input.settings = {{"node: " + unit, "running"}};
+    std::string steps;
+    for (const Text& step : assemble(input).next_steps) steps += step.english() + "\n";
+    return steps;
+  };
+  EXPECT_THAT(advice(true, "mirror unit pacemaker.service"),
+              testing::AllOf(HasSubstr("Pacemaker runs on mirror: run this fault without"),
+                             Not(HasSubstr("quorum"))));
+  EXPECT_THAT(advice(false, "mirror unit drbd-reactor.service"),
+              HasSubstr("drbd-reactor runs on mirror: its log"));
+  EXPECT_THAT(advice(true, "prod unit pacemaker.service"), HasSubstr("quorum"));
 }
 
 // Promoting mirror then would have left prod stuck.

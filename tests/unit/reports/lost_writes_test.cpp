@@ -4,6 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
+#include "reports/analysis/run/advice.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_canary.h"
 #include "tests/mocks/synthetic_run.h"
@@ -74,6 +75,20 @@ TEST_F(Protocol, ExplainsLostBlocksBetterThanASecondPromotion) {
   EXPECT_NE(advice(early), "");
   EXPECT_FALSE(second(early));
   EXPECT_TRUE(second(with(run, {{kNine, "C"}})));
+}
+
+TEST(Blocks, AStuckUploadOfOpenCloudMayNeedMoreThanTheUsualMountOptions) {
+  mocks::SyntheticRun run = mocks::kill_prod({.lost_writes = 3});
+  mocks::add_canary(run, R"([["whole",0,150],["empty",151,199]])");
+  const auto advice = [&run](std::string_view product) {
+    RunReport report = assembled(run);
+    report.product = product;
+    report.rpo.broken = 1;
+    suggest(report, {}, run.cluster, {});
+    return report.next_steps;
+  };
+  EXPECT_THAT(advice(kOpenCloudProduct), testing::Contains(HasSubstr("mount_options=sync")));
+  EXPECT_THAT(advice("Apache"), Not(testing::Contains(HasSubstr("mount_options=sync"))));
 }
 
 TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {

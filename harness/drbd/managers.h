@@ -1,0 +1,16 @@
+// managers: the programs that promote DRBD by themselves, and their systemd units.
+#pragma once
+
+#include <array>
+#include <string_view>
+
+namespace ernstfall {
+
+struct DrbdManager {
+  std::string_view name;
+  std::string_view unit;
+};
+inline constexpr std::array kDrbdManagers{DrbdManager{"Pacemaker", "pacemaker.service"},
+                                          DrbdManager{"drbd-reactor", "drbd-reactor.service"}};
+
+}  // namespace ernstfall
