@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(ernstfall VERSION 1.0.0 LANGUAGES CXX
+project(ernstfall VERSION 1.1.0 LANGUAGES CXX
         DESCRIPTION "Chaos and high-availability validation harness for K3s + DRBD clusters")
 
 set(CMAKE_CXX_STANDARD 20)
