@@ -2,7 +2,7 @@
 runs=${output:-$work}/rehearsals result=$work/rehearsal.json
 
 plant() { # NODE SHELL-TEXT; on_node drops what is printed, so errors go round it
-  on_node "$1" "{ $2; } 2>/run/planted-errors" ||
+  on_node "$1" "exec 2>/run/planted-errors; $2" ||
     bad "could not be done on $1: $2: $("$program" lab ssh "$1" --lab "$lab" -- cat /run/planted-errors 2>&1 </dev/null)"
 }
 is_standby_again() {
