@@ -37,6 +37,9 @@ Result<std::string> ensure_image(const Topology& topology, const std::string& ke
   if (!kept.empty()) argv.insert(argv.end(), {"--keep", kept});
   if (!topology.packages.empty())
     argv.insert(argv.end(), {"--packages", join(topology.packages, ",")});
+  if (!topology.archive.empty())
+    argv.insert(argv.end(), {"--archive", join(topology.archive, ",")});
+  if (topology.debian == 13) argv.insert(argv.end(), {"--release", "trixie"});
   for (const fs::path& overlay : topology.overlays) argv.push_back(overlay.string());
   say("image");
   auto image = run_lab_script(argv, say, stop);

@@ -13,6 +13,7 @@
 #include "harness/core/text.h"
 #include "lab/topology_drbd.h"
 #include "lab/topology_life.h"
+#include "lab/topology_packages.h"
 #include "lab/topology_shipped.h"
 
 namespace ernstfall {
@@ -48,11 +49,6 @@ bool is_service_unit(const std::string& name) {
 }
 
 // Follows Debian policy, which also keeps commas out of mmdebstrap's package list.
-bool is_package_name(const std::string& name) {
-  return name.size() > 1 && name.size() <= 64 &&
-         name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789+.-") == std::string::npos &&
-         std::isalnum(static_cast<unsigned char>(name.front())) != 0;
-}
 
 std::optional<std::uint32_t> parse_ipv4(const std::string& text) {
   in_addr address{};
@@ -130,12 +126,7 @@ class TopologyKeys {
     k3s(keys, lab);
     keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
                [&](Keys& inner) { service(inner, lab); });
-    keys.words("packages", lab.packages, {yaml::text_like("^[a-z0-9][a-z0-9+.-]+$")},
-               "extra Debian packages for the image; `k3s` adds those it needs");
-    for (const std::string& package : lab.packages)
-      if (!is_package_name(package))
-        keys.refuse("packages", fmt::format("packages: \"{}\" is not the name of a Debian package",
-                                            elide(package, 80)));
+    package_keys(keys, lab);
     overlays(keys, lab);
     if (lab.k3s) add_kubernetes_packages(lab);
     if (lab.runs_opencloud && with_overlays_) add_opencloud_overlays(lab);

@@ -125,6 +125,8 @@ struct Topology {
   std::string service_manager;
   std::vector<std::filesystem::path> overlays;
   std::vector<std::string> packages;  // Debian packages added to the image
+  std::vector<std::string> archive;   // packages that the nodes can install
+  int debian = 12;
   std::optional<TwinOf> twin;
   GivenPrograms given;
 

@@ -52,6 +52,7 @@ std::string topology_text(const Topology& lab) {
     text +=
         fmt::format("# A copy of cluster {}, made by `ernstfall lab up --like`.\n", lab.twin->name);
   text += fmt::format("lab: {}\nnetwork: {}\n", lab.name, lab.network);
+  if (lab.debian != Topology().debian) text += fmt::format("debian: {}\n", lab.debian);
   text += drbd_text(lab);
   if (lab.k3s) text += kubernetes_text(*lab.k3s);
   text += fmt::format("service: {{name: {}, user: {}, runs: {}, ingress: {}}}\nnodes:\n",

@@ -186,6 +186,10 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
     lab.nodes.push_back(std::move(copy));
   }
   copy_drbd(cluster, drbd, programs, lab);
+  // A lab has one release; that of the Primary decides most about a failover.
+  if (const auto os = versions.find("os@" + lab.drbd_primary);
+      os != versions.end() && os->second.starts_with("Debian GNU/Linux 13"))
+    lab.debian = 13;
   copy_kubernetes(cluster, kubernetes, lab);
   copy_service(cluster, programs, lab);
   rename_for_lab(lab);
