@@ -6,9 +6,10 @@
 # namespace of its own. A module in no row is one by itself. The dev preset builds file by file: it finds a missing include.
 set(ernstfall_rows
   "cli"
+  "workflows"
   "reports"
   "lint init twin notify remedy analysis"
-  "cli_base inject run"
+  "cli_base launch inject run"
   "probes load checks"
   "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")

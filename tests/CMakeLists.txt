@@ -43,7 +43,7 @@ ernstfall_tests(files ernstfall_faults ernstfall_checks ernstfall_lab)
 # Whole runs in simulated time. The model is built like the product, because most of a seed's time is spent in it.
 file(GLOB simulation CONFIGURE_DEPENDS sim/*.cpp)
 add_library(ernstfall_sim STATIC ${simulation})
-target_link_libraries(ernstfall_sim PUBLIC ernstfall_cli ernstfall_mocks GTest::gtest)
+target_link_libraries(ernstfall_sim PUBLIC ernstfall_workflows ernstfall_mocks GTest::gtest)
 ernstfall_tests(sim ernstfall_sim)
 # The program itself, as users start it.
 ernstfall_tests(cli ernstfall_inject ernstfall_history)

@@ -2,18 +2,16 @@
 
 #include <filesystem>
 
-#include "harness/cli/base/signals.h"
 #include "harness/cli/check_cluster_file.h"
 #include "harness/cli/options.h"
-#include "harness/cli/trend.h"
 #include "harness/core/units.h"
-#include "harness/lint/gather.h"
+#include "harness/launch/signals.h"
+#include "harness/workflows/check_until_fit.h"
+#include "harness/workflows/remembered.h"
 #include "reports/analysis/cost/measured_cost.h"
 
 namespace ernstfall::cli {
 namespace {
-
-constexpr Nanos kBetweenChecks = std::chrono::seconds(10);
 
 struct CheckArguments {
   ClusterOption cluster;
@@ -36,30 +34,6 @@ Status check_rule_names(const std::vector<std::string>& names) {
   return {};
 }
 
-ExitCode exit_code_of(const LintReport& report) {
-  switch (report.verdict()) {
-    case LintOutcome::State::found:
-      return ExitCode::violated;
-    case LintOutcome::State::unknown:
-      return ExitCode::inconclusive;
-    default:
-      return ExitCode::pass;
-  }
-}
-
-// The reasons for waiting, in one line: "drbd.busy on mirror, k8s.node-ready on load".
-std::string in_the_way(const LintReport& report) {
-  std::string text;
-  for (const LintOutcome& outcome : report.outcomes)
-    for (const auto* places : {&outcome.found, &outcome.unknown})
-      for (const LintPlace& place : *places) {
-        const std::string one =
-            fmt::format("{}{}{}", outcome.rule->id, place.node.empty() ? "" : " on ", place.node);
-        if (text.find(one) == std::string::npos) text += (text.empty() ? "" : ", ") + one;
-      }
-  return text;
-}
-
 Result<ExitCode> check(const CheckArguments& arguments) {
   ERNSTFALL_CHECK(check_rule_names(arguments.rules));
   ERNSTFALL_TRY(const Cluster cluster, open_cluster(arguments.cluster));
@@ -74,25 +48,10 @@ Result<ExitCode> check(const CheckArguments& arguments) {
     if (past) add_measured_costs(report, past->runs);
   }
   arguments.output.print(report);
-  return exit_code_of(report);
+  return exit_code_for(report);
 }
 
 }  // namespace
-
-Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
-                                   const std::stop_token& stop, const World& world) {
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, world));
-  const Deadline until = Deadline::after(wait);
-  std::string said;
-  while (true) {
-    LintReport report = check_cluster_now(*nodes, choice, stop);
-    if (exit_code_of(report) == ExitCode::pass || until.expired()) return report;
-    if (const std::string why = in_the_way(report); why != std::exchange(said, why))
-      fmt::print(stderr, "waiting for up to {}: {}\n", format_duration(until.remaining()), why);
-    if (!sleep_until(until.at_most(kBetweenChecks), stop))
-      return fail(Errc::cancelled, "stopped while waiting");
-  }
-}
 
 Result<ExitCode> check_and_print(const ClusterOption& cluster, Language language) {
   CheckArguments arguments;

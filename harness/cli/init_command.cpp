@@ -3,13 +3,13 @@
 
 #include <filesystem>
 
-#include "harness/cli/base/signals.h"
 #include "harness/cli/check_cluster_file.h"
 #include "harness/cli/new_file.h"
 #include "harness/cli/options.h"
 #include "harness/core/units.h"
 #include "harness/init/draft.h"
 #include "harness/inject/power.h"
+#include "harness/launch/signals.h"
 #include "harness/lint/service_facts.h"
 #include "probes/reach_engine.h"
 

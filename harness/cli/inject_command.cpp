@@ -1,15 +1,15 @@
 // inject_command: `ernstfall inject FAULT --on NODE`: one fault by the whole protocol, without
 // probes and load, and what could be proven of it.
 
-#include "harness/cli/base/console_progress.h"
-#include "harness/cli/base/scenario_check.h"
-#include "harness/cli/base/signals.h"
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/inject/journal.h"
+#include "harness/launch/console_progress.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/launch/signals.h"
 #include "harness/run/runner.h"
 #include "probes/checks/run_facts.h"
 

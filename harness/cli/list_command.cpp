@@ -6,12 +6,12 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
 #include "harness/cli/faults_page.h"
 #include "harness/cli/list_scenarios.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
+#include "harness/launch/cluster_option.h"
 #include "harness/lint/lint.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/assessment.h"

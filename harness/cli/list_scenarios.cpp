@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/base/scenario_check.h"
-#include "harness/cli/trend.h"
 #include "harness/core/units.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/workflows/remembered.h"
 #include "reports/analysis/cost/price_list.h"
 #include "reports/analysis/night/plan.h"
 

@@ -3,8 +3,8 @@
 
 #include <filesystem>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
+#include "harness/launch/cluster_option.h"
 
 namespace ernstfall::cli {
 

@@ -7,7 +7,7 @@
 #include <memory>
 
 #include "harness/cli/base/command.h"
-#include "harness/cli/one_run.h"
+#include "harness/workflows/one_run.h"
 
 namespace ernstfall::cli {
 

@@ -1,11 +1,11 @@
 // run_command: `ernstfall run SCENARIO...`: runs scenarios one after the other and reports each.
 
-#include "harness/cli/base/scenario_check.h"
-#include "harness/cli/base/signals.h"
 #include "harness/cli/options.h"
-#include "harness/cli/suite_run.h"
 #include "harness/core/text.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/launch/signals.h"
 #include "harness/suite/suite.h"
+#include "harness/workflows/suite_run.h"
 
 namespace ernstfall::cli {
 namespace {

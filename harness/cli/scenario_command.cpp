@@ -5,7 +5,6 @@
 #include <filesystem>
 #include <iostream>
 
-#include "harness/cli/base/scenario_check.h"
 #include "harness/cli/new_file.h"
 #include "harness/cli/one_fault.h"
 #include "harness/cli/options.h"
@@ -13,6 +12,7 @@
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/faults/fault.h"
+#include "harness/launch/scenario_check.h"
 
 namespace ernstfall::cli {
 namespace {

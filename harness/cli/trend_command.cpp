@@ -1,28 +1,16 @@
 // trend_command: `ernstfall trend`: how a cluster stands after all its nights.
 
 #include "harness/cli/options.h"
-#include "harness/cli/trend.h"
 #include "harness/core/clock.h"
 #include "harness/core/files.h"
 #include "harness/core/text.h"
+#include "harness/workflows/remembered.h"
 
 namespace ernstfall::cli {
 
 namespace fs = std::filesystem;
 
-Result<Memory> open_memory(const fs::path& runs) {
-  auto memory = Memory::open(runs);
-  if (memory && !memory->problem().empty()) fmt::print(stderr, "!  {}\n", memory->problem());
-  return memory;
-}
-
 namespace {
-
-Result<Remembered> recall_all(Memory& memory, const fs::path& runs, const std::string& cluster) {
-  const fs::path folder = runs.has_filename() ? runs : runs.parent_path();
-  warn_on(memory.also(folder.parent_path() / kAssessmentFolder, cluster));
-  return memory.recall(cluster);
-}
 
 struct TrendArguments {
   std::string runs = "runs";
@@ -31,17 +19,6 @@ struct TrendArguments {
 
   bool writes_page() const { return !output.json && output.format.empty(); }
 };
-
-Result<TrendReport> trend_in(Memory& memory, const fs::path& runs, const std::string& cluster) {
-  ERNSTFALL_TRY(const Remembered known, recall_all(memory, runs, cluster));
-  return trend_of(cluster, known.runs, known.nights, known.thresholds, format_utc(wall_now()));
-}
-
-Result<fs::path> write_page(const fs::path& runs, const TrendReport& trend, Language language) {
-  const fs::path path = runs / ("trend-" + trend.cluster + ".html");
-  ERNSTFALL_CHECK(write_file_atomic(path, render(trend, {Format::html, language})));
-  return path;
-}
 
 // The clusters that are asked for.
 Result<std::vector<std::string>> choose(const TrendArguments& arguments, Memory& memory) {
@@ -70,24 +47,13 @@ Status show_trends(const TrendArguments& arguments) {
     arguments.output.print(trend);
     if (!arguments.writes_page()) continue;
     ERNSTFALL_TRY(const fs::path page,
-                  write_page(arguments.runs, trend, arguments.output.language));
+                  write_trend_page(arguments.runs, trend, arguments.output.language));
     fmt::print(stderr, "{}\n", page.string());
   }
   return {};
 }
 
 }  // namespace
-
-Result<Remembered> recall(const fs::path& runs, const std::string& cluster) {
-  ERNSTFALL_TRY(Memory memory, open_memory(runs));
-  return recall_all(memory, runs, cluster);
-}
-
-Result<fs::path> write_trend(const fs::path& runs, const std::string& cluster, Language language) {
-  ERNSTFALL_TRY(Memory memory, open_memory(runs));
-  ERNSTFALL_TRY(const TrendReport trend, trend_in(memory, runs, cluster));
-  return write_page(runs, trend, language);
-}
 
 void add_trend(CLI::App& app, Context& context) {
   const auto [command, options] =

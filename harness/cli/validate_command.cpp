@@ -4,16 +4,16 @@
 
 #include <memory>
 
-#include "harness/cli/base/cluster_option.h"
-#include "harness/cli/base/scenario_check.h"
-#include "harness/cli/none_fits.h"
 #include "harness/cli/options.h"
 #include "harness/config/keys.h"
 #include "harness/core/json.h"
 #include "harness/inject/power.h"
+#include "harness/launch/cluster_option.h"
+#include "harness/launch/scenario_check.h"
 #include "harness/lint/lint.h"
 #include "harness/remedy/remedy.h"
 #include "harness/run/runbook_steps.h"
+#include "harness/workflows/none_fits.h"
 #include "lab/lab.h"
 #include "lab/topology.h"
 

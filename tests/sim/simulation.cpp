@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "harness/cli/base/command.h"
 #include "harness/core/files.h"
+#include "harness/launch/catalogue.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -109,8 +109,8 @@ Simulation::~Simulation() {
 Scenario Simulation::scenario(const std::string& name, const std::string& text) const {
   const std::string file = "scenarios/" + name + ".yaml";
   Scenario made =
-      needed(text.empty() ? load_scenario(file, cli::catalogue())
-                          : parse_scenario("title: " + name + "\n" + text, file, cli::catalogue()));
+      needed(text.empty() ? load_scenario(file, catalogue())
+                          : parse_scenario("title: " + name + "\n" + text, file, catalogue()));
   std::erase_if(made.loads, [](const LoadSpec& load) { return load.on_volume; });
   return needed(fit_scenario(made, cluster));
 }
@@ -133,7 +133,7 @@ std::optional<RunReport> Simulation::run(const Scenario& scenario) {
     const auto outcome = run_scenario(cluster, scenario, {.world = &world, .runs_root = runs},
                                       *this, stop_source.get_token());
     if (outcome)
-      report = needed(load_report(outcome->folder, cli::catalogue()));
+      report = needed(load_report(outcome->folder, catalogue()));
     else
       model.note("refused: " + (refusal = to_string(outcome.error())));
   });

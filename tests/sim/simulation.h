@@ -1,9 +1,9 @@
 // simulation: a simulated cluster with its cluster file, and the harness as a process that can be killed.
 #pragma once
 
-#include "harness/cli/one_run.h"
 #include "harness/core/parallel.h"
 #include "harness/run/heal.h"
+#include "harness/workflows/one_run.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/sim/world.h"
 
@@ -22,7 +22,7 @@ class Simulation : private Progress {
 
   // A shipped one, or the text of a file. The block canary is left out: it is not simulated.
   Scenario scenario(const std::string& name, const std::string& text = "") const;
-  template <typename Request = cli::RunRequest>
+  template <typename Request = RunRequest>
   Request request() const {
     Request made;
     made.world = &world;

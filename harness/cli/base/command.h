@@ -9,13 +9,12 @@
 
 #include "harness/core/exit_code.h"
 #include "harness/core/installed.h"  // as_usable_here(): for every text that is printed
+#include "harness/launch/catalogue.h"
+#include "harness/launch/cluster_option.h"
 
 namespace CLI {
 class App;
 }
-namespace ernstfall {
-struct Catalogue;
-}  // namespace ernstfall
 
 namespace ernstfall::cli {
 
@@ -32,15 +31,16 @@ int run_program(int argc, char** argv, std::initializer_list<AddCommand> command
 // "ernstfall: where: what" on stderr, several lines kept; sets the exit code from the error.
 void report_error(Context& context, const Error& error);
 
-// Everything a scenario may name, from the catalogues of faults, probes, loads and checks.
-const Catalogue& catalogue();
+void add_cluster_options(CLI::App& command, ClusterOption& option);
+void add_consent_options(CLI::App& command, Consent& consent);
 
-void add_lab(CLI::App& app, Context& context);              // lab_command.cpp
-void add_lab_with_copies(CLI::App& app, Context& context);  // twin_lab.cpp: also of clusters
-bool passes_a_command_on(int argc, char** argv);            // lab ssh, lab exec
-void add_record(CLI::App& app, Context& context);           // record_command.cpp
-void add_check(CLI::App& app, Context& context);            // check_command.cpp
-void add_init(CLI::App& app, Context& context);             // init_command.cpp
+void add_lab(CLI::App& app, Context& context);  // lab_command.cpp
+void add_lab_with_copies(CLI::App& app,
+                         Context& context);          // lab_like_command.cpp: also of clusters
+bool passes_a_command_on(int argc, char** argv);     // lab ssh, lab exec
+void add_record(CLI::App& app, Context& context);    // record_command.cpp
+void add_check(CLI::App& app, Context& context);     // check_command.cpp
+void add_init(CLI::App& app, Context& context);      // init_command.cpp
 void add_validate(CLI::App& app, Context& context);  // validate_command.cpp: validate, schema
 void add_list(CLI::App& app, Context& context);      // list_command.cpp
 void add_scenario(CLI::App& app, Context& context);  // scenario_command.cpp

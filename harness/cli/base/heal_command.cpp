@@ -5,10 +5,10 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
-#include "harness/cli/base/signals.h"
 #include "harness/core/installed.h"
+#include "harness/launch/cluster_option.h"
+#include "harness/launch/signals.h"
 #include "harness/run/heal.h"
 #include "harness/run/run_folder.h"
 

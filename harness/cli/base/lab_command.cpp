@@ -9,10 +9,10 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/base/signals.h"
 #include "harness/core/files.h"
 #include "harness/core/installed.h"
 #include "harness/core/text.h"
+#include "harness/launch/signals.h"
 #include "lab/bmc.h"
 #include "lab/lab.h"
 #include "lab/lines/lines.h"

@@ -9,9 +9,9 @@
 #include <string_view>
 
 #include "harness/cli/base/command.h"
-#include "harness/cli/base/signals.h"
 #include "harness/cli/base/usage_error.h"
 #include "harness/core/text.h"
+#include "harness/launch/signals.h"
 #include "harness/remote/trace.h"
 
 namespace ernstfall::cli {
@@ -106,6 +106,18 @@ int run_program(int argc, char** argv, std::initializer_list<AddCommand> command
     fmt::print(stderr, "ernstfall: internal error: {}\n", error.what());
     return static_cast<int>(ExitCode::internal);
   }
+}
+
+void add_cluster_options(CLI::App& command, ClusterOption& option) {
+  auto* file = command.add_option("--cluster", option.file, "cluster file");
+  command.add_option("--lab", option.lab, "a running lab, by name (default: homelab)")
+      ->excludes(file);
+}
+
+void add_consent_options(CLI::App& command, Consent& consent) {
+  command.add_flag("--yes", consent.yes, "run even if the cluster is not marked disposable");
+  command.add_option("--i-know-what-i-do", consent.destroy,
+                     "name of the cluster: allow faults that may destroy its data");
 }
 
 }  // namespace ernstfall::cli

@@ -4,11 +4,11 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "harness/cli/base/cluster_option.h"
 #include "harness/cli/base/command.h"
-#include "harness/cli/base/console_progress.h"
-#include "harness/cli/base/scenario_check.h"
-#include "harness/cli/base/signals.h"
+#include "harness/launch/cluster_option.h"
+#include "harness/launch/console_progress.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/launch/signals.h"
 #include "harness/run/run_folder.h"
 
 namespace ernstfall::cli {

@@ -99,7 +99,7 @@ TEST(Modules, ReachTimeAndThreadsOnlyThroughCore) {
       const std::string path = file.path();
       if (!file.is_regular_file() ||
           starts_with_any(path, {"harness/core/", "harness/process/", "harness/remote/",
-                                 "harness/cli/base/signals"}))
+                                 "harness/launch/signals"}))
         continue;
       const std::string text = read_file(path).value();
       for (const char* word :

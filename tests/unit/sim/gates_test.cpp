@@ -1,8 +1,8 @@
 // gates_test: upgrades that make the cluster slower or do not, and a cluster that may not be touched.
 #include <gmock/gmock.h>
 
-#include "harness/cli/gate_run.h"
 #include "harness/core/lists.h"
+#include "harness/workflows/gate_run.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {
@@ -20,11 +20,11 @@ class Upgrades : public Simulation {
   }
   // What it comes to, and how many faults it took.
   std::pair<GateOutcome, int> gate(bool dry_run = false) {
-    auto settings = request<cli::GateSettings>();
+    auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
     as_harness([&] {
-      report = cli::run_gate(cluster, {scenario("kill-service")}, settings, {}).value().value();
+      report = run_gate(cluster, {scenario("kill-service")}, settings, {}).value().value();
     });
     return {report.outcome, faults};
   }

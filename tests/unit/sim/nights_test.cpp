@@ -3,9 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/night_run.h"
-#include "harness/cli/trend.h"
 #include "harness/core/lists.h"
+#include "harness/workflows/night_run.h"
+#include "harness/workflows/remembered.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 
@@ -31,8 +31,7 @@ class Nights : public Simulation {
     std::optional<NightReport> report;
     as_harness([&] {
       report =
-          cli::run_night(cluster, scenarios, request<cli::NightSettings>(), stop_source.get_token())
-              .value();
+          run_night(cluster, scenarios, request<NightSettings>(), stop_source.get_token()).value();
     });
     stop_source = {};
     return report;
@@ -66,7 +65,7 @@ TEST(SimulatedNights, ALongerOutageIsToldWithItsCauseAndAFlakyServiceIsNot) {
     EXPECT_THAT(first_told,
                 ElementsAre(::testing::Pair(
                     "block-drbd", ::testing::AllOf(::testing::Ge(21), ::testing::Le(26)))));
-    const Remembered known = cli::recall(nights.runs, "home").value();
+    const Remembered known = recall(nights.runs, "home").value();
     const auto trend = nlohmann::json::parse(
         render_json(trend_of("home", known.runs, known.nights, {}, format_utc(wall_now()))));
     EXPECT_THAT(trend["missing_nights"], IsEmpty());

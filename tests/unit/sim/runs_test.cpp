@@ -1,8 +1,8 @@
 // runs_test: single runs whose course is known, and the model beside recorded runs of real DRBD.
 #include <gmock/gmock.h>
 
-#include "harness/cli/base/command.h"
 #include "harness/core/lists.h"
+#include "harness/launch/catalogue.h"
 #include "harness/process/process.h"
 #include "probes/checks/drbd_timeline.h"
 #include "tests/sim/simulation.h"

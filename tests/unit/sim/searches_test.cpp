@@ -3,8 +3,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/cli/base/command.h"
-#include "harness/cli/suite_run.h"
+#include "harness/launch/catalogue.h"
+#include "harness/workflows/suite_run.h"
 #include "reports/analysis/suite/suite_report.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
@@ -25,16 +25,16 @@ faults: [{fault: disk.fill, on: prod, hold: 12s, with: {mount: /srv/cloud}}]
 threshold: {vary: leave, from: 2MiB, to: 32MiB, scale: log, resolution: 20%, worse: less, repeat: 3, broken_when: {error_rate: 30%}}
 probes: [{probe: webdav.write, rate: 2Hz}, {probe: drbd.state, on: "*"}])");
     as_harness([&] {
-      const auto ended =
-          suite().empty() ? cli::start_suite(cluster, space, request(), stop_source.get_token())
-                          : cli::resume_suite(suite(), cluster, request(), stop_source.get_token());
+      const auto ended = suite().empty()
+                             ? start_suite(cluster, space, request(), stop_source.get_token())
+                             : resume_suite(suite(), cluster, request(), stop_source.get_token());
       EXPECT_TRUE(ended) << to_string(ended.error());
     });
     stop_source = {};
   }
   nlohmann::json threshold() const {
     return nlohmann::json::parse(
-        render_json(load_suite(suite(), cli::catalogue()).value()))["threshold"];
+        render_json(load_suite(suite(), catalogue()).value()))["threshold"];
   }
   void expect_the_limit() const {
     const nlohmann::json found = threshold();

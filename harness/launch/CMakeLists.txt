@@ -1,0 +1,1 @@
+ernstfall_module(launch ernstfall_cluster ernstfall_scenario ernstfall_faults ernstfall_probes ernstfall_checks ernstfall_load ernstfall_run ernstfall_lab)

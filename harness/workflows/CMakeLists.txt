@@ -1,0 +1,3 @@
+ernstfall_module(workflows ernstfall_launch ernstfall_analysis ernstfall_cluster ernstfall_config ernstfall_inject
+                 ernstfall_lab ernstfall_lang ernstfall_lint ernstfall_notify ernstfall_process ernstfall_remote
+                 ernstfall_reports ernstfall_run ernstfall_scenario ernstfall_suite ernstfall_twin)

@@ -1,0 +1,61 @@
+// gate: chooses the scenarios of a gate, and reports it.
+#include "harness/core/files.h"
+#include "harness/core/lists.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/launch/signals.h"
+#include "harness/workflows/awake.h"
+#include "harness/workflows/gate_run.h"
+#include "harness/workflows/none_fits.h"
+#include "reports/analysis/night/plan.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Those named, or else those tagged nightly.
+Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
+  ERNSTFALL_TRY(std::vector<Scenario> all, load_scenarios_for(cluster, settings.scenarios));
+  const auto none = [&cluster, &settings, fitting = all] {
+    return tl::unexpected(
+        none_fits(cluster, fitting, settings.scenarios,
+                  "has the tag \"nightly\" and is run once (--scenario names one)"));
+  };
+  if (all.empty()) return none();
+  std::vector<std::string> names = pluck(all, &Scenario::name);
+  for (const std::string& name : settings.wanted) {
+    if (contains(names, name)) continue;
+    const auto nearest = nearest_name(name, names);
+    return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
+                cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
+  }
+  std::erase_if(all, [&settings](const Scenario& scenario) {
+    const auto& list = settings.wanted.empty() ? scenario.tags : settings.wanted;
+    const std::string& one = settings.wanted.empty() ? kNightlyTag : scenario.name;
+    return scenario.is_suite() || !contains(list, one);
+  });
+  if (all.empty()) return none();
+  return all;
+}
+
+}  // namespace
+
+Result<ExitCode> gate_on_cluster(const GateSettings& settings) {
+  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(settings.cluster), settings));
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, gate_scenarios(settings, cluster));
+  if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
+  const std::stop_token stop = stop_on_signals();
+  const auto awake = stay_awake();
+  ERNSTFALL_TRY(const auto report, run_gate(cluster, std::move(scenarios), settings, stop));
+  if (!report) return ExitCode::dirty;
+  settings.output.print(*report);
+  if (settings.dry_run) return exit_code_for(report->outcome);
+  const std::string stem = format_utc_compact(wall_now()) + "-gate";
+  ERNSTFALL_TRY(const fs::path folder, make_unique_folder(settings.runs, stem));
+  ERNSTFALL_TRY(const fs::path page,
+                write_report(folder, "gate", *report, settings.output.language));
+  settings.output.print_path(page);
+  return exit_code_for(report->outcome);
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,117 @@
+// gate_run: the look, the runs and the comparison.
+#include "harness/workflows/gate_run.h"
+
+#include <algorithm>
+
+#include "harness/core/lists.h"
+#include "harness/inject/executor.h"
+#include "harness/launch/catalogue.h"
+#include "harness/lint/gather.h"
+#include "harness/run/cluster_state.h"
+#include "harness/workflows/remembered.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+class Gate {
+ public:
+  Gate(const GateSettings& settings, const Cluster& cluster, std::vector<Scenario> scenarios)
+      : cluster_(cluster), scenarios_(std::move(scenarios)), settings_(settings) {
+    report_.cluster = cluster.name;
+    report_.repeats = settings.repeats;
+  }
+
+  // Checks the cluster and picks the runs to compare, by the nodes' current versions.
+  Status look(const std::stop_token& stop) {
+    ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_, *settings_.world));
+    report_.check = check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true}, stop);
+    auto versions = ask_versions(*nodes, stop);
+    // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
+    if (!versions && may_be_touched()) return tl::unexpected(std::move(versions.error()));
+    if (!versions) return {};
+    versions_ = std::move(*versions);
+    return plan();
+  }
+
+  // Until every scenario has its repeats, in turn. The same scenario is given up when it does not
+  // count twice: then it never will. False: a run left the cluster dirty.
+  Result<bool> make_missing_runs(const std::stop_token& stop) {
+    std::map<std::string, std::size_t> in_vain;
+    while (const auto name = report_.plan.next_missing(report_.repeats)) {
+      const auto scenario = std::ranges::find(scenarios_, *name, &Scenario::name);
+      const std::size_t before = runs_of(*name);
+      fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
+      ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, settings_, stop));
+      if (made.loaded.report.verdict == RunVerdict::dirty) return false;
+      ERNSTFALL_CHECK(plan());
+      if (runs_of(*name) == before && ++in_vain[*name] == 2) break;
+    }
+    return true;
+  }
+
+  Status compare() {
+    if (report_.plan.upgraded()) {
+      std::vector<fs::path> before;
+      std::vector<fs::path> now;
+      for (const GateScenario& scenario : report_.plan.scenarios) {
+        before.insert(before.end(), scenario.before.begin(), scenario.before.end());
+        now.insert(now.end(), scenario.now.begin(), scenario.now.end());
+      }
+      if (!now.empty()) {
+        ERNSTFALL_TRY(const auto base, read_runs(before, catalogue()));
+        ERNSTFALL_TRY(const auto candidate, read_runs(now, catalogue()));
+        report_.comparison = compare_runs(base, candidate, settings_.compare);
+      }
+    }
+    judge_gate(report_);
+    return {};
+  }
+
+  void keep_shut() {
+    report_.outcome = report_.check.verdict() == LintOutcome::State::found ? GateOutcome::shut
+                                                                           : GateOutcome::unknown;
+  }
+  bool may_be_touched() const { return report_.check.verdict() == LintOutcome::State::passed; }
+  const GateReport& report() const { return report_; }
+
+ private:
+  Status plan() {
+    ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
+    std::vector<std::string> names = pluck(scenarios_, &Scenario::name);
+    report_.plan = plan_gate(names, past.runs, versions_);
+    return {};
+  }
+  std::size_t runs_of(const std::string& name) const {
+    const auto* scenario = find_by(report_.plan.scenarios, &GateScenario::name, name);
+    return scenario == nullptr ? 0 : scenario->now.size();
+  }
+
+  const Cluster& cluster_;
+  std::vector<Scenario> scenarios_;
+  const GateSettings& settings_;
+  Versions versions_;
+  GateReport report_;
+};
+
+}  // namespace
+
+Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<Scenario> scenarios,
+                                           const GateSettings& settings,
+                                           const std::stop_token& stop) {
+  Gate gate(settings, cluster, std::move(scenarios));
+  ERNSTFALL_CHECK(gate.look(stop));
+  if (!gate.may_be_touched()) {
+    gate.keep_shut();
+    return gate.report();
+  }
+  if (!settings.dry_run) {
+    ERNSTFALL_TRY(const bool clean, gate.make_missing_runs(stop));
+    if (!clean) return std::nullopt;
+  }
+  ERNSTFALL_CHECK(gate.compare());
+  return gate.report();
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,69 @@
+// night_plan: whose turn it is and what that costs, in the hours that the cluster allows.
+#include <fmt/core.h>
+
+#include "harness/cluster/window.h"
+#include "harness/core/clock.h"
+#include "harness/core/units.h"
+#include "harness/workflows/night_run.h"
+#include "harness/workflows/remembered.h"
+#include "reports/analysis/cost/price_list.h"
+
+namespace ernstfall {
+
+Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
+  if (cluster.guards.windows.empty()) return std::optional<Nanos>();
+  std::vector<Window> windows;
+  for (const std::string& text : cluster.guards.windows) {
+    ERNSTFALL_TRY(Window window, parse_window(text));
+    windows.push_back(window);
+  }
+  const std::time_t now = unix_now_s();
+  return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
+}
+
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices) {
+  for (NightTurn& turn : turns) turn = with_resync(turn, prices.of(*turn.scenario));
+  return turns;
+}
+
+Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                        const NightSettings& settings) {
+  ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
+  const PriceList prices(settings.runs, cluster);
+  const std::vector<NightTurn> turns =
+      with_resyncs(night_turns(scenarios, known.runs, settings.budget), prices);
+  ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
+  const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
+  NightCost spent;
+  NightCost rehearsal;  // outside the budget
+  for (const NightTurn& turn : turns) {
+    auto why =
+        why_not_now(turn, settings.budget, spent,
+                    open ? std::optional(*open - spent.time - rehearsal.time) : std::nullopt);
+    if (!due && !turn.rehearses()) why = NotRun::not_due;
+    fmt::print("{:<34} {:<12} {} {:<14} users cut off {:<14} last proof {}\n", turn.scenario->name,
+               why ? not_run_name(*why) : "runs", turn.measured ? "takes" : "about",
+               format_duration(turn.cost.time), format_duration(turn.cost.outage),
+               turn.last_proof.empty() ? "never" : turn.last_proof);
+    if (const Price price = prices.of(*turn.scenario);
+        price.one_copy_max != Nanos() || price.loses_unflushed_writes)
+      fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
+                 price.line_bytes > 0
+                     ? "; up to " + format_bytes(price.line_bytes) + " over the line"
+                     : "",
+                 price.loses_unflushed_writes ? "; takes users' unflushed writes" : "");
+    if (why) continue;
+    NightCost& sum = turn.rehearses() ? rehearsal : spent;
+    sum.time += turn.cost.time;
+    sum.outage += turn.cost.outage;
+  }
+  fmt::print("altogether {}, users cut off for {}\n", format_duration(spent.time + rehearsal.time),
+             format_duration(spent.outage + rehearsal.outage));
+  if (due && settings.budget.is_set())
+    fmt::print("each scenario has its turn within {} nights\n",
+               nights_for_all(turns, settings.budget));
+  fmt::print("{}", prices.caveats());
+  return {};
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,21 @@
+// output: from the options to a view.
+#include "harness/workflows/output.h"
+
+#include "harness/lang/messages.h"
+#include "harness/launch/terminal.h"
+
+namespace ernstfall {
+
+View Output::view() const {
+  const Format chosen = json || format == "json" ? Format::json
+                        : format == "md"         ? Format::markdown
+                        : format == "html"       ? Format::html
+                                                 : Format::console;
+  return {chosen, language, colour_on_stdout(), all};
+}
+
+void Output::print_path(const std::filesystem::path& page) const {
+  if (view().brief()) fmt::print("\n{}\n", say(language, Msg::rr_report_at, page.string()));
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,94 @@
+// ask: what a plan reads from the real nodes: which steps are in place, the line and the volume.
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/inject/executor.h"
+#include "harness/launch/signals.h"
+#include "harness/workflows/plan/plan.h"
+#include "harness/workflows/twin_lab.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kCheckMax = std::chrono::seconds(60);
+
+Result<bool> is_in_place(const Step& step, const NodeSet& nodes, const std::stop_token& stop) {
+  for (const StepScript& script : step.scripts) {
+    ERNSTFALL_TRY(const ExecResult said, exec_script(*nodes.remote(script.node), script.text,
+                                                     {"check"}, Deadline::after(kCheckMax), stop));
+    if (said.ok()) continue;
+    if (trim(said.out).ends_with("not in place")) return false;
+    return fail_at(Errc::protocol, script.node, "{}: {}", step.remedy.name, said.summary());
+  }
+  return true;
+}
+
+// The least of "rtt min/avg/max/mdev = 20.1/20.4/21.0/0.3 ms".
+std::optional<double> round_trip_ms(const NodeSet& nodes, const Variables& variables,
+                                    const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("standby")) return std::nullopt;
+  const std::string said =
+      exec_ok(*nodes.remote(variables.at("primary")),
+              {"ping", "-q", "-c", "5", "-i", "0.2", "-w", "3", variables.at("standby_address")},
+              Deadline::after(kCheckMax), stop)
+          .value_or("");
+  const std::size_t at = said.rfind("= ");
+  if (at == std::string::npos) return std::nullopt;
+  return parse_number<double>(split(said.substr(at + 2), '/').front());
+}
+
+std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
+                                          const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
+  const char* ask = R"sh(blockdev --getsize64 "$(drbdadm sh-ll-dev "$0" | head -n 1)")sh";
+  return parse_number<std::uint64_t>(
+      trim(exec_ok(*nodes.remote(variables.at("primary")),
+                   {"sh", "-c", ask, variables.at("resource")}, Deadline::after(kCheckMax), stop)
+               .value_or("")));
+}
+
+}  // namespace
+
+// Also those that are left out: a twin has to have what the cluster has.
+Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
+  Cluster cluster = subject.cluster;
+  ERNSTFALL_CHECK(enter_namespace_of(cluster));
+  for (Node& node : cluster.nodes) node.power = {};
+  const std::stop_token stop = stop_on_signals();
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
+  for (Rung& rung : ladder.rungs) {
+    if (rung.state == RungState::does_not_fit ||
+        !is_in_cluster_file(rung.step.remedy, cluster, subject.variables))
+      continue;
+    ERNSTFALL_TRY(const bool in_place, is_in_place(rung.step, *nodes, stop));
+    if (in_place) rung.state = RungState::in_place;
+  }
+  ladder.round_trip_ms = round_trip_ms(*nodes, subject.variables, stop);
+  ladder.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
+  return {};
+}
+
+// This process will enter the twin's network, so a dry run asks the nodes.
+Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder) {
+  Argv argv{"plan", "--dry-run", "--json", "--cluster", subject.cluster.source.string()};
+  argv.insert(argv.end(), {"--output", ""});
+  if (!request.remedies.empty()) argv.insert(argv.end(), {"--remedies", request.remedies});
+  if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
+  for (const std::string& pair : request.set) argv.insert(argv.end(), {"--set", pair});
+  ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
+  const auto answer = nlohmann::json::parse(said.out, nullptr, false);
+  if (!answer.is_object()) return fail(Errc::unreachable, "{}", trim(said.err));
+  if (const std::string why = json_text_at(answer, {"not_asked"}); !why.empty())
+    return fail(Errc::unreachable, "{}", why);
+  if (const auto& time = answer.at("round_trip_ms"); time.is_number())
+    ladder.round_trip_ms = time.get<double>();
+  if (const auto& size = answer.at("volume_bytes"); size.is_number())
+    ladder.volume_bytes = size.get<std::uint64_t>();
+  for (Rung& rung : ladder.rungs)
+    for (const auto& step : answer.at("steps"))
+      if (json_text_at(step, {"remedy"}) == rung.step.remedy.name &&
+          json_text_at(step, {"state"}) == rung_state_name(RungState::in_place))
+        rung.state = RungState::in_place;
+  return {};
+}
+
+}  // namespace ernstfall

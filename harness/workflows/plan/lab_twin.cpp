@@ -1,0 +1,139 @@
+// lab_twin: starts the lab of a plan, and runs the scripts of its steps there.
+#include <cmath>
+
+#include "harness/cluster/pods_runbook.h"
+#include "harness/core/lists.h"
+#include "harness/inject/executor.h"
+#include "harness/twin/plan_topology.h"
+#include "harness/twin/twin.h"
+#include "harness/workflows/plan/twin.h"
+#include "harness/workflows/twin_lab.h"
+#include "lab/lab.h"
+#include "lab/life/files.h"
+#include "lab/store.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+constexpr Nanos kStepScriptMax = std::chrono::minutes(10);
+
+// A lab is copied with all that its topology has; a real cluster as far as its nodes tell.
+Result<fs::path> model_of(const PlanRequest& request, const Cluster& cluster) {
+  if (!request.cluster.file.empty()) return write_twin(request.cluster.file);
+  ERNSTFALL_TRY(const LabStore store, LabStore::open(cluster.name));
+  return store.topology_file();
+}
+
+// A round trip differs a little each time it is measured, so only its magnitude counts.
+std::string copied_identity(const Cluster& cluster, const Ladder& ladder, const Topology& lab) {
+  return fmt::format("{} {} {}", lab.drbd_bytes, cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
+                     std::ilogb(std::max(1.0, ladder.round_trip_ms.value_or(0))));
+}
+
+TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const Ladder& ladder,
+                     bool small) {
+  TwinWishes wishes{name,
+                    cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
+                    ladder.round_trip_ms,
+                    small ? std::nullopt : ladder.volume_bytes,
+                    {}};
+  for (const Rung& rung : ladder.rungs)
+    if (rung.is_recommended() || rung.state == RungState::in_place)
+      for (const RemedyPart& part : rung.step.remedy.parts)
+        wishes.packages.insert(part.packages.begin(), part.packages.end());
+  return wishes;
+}
+
+// The same nodes have the same jobs as in the real cluster.
+Result<Variables> twin_variables(const PlanSubject& subject, const Cluster& twin,
+                                 const Topology& lab) {
+  Variables set{{"service_address", spare_address(lab)}};
+  for (const std::string& name : setting_variables()) set[name] = subject.variables.at(name);
+  const std::vector<Node>& real = subject.cluster.nodes;
+  for (const std::string& name : node_variables())
+    if (const auto found = subject.variables.find(name); found != subject.variables.end()) {
+      const auto index =
+          static_cast<std::size_t>(subject.cluster.find_node(found->second) - real.data());
+      if (twin.nodes.size() == real.size()) set[name] = twin.nodes[index].name;
+    }
+  return variables_of(twin, set);
+}
+
+// It may be a key, so it travels on standard input.
+Status copy_between(Remote& from, Remote& to, const std::string& path,
+                    const std::stop_token& stop) {
+  const Deadline deadline = Deadline::after(kStepScriptMax);
+  ERNSTFALL_TRY(const std::string content, exec_ok(from, {"cat", "--", path}, deadline, stop));
+  ERNSTFALL_TRY(
+      const ExecResult said,
+      to.exec({{"install", "-D", "-m", "600", "/dev/stdin", path}, content}, deadline, stop));
+  return said.ok() ? Status() : fail(Errc::io, "{}: {}", path, said.summary());
+}
+
+class LabMachines : public TwinMachines {
+ public:
+  LabMachines(Cluster plain, Variables variables)
+      : plain_(std::move(plain)), variables_(std::move(variables)) {}
+  ~LabMachines() override { warn_on(lab_down(plain_.name, !keeps_disks_)); }
+
+  Status reset() override {
+    ERNSTFALL_TRY(const ProcessResult said, run_own({"lab", "reset", "--lab", plain_.name},
+                                                    std::chrono::minutes(10), Traced::no));
+    return said.ok() ? Status() : fail(Errc::unreachable, "{}", trim(said.err));
+  }
+
+  Status take(const Step& step, const std::stop_token& stop) override {
+    ERNSTFALL_TRY(const auto nodes, NodeSet::open(plain_));
+    for (const StepCommand& command : step.commands(false)) {
+      const StepScript& script = *command.script;
+      fmt::print(stderr, "plan: {}: {} {}\n", step.remedy.name, script.file, command.action);
+      Remote& remote = *nodes->remote(script.node);
+      for (const auto& [path, from] : script.copies)
+        ERNSTFALL_CHECK(copy_between(*nodes->remote(from), remote, path, stop));
+      ERNSTFALL_TRY(const ExecResult said, exec_script(remote, script.text, {command.action},
+                                                       Deadline::after(kStepScriptMax), stop));
+      if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
+    }
+    // Resizing the activity log empties it, and the next resync would look shorter than it is.
+    const Argv fill_log{"sh", "-c", refill_activity_log()};
+    if (variables_.contains("primary"))
+      ERNSTFALL_CHECK(exec_ok(*nodes->remote(variables_.at("primary")), fill_log,
+                              Deadline::after(kStepScriptMax), stop));
+    return {};
+  }
+
+  void keep_disks() override { keeps_disks_ = true; }
+
+ private:
+  const Cluster plain_;
+  const Variables variables_;
+  bool keeps_disks_ = false;
+};
+
+}  // namespace
+
+Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
+                                const Ladder& ladder) {
+  const std::string name = twin_name(subject.cluster, "-plan");
+  ERNSTFALL_TRY(const fs::path model, model_of(request, subject.cluster));
+  ERNSTFALL_TRY(const std::string text,
+                topology_for_plan(model, wishes_of(name, subject.cluster, ladder, request.small)));
+  const fs::path file = fs::absolute(request.folder) / "twin.yaml";
+  ERNSTFALL_CHECK(write_file_atomic(file, text));
+  ERNSTFALL_TRY(const Topology lab, load_topology(file, programs_in_environment()));
+  // One that an earlier plan left running has its steps in it; its snapshot has none.
+  if (LabStore::open(name)) ERNSTFALL_CHECK(lab_down(name, false));
+  fmt::print(stderr, "plan: starting the twin, lab {}\n", name);
+  ERNSTFALL_TRY(Cluster twin, start_twin(name, file));
+  if (twin.runbook && !has_runbook(subject.cluster)) twin.runbook = {{}, {}, twin.runbook->repair};
+  ERNSTFALL_TRY(Variables variables, twin_variables(subject, twin, lab));
+  ERNSTFALL_TRY(const std::string original, read_file(model));
+  return PlanTwin(
+      subject, std::make_unique<LabMachines>(twin, variables), twin, variables,
+      original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") +
+          (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, ladder, lab)));
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,45 @@
+// plan: what the parts of `ernstfall plan` share.
+#pragma once
+
+#include "harness/workflows/one_run.h"
+#include "reports/analysis/ladder/ladder.h"
+
+namespace ernstfall {
+
+struct PlanRequest {
+  const World* world = &real_world();
+  ClusterOption cluster;
+  std::string folder = "plan";
+  std::string remedies;   // a folder with the owner's own
+  std::string scenarios;  // see scenario_folder()
+  std::vector<std::string> only;
+  std::vector<std::string> without;
+  std::vector<std::string> set;  // "NAME=VALUE"
+  Nanos target = std::chrono::seconds(60);
+  bool dry_run = false;
+  bool small = false;
+  Output output;
+};
+
+// The real cluster, and the remedies for it.
+struct PlanSubject {
+  Cluster cluster;
+  Remedies remedies;
+  Variables variables;
+};
+
+// The whole of `ernstfall plan`. Call while the process still has one thread.
+Result<ExitCode> plan_cluster(const PlanRequest& request);
+
+Result<PlanSubject> read_subject(const PlanRequest& request);
+Result<Ladder> list_steps(const PlanRequest& request, const PlanSubject& subject);
+// Notes in `ladder` what the real nodes say.
+Status ask_nodes(const PlanSubject& subject, Ladder& ladder);
+Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder);
+// Leaves out each open step that needs one which is neither in place nor recommended.
+void leave_out_dependents(Ladder& ladder);
+// The page, and the files of the recommended steps. Returns the page's path.
+Result<std::filesystem::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
+                                         const Ladder& ladder);
+
+}  // namespace ernstfall

@@ -1,0 +1,140 @@
+// suite_run: the runs of a suite on a real cluster.
+#include "harness/workflows/suite_run.h"
+
+#include <fmt/core.h>
+
+#include "harness/core/installed.h"
+#include "harness/core/text.h"
+#include "harness/lang/stored.h"
+#include "harness/launch/catalogue.h"
+#include "harness/launch/console_progress.h"
+#include "harness/run/in_progress.h"
+#include "harness/run/run_folder.h"
+#include "harness/suite/suite.h"
+#include "reports/analysis/suite/suite_report.h"
+#include "reports/analysis/suite/trial.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+// A local failure or a wrong configuration ends a suite. Any other error means that
+// this run could not begin: nothing was touched, and the cluster may be fit again for the next one.
+bool ends_suite(const Error& error) {
+  switch (error.code) {
+    case Errc::usage:
+    case Errc::auth:
+    case Errc::host_key:
+    case Errc::unsupported:
+    case Errc::io:
+    case Errc::corrupt:
+    case Errc::internal:
+      return true;
+    case Errc::unreachable:
+    case Errc::busy:
+    case Errc::timeout:
+    case Errc::cancelled:
+    case Errc::protocol:
+    case Errc::refused:
+      break;
+  }
+  return false;
+}
+
+Result<SuiteRun> run_in_suite(const Cluster& cluster, const Scenario& once,
+                              const Threshold* threshold, const RunOptions& options,
+                              Language language, const std::stop_token& stop) {
+  SuiteRun run;
+  const auto progress = make_console_progress();
+  const auto outcome = run_scenario(cluster, once, options, *progress, stop);
+  if (!outcome) {
+    if (ends_suite(outcome.error())) return tl::unexpected(outcome.error());
+    run.why = {Msg::rec_could_not_begin, {inner(message_of(outcome.error()))}};
+    run.interrupted = stop.stop_requested();
+    return run;
+  }
+  run.folder = outcome->folder.filename().string();
+  ERNSTFALL_TRY(const LoadedRun loaded, load_run(outcome->folder, catalogue()));
+  ERNSTFALL_CHECK(write_reports(outcome->folder, loaded.report, loaded.history, language));
+  const Trial trial = judge_trial(loaded.report, loaded.history, threshold);
+  run.outcome = trial.outcome;
+  run.why = trial.why;
+  run.dirty = loaded.report.verdict == RunVerdict::dirty;
+  run.interrupted = outcome->interrupted;
+  return run;
+}
+
+Result<fs::path> write_suite(const fs::path& folder, Language language) {
+  ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
+  return write_report(folder, report.file_stem(), report, language);
+}
+
+Status check_may_begin(const Cluster& cluster, const fs::path& runs) {
+  ERNSTFALL_CHECK(check_nobody_runs(cluster));
+  const std::string owed = find_unhealed_run(runs, cluster.name);
+  if (owed.empty()) return {};
+  return fail_at(Errc::refused, owed, "this run still owes an undo; first: ernstfall heal {}",
+                 shell_quote_word(owed));
+}
+
+Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenario& scenario,
+                    std::uint64_t seed, const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const auto lock, FileLock::try_lock(folder / "lock"));
+  if (!lock)
+    return fail_at(Errc::refused, folder.string(), "another process is running this suite");
+  ERNSTFALL_CHECK(check_may_begin(cluster, folder));
+  ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
+  fmt::print(stderr, "{}\n{}\n", folder.string(), cost);
+  RunOptions options = request.options(cluster, scenario);
+  options.runs_root = folder;
+  options.seed = seed;
+  const Threshold* threshold = scenario.threshold ? &*scenario.threshold : nullptr;
+  SuiteHooks hooks;
+  hooks.run = [&](const Scenario& once, const SuiteStep&) {
+    return run_in_suite(cluster, once, threshold, options, request.output.language, stop);
+  };
+  hooks.clear = [&folder] {
+    const auto report = load_suite(folder, catalogue());
+    return report ? clear_answer(*report) : Text();
+  };
+  hooks.say = [](const std::string& text) { fmt::print(stderr, "-- {}\n", text); };
+  hooks.after_run = [&folder, &request] { warn_on(write_suite(folder, request.output.language)); };
+  ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
+  ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
+  ERNSTFALL_TRY(const fs::path page,
+                write_report(folder, report.file_stem(), report, request.output.language));
+  if (state.end.id == Msg::rec_stopped_by_user)
+    fmt::print(stderr, "to continue: {}\n",
+               as_usable_here("ernstfall run --resume " + shell_quote_word(folder.string())));
+  request.output.print(report);
+  request.output.print_path(page);
+  return exit_code_for(report);
+}
+
+}  // namespace
+
+Result<Scenario> scenario_of_suite(const fs::path& folder) {
+  ERNSTFALL_TRY(Scenario scenario, load_scenario(folder / "scenario.yaml", catalogue()));
+  ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
+  if (!state.scenario.empty()) scenario.name = state.scenario;
+  return scenario;
+}
+
+Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
+                             const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(check_may_begin(cluster, request.runs));
+  const std::uint64_t seed = run_options(request.runs, request.dead_man, request.seed).seed;
+  ERNSTFALL_TRY(const fs::path folder,
+                create_suite_folder(request.runs, cluster, scenario, seed, ERNSTFALL_VERSION));
+  return go(folder, cluster, scenario, seed, request, stop);
+}
+
+Result<ExitCode> resume_suite(const fs::path& folder, const Cluster& cluster,
+                              const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const Scenario scenario, scenario_of_suite(folder));
+  ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
+  return go(folder, cluster, scenario, state.seed, request, stop);
+}
+
+}  // namespace ernstfall

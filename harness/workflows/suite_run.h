@@ -1,0 +1,22 @@
+// suite_run: a scenario with `repeat` or `threshold`, run after run, with its reports.
+#pragma once
+
+#include <filesystem>
+#include <stop_token>
+
+#include "harness/core/exit_code.h"
+#include "harness/workflows/one_run.h"
+
+namespace ernstfall {
+
+// Makes a new suite folder under request.runs. Every run gets the same seed: it is one test, repeated.
+Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
+                             const RunRequest& request, const std::stop_token& stop);
+// Goes on in a suite folder, with its own scenario and seed.
+Result<ExitCode> resume_suite(const std::filesystem::path& folder, const Cluster& cluster,
+                              const RunRequest& request, const std::stop_token& stop);
+
+// The scenario as the suite folder keeps it, with its own name.
+Result<Scenario> scenario_of_suite(const std::filesystem::path& folder);
+
+}  // namespace ernstfall

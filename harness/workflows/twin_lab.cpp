@@ -1,0 +1,125 @@
+// twin_lab: reads a cluster's nodes and writes the topology of its twin.
+#include "harness/workflows/twin_lab.h"
+
+#include <fmt/core.h>
+
+#include <cmath>
+
+#include "harness/core/files.h"
+#include "harness/inject/executor.h"
+#include "harness/launch/cluster_option.h"
+#include "harness/launch/signals.h"
+#include "harness/lint/gather.h"
+#include "harness/process/process.h"
+#include "harness/remote/trace.h"
+#include "harness/run/cluster_state.h"
+#include "harness/run/recovery_settings.h"
+#include "harness/twin/twin.h"
+#include "lab/lab.h"
+#include "lab/programs.h"
+#include "lab/store.h"
+#include "reports/analysis/recovery/settings.h"
+
+namespace ernstfall {
+namespace {
+
+// None: there is no Kubernetes to copy, or this machine cannot get its programs.
+std::optional<LabK3s> kubernetes_timeouts(const NodeSet& nodes, const LintFacts& facts,
+                                          const std::map<std::string, std::string>& versions,
+                                          const std::stop_token& stop) {
+  if (!nodes.cluster().serves_from_pods() || !can_get_kubernetes()) return std::nullopt;
+  std::set<std::string> control;
+  for (const Node& node : nodes.cluster().nodes)
+    if (node.has_role("control")) control.insert(node.name);
+  const Deadline deadline = Deadline::after(nodes.cluster().scaled(std::chrono::seconds(20)));
+  const auto settings = read_settings(nodes, {}, control, deadline, stop);
+  const auto from_ms = [](double ms) { return std::chrono::milliseconds(std::llround(ms)); };
+  LabK3s timeouts;
+  timeouts.node_grace = from_ms(node_grace(settings, versions).value);
+  timeouts.pod_toleration = from_ms(pod_toleration(settings).value);
+  if (const K8sFacts* api = facts.k8s_that_answers(); api != nullptr && api->pods)
+    for (const K8sPod& pod : *api->pods)
+      if (pod.serves && pod.stays_s) timeouts.pod_toleration = from_ms(*pod.stays_s * 1000);
+  return timeouts;
+}
+
+bool is_made_like(const std::string& lab, const std::filesystem::path& topology) {
+  const auto store = LabStore::open(lab);
+  if (!store) return true;  // there is none yet
+  const auto known = read_file(store->file("topology.yaml"));
+  const auto wanted = read_file(topology);
+  return known && wanted && *known == *wanted;
+}
+
+}  // namespace
+
+Status print_twin(const std::filesystem::path& cluster_file) {
+  ERNSTFALL_TRY(Cluster cluster, open_cluster({cluster_file.string(), {}}));
+  ERNSTFALL_CHECK(check_cluster(cluster));
+  for (Node& node : cluster.nodes) node.power = {};  // power controls are not needed
+  const std::stop_token stop = stop_on_signals();
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
+  const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
+  const LintFacts facts = gather_facts(*nodes, deadline, stop);
+  ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
+  ERNSTFALL_TRY(const Topology lab,
+                twin_of(cluster, facts.drbd, versions, programs_in_environment(),
+                        kubernetes_timeouts(*nodes, facts, versions, stop)));
+  fmt::print("{}", topology_text(lab));
+  return {};
+}
+
+Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced) {
+  if (traced == Traced::yes && !traced_to().empty())
+    arguments.insert(arguments.begin(), {"--trace", traced_to().string()});
+  arguments.insert(arguments.begin(), own_image().string());
+  ProcessSpec spec;
+  spec.argv = std::move(arguments);
+  return run_process(spec, Deadline::after(at_most), {});
+}
+
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology) {
+  if (!is_made_like(lab, topology)) {
+    fmt::print(stderr, "the cluster of lab {} has changed since it was copied: a new copy\n", lab);
+    ERNSTFALL_CHECK(lab_down(lab, true));
+  }
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_own({"lab", "up", "--lab", lab, "--topology", topology.string()},
+                        std::chrono::minutes(30), Traced::no));
+  fmt::print(stderr, "{}", said.err);
+  if (!said.ok()) return fail(Errc::unreachable, "lab {} did not come up", lab);
+  return open_cluster({{}, lab});
+}
+
+Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_file) {
+  ERNSTFALL_TRY(const Cluster cluster, load_cluster(cluster_file));
+  ERNSTFALL_TRY(const std::filesystem::path cache, cache_folder());
+  const std::filesystem::path folder = cache / "twins";
+  ERNSTFALL_CHECK(make_directories(folder));
+  std::filesystem::path file = folder / (cluster.name + ".yaml");
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_own({"lab", "topology", "--like", cluster_file.string()},
+                        std::chrono::minutes(5), Traced::yes));
+  std::error_code ec;
+  if (said.ok()) {
+    ERNSTFALL_CHECK(write_file_atomic(file, said.out));
+  } else if (std::filesystem::exists(file, ec)) {
+    fmt::print(stderr, "!  {} cannot be asked now; the copy is as it was asked last: {}\n",
+               cluster.name, trim(said.err));
+  } else {
+    return fail(Errc::unreachable, "{}", trim(said.err));
+  }
+  return file;
+}
+
+Result<Cluster> open_twin(const std::filesystem::path& cluster_file) {
+  ERNSTFALL_TRY(Cluster like, load_cluster(cluster_file));
+  ERNSTFALL_TRY(const std::filesystem::path topology, write_twin(cluster_file));
+  ERNSTFALL_TRY(Cluster twin, start_twin(twin_name(like), topology));
+  twin.guards.windows = std::move(like.guards.windows);
+  twin.notify = std::move(like.notify);
+  twin.accepted = std::move(like.accepted);
+  return twin;
+}
+
+}  // namespace ernstfall

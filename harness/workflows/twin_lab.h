@@ -1,0 +1,30 @@
+// twin_lab: builds a lab topology from a cluster, which is only read.
+#pragma once
+
+#include <filesystem>
+
+#include "harness/cluster/cluster.h"
+#include "harness/core/result.h"
+#include "harness/process/process.h"
+
+namespace ernstfall {
+
+// Runs this program in a child process: SSH needs threads, but entering a lab's namespace allows
+// only one.
+enum class Traced { no, yes };  // into the file of --trace
+Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced);
+
+// Starts a lab, anew if it was made from another topology, and enters its network.
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology);
+
+// Reads the nodes, and prints the topology of their twin.
+Status print_twin(const std::filesystem::path& cluster_file);
+// Writes the topology to the cache folder and returns its path. Keeps the previous file if the
+// nodes are unreachable.
+Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_file);
+
+// Starts the twin, recreating it if the cluster has changed, and returns it as a cluster with the
+// original's guards and `notify`.
+Result<Cluster> open_twin(const std::filesystem::path& cluster_file);
+
+}  // namespace ernstfall
