@@ -1,8 +1,10 @@
 #!/bin/sh
-# What the scripts of all steps share. Each defines apply, undo and in_place, and may define can_apply.
+# What the scripts of all steps share. Each defines apply, undo and in_place, and may define can_apply and is_outdated.
 
 # The files as they were before this script; another of the same step may run on this node too.
 kept=/var/lib/ernstfall-remedies/$remedy/$part
+# What one node makes and another needs. step.sh copies these over SSH, so no key is in a plan's files.
+keys=/var/lib/ernstfall-remedies/$remedy/keys
 
 die() { echo "$remedy on $node: $*" >&2; exit 1; }
 
@@ -26,9 +28,11 @@ keep() { # FILE: before its first change
 }
 
 put() { # FILE [MODE]: from standard input
+  # The owner may have edited it since the first time.
+  [ ! -e "$1" ] || { mkdir -p "$kept/replaced${1%/*}" && cp -p "$1" "$kept/replaced$1"; }
   keep "$1"
   mkdir -p "${1%/*}"
-  cat >"$1.new"
+  (umask 077 && cat >"$1.new")
   chmod "${2:-$(stat -c %a "$1" 2>/dev/null || echo 644)}" "$1.new"
   sync "$1.new"
   mv "$1.new" "$1"
@@ -54,6 +58,14 @@ restore_files() {
   systemctl daemon-reload
 }
 
+make_key() { # NAME COMMAND...: what it prints, unless there is one from an earlier attempt
+  key=$keys/$1
+  shift
+  [ ! -s "$key" ] || return 0
+  (umask 077 && mkdir -p "$keys" && "$@" >"$key.new" && sync "$key.new" && mv "$key.new" "$key") || die "cannot make $key"
+}
+need_key() { [ -s "$keys/$1" ] || die "$keys/$1 is missing; step.sh copies it here"; } # NAME
+
 is_running() { # UNIT: now, and after a restart of the node
   systemctl -q is-active "$1" && systemctl -q is-enabled "$1"
 }
@@ -76,6 +88,7 @@ RestartSec=1s
 [Install]
 WantedBy=multi-user.target
 END
+  systemctl daemon-reload
   start_unit "$1.service"
 }
 stop_unit() { # UNIT...
@@ -120,20 +133,33 @@ set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm 
   drbdadm dump "$resource" | grep -F -- "$3;" | grep -qw -- "$2" || die "cannot set $2 in $config"
 }
 
+enabled_units() { systemctl list-unit-files --no-legend --type=service --state=enabled | cut -d ' ' -f 1; }
 install_packages() { # APT-OPTION...
+  missing=
   for package in $packages; do
-    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' ||
-      DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends "$@" "$package" </dev/null
+    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' || missing="$missing $package"
   done
+  [ -n "$missing" ] || return 0
+  # Debian would start and enable their daemons: SBD with the watchdog, and without this step's settings.
+  policy=/usr/sbin/policy-rc.d
+  # shellcheck disable=SC2016 # that script's; should it be left behind, it forbids nothing
+  [ -e $policy ] || printf '#!/bin/sh\n[ -z "$ERNSTFALL_STEP" ] || exit 101\n' | install /dev/stdin $policy
+  [ $# -gt 0 ] || enabled=$(enabled_units)
+  # shellcheck disable=SC2086 # a list
+  said=$(ERNSTFALL_STEP=$remedy DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" $missing 2>&1) && status=0 || status=$?
+  ! grep -q ERNSTFALL_STEP $policy || rm $policy
+  [ "$status" = 0 ] || die "cannot install$missing: $said"
+  [ $# -gt 0 ] || enabled_units | grep -vxF "$enabled" | xargs -r systemctl -q disable
 }
 
 main() {
-  case ${1:-} in prepare | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|apply|undo|check" >&2; exit 64 ;; esac
+  case ${1:-} in prepare | install | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|install|apply|undo|check" >&2; exit 64 ;; esac
   action=$1
   if [ "$1" = check ]; then # only reads
     if said=$(in_place 2>&1); then echo "in place"; exit; fi
     # A misspelled variable is a mistake in the script, not a step that is missing.
     case $said in *"parameter not set"* | *"unbound variable"*) die "$said" ;; esac
+    if command -v is_outdated >/dev/null && is_outdated 2>/dev/null; then printf 'outdated: '; fi
     echo "not in place"
     exit 1
   fi
@@ -147,6 +173,8 @@ main() {
     ! command -v can_apply >/dev/null || can_apply
     if [ "$1" = prepare ]; then
       install_packages --download-only
+    elif [ "$1" = install ]; then
+      install_packages
     else
       install_packages
       apply
@@ -154,5 +182,9 @@ main() {
     fi
   fi
   sync
-  echo "$remedy on $node: $1 is done"
+  case $part:$1 in
+    pause-service.sh:apply) echo "$remedy: the service is stopped" ;;
+    pause-service.sh:undo) echo "$remedy: the service runs again" ;;
+    *) echo "$remedy on $node: $1 is done" ;;
+  esac
 }

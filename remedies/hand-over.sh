@@ -4,6 +4,8 @@
 good_copies() { drbdadm dstate "$resource" | grep -o UpToDate | wc -l; }
 
 can_hand_over() {
+  need_debian
+  need_host_names
   [ "$(drbdadm sh-resources | wc -w)" = 1 ] || die "DRBD has further resources here, which this step would stop"
   [ "$node" != "$primary" ] || [ -e "$kept/units" ] || [ "$(good_copies)" -ge 2 ] || die "both copies must be UpToDate"
   [ -c /dev/watchdog0 ] || modprobe --dry-run softdog || die "there is no watchdog"
@@ -11,17 +13,24 @@ can_hand_over() {
   can_unmount "$volume"
 }
 
-# The mount, what promotes for it, and what starts DRBD for that.
+is_for_drbd() { systemctl show -p Id,ExecStart -- "$1" | grep -qE '^Id=drbd|drbdadm|drbdsetup'; } # UNIT
+
+# Prints "ours UNIT" for the mount, what promotes for it, and what starts DRBD for that. Whatever else they require, such as a
+# tunnel, is "needed UNIT": it must keep running.
 starters() { # UNIT
-  echo "$1"
-  for required in $(systemctl show -p Requires --value "$1"); do
-    case $required in systemd-*) ;; *.service) starters "$required" ;; esac
+  echo "ours $1"
+  for required in $(systemctl show -p Requires --value -- "$1"); do
+    case $required in
+      systemd-*) ;;
+      *.service) if is_for_drbd "$required"; then (starters "$required"); else echo "needed $required"; fi ;;
+    esac
   done
 }
+needed_units() { starters "$mount_unit" | sed -n 's/^needed //p'; }
 
 hand_over() {
   mkdir -p "$kept"
-  at_boot=$(starters "$mount_unit"; echo drbd.service)
+  at_boot=$(starters "$mount_unit" | sed -n 's/^ours //p'; echo drbd.service)
   [ -e "$kept/units" ] || for unit in $at_boot; do
     [ "$(systemctl is-enabled "$unit" 2>/dev/null)" != enabled ] || echo "$unit"
   done >"$kept/units"
@@ -44,9 +53,10 @@ ExecStop=/usr/local/sbin/free-volume $(drbdadm sh-dev "$resource")
 END
 }
 
-find_watchdog() {
-  if [ ! -c /dev/watchdog0 ]; then
-    echo softdog | put /etc/modules-load.d/softdog.conf
+find_watchdog() { # UNIT: the one that will feed it
+  if [ ! -c /dev/watchdog0 ] || [ -d /sys/module/softdog ]; then
+    # Unlike modules-load.d, this works where a kernel package has put watchdogs on a blacklist.
+    printf '[Service]\nExecStartPre=/sbin/modprobe softdog\n' | put "/etc/systemd/system/$1.d/softdog.conf"
     # Some kernels cannot stop it by default, and would reset a node that has left in good order.
     echo 'options softdog nowayout=0' | put /etc/modprobe.d/softdog.conf
     modprobe softdog
@@ -54,6 +64,18 @@ find_watchdog() {
   fi
   for device in /dev/watchdog?; do [ ! -c "$device" ] || { echo "$device"; return; }; done
   die "there is no watchdog"
+}
+
+put_failback() { # COMMAND: moves the volume from this node to the Primary
+  [ "$node" = "$standby" ] || { printf '#!/bin/sh\necho "run fail-back on %s" >&2\nexit 64\n' "$standby" | put /usr/local/sbin/fail-back 755; return; }
+  put /usr/local/sbin/fail-back 755 <<END
+#!/bin/sh
+# fail-back: moves the service back to $primary. Users are cut off for that time, so choose when.
+set -e
+drbdadm role $resource | grep -q '^Primary' || { echo "$standby is not Primary: nothing to do"; exit; }
+[ "\$(drbdadm dstate $resource | grep -o UpToDate | wc -l)" -ge 2 ] || { echo "$primary does not have all data yet" >&2; exit 1; }
+$1
+END
 }
 
 hand_back() {

@@ -77,9 +77,10 @@ struct Table {
   std::vector<Column> columns;
   std::vector<std::vector<Cell>> rows = {};
   Text caption = {};
-  bool folded = false;   // rarely needed: collapsed until opened
-  bool is_main = false;  // each row stands alone: a card on a narrow page
-  bool is_grid = false;  // narrow enough to keep its columns on the console
+  bool folded = false;        // rarely needed: collapsed until opened
+  bool is_main = false;       // each row stands alone: a card on a narrow page
+  bool is_grid = false;       // narrow enough to keep its columns on the console
+  bool shows_titles = false;  // of a grid's columns, on the console too
 };
 
 // Headline numbers.
@@ -107,6 +108,7 @@ struct Bars {
   Text title;
   std::vector<Bar> bars;
   std::optional<double> limit = {};
+  bool has_long_names = false;
 };
 
 // Name and value of things that are looked up.

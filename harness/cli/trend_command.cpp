@@ -8,8 +8,6 @@
 
 namespace ernstfall::cli {
 
-namespace fs = std::filesystem;
-
 namespace {
 
 struct TrendArguments {

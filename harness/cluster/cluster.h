@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/cluster/runbook.h"
+#include "harness/cluster/year.h"
 #include "harness/config/file_format.h"
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
@@ -247,6 +248,7 @@ struct Cluster {
   std::vector<AcceptedOutcome> accepted;  // one per scenario
   std::vector<NotifyConfig> notify;
   std::optional<NightsConfig> nights;
+  std::optional<YearConfig> year;
   std::optional<TwinOf> twin;
 
   const Node* find_node(std::string_view name) const;

@@ -273,6 +273,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
                       "required, unless there is only `repair`");
     steps.is_required = inner.reading() && (!inner.given("repair") || inner.given("restore"));
     runbook_keys(inner, value, steps);
+    restore_after_takeover_key(inner, value);
     inner.schema(
         yaml::Json::parse(R"({"anyOf": [{"required": ["steps"]}, {"required": ["repair"]}]})"));
     if (inner.writing() && value.repair.empty()) return;
@@ -298,6 +299,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
             {"`check` findings to ignore for now", "none"});
   accept_key(keys, cluster.accepted);
   notify_key(keys, cluster.notify);
+  year_key(keys, cluster.year);
   twin_key(keys, cluster.twin);
 }
 

@@ -21,6 +21,7 @@ void for_now_keys(yaml::Keys& keys, std::string& reason, std::string& until,
 void lost_max_key(yaml::Keys& keys, std::optional<std::uint64_t>& lost_max,
                   const std::string& without);
 void power_key(yaml::Keys& keys, Node& node);
+void year_key(yaml::Keys& keys, std::optional<YearConfig>& year);
 void twin_key(yaml::Keys& keys, std::optional<TwinOf>& twin);
 void accept_key(yaml::Keys& keys, std::vector<AcceptedOutcome>& accepted);
 void notify_key(yaml::Keys& keys, std::vector<NotifyConfig>& notify);
@@ -29,6 +30,7 @@ void target_key(yaml::Keys& keys, std::string& on, std::string& place, const cha
                 yaml::About about);
 // A runbook's keys, in a cluster file and as a scenario's `operator`.
 void runbook_step_keys(yaml::Keys& keys, OperatorStep& step);
+void restore_after_takeover_key(yaml::Keys& keys, Runbook& runbook);
 void runbook_keys(yaml::Keys& keys, Runbook& runbook, const yaml::About& steps);
 
 }  // namespace ernstfall

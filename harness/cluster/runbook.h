@@ -26,8 +26,12 @@ struct Runbook {
   std::vector<OperatorStep> repair =
       {};  // if users are not served after the undo; cluster files only
   Nanos repair_after = std::chrono::minutes(2);
+  // The cluster fails over by itself and stays there, so a run that caused that ends with `restore`.
+  bool restore_after_takeover = false;
 };
 
+// As `systemd-escape` has it in the name of a unit: "cloud-data" -> "cloud\x2ddata".
+std::string systemd_escaped(std::string_view text);
 // Unit name for `drbd.mount`: "/srv/cloud" -> "srv-cloud.mount".
 std::string mount_unit(std::string_view path);
 

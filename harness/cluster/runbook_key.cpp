@@ -42,9 +42,20 @@ void runbook_keys(Keys& keys, Runbook& runbook, const About& steps) {
             "steps that restore the starting state once redundancy is back");
 }
 
-std::string mount_unit(std::string_view path) {
+void restore_after_takeover_key(Keys& keys, Runbook& runbook) {
+  constexpr const char* kKey = "restore_after_takeover";
+  if (!keys.writing() || runbook.restore_after_takeover)
+    keys.boolean(
+        kKey, runbook.restore_after_takeover,
+        "for a cluster that fails over by itself and does not fail back: a run that moved the "
+        "Primary ends with `restore`. `heal` may take those steps although nothing has moved");
+  if (runbook.restore_after_takeover && runbook.restore.empty())
+    keys.refuse(kKey, "restore_after_takeover: expected \"restore\" steps beside it");
+}
+
+std::string systemd_escaped(std::string_view text) {
   std::string name;
-  for (const char c : trim(path)) {
+  for (const char c : text) {
     const bool is_plain = (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') ||
                           (c >= 'A' && c <= 'Z') || c == ':' || c == '_' || c == '.';
     if (c == '/' && (name.empty() || name.back() == '-'))
@@ -56,6 +67,11 @@ std::string mount_unit(std::string_view path) {
     else
       name += fmt::format("\\x{:02x}", static_cast<unsigned char>(c));
   }
+  return name;
+}
+
+std::string mount_unit(std::string_view path) {
+  std::string name = systemd_escaped(trim(path));
   if (name.ends_with('-')) name.pop_back();
   return (name.empty() ? "-" : name) + ".mount";
 }

@@ -39,9 +39,10 @@ Result<Params> checked_params(const FaultType& type, const FaultStep& step) {
 
 std::span<const FaultType* const> all_faults() {
   using namespace faults;
-  static const std::vector kTables{
-      device_faults(), file_system_faults(), drbd_faults(), k8s_faults(),  pod_faults(),
-      filter_faults(), shape_faults(),       node_faults(), unit_faults(), resource_faults()};
+  static const std::vector kTables{device_faults(),   file_system_faults(), drbd_faults(),
+                                   k8s_faults(),      pod_faults(),         filter_faults(),
+                                   shape_faults(),    node_faults(),        unit_faults(),
+                                   resource_faults(), service_faults()};
   // Sorted by name: what a soak draws for a seed must not depend on the order of the tables.
   static const auto kAll = [] {
     std::vector<const FaultType*> all;

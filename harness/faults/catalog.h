@@ -23,6 +23,7 @@ std::vector<FaultType> filter_faults();
 std::vector<FaultType> shape_faults();
 std::vector<FaultType> node_faults();
 std::vector<FaultType> unit_faults();
+std::vector<FaultType> service_faults();
 std::vector<FaultType> resource_faults();
 
 }  // namespace ernstfall::faults

@@ -52,7 +52,9 @@ void check_worst_level(const Scenario& scenario, const Cluster& cluster,
 Status check_fault_plans(const Scenario& scenario, const Cluster& cluster) {
   std::vector<std::string> lines;
   bool only_refused = true;
-  for (const FaultStep& step : scenario.faults) {
+  for (FaultStep step : scenario.faults) {
+    // Only the nodes know their daemons.
+    if (step.for_each == ForEach::daemon) step.params["unit"].text = "any.service";
     ERNSTFALL_TRY(const Selector selector, parse_selector(step.on, cluster));
     std::vector<Error> wrong;
     for (const std::string& target : selector.candidates) {

@@ -53,6 +53,9 @@ Result<Action> action_from_json(const json& j) {
         j.at("name").get<std::string>(),  j.at("node").get<std::string>(),
         j.at("token").get<std::string>(), j.at("script").get<std::string>(),
         j.at("args").get<Argv>(),         Nanos(j.at("timeout_ns").get<std::int64_t>())};
+  if (kind == "upload")
+    return UploadAction{j.at("node").get<std::string>(), j.at("token").get<std::string>(),
+                        j.at("bytes").get<std::uint64_t>(), j.at("volume").get<std::string>()};
   return fail(Errc::corrupt, "unknown kind of action \"{}\"", kind);
 }
 
@@ -65,6 +68,8 @@ Result<Observation> observation_from_json(const json& j) {
   if (kind == "script-sees")
     return ScriptSees{j.at("what").get<std::string>(), node, j.at("token").get<std::string>(),
                       j.at("script").get<std::string>(), j.at("args").get<Argv>()};
+  if (kind == "service-holds")
+    return ServiceHolds{node, j.at("token").get<std::string>(), j.at("is_there").get<bool>()};
   return fail(Errc::corrupt, "unknown kind of observation \"{}\"", kind);
 }
 
@@ -106,6 +111,10 @@ std::string describe(const Action& action) {
                  [](const ScriptAction& a) {
                    return fmt::format("on {}: {}{}{}", a.node, a.name, a.args.empty() ? "" : ": ",
                                       shell_quote(a.args));
+                 },
+                 [](const UploadAction& a) {
+                   return a.bytes == 0 ? std::string("delete the large file")
+                                       : "upload a file of up to " + format_bytes(a.bytes);
                  }},
       action);
 }
@@ -119,7 +128,11 @@ Text describe(const Observation& observation) {
                  [](const NodeIsBack& o) {
                    return fmt::format("{} answers over SSH after a new boot", o.node);
                  },
-                 [](const ScriptSees& o) { return fmt::format("{} on {}", o.what, o.node); }},
+                 [](const ScriptSees& o) { return fmt::format("{} on {}", o.what, o.node); },
+                 [](const ServiceHolds& o) {
+                   return o.is_there ? "the service lists the large file"
+                                     : "the large file is gone";
+                 }},
       observation);
 }
 
@@ -154,6 +167,13 @@ json actions_to_json(const std::vector<Action>& actions) {
                           {"script", a.script},
                           {"args", a.args},
                           {"timeout_ns", a.timeout.count()}};
+            },
+            [](const UploadAction& a) {
+              return json{{"kind", "upload"},
+                          {"node", a.node},
+                          {"token", a.token},
+                          {"bytes", a.bytes},
+                          {"volume", a.volume}};
             }},
         action));
   return list;
@@ -182,6 +202,12 @@ json observations_to_json(const std::vector<Observation>& observations) {
                    [](const ScriptSees& o) {
                      return json{{"kind", "script-sees"}, {"what", o.what},     {"node", o.node},
                                  {"token", o.token},      {"script", o.script}, {"args", o.args}};
+                   },
+                   [](const ServiceHolds& o) {
+                     return json{{"kind", "service-holds"},
+                                 {"node", o.node},
+                                 {"token", o.token},
+                                 {"is_there", o.is_there}};
                    }},
         observation));
   return list;

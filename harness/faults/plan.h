@@ -56,6 +56,14 @@ struct ScriptAction {
   Nanos timeout = std::chrono::seconds(60);
 };
 
+// Stores one large file through the service, in a folder of its own, or removes that folder.
+struct UploadAction {
+  std::string node;  // whose volume gets it
+  std::string token;
+  std::uint64_t bytes = 0;  // 0: remove it
+  std::string volume = {};  // it takes at most half of the free space there; empty: not known
+};
+
 // For std::visit: one lambda per kind of action or observation.
 template <typename... Ts>
 struct Overloaded : Ts... {
@@ -64,7 +72,7 @@ struct Overloaded : Ts... {
 template <typename... Ts>
 Overloaded(Ts...) -> Overloaded<Ts...>;
 
-using Action = std::variant<RemoteAction, SwitchPower, ReviveAction, ScriptAction>;
+using Action = std::variant<RemoteAction, SwitchPower, ReviveAction, ScriptAction, UploadAction>;
 
 // What must be seen for a step to count as done. Each is observed by other means than the action's
 // own exit code.
@@ -91,7 +99,12 @@ struct ScriptSees {
   std::string script;
   Argv args;
 };
-using Observation = std::variant<PowerIsOff, NodeWentDown, NodeIsBack, ScriptSees>;
+struct ServiceHolds {  // the file of an UploadAction
+  std::string node;
+  std::string token;
+  bool is_there = true;
+};
+using Observation = std::variant<PowerIsOff, NodeWentDown, NodeIsBack, ScriptSees, ServiceHolds>;
 
 // Undoes a fault without the harness, by a systemd timer on its node. Armed and proven before
 // anything is applied, and postponed by heartbeats while we are in control.

@@ -34,13 +34,18 @@ enum class FaultTrait : std::uint8_t {
   unit_killed,     // systemd's settings say when the unit starts again
   ends_by_itself,  // in one of its modes at least: its hold is a deadline
   rehearsal,       // nothing fails: a takeover is tried on a copy (harness/run/rehearsal)
+  passes,          // it is over before its undo, which only tidies up
+  // Everyday events: `assess` asks for these, too.
+  unit_restarted,  // in good order
+  large_upload,
 };
 
-inline constexpr std::array<std::string_view, 19> kFaultTraitNames{
-    "node-dies",   "node-restarts", "node-isolated",  "node-hangs",        "link-cut",
-    "disk-fails",  "volume-full",   "process-dies",   "pods-deleted",      "process-hangs",
-    "peer-silent", "peer-told",     "quorum-lost",    "replication-alone", "stands-alone",
-    "power-cut",   "unit-killed",   "ends-by-itself", "rehearsal"};
+inline constexpr std::array<std::string_view, 22> kFaultTraitNames{
+    "node-dies",      "node-restarts", "node-isolated",  "node-hangs",        "link-cut",
+    "disk-fails",     "volume-full",   "process-dies",   "pods-deleted",      "process-hangs",
+    "peer-silent",    "peer-told",     "quorum-lost",    "replication-alone", "stands-alone",
+    "power-cut",      "unit-killed",   "ends-by-itself", "rehearsal",         "passes",
+    "unit-restarted", "large-upload"};
 
 class FaultTraits {
  public:

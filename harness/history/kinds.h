@@ -76,6 +76,13 @@ inline constexpr std::string_view kSettings = "run.settings";
 // it is written}],"limit": what was seen beyond it; not with "all": {"source","trouble": "late"
 // with "took_ns" and "alone_ns", or "failing" with "said"}}
 inline constexpr std::string_view kRates = "run.rates";
+// A sweep or a `for_each` begins: {"steps": how many,"timeouts": [{"name","ms"}]}
+inline constexpr std::string_view kSeries = "run.series";
+// Before each of its steps: {"step": as in kFaultApplied}, with "length_ns" or "unit"
+inline constexpr std::string_view kSeriesStep = "run.series-step";
+inline constexpr std::string_view kSeriesEnded = "run.series-ended";  // before its last: {"why":..}
+// Each node's boot id, where a run watches for resets: {"prod":".."}; a silent node is missing
+inline constexpr std::string_view kBoots = "run.boots";
 // {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, the
 // coverage of the blocks, and "wanted": false for a step that the owner left out
 inline constexpr std::string_view kRehearsalStep = "rehearsal.step";

@@ -19,8 +19,9 @@ namespace ernstfall {
 struct HttpRequest {
   std::string method = "GET";
   std::string url;
-  std::vector<std::string> headers;  // "Name: value"
-  std::string body;                  // sent when not empty, or when the method is PUT
+  std::vector<std::string> headers;        // "Name: value"
+  std::string body;                        // sent when not empty, or when the method is PUT
+  std::uint64_t repeat_body_to_bytes = 0;  // not 0: the body is sent again and again, to this size
   // Basic is sent with the first request, unasked. Digest answers the server's challenge: then the
   // request goes out twice, the first time without its body.
   enum class Auth { basic, digest };
@@ -37,6 +38,10 @@ struct HttpRequest {
   bool fresh_connection = true;
   std::size_t max_body_bytes = 1U << 20U;  // of the answer; more is an error
   bool want_certificate = false;           // when it ends
+
+  std::uint64_t body_bytes() const {
+    return repeat_body_to_bytes > 0 && !body.empty() ? repeat_body_to_bytes : body.size();
+  }
 };
 
 // From an ingress: no backend answered in time.

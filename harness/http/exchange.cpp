@@ -132,7 +132,7 @@ void HttpExchange::set_method() {
     set(CURLOPT_READDATA, static_cast<void*>(this));
     set(CURLOPT_SEEKFUNCTION, &HttpExchange::on_seek);
     set(CURLOPT_SEEKDATA, static_cast<void*>(this));
-    set(CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(request_.body.size()));
+    set(CURLOPT_INFILESIZE_LARGE, static_cast<curl_off_t>(request_.body_bytes()));
     // Else libcurl waits for "100 Continue" up to a second before it sends a larger body.
     if (!add_header("Expect:")) setup_ = CURLE_OUT_OF_MEMORY;
   }
@@ -201,8 +201,11 @@ std::size_t HttpExchange::on_header(char* data, std::size_t size, std::size_t co
 
 std::size_t HttpExchange::on_upload(char* buffer, std::size_t size, std::size_t count, void* self) {
   auto& exchange = *static_cast<HttpExchange*>(self);
+  const std::string_view body = exchange.request_.body;
+  const std::uint64_t left = exchange.request_.body_bytes() - exchange.uploaded_;
+  if (left == 0) return 0;
   const std::string_view rest =
-      std::string_view(exchange.request_.body).substr(exchange.uploaded_, size * count);
+      body.substr(exchange.uploaded_ % body.size(), std::min<std::uint64_t>(size * count, left));
   std::copy(rest.begin(), rest.end(), buffer);
   exchange.uploaded_ += rest.size();
   return rest.size();
@@ -212,7 +215,7 @@ std::size_t HttpExchange::on_upload(char* buffer, std::size_t size, std::size_t 
 int HttpExchange::on_seek(void* self, curl_off_t offset, int origin) {
   auto& exchange = *static_cast<HttpExchange*>(self);
   if (origin != SEEK_SET || offset < 0 ||
-      static_cast<std::uint64_t>(offset) > exchange.request_.body.size())
+      static_cast<std::uint64_t>(offset) > exchange.request_.body_bytes())
     return CURL_SEEKFUNC_FAIL;
   exchange.uploaded_ = static_cast<std::size_t>(offset);
   return CURL_SEEKFUNC_OK;

@@ -13,11 +13,12 @@ Runbook with_reactor(const SurveyedNode& standby, const Cluster& cluster) {
   for (const Cluster& view : cluster.each_resource())
     for (const auto& [configuration, resource] : standby.promoters) {
       if (resource != view.drbd->resource) continue;
-      runbook.steps.push_back({"have drbd-reactor start " + resource,
-                               standby.name,
-                               {"systemctl", "start", "drbd-services@" + resource + ".target"},
-                               minutes(1),
-                               15});
+      runbook.steps.push_back(
+          {"have drbd-reactor start " + resource,
+           standby.name,
+           {"systemctl", "start", "drbd-services@" + systemd_escaped(resource) + ".target"},
+           minutes(1),
+           15});
       runbook.restore.push_back({"evict " + resource,
                                  standby.name,
                                  {"drbd-reactorctl", "evict", configuration},

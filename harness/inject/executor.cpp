@@ -6,6 +6,7 @@
 
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
+#include "harness/inject/large_upload.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 
@@ -69,14 +70,16 @@ Result<std::string> Executor::perform(const Action& action, const std::stop_toke
     if (!status) return tl::unexpected(status.error());
     return std::string();
   };
-  return std::visit(Overloaded{[&](const RemoteAction& a) { return silent(run_remote(a, stop)); },
-                               [&](const SwitchPower& a) { return silent(run_power(a, stop)); },
-                               [&](const ReviveAction& a) { return silent(run_revive(a, stop)); },
-                               [&](const ScriptAction& a) {
-                                 return run_script(a.node, a.token, a.script, a.args,
-                                                   Deadline::after(scaled(a.timeout)), stop);
-                               }},
-                    action);
+  return std::visit(
+      Overloaded{[&](const RemoteAction& a) { return silent(run_remote(a, stop)); },
+                 [&](const SwitchPower& a) { return silent(run_power(a, stop)); },
+                 [&](const ReviveAction& a) { return silent(run_revive(a, stop)); },
+                 [&](const UploadAction& a) { return silent(run_upload(nodes_, a, stop)); },
+                 [&](const ScriptAction& a) {
+                   return run_script(a.node, a.token, a.script, a.args,
+                                     Deadline::after(scaled(a.timeout)), stop);
+                 }},
+      action);
 }
 
 Result<std::string> Executor::output_of(const std::string& node, const std::string& script,
@@ -313,7 +316,9 @@ Result<Text> Executor::look(const Observation& observation, Deadline deadline,
   const auto script_sees = [&](const ScriptSees& o) -> Result<Text> {
     return run_script(o.node, o.token, o.script, o.args, deadline, stop);
   };
-  return std::visit(Overloaded{power_is_off, went_down, is_back, script_sees}, observation);
+  const auto service_holds = [&](const ServiceHolds& o) { return see_upload(nodes_, o, stop); };
+  return std::visit(Overloaded{power_is_off, went_down, is_back, script_sees, service_holds},
+                    observation);
 }
 
 }  // namespace ernstfall

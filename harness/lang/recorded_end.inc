@@ -20,3 +20,5 @@ MESSAGE(end_cannot_ask, "no upload can be tried ({0})", "es lässt sich kein Upl
 MESSAGE(end_no_repair, "the cluster file allows no repair (runbook.repair)", "die Cluster-Datei erlaubt keine Reparatur (runbook.repair)")
 MESSAGE(end_repair_in_vain, "the repair steps did not help", "die Reparaturschritte halfen nicht")
 MESSAGE(end_repair_failed, "the repair was not possible: {0}", "die Reparatur war nicht möglich: {0}")
+MESSAGE(rec_series_server_reset, "{0} was reset while it served", "{0} wurde zurückgesetzt, während er den Dienst trug")
+MESSAGE(rec_series_moved, "the service has left {0}", "der Dienst hat {0} verlassen")

@@ -47,6 +47,8 @@ struct ThinPoolFacts {
   double used_percent = 0;  // of data or of metadata, whichever is fuller
 };
 
+inline constexpr int kRenewalDays = 14;  // by then, a certificate should have been renewed
+
 struct ExpiryFacts {
   std::string name;
   std::optional<int> days;  // until it expires; less than 0: it has; none: it cannot be told
@@ -83,6 +85,14 @@ struct HostFacts {
   Result<std::string> kubernetes;                 // "k3s", "rke2" or "kubeadm"
   Result<std::vector<ExpiryFacts>> certificates;  // of Kubernetes
   Result<std::string> etcd_snapshot;              // age of the newest in days; "never"
+  // Of what moves the service by itself (ha.sh).
+  Result<std::map<std::string, std::string>> ha_units;  // those that are enabled -> "active" ...
+  Result<std::vector<std::string>> corosync;            // "crypto_hash sha256" ...
+  Result<bool> has_third_vote;
+  Result<std::vector<std::string>> ha_holds;  // constraints and switches that forbid a promotion
+  Result<std::string> second_ingress;         // its HTTP status; "000": none
+  Result<std::vector<ExpiryFacts>> ingress_certificate;
+  Result<std::vector<std::string>> old_steps;
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
   bool shares_its_kernel()

@@ -2,6 +2,7 @@
 # host: what `check` wants to know of any node.
 . ./sections.sh
 . ./any_drbd.sh
+. ./ha.sh
 . ../kubernetes/kubernetes.sh
 
 ext4_errors() {
@@ -122,5 +123,6 @@ elif [ -n "$kubernetes_unread" ]; then
   for section in certificates etcd-snapshot; do echo "!! $section $kubernetes_unread cannot be read"; done
 fi
 [ ! -d "$kubernetes_snapshots" ] && [ ! -d "$kubernetes_data/server" ] || tell etcd-snapshot etcd_snapshot
+tell_ha
 tell time-sync timedatectl show -p NTPSynchronized --value
 whole

@@ -113,6 +113,21 @@ Result<std::string> parse_snapshot(const std::string& text, double now) {
   return std::to_string(std::max(0, whole_days(now - *date)));
 }
 
+std::map<std::string, std::string> parse_units(const std::vector<std::string>& lines) {
+  std::map<std::string, std::string> states;
+  for (const std::string& line : lines)
+    if (const auto words = words_of(line); words.size() == 2) states[words[0]] = words[1];
+  return states;
+}
+
+// "0 1 Qdevice" among the members. One that does not vote is "0 0 Qdevice (votes 1)", or missing.
+bool parse_third_vote(const std::vector<std::string>& lines) {
+  return std::ranges::any_of(lines, [](const std::string& line) {
+    const std::vector<std::string> words = words_of(line);
+    return words.size() > 2 && words[2] == "Qdevice" && parse_number<int>(words[1]) > 0;
+  });
+}
+
 }  // namespace
 
 bool HostFacts::shares_its_kernel() const {
@@ -173,9 +188,19 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.automatic_reboot = read_answer(answers, "automatic-reboot", parse_automatic_reboot);
   host.kubernetes = word("kubernetes");
   // By the node's own clock, as Kubernetes judges them.
-  host.certificates = answers.lines("certificates").and_then([&](const auto& lines) {
-    return clock.map([&](double now) { return parse_expiries(lines, now); });
-  });
+  const auto expiries = [&](const std::string& section) {
+    return answers.lines(section).and_then([&](const auto& lines) {
+      return clock.map([&](double now) { return parse_expiries(lines, now); });
+    });
+  };
+  host.certificates = expiries("certificates");
+  host.ingress_certificate = expiries("ingress-certificate");
+  host.ha_units = answers.lines("ha-units").map(parse_units);
+  host.corosync = answers.lines("corosync");
+  host.has_third_vote = answers.lines("votes").map(parse_third_vote);
+  host.ha_holds = answers.lines("ha-holds");
+  host.second_ingress = word("second-ingress");
+  host.old_steps = answers.lines("old-steps");
   host.etcd_snapshot = answers.text("etcd-snapshot").and_then([&](const std::string& text) {
     return clock.and_then([&](double now) { return parse_snapshot(text, now); });
   });

@@ -139,6 +139,7 @@ K8sPod read_pod(const Json& pod, const Cluster& cluster, const NodeNames& names)
   read_state(pod, facts);
   facts.gone_by = json_text_at(pod, {"metadata", "deletionTimestamp"});
   facts.killed_first = json_text_at(pod, {"status", "qosClass"}) == "BestEffort";
+  facts.follows_volume = json_text_at(pod, {"spec", "nodeSelector", "volume"}) == "cloud";
   facts.stays_s = stays_for(pod);
   for (const Json& container : json_at(pod, {"spec", "containers"})) {
     facts.images.push_back(json_text_at(container, {"image"}));

@@ -39,6 +39,8 @@ struct K8sPod {
   std::string gone_by;  // it was told to end, and should have by then: "2026-12-19T02:00:00Z"
   bool out_of_memory = false;  // why a container of it was ended last
   bool killed_first = false;   // of all pods, when the node's memory is full
+  bool follows_volume =
+      false;  // by the step pod-follows-volume, which moves it in place of Kubernetes
   bool asked_whether_ready = false;
   std::optional<double>
       stays_s;  // on a node that is gone, before another one is made; none: for ever

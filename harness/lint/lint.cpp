@@ -56,6 +56,7 @@ void Look::settle() {
 LintOutcome::LintOutcome(const LintRule& judged, Look look, const LintFacts& facts)
     : rule(&judged) {
   look.settle();
+  remedy_is_in_place = look.remedy_is_in_place_;
   found = std::move(look.found_);
   unknown = std::move(look.unknown_);
   ignore(found, facts);
@@ -90,9 +91,9 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts)
 
 std::vector<const LintRule*> lint_rules() {
   std::vector<const LintRule*> all;
-  for (const auto table :
-       {host_rules(), host_recovery_rules(), drbd_state_rules(), drbd_option_rules(),
-        drbd_version_rules(), k8s_rules(), k8s_pod_rules(), k8s_service_rules(), service_rules()})
+  for (const auto table : {host_rules(), host_recovery_rules(), drbd_state_rules(),
+                           drbd_option_rules(), drbd_version_rules(), ha_lint_rules(), k8s_rules(),
+                           k8s_pod_rules(), k8s_service_rules(), service_rules()})
     for (const LintRule& rule : table) all.push_back(&rule);
   return all;
 }

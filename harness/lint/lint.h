@@ -28,6 +28,9 @@ struct LintOutcome {
   std::vector<IgnoredFinding> no_longer_ignored;
   std::optional<MeasuredCost> measured;  // of what is found; none: no run has met it
 
+  bool remedy_is_in_place = false;
+
+  Text explanation() const { return remedy_is_in_place ? Text(rule->why) : rule->explanation(); }
   LintOutcome(const LintRule& judged, Look look, const LintFacts& facts);
 
  private:

@@ -80,7 +80,8 @@ class Look {
     resource_ = resource;
     node_ = node;
   }
-  void judged() { judged_ = true; }  // by what the cluster file says
+  void judged() { judged_ = true; }                          // by what the cluster file says
+  void remedy_is_in_place() { remedy_is_in_place_ = true; }  // and not enough
 
  private:
   friend struct LintOutcome;
@@ -91,6 +92,7 @@ class Look {
   bool has_fact_ = false;           // of this node
   std::vector<LintPlace> lacking_;  // the same
   bool judged_ = false;
+  bool remedy_is_in_place_ = false;
   std::vector<LintPlace> found_;
   std::vector<LintPlace> unknown_;
 };
@@ -122,6 +124,7 @@ std::span<const LintRule> host_recovery_rules();
 std::span<const LintRule> drbd_state_rules();
 std::span<const LintRule> drbd_option_rules();
 std::span<const LintRule> drbd_version_rules();
+std::span<const LintRule> ha_lint_rules();
 std::span<const LintRule> k8s_rules();
 std::span<const LintRule> k8s_pod_rules();
 std::span<const LintRule> k8s_service_rules();

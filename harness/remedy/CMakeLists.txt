@@ -1,1 +1,1 @@
-ernstfall_module(remedy ernstfall_lang ernstfall_config ernstfall_cluster)
+ernstfall_module(remedy ernstfall_lang ernstfall_config ernstfall_cluster ernstfall_remote)

@@ -82,6 +82,9 @@ void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
   keys.texts("twin_copies", part.twin_copies, one_of(variable_names(), "variable"), node,
              "for a file that the owner has to bring: the variable with its path -> the node from "
              "which a twin takes it");
+  keys.texts("keys", part.keys, yaml::plain_name(), node,
+             "a file in `$keys` -> the node whose script makes it, earlier in the step; it is "
+             "copied here before `apply`");
   if (!keys.reading() || part.script.empty()) return;
   if (const auto text = with_its_files(folder / part.script))
     part.text = *text;
@@ -99,6 +102,7 @@ void change_keys(Keys& keys, ClusterFileChange& change) {
       "runbook", change.runbook,
       [](Keys& inner, Runbook& runbook) {
         runbook_keys(inner, runbook, required("what the operator does"));
+        restore_after_takeover_key(inner, runbook);
       },
       "replaces `steps` and `restore` of the runbook");
 }
@@ -109,12 +113,14 @@ void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
                "lower ones come first; the shipped ones have 10 to 80");
   keys.mapping(
       "what", remedy.title, phrase_keys,
-      required("what it is, in a few words. This and the next four have the keys `en` and `de`"));
+      required("what it is, in a few words. This and the next five have the keys `en` and `de`"));
   keys.mapping("change", remedy.change, phrase_keys,
                "what to do, as half a sentence; reports, `assess` and `check` advise the shipped "
                "ones in these words");
   keys.mapping("cost", remedy.cost, phrase_keys, required("what it costs from then on"));
   keys.mapping("before", remedy.before, phrase_keys, "what the owner has to see to first");
+  keys.mapping("to_fit", remedy.to_fit, phrase_keys,
+               "what it takes, for a cluster that it does not fit");
   keys.mapping("unproven", remedy.unproven, phrase_keys, "what a twin cannot show");
   keys.distinct_words("needs", remedy.needs,
                       keys.reading() ? one_of(names, "remedy") : yaml::plain_name(),
@@ -124,6 +130,9 @@ void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
   keys.distinct_words("proven_by", remedy.proven_by, yaml::plain_name(),
                       required("scenarios that are run before and after it"));
   keys.refuse_empty("proven_by", "proven_by: the list is empty");
+  keys.distinct_words("also_changes", remedy.also_changes, yaml::plain_name(),
+                      "further scenarios that a whole plan runs after it, so that the minutes a "
+                      "year show what it changes");
   keys.boolean("stops_service", remedy.stops_service,
                "the service is stopped before the parts, and started after them");
   keys.list(

@@ -23,6 +23,8 @@ struct RemedyPart {
   std::vector<std::string> packages = {};
   // A file that the owner has to bring: the variable with its path -> the node that has it in a twin.
   std::map<std::string, std::string> twin_copies = {};
+  // A key that its script needs: its name -> the node whose script has made it before.
+  std::map<std::string, std::string> keys = {};
 };
 
 // What has to change in the cluster file afterwards.
@@ -41,10 +43,12 @@ struct Remedy {
   Phrase change;  // what to do; reports, `assess` and `check` advise it in these words
   Phrase cost;
   Phrase before;    // what the owner has to see to first
+  Phrase to_fit;    // what it takes, for a cluster that it does not fit
   Phrase unproven;  // what a twin cannot show
   std::vector<std::string> needs;
-  std::vector<std::string> unless;     // variables: it is not for a cluster that has one of them
-  std::vector<std::string> proven_by;  // scenarios
+  std::vector<std::string> unless;        // variables: it is not for a cluster that has one of them
+  std::vector<std::string> proven_by;     // scenarios
+  std::vector<std::string> also_changes;  // further scenarios, for a whole plan
   bool stops_service = false;
   std::vector<RemedyPart> parts;
   ClusterFileChange cluster_file;

@@ -13,8 +13,9 @@ std::string without_interpreter(const std::string& script) {
 
 std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std::string& node,
                          const std::string& common, const Variables& variables) {
-  std::string text = fmt::format(
-      "{} As root on {}: sh THIS-FILE prepare|apply|undo|check\nset -eu\n", kScriptHead, node);
+  std::string text =
+      fmt::format("{} As root on {}: sh THIS-FILE prepare|install|apply|undo|check\nset -eu\n",
+                  kScriptHead, node);
   const auto set = [&text](const std::string& name, const std::string& value) {
     text += name + "=" + shell_quote_word(value) + "\n";
   };
@@ -59,6 +60,8 @@ std::vector<StepCommand> Step::commands(bool undo) const {
   // Every node refuses what it must before the first one changes, and before users are cut off.
   std::vector<StepCommand> first;
   for (const StepScript& script : scripts) first.push_back({&script, "prepare"});
+  for (const StepScript& script : scripts)
+    if (pause_service && script.installs) first.push_back({&script, "install"});
   all.insert(all.begin(), first.begin(), first.end());
   return all;
 }
@@ -89,6 +92,11 @@ Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables&
     for (const auto& [path, from] : part.twin_copies)
       if (variables.contains(path) && variables.contains(from))
         made.copies[variables.at(path)] = variables.at(from);
+    for (const auto& [name, from] : part.keys)
+      if (variables.contains(from) && variables.at(from) != node)
+        made.keys[fmt::format("/var/lib/ernstfall-remedies/{}/keys/{}", remedy.name, name)] =
+            variables.at(from);
+    made.installs = !part.packages.empty();
     return made;
   };
   for (const RemedyPart& part : remedy.parts)
@@ -115,6 +123,7 @@ Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& va
     if (!cluster.runbook) cluster.runbook.emplace();
     cluster.runbook->steps = runbook->steps;
     cluster.runbook->restore = runbook->restore;
+    cluster.runbook->restore_after_takeover = runbook->restore_after_takeover;
   }
   return cluster;
 }

@@ -15,6 +15,9 @@ struct StepScript {
   std::string file;  // "2-prod-member.sh"
   std::string text;
   std::map<std::string, std::string> copies = {};  // in a twin: path -> the node that has the file
+  std::map<std::string, std::string> keys =
+      {};  // before `apply`: path -> the other node that has made it
+  bool installs = false;
 };
 struct StepCommand {
   const StepScript* script;

@@ -107,14 +107,20 @@ constexpr std::array kOthers{
              [](C c, V) { return c.service ? Value(host_of_url(c.service->url)) : Value(); }},
     Variable{"health", "`service.health.path`",
              [](C c, V) { return c.service ? Value(c.service->health.path) : Value(); }},
-    Variable{"service_port", "where the nodes with data answer in plain HTTP: 9200",
+    Variable{"service_port", "where the nodes with data answer, with or without TLS: 9200",
              [](C, V) { return Value("9200"); }},
     Variable{
         "certificate",
         "the service's certificate and key on the second ingress: `/etc/ssl/cloud/ingress.pem`",
         [](C, V) { return Value("/etc/ssl/cloud/ingress.pem"); }},
-    Variable{"service_address", "the address that moves between both ingresses; you have to set it",
-             [](C, V) { return Value(""); }}};
+    Variable{"service_address",
+             "the address that moves between both ingresses; you have to set it, until both have "
+             "that role",
+             [](C c, V known) {
+               const bool moves = c.service && known.contains("second_ingress") &&
+                                  c.find_node(known.at("second_ingress"))->has_role("ingress");
+               return Value(moves ? c.service->resolve_address : "");
+             }}};
 
 void look_up(const Variable& variable, const Cluster& cluster, const Variables& set,
              Variables& known) {

@@ -67,19 +67,6 @@ std::string needs_agent(const std::string& path) {
                      path, shell_quote_word(path));
 }
 
-// The user's own words win, and ssh takes the first of several.
-Argv typed(const SshAccess& access) {
-  Argv argv;
-  if (!access.ssh_config_file.empty()) append(argv, {"-F", access.ssh_config_file});
-  if (access.port != 0) append(argv, {"-p", std::to_string(access.port)});
-  if (!access.user.empty()) append(argv, {"-l", access.user});
-  if (!access.identity_file.empty())
-    append(argv, {"-i", access.identity_file, "-o", "IdentitiesOnly=yes"});
-  if (!access.known_hosts_file.empty())
-    append(argv, {"-o", "UserKnownHostsFile=" + config_word(access.known_hosts_file)});
-  return argv;
-}
-
 bool says_all(const SshAccess& access) {
   return !access.identity_file.empty() && access.ssh_config_file.empty() &&
          access.transport != Transport::openssh;
@@ -99,7 +86,7 @@ SshSettings as_it_says(const SshAccess& access) {
       key.encrypted ? "a key with a passphrase" : beyond_libssh2(full.identity_file, key);
   if (key.encrypted) settings.unusable_key = needs_agent(full.identity_file);
   settings.client = {"-F", "none"};
-  append(settings.client, typed(full));
+  append(settings.client, ssh_options(full));
   append(settings.client, {"--", full.host});
   return settings;
 }
@@ -157,7 +144,7 @@ std::string choose_keys(const SshConfig& config, SshSettings& settings) {
 
 Result<SshSettings> as_ssh_says(const SshAccess& access) {
   SshSettings settings{.access = access, .by = access.transport};
-  settings.client = typed(access);
+  settings.client = ssh_options(access);
   append(settings.client, {"--", access.host});
   ERNSTFALL_TRY(const SshConfig config, SshConfig::ask(settings.client));
   SshAccess& full = settings.access;
@@ -229,6 +216,19 @@ std::optional<SshAccess> said_in_full(const SshAccess& access) {
   if (full.known_hosts_file.empty() && settings->known_hosts.front() != usual_known_hosts())
     full.known_hosts_file = settings->known_hosts.front();
   return full;
+}
+
+// The user's own words win, and ssh takes the first of several.
+Argv ssh_options(const SshAccess& access) {
+  Argv argv;
+  if (!access.ssh_config_file.empty()) append(argv, {"-F", access.ssh_config_file});
+  if (access.port != 0) append(argv, {"-p", std::to_string(access.port)});
+  if (!access.user.empty()) append(argv, {"-l", access.user});
+  if (!access.identity_file.empty())
+    append(argv, {"-i", access.identity_file, "-o", "IdentitiesOnly=yes"});
+  if (!access.known_hosts_file.empty())
+    append(argv, {"-o", "UserKnownHostsFile=" + config_word(access.known_hosts_file)});
+  return argv;
 }
 
 int ssh_port(const SshAccess& access) {

@@ -30,6 +30,9 @@ struct SshSettings {
 
 Result<SshSettings> ssh_settings(const SshAccess& access);
 
+// As a person would type them, without the host.
+Argv ssh_options(const SshAccess& access);
+
 // The same access with every field spelled out, for a cluster file used by another user or without
 // ssh_config. Nullopt if it can only be expressed in ssh_config.
 std::optional<SshAccess> said_in_full(const SshAccess& access);

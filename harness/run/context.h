@@ -61,6 +61,8 @@ struct RunContext {
   std::atomic<int> next_step = 0;
   std::atomic<bool> touched = false;
   std::atomic<bool> aborted = false;
+  std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
+  bool owes_way_back = false;
   bool runbook_begun = false;
   std::atomic<bool> runbook_failed = false;
   bool volume_is_dead = false;

@@ -97,8 +97,8 @@ void collect(RunContext& run) {
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
   // Files cannot be removed from a dead volume: try once, leave the rest to heal.
   Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;
-  // A long run has written many files.
-  if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 10;
+  // A long run has written many files, and on a durable volume each removal crosses the line.
+  if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 3;
   if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
   const auto removed = run.traffic->cleanup(run.within(cleanup_max));
   if (removed)

@@ -16,10 +16,12 @@ namespace {
 struct Held {
   std::set<std::string> nodes;
   std::set<std::string> copies;
+  bool may_lose_quorum = false;
 };
 
 void add(const PlannedStep& step, const Cluster& cluster, Held& held) {
   const FaultType* type = find_fault(step.step.fault);
+  held.may_lose_quorum |= step.step.may_lose_quorum && cluster.disposable;
   for (const FaultPlan& plan : step.plans) {
     held.nodes.insert(plan.node);
     if (type != nullptr && type->takes != Takes::nothing && cluster.runs_drbd(plan.node))
@@ -43,7 +45,7 @@ Status check_held(const Held& held, const Cluster& cluster) {
   if (held.copies.size() == members)
     return fail(Errc::refused, "all-copies: {} hold every copy of resource {}; one has to stay",
                 names(held.copies), cluster.drbd->resource);
-  if (members >= 3 && (members - held.copies.size()) * 2 <= members)
+  if (!held.may_lose_quorum && members >= 3 && (members - held.copies.size()) * 2 <= members)
     return fail(Errc::refused,
                 "last-quorum: without {} the rest of resource {} is no majority of {}",
                 names(held.copies), cluster.drbd->resource, members);

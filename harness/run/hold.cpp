@@ -85,14 +85,7 @@ bool may_take_over(RunContext& run, const std::stop_token& stop) {
 // `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
 void run_operator(RunContext& run, const std::stop_token& stop) {
   run.phase("operator", "the runbook");
-  // Journalled before the first step, so that `heal` knows the rollback.
-  UndoEntry undo;
-  undo.id = kRunbookUndoId;
-  undo.stage = UndoEntry::Stage::restore;
-  undo.what = "the runbook's way back";
-  undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
-  if (const auto begun = run.injector->plan_undo(undo); !begun)
-    return run.abort(Text(Msg::rec_no_way_back, {inner(message_of(begun.error()))}));
+  if (!plan_way_back(run)) return;
   run.runbook_begun = true;
   run.traffic->pause_canary();
   const bool done =

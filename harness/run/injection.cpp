@@ -31,19 +31,6 @@ Status wait_until_allowed(RunContext& run, PlannedStep& planned, const std::stop
   }
 }
 
-void run_step(RunContext& run, PlannedStep planned, int lane, std::stop_source& end) {
-  const std::stop_token stop = end.get_token();
-  for (int round = 0; round < planned.step.repeat; ++round) {
-    if (round > 0) sleep_until(Deadline::after(planned.step.pause), stop);
-    if (stop.stop_requested()) return;
-    const Status allowed = wait_until_allowed(run, planned, stop);
-    if (!allowed) not_applied(run, planned.step.fault, allowed.error(), stop);
-    // A run whose fault failed proves nothing more: the other lanes end as well.
-    if (!allowed || carry_out(run, planned, lane, stop) != StepEnd::held) end.request_stop();
-    planned.planned_for.clear();  // a mark is never used twice, so each round has its own plan
-  }
-}
-
 // The steps that the lanes of a soak hold now.
 struct Holding {
   Mutex mutex;
@@ -116,6 +103,19 @@ void run_soak(RunContext& run, std::stop_source& end) {
 
 }  // namespace
 
+void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source& end) {
+  const std::stop_token stop = end.get_token();
+  for (int round = 0; round < planned.step.repeat; ++round) {
+    if (round > 0) sleep_until(Deadline::after(planned.step.pause), stop);
+    if (stop.stop_requested()) return;
+    const Status allowed = wait_until_allowed(run, planned, stop);
+    if (!allowed) not_applied(run, planned.step.fault, allowed.error(), stop);
+    // A run whose fault failed proves nothing more: the other lanes end as well.
+    if (!allowed || carry_out(run, planned, lane, stop) != StepEnd::held) end.request_stop();
+    planned.planned_for.clear();  // a mark is never used twice, so each round has its own plan
+  }
+}
+
 void inject_faults(RunContext& run) {
   if (!run.scenario.touches_anything()) {
     sleep_until(Deadline::after(run.scenario.baseline), run.stop);
@@ -123,15 +123,19 @@ void inject_faults(RunContext& run) {
   }
   std::stop_source end;
   const std::stop_callback forward(run.stop, [&end] { end.request_stop(); });
+  if (!run.scenario.attended && !run.plan.restore_steps.empty() && !plan_way_back(run)) return;
+  if (run.scenario.watches_resets()) note_boots(run, run.stop);
   if (run.scenario.soak) return run_soak(run, end);
+  if (run.scenario.is_series()) return run_series(run, end);
+  std::vector<PlannedStep> steps = run.plan.faults;
   std::vector<Thread> beside;
-  for (const PlannedStep& planned : run.plan.faults)
+  for (PlannedStep& planned : steps)
     if (planned.step.at)
       beside.emplace_back([&, lane = static_cast<int>(beside.size()) + 1] {
         if (sleep_until(Deadline::after(*planned.step.at), end.get_token()))
           run_step(run, planned, lane, end);
       });
-  for (const PlannedStep& planned : run.plan.faults)
+  for (PlannedStep planned : run.plan.faults)
     if (!planned.step.at) run_step(run, planned, 0, end);
 }
 

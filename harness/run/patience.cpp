@@ -54,24 +54,25 @@ std::string manager_in(const ClusterState& state, const Cluster& cluster) {
   return {};
 }
 
-// Until it gives a silent node up and evicts its pods; the defaults are those of Kubernetes 1.32.
-Nanos kubernetes_needs(const std::map<std::string, std::string>& settings) {
-  const auto flag = [&settings](std::string_view name, Nanos fallback) {
-    for (const auto& [key, value] : settings)
-      if (key.starts_with("kubernetes: ") && key.ends_with(name))
-        return parse_duration(parse_number<int>(value) ? value + "s" : value).value_or(fallback);
-    return fallback;
-  };
-  return flag("node-monitor-grace-period", seconds(50)) +
-         flag("default-unreachable-toleration-seconds", seconds(300));
-}
-
 Nanos well_past(Nanos expected) {
   return expected + expected / 4;
 }
 
 }  // namespace
 }  // namespace patience
+
+// The defaults are those of Kubernetes 1.32.
+KubernetesWaits kubernetes_waits(const std::map<std::string, std::string>& settings) {
+  using std::chrono::seconds;
+  const auto flag = [&settings](std::string_view name, Nanos fallback) {
+    for (const auto& [key, value] : settings)
+      if (key.starts_with("kubernetes: ") && key.ends_with(name))
+        return parse_duration(parse_number<int>(value) ? value + "s" : value).value_or(fallback);
+    return fallback;
+  };
+  return {flag("node-monitor-grace-period", seconds(50)),
+          flag("default-unreachable-toleration-seconds", seconds(300))};
+}
 
 Nanos page_cache_time(const PreflightResult& plan) {
   Nanos longest{};
@@ -87,8 +88,8 @@ TakeoverWait takeover_wait(const PreflightResult& plan, const Cluster& cluster,
   TakeoverWait wait;
   wait.at_most = cluster.guards.outage_max;
   if (outage_left) wait.at_most = wait.limited(*outage_left);
-  const Nanos pod_moves =
-      cluster.serves_from_pods() ? patience::kubernetes_needs(plan.settings) : Nanos();
+  const KubernetesWaits waits = kubernetes_waits(plan.settings);
+  const Nanos pod_moves = cluster.serves_from_pods() ? waits.not_ready + waits.eviction : Nanos();
   const Nanos starts = cluster.scaled(kServedAfterRunbookMax);
   wait.after_promotion = pod_moves + starts;
   // A pod cannot follow a volume that nothing promotes and mounts.

@@ -26,4 +26,10 @@ struct TakeoverWait {
 TakeoverWait takeover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left);
 
+struct KubernetesWaits {
+  Nanos not_ready{};  // until it gives a silent node up
+  Nanos eviction{};   // from then until it evicts its pods
+};
+KubernetesWaits kubernetes_waits(const std::map<std::string, std::string>& settings);
+
 }  // namespace ernstfall

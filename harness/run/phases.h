@@ -16,6 +16,13 @@ bool hold_baseline(RunContext& run);
 // injection.cpp. Returns when every applied fault has been undone or found dirty.
 void inject_faults(RunContext& run);
 
+// One step with its repetitions; ends the other lanes if it fails. `planned` is left as last taken.
+void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source& end);
+
+// series.cpp
+void run_series(RunContext& run, std::stop_source& end);
+void note_boots(RunContext& run, const std::stop_token& stop);  // waits for nodes that are booting
+
 // fault_step.cpp. Prepares, applies, holds and undoes one step. `held` means held in full, then
 // undone; the others are worse, `dirty` worst of all.
 enum class StepEnd { held, not_seen, stopped, dirty };
@@ -32,9 +39,12 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
 void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
 
 // settle.cpp
-void settle(RunContext& run);       // until the service is stable and redundancy is back
-void restore(RunContext& run);      // the runbook's way back, if that is safe
-void serve_users(RunContext& run);  // repairs the service if need be, or declares an emergency
+// Journals the restore steps before they can become due. False: it cannot, and the run is aborted.
+bool plan_way_back(RunContext& run);
+bool has_moved(const RunContext& run);  // the DRBD Primary is not the one from before the run
+void settle(RunContext& run);           // until the service is stable and redundancy is back
+void restore(RunContext& run);          // the runbook's way back, if that is safe
+void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
 
 // rehearsal/compare_phase.cpp. Records what is known about the disks even if it may read nothing.
 void compare_disks(RunContext& run);

@@ -10,8 +10,10 @@
 #include "harness/run/recovery_settings.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/runbook_steps.h"
+#include "harness/run/series.h"
 #include "harness/run/state_script.h"
 #include "harness/run/targets.h"
+#include "harness/run/timeouts.h"
 #include "harness/run/traffic.h"
 
 namespace ernstfall {
@@ -141,6 +143,32 @@ Result<PlannedStep> plan_step(const NodeSet& nodes, const FaultStep& step, std::
 
 namespace {
 
+Result<PlannedStep> plan_guarded(const NodeSet& nodes, const FaultStep& step,
+                                 const PreflightResult& result, const std::stop_token& stop) {
+  ERNSTFALL_TRY(PlannedStep planned, plan_step(nodes, step, result.seed, stop));
+  ERNSTFALL_CHECK(check_standpoint(planned, result.standpoint));
+  ERNSTFALL_CHECK(check_last_copy(planned, result.state, nodes.cluster()));
+  return planned;
+}
+
+// A `for_each` goes on without a node that must be spared, such as the one that the harness needs.
+Status plan_steps(const NodeSet& nodes, const FaultStep& written, PreflightResult& result,
+                  const std::stop_token& stop) {
+  for (const FaultStep& step : single_steps(written, result.state, nodes.cluster())) {
+    auto planned = plan_guarded(nodes, step, result, stop);
+    if (planned)
+      result.faults.push_back(std::move(*planned));
+    else if (step.for_each != ForEach::none && planned.error().code == Errc::refused)
+      result.refused_steps.emplace_back(step, to_string(planned.error()));
+    else
+      return tl::unexpected(planned.error());
+  }
+  if (!result.faults.empty()) return {};
+  if (result.refused_steps.empty())
+    return fail(Errc::refused, "no cluster daemon runs on {}", written.on);
+  return fail(Errc::refused, "{}", result.refused_steps.front().second);
+}
+
 // The schedule, and each of its faults planned once. A refusal now does not block the run: the
 // fault is checked again when it is due.
 Status plan_soak(const NodeSet& nodes, const Soak& soak, PreflightResult& result,
@@ -154,12 +182,9 @@ Status plan_soak(const NodeSet& nodes, const Soak& soak, PreflightResult& result
     for (const auto& [name, value] : entry.step.params) key += "\n" + name + "=" + value.text;
     auto it = known.find(key);
     if (it == known.end()) {
-      auto planned = plan_step(nodes, entry.step, result.seed, stop);
-      Status allowed;
-      if (planned) allowed = check_last_copy(*planned, result.state, cluster);
-      if (planned && allowed) allowed = check_standpoint(*planned, result.standpoint);
-      if (planned && allowed) allowed = check_blast_radius({*planned}, cluster);
-      if (!planned) allowed = tl::unexpected(planned.error());
+      auto planned = plan_guarded(nodes, entry.step, result, stop);
+      Status allowed =
+          planned ? check_blast_radius({*planned}, cluster) : tl::unexpected(planned.error());
       if (!allowed && !is_skip(allowed.error())) return allowed;
       if (allowed) result.faults.push_back(std::move(*planned));
       it = known.emplace(key, allowed ? "" : to_string(allowed.error())).first;
@@ -197,6 +222,10 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   if (scenario.attended) {
     ERNSTFALL_TRY(result.operator_steps, runbook_actions(scenario.attended->steps, cluster));
     ERNSTFALL_TRY(result.restore_steps, runbook_actions(scenario.attended->restore, cluster));
+  } else if (cluster.runbook && cluster.runbook->restore_after_takeover &&
+             !is_rehearsal(scenario)) {
+    ERNSTFALL_TRY(const auto restore, fit_steps(cluster.runbook->restore, cluster, {}));
+    ERNSTFALL_TRY(result.restore_steps, runbook_actions(restore, cluster));
   }
   ERNSTFALL_TRY(const auto repair, fit_repair(cluster, {}));
   ERNSTFALL_TRY(result.repair_steps, runbook_actions(repair, cluster));
@@ -227,14 +256,11 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
                                                    cluster.scaled(std::chrono::seconds(20)), stop));
     result.canaries.push_back(std::move(canary));
   }
-  for (const FaultStep& step : scenario.faults) {
-    ERNSTFALL_TRY(PlannedStep planned, plan_step(nodes, step, seed, stop));
-    ERNSTFALL_CHECK(check_standpoint(planned, result.standpoint));
-    ERNSTFALL_CHECK(check_last_copy(planned, result.state, cluster));
-    result.faults.push_back(std::move(planned));
-  }
-  ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
   result.seed = seed;
+  for (const FaultStep& step : scenario.faults)
+    ERNSTFALL_CHECK(plan_steps(nodes, step, result, stop));
+  ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
+  if (scenario.is_series()) result.timeouts = read_timeouts(nodes, result, stop);
   if (scenario.soak) ERNSTFALL_CHECK(plan_soak(nodes, *scenario.soak, result, stop));
   return result;
 }
@@ -264,6 +290,16 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
     text += "  " + describe_entry(planned.entry) + "\n";
     if (!planned.refused.empty()) add("", "would be skipped now: " + planned.refused);
   }
+  if (scenario.is_series() && scenario.faults.front().sweep) {
+    const FaultStep& step = scenario.faults.front();
+    text += fmt::format(
+        "sweep: {} lengths from {} to {}, most of them near these timeouts; the longest is shown "
+        "below\n",
+        step.tries, format_duration(step.sweep->min), format_duration(step.sweep->max));
+    for (const ClusterTimeout& timeout : result.timeouts)
+      add(format_duration(timeout.after), " " + timeout.name);
+  }
+  for (const auto& [step, why] : result.refused_steps) text += "left out: " + why + "\n";
   for (const PlannedStep& planned : result.faults)
     for (const FaultPlan& plan : planned.plans) {
       const FaultStep& step = planned.step;
@@ -293,8 +329,10 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
                         format_duration(scenario.attended->reaction));
     for (const RemoteAction& step : result.operator_steps) add("run", describe(Action(step)));
     text += "operator, when redundancy is back:\n";
-    for (const RemoteAction& step : result.restore_steps) add("restore", describe(Action(step)));
+  } else if (!result.restore_steps.empty()) {
+    text += "only if the service has failed over, when redundancy is back:\n";
   }
+  for (const RemoteAction& step : result.restore_steps) add("restore", describe(Action(step)));
   if (!result.repair_steps.empty()) text += "only if users are not served after the undo:\n";
   for (const RemoteAction& step : result.repair_steps) add("repair", describe(Action(step)));
   return text;

@@ -15,6 +15,7 @@
 #include "harness/run/standpoint.h"
 #include "harness/scenario/scenario.h"
 #include "harness/suite/price.h"
+#include "harness/suite/sweep.h"
 
 namespace ernstfall {
 
@@ -41,6 +42,9 @@ struct PlannedEntry {
 struct PreflightResult {
   std::vector<PlannedStep> faults;  // soak only: each scheduled fault and target once
   std::vector<PlannedEntry> soak;
+  // Of a `for_each`: the steps that a guard or a precondition refuses, and why.
+  std::vector<std::pair<FaultStep, std::string>> refused_steps;
+  std::vector<ClusterTimeout> timeouts;  // only for a series
   std::uint64_t seed = 0;
   std::vector<RemoteAction> operator_steps;
   std::vector<RemoteAction> restore_steps;

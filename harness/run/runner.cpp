@@ -41,7 +41,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
   if (hold_baseline(run)) {
     inject_faults(run);
     // A stopped run that touched nothing has no recovery to wait for.
-    if (run.touched || !run.stopped()) {
+    if (run.touched || !run.stopped() || run.owes_way_back) {
       settle(run);
       restore(run);
       serve_users(run);

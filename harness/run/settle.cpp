@@ -138,11 +138,33 @@ class Settling {
 void settle(RunContext& run) {
   run.phase("settle", "until the service is stable and every replica has the data");
   Settling(run).go();
+  if (run.scenario.watches_resets() && run.touched) note_boots(run, run.stop);
+}
+
+bool plan_way_back(RunContext& run) {
+  UndoEntry undo;
+  undo.id = kRunbookUndoId;
+  undo.stage = UndoEntry::Stage::restore;
+  undo.what = "the runbook's way back";
+  undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
+  const Status planned = run.injector->plan_undo(undo);
+  if (!planned) run.abort(Text(Msg::rec_no_way_back, {inner(message_of(planned.error()))}));
+  run.owes_way_back = planned.has_value();
+  return run.owes_way_back;
+}
+
+bool has_moved(const RunContext& run) {
+  return primary_in(observe_replicas(run.nodes, drbd_nodes(run.cluster, {}), {})) !=
+         primary_in(run.plan.state);
 }
 
 // Not stoppable: a cluster left on its standby node is not where it started.
 void restore(RunContext& run) {
-  if (!run.runbook_begun) return;
+  if (!run.owes_way_back) return;
+  if (!run.runbook_begun && (!run.touched || !has_moved(run))) {
+    (void)run.journal->record("clean", {{"id", kRunbookUndoId}, {"by", "nothing has moved"}});
+    return;
+  }
   if (!run.redundancy.trouble.empty()) {
     UndoEntry way_back;
     way_back.id = kRunbookUndoId;

@@ -51,6 +51,13 @@ Found service_node(const Cluster& cluster) {
   return holder;
 }
 
+Found unprotected_nodes(const Cluster& cluster) {
+  std::vector<std::string> names;
+  for (const Node& node : cluster.nodes)
+    if (!node.is_protected) names.push_back(node.name);
+  return names.empty() ? Found() : join(names, ",");
+}
+
 template <std::string DrbdConfig::*member>
 Found of_drbd(const Cluster& cluster) {
   return cluster.drbd && !(*cluster.drbd.*member).empty() ? Found(*cluster.drbd.*member)
@@ -78,6 +85,8 @@ constexpr std::array kWords{
          [](const Cluster& cluster) { return node_for(cluster, "control", "load"); }},
     Word{"monitoring", "the monitoring node", "node with the role `monitoring`",
          [](const Cluster& cluster) { return node_for(cluster, "monitoring", "dash"); }},
+    Word{"nodes", "every node that is not protected", "node that is not `protected`",
+         unprotected_nodes, true},
     Word{"resource", "the DRBD resource", kNoDrbd, of_drbd<&DrbdConfig::resource>},
     Word{"volume", "the volume's mount point", kNoMount, of_drbd<&DrbdConfig::mount>},
     Word{"disk", "the disk below DRBD", kNoDrbd, of_drbd<&DrbdConfig::disk>},
@@ -181,7 +190,7 @@ std::vector<FaultStep> for_each_standby(const std::vector<FaultStep>& steps,
   std::vector<FaultStep> all;
   for (const FaultStep& step : steps) {
     all.push_back(step);
-    if (step.on != "{each-standby}") continue;
+    if (step.on != "{each-standby}" || step.is_series()) continue;
     for (const Node& node : cluster.nodes)
       if (node.has_role("drbd-secondary") && node.name != standby(cluster))
         all.emplace_back(step).on = node.name;

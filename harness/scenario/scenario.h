@@ -53,6 +53,13 @@ Result<ParamValue> parse_param(ParamValue::Kind kind, std::string_view text);
 Result<ParamValue> param_or_default(std::span<const ParamSpec> specs, const Params& params,
                                     std::string_view name);
 
+struct NanosRange {
+  Nanos min{};
+  Nanos max{};
+};
+
+enum class ForEach { none, node, daemon };
+
 struct FaultStep {
   std::string fault;  // catalogue name: "node.power-off"
   std::string on;     // see resolve_targets(); several nodes begin together
@@ -67,7 +74,15 @@ struct FaultStep {
   // "file:line:col" of the step and of its `on`; empty when it comes from no file.
   std::string place = {};
   std::string on_place = {};
-  bool await_takeover = false;  // beyond `hold`; see harness/run/takeover.h
+  bool await_takeover = false;  // beyond `hold`; see harness/run/patience.h
+  // Tried `tries` times, with lengths from this range; `hold` is then its longer end.
+  std::optional<NanosRange> sweep = {};
+  int tries = 20;
+  ForEach for_each = ForEach::none;  // taken once for each node of `on`, or each of its daemons
+  bool may_lose_quorum = false;      // lifts the guard `last-quorum` on a disposable cluster
+
+  // It stands for many steps, one after the other; see harness/run/series.h.
+  bool is_series() const { return sweep || for_each != ForEach::none; }
 };
 
 struct ProbeSpec {
@@ -107,6 +122,7 @@ struct Expectations {
   std::optional<std::uint64_t> lost_max;  // acknowledged writes lost, at most
   std::optional<Nanos> redundancy_max;    // redundancy restored within
   std::optional<Nanos> latency_max;       // p99 limit for good answers
+  bool undisturbed = false;               // the node that serves is neither reset nor stopped
 };
 
 // A Prometheus value that stays past a limit for a given time.
@@ -143,11 +159,6 @@ struct SoakPick {
   bool is_pattern() const { return fault.find('*') != std::string::npos; }
 };
 
-struct NanosRange {
-  Nanos min{};
-  Nanos max{};
-};
-
 // Faults drawn by the run's seed, one after the other, for a long time; see harness/run/soak.h.
 struct Soak {
   Nanos lasts{};  // key `for`: nothing begins later than this
@@ -157,7 +168,7 @@ struct Soak {
   int at_once = 1;  // number of lanes, each with its own sequence
 };
 
-// How often a scenario runs, `repeat: 10` or `repeat: 5..20`; see harness/suite/repeats.h.
+// How often a scenario runs, `repeat: 10` or `repeat: 5..20`; see harness/suite/suite.h.
 struct Repeat {
   int at_least = 1;
   int at_most = 1;  // if above at_least: stops early once the answer is clear
@@ -227,6 +238,8 @@ struct Scenario {
     return std::any_of(loads.begin(), loads.end(),
                        [](const LoadSpec& load) { return !load.on_volume; });
   }
+  bool is_series() const { return faults.size() == 1 && faults.front().is_series(); }
+  bool watches_resets() const { return is_series() || expect.undisturbed; }
   bool is_suite() const { return threshold || repeat.at_most > 1; }
 };
 // One run of a suite: the same scenario, to be run once; for a threshold, with the varied parameter

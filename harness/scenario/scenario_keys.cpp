@@ -27,8 +27,7 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
             required("name (`ernstfall list faults`)"));
   target_key(keys, step.on, step.on_place, "a fault",
              required("which nodes; a protected node is refused"));
-  keys.duration("hold", step.hold, Nanos(0),
-                required("how long it stays in effect before it is undone; `0s` is allowed"));
+  hold_keys(keys, step);
   if (!keys.writing() || step.end_when_recovered)
     keys.boolean("end_when_recovered", step.end_when_recovered,
                  "undo early once the service has failed and then been back for `stable`");
@@ -36,6 +35,9 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
     keys.boolean("await_takeover", step.await_takeover,
                  "if something is set up to take over, hold beyond `hold` until users are served "
                  "or the takeover is well overdue");
+  if (!keys.writing() || step.may_lose_quorum)
+    keys.boolean("may_lose_quorum", step.may_lose_quorum,
+                 "lift the guard `last-quorum`; only on a cluster that is `disposable`");
   keys.duration(
       "at", step.at, Nanos(0),
       {"start this long after the first step, overlapping the others", "after the step before it"});
@@ -46,28 +48,6 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
   if (step.repeat == 1) keys.refuse("pause", "pause: it is between repetitions, and repeat is 1");
   param_keys(keys, find_entry(catalogue.faults, step.fault), step.params, varied);
   entry_schema(keys, "fault", catalogue.faults, true);
-}
-
-// "20s..60s", or "30s" for always the same.
-void range_key(Keys& keys, std::string_view key, NanosRange& range, Nanos min, const About& about) {
-  const auto parse = [&](const std::string& text) -> Status {
-    const std::size_t dots = text.find("..");
-    const auto from = parse_duration(trim(std::string_view(text).substr(0, dots)));
-    const auto to = dots == std::string::npos
-                        ? from
-                        : parse_duration(trim(std::string_view(text).substr(dots + 2)));
-    if (!from || !to)
-      return fail(Errc::usage, "{}; expected one duration, or two as in 20s..60s",
-                  (from ? to : from).error().what);
-    if (*from < min || *to > yaml::kMaxDuration || *from > *to)
-      return fail(Errc::usage, "\"{}\" is no range from {} to {}, the shorter end first", text,
-                  duration_literal(min), yaml::kMaxDurationText);
-    range = {*from, *to};
-    return {};
-  };
-  const std::string duration = fmt::format(" *[0-9]+(\\.[0-9]+)? *({}) *", yaml::kDurationUnits);
-  keys.value(key, duration_literal(range.min) + ".." + duration_literal(range.max),
-             yaml::text_like("^" + duration + "(\\.\\." + duration + ")?$"), parse, about);
 }
 
 // A fault's name, or a pattern.
@@ -191,6 +171,10 @@ void expect_keys(Keys& keys, Expectations& expect) {
   keys.duration(
       "latency_max", expect.latency_max, kTick,
       {"limit on each service probe's p99 latency, during and after the fault", "no limit"});
+  if (!keys.writing() || expect.undisturbed)
+    keys.boolean(
+        "undisturbed", expect.undisturbed,
+        "the node that serves must not be reset or stopped: for events that need no failover");
 }
 
 void error_rate_keys(Keys& keys, ErrorRateCondition& rate) {
@@ -275,6 +259,7 @@ void disturbance_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue
   };
   keys.mapping("threshold", scenario.threshold, threshold,
                "a search for the level at which things break; not with `soak` or `repeat`");
+  check_series(keys, scenario, catalogue);
 }
 
 void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {

@@ -31,4 +31,10 @@ Varied find_varied(yaml::Keys& scenario, const std::optional<Threshold>& thresho
 void threshold_keys(yaml::Keys& keys, Threshold& threshold, Scenario& scenario,
                     const Catalogue& catalogue);
 
+// series_keys.cpp
+void range_key(yaml::Keys& keys, std::string_view key, NanosRange& range, Nanos min,
+               const yaml::About& about);
+void hold_keys(yaml::Keys& keys, FaultStep& step);
+void check_series(yaml::Keys& keys, const Scenario& scenario, const Catalogue& catalogue);
+
 }  // namespace ernstfall

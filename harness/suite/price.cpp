@@ -6,6 +6,7 @@
 #include "harness/core/lists.h"
 #include "harness/faults/fault.h"
 #include "harness/suite/fault_reach.h"
+#include "harness/suite/shortest_run.h"
 
 namespace ernstfall {
 namespace {
@@ -25,6 +26,7 @@ double line_bits_per_s(const Cluster& cluster, const EarlierRuns& earlier) {
 // A soak may draw any of its picks; each is priced once.
 std::vector<FaultStep> steps_to_price(const Scenario& scenario) {
   std::vector<FaultStep> steps = scenario.faults;
+  for (FaultStep& step : steps) step.repeat = times_taken(step);
   if (!scenario.soak) return steps;
   for (const SoakPick& pick : scenario.soak->picks)
     for (const FaultType* type : all_faults())
@@ -127,6 +129,10 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
   pricing.sum_up();
   if (scenario.attended && !scenario.attended->restore.empty())
     price.side_effects.emplace_back("the runbook's way back cuts users off a second time");
+  else if (cluster.runbook && cluster.runbook->restore_after_takeover && !price.is_rehearsal &&
+           scenario.touches_anything())
+    price.side_effects.emplace_back(
+        "if the service fails over, the failback cuts users off a second time");
   return price;
 }
 

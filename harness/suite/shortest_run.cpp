@@ -7,6 +7,11 @@
 
 namespace ernstfall {
 
+int times_taken(const FaultStep& step) {
+  if (step.sweep) return step.tries;
+  return step.is_series() ? static_cast<int>(split(step.on, ',').size()) : step.repeat;
+}
+
 Nanos shortest_run(const Scenario& scenario) {
   Nanos faults = scenario.soak ? scenario.soak->lasts : Nanos{};
   for (const FaultStep& step : scenario.faults) {
@@ -14,7 +19,10 @@ Nanos shortest_run(const Scenario& scenario) {
     const FaultType* type = find_fault(step.fault);
     const bool ends_alone = type != nullptr && type->traits.has(FaultTrait::ends_by_itself);
     const Nanos hold = ends_alone || step.end_when_recovered ? Nanos{} : step.hold;
-    faults = std::max(faults, begin + hold * step.repeat + step.pause * (step.repeat - 1));
+    const Nanos pause = step.is_series() ? scenario.stable : step.pause;
+    const int times = times_taken(step);
+    faults = std::max(faults,
+                      begin + (step.sweep ? step.sweep->min : hold) * times + pause * (times - 1));
   }
   const Nanos reaction = scenario.attended ? scenario.attended->reaction : Nanos{};
   return scenario.baseline + std::max(faults, reaction) + scenario.stable;

@@ -12,7 +12,7 @@ namespace fs = std::filesystem;
 
 // Makes the runs that are missing; they and the report are in one folder. What counts elsewhere
 // speaks for the cluster, too.
-Result<ExitCode> make_runs(AssessRequest& request) {
+Result<ExitCode> make_runs(AssessRequest& request, AssessSettings& settings) {
   if (!request.paths.empty())
     return fail(Errc::usage, "expected run folders, or a cluster to make the runs on");
   if (request.folder.empty()) request.folder = kAssessmentFolder;
@@ -20,6 +20,8 @@ Result<ExitCode> make_runs(AssessRequest& request) {
   if (made.elsewhere.empty() || is_folder_of_runs(request.folder))
     request.paths.push_back(request.folder);
   for (const fs::path& run : made.elsewhere) request.paths.push_back(run.string());
+  settings.year = made.year;
+  settings.journals = made.journals;
   return made.code;
 }
 
@@ -31,7 +33,7 @@ Result<ExitCode> assess_cluster(AssessRequest request) {
   if (request.target) settings.target_ms = to_ms(request.target->count());
   ExitCode made = ExitCode::pass;
   if (has_cluster) {
-    ERNSTFALL_TRY(made, make_runs(request));
+    ERNSTFALL_TRY(made, make_runs(request, settings));
     if (request.dry_run) return made;
   } else if (request.dry_run) {
     return fail(Errc::usage,

@@ -9,10 +9,12 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/run/cluster_state.h"
+#include "harness/workflows/journals.h"
 #include "harness/workflows/none_fits.h"
 #include "harness/workflows/remembered.h"
 #include "reports/analysis/archive/proof.h"
 #include "reports/analysis/archive/runs.h"
+#include "reports/analysis/assess/everyday.h"
 #include "reports/analysis/assess/plan.h"
 
 namespace ernstfall {
@@ -33,11 +35,15 @@ Result<std::vector<RunSummary>> runs_so_far(const AssessSuite& suite, const Clus
   ERNSTFALL_TRY(Memory memory, open_memory(suite.runs));
   ERNSTFALL_CHECK(memory.also(suite.folder, cluster.name));
   ERNSTFALL_TRY(Remembered known, memory.recall(cluster.name));
-  // An assessment looks into each run.
-  std::erase_if(known.runs, [](const RunSummary& run) { return run.folder.empty(); });
-  for (RunSummary& run : known.runs)
-    if (!run.counts) run.counts = counts_for_assessment(run);
   return std::move(known.runs);
+}
+
+// An assessment looks into each run, so it needs their folders.
+std::vector<RunSummary> assessable(std::vector<RunSummary> runs) {
+  std::erase_if(runs, [](const RunSummary& run) { return run.folder.empty(); });
+  for (RunSummary& run : runs)
+    if (!run.counts) run.counts = counts_for_assessment(run);
+  return runs;
 }
 
 // Asks the nodes. A dry run, or a failure to reach them, falls back on the newest run.
@@ -85,10 +91,14 @@ void print_suite(const AssessPlan& plan, const std::vector<const PlannedScenario
     fmt::print("{:<34} {:<22} {}\n", planned.scenario->name,
                open ? fmt::format("at least {}", format_duration(planned.at_least))
                     : std::string("counts already"),
-               needs_in_words(plan, planned.needs));
+               planned.event ? Text(everyday_entry(*planned.event).title).english()
+                             : needs_in_words(plan, planned.needs));
   }
   for (const std::size_t need : plan.missing)
     fmt::print("{:<34} {:<22} {}\n", "-", "no scenario", needs_in_words(plan, {need}));
+  for (const EverydayKind kind : plan.missing_events)
+    fmt::print("{:<34} {:<22} {}\n", "-", "no scenario",
+               Text(everyday_entry(kind).title).english());
   fmt::print("{} of {} to run, at least {} altogether; resyncs and restarts come on top\n",
              to_run.size(), plan.scenarios.size(), format_duration(total));
 }
@@ -116,20 +126,24 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const AssessPlan plan, plan_assessment(scenarios, cluster));
   if (plan.scenarios.empty()) return none();
   if (!suite.dry_run) ERNSTFALL_CHECK(check_consent(cluster, suite.consent));
-  ERNSTFALL_TRY(const std::vector<RunSummary> past, runs_so_far(suite, cluster));
+  ERNSTFALL_TRY(const std::vector<RunSummary> all_runs, runs_so_far(suite, cluster));
+  const std::vector<RunSummary> past = assessable(all_runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
   const Versions today = versions_today(suite, cluster, past, stop);
   const Proofs proofs(past, today);
   std::vector<const PlannedScenario*> to_run;
   for (const PlannedScenario& planned : plan.scenarios)
     if (proofs.of(*planned.scenario).empty()) to_run.push_back(&planned);
-  SuiteRuns made{ExitCode::pass, runs_elsewhere(suite, plan, proofs)};
+  SuiteRuns made{
+      ExitCode::pass, runs_elsewhere(suite, plan, proofs), cluster.year.value_or(YearConfig()), {}};
   if (suite.dry_run) {
     print_suite(plan, to_run);
     if (!plan.missing.empty() && cluster.service && cluster.service->units.empty())
       fmt::print("the cluster file has no service.units: scenarios that stop it are left out\n");
     return made;
   }
+  if (const auto nodes = NodeSet::open(cluster, *suite.world))
+    made.journals = ask_journals(**nodes, all_runs, stop);
   std::optional<Error> refused;
   bool any = false;
   for (const PlannedScenario* planned : to_run) {

@@ -21,6 +21,8 @@ struct AssessSuite : RunRequest {
 struct SuiteRuns {
   ExitCode code = ExitCode::pass;
   std::vector<std::filesystem::path> elsewhere;  // runs outside `folder` that count
+  YearConfig year;                               // of today's cluster file
+  std::vector<JournalCount> journals;
 };
 
 // Runs what is missing, one scenario after the other. Ends early when stopped, or when a run is

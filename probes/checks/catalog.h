@@ -18,13 +18,14 @@ extern const CheckType kSinglePrimary;
 extern const CheckType kSinglePod;
 extern const CheckType kNoSplitBrain;
 extern const CheckType kConverged;
+extern const CheckType kUndisturbed;
 extern const CheckType kRehearsal;
 extern const CheckType kBrokenFiles;
 extern const CheckType kObserver;
 
 inline constexpr std::array kAllChecks{
-    &kAvailability, &kRto,        &kLatency,       &kRpo,       &kStaleReads,
-    &kBlockLoss,    &kWriteOrder, &kSinglePrimary, &kSinglePod, &kNoSplitBrain,
-    &kConverged,    &kRehearsal,  &kBrokenFiles,   &kObserver};
+    &kAvailability, &kRto,         &kLatency,       &kRpo,         &kStaleReads,
+    &kBlockLoss,    &kWriteOrder,  &kSinglePrimary, &kSinglePod,   &kNoSplitBrain,
+    &kConverged,    &kUndisturbed, &kRehearsal,     &kBrokenFiles, &kObserver};
 
 }  // namespace ernstfall

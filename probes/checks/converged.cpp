@@ -102,8 +102,10 @@ void judge_time(const CheckContext& context, const RunFacts& facts, const DrbdTi
     }
     return;
   }
-  // A soak has no single fault to count from.
-  if (context.scenario.soak && !context.scenario.expect.redundancy_max) return;
+  // A soak or a series has no single fault to count from.
+  if ((context.scenario.soak || context.scenario.is_series()) &&
+      !context.scenario.expect.redundancy_max)
+    return;
   if (redundancy_was_kept(timeline, context.cluster, *facts.effect_at(), *facts.redundancy_at)) {
     // What was lost after that, the verdict tells.
     if (result.verdict == Verdict::pass) result.message = clauses(result.message, Msg::conv_kept);
@@ -162,7 +164,7 @@ CheckResult judge_nodes(const CheckContext& context, const RunFacts& facts) {
     result.message = {Msg::conv_all_ready, {plain_number(ready.nodes.size())}};
     if (ready.kept && !context.cluster.drbd)
       result.message = clauses(result.message, Msg::conv_kept);
-    if (ready.back && !context.scenario.soak)
+    if (ready.back && !context.scenario.soak && !context.scenario.is_series())
       took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
            Nanos(ready.back->at - *facts.effect_at()), result);
   }

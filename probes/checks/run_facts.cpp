@@ -157,6 +157,26 @@ void take_aftermath(Aftermath& aftermath, const Event& event, const Json& json) 
   }
 }
 
+void take_series(RunFacts& facts, const Event& event, const Json& json) {
+  SeriesFacts& series = facts.series;
+  if (event.kind == kinds::kSeries) {
+    series.planned = static_cast<std::size_t>(json_integer_at(json, {"steps"}).value_or(0));
+    for (const Json& one : json_at(json, {"timeouts"}))
+      if (const Json& ms = json_at(one, {"ms"}); ms.is_number())
+        series.timeouts.push_back({json_text_at(one, {"name"}), ms.get<double>()});
+  } else if (event.kind == kinds::kSeriesStep) {
+    auto& step = series.steps[static_cast<int>(json_integer_at(json, {"step"}).value_or(0))];
+    if (const auto length = json_integer_at(json, {"length_ns"})) step.length_ms = to_ms(*length);
+    step.unit = json_text_at(json, {"unit"});
+  } else if (event.kind == kinds::kSeriesEnded) {
+    series.ended_because = message_at(json, "why");
+  } else if (event.kind == kinds::kBoots) {
+    facts.boots.push_back({event.at, {}});
+    for (const auto& [node, id] : json.items())
+      if (id.is_string()) facts.boots.back().ids[node] = id.get<std::string>();
+  }
+}
+
 void take_run(RunFacts& facts, const Event& event, const Json& json) {
   if (event.kind == kinds::kPhase) {
     facts.phases.push_back({json_text_at(json, {"phase"}), event.at});
@@ -341,6 +361,7 @@ RunFacts read_facts(const History& history) {
     if (!take_fault(facts, event, json) && !take_operator(facts, event, json))
       take_run(facts, event, json);
     take_aftermath(facts.aftermath, event, json);
+    take_series(facts, event, json);
   }
   std::ranges::sort(facts.faults, {}, &FaultFacts::index);
   place_begins(facts, history);

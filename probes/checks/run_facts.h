@@ -137,6 +137,27 @@ struct Aftermath {
   TimeNs resync_took_ns = 0;
 };
 
+// What a sweep or a `for_each` recorded; see harness/run/series.h.
+struct SeriesFacts {
+  struct Timeout {
+    std::string name;
+    double ms = 0;
+  };
+  struct Step {
+    std::optional<double> length_ms;
+    std::string unit;
+  };
+  std::size_t planned = 0;  // steps; 0: the run is no series
+  std::vector<Timeout> timeouts;
+  std::map<int, Step> steps;  // by FaultFacts::step
+  Text ended_because;         // before its last step
+};
+
+struct BootsFact {
+  TimeNs at = 0;
+  std::map<std::string, std::string> ids;  // by node; one that was silent is missing
+};
+
 struct RunFacts {
   std::vector<FaultFacts> faults;             // by index
   std::vector<OperatorFacts> operator_steps;  // recovery and restore, in order
@@ -144,6 +165,8 @@ struct RunFacts {
   std::vector<PowerOffFact> powers_off;
   std::vector<RefusingVolume> refusing_volumes;
   Aftermath aftermath;
+  SeriesFacts series;
+  std::vector<BootsFact> boots;
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
   std::optional<RateFacts> rates;               // none: no service requests, or an older run

@@ -132,13 +132,21 @@ bool settled_by_handshake(const CheckContext& context, const RunFacts& facts,
   return false;
 }
 
+// A resource that is down has no role, and a cluster manager takes it down with each of its restarts.
+bool was_seen_down(const DrbdNodeTimeline& node, const RoleSegment& blind) {
+  TimeNs known_until = blind.begin;
+  for (const TimeNs at : node.down_at)
+    if (at > known_until && at - known_until <= kMaxBlind) known_until = at;
+  return blind.end - known_until <= kMaxBlind;
+}
+
 void judge_blind(const CheckContext& context, const RunFacts& facts, const DrbdTimeline& timeline,
                  CheckResult& result) {
   for (const DrbdNodeTimeline& node : timeline.nodes)
     for (const RoleSegment& segment : node.segments) {
       if (segment.knowledge != Knowledge::blind || segment.end - segment.begin <= kMaxBlind)
         continue;
-      if (at_risk(timeline, node, segment) <= kMaxBlind) continue;
+      if (at_risk(timeline, node, segment) <= kMaxBlind || was_seen_down(node, segment)) continue;
       if (settled_by_handshake(context, facts, timeline, node, segment)) {
         result.evidence.push_back(
             {segment.begin,

@@ -1,24 +1,29 @@
 #!/bin/sh
 # Hands DRBD and the volume over to Pacemaker. SBD feeds the watchdog only while this node has quorum.
 
+. ../network.sh
 . ../hand-over.sh
 
-in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service; }
+in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service && ! is_outdated; }
+is_outdated() { [ -e "$kept/units" ] && [ ! -e /usr/local/sbin/fail-back ]; }
 corosync_has_both_nodes() { corosync-quorumtool -s | grep -qx 'Nodes: *2'; }
 
 can_apply() {
   grep -q '^version: 8' /proc/drbd || die "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
-  systemctl -q is-active corosync.service || die "Corosync does not run; the step third-vote comes first"
-  [ "$action" = apply ] || within 30 corosync_has_both_nodes
+  ! is_outdated || die "an earlier version of this step is in place; roll it back first"
+  grep -qs knet_pong_count /etc/corosync/corosync.conf && corosync-qdevice-tool -s >/dev/null || die "the step third-vote comes first"
+  [ "$action" != prepare ] || within 60 corosync_has_both_nodes
   can_hand_over
 }
 
 apply() {
-  watchdog=$(find_watchdog)
+  watchdog=$(find_watchdog sbd.service)
+  needed_units | start_after pacemaker.service
   hand_over
   # A Primary that loses its peer acknowledges nothing until the peer is reset, or barred from promotion.
   set_drbd_option disk fencing resource-and-stonith
-  set_drbd_option handlers fence-peer /usr/lib/drbd/crm-fence-peer.sh
+  put /usr/local/sbin/fence-peer 755 <fence-peer
+  set_drbd_option handlers fence-peer /usr/local/sbin/fence-peer
   set_drbd_option handlers after-resync-target /usr/lib/drbd/crm-unfence-peer.sh
   put /etc/default/sbd <<END
 SBD_PACEMAKER=yes
@@ -29,17 +34,27 @@ SBD_WATCHDOG_TIMEOUT=7
 SBD_TIMEOUT_ACTION=noflush,reboot
 END
   put /etc/systemd/system/corosync.service.d/after-takeover.conf <<'END'
-# A node that boots quickly would join in the middle of the takeover, which then takes twice as long.
+# A node that boots quickly would ask the witness for its vote before the other node has it, and get that one reset.
 [Service]
-ExecStartPre=/bin/sh -c 'until [ "$(cut -d . -f 1 /proc/uptime)" -ge 40 ]; do sleep 1; done'
+ExecStartPre=/bin/sh -c 'until [ "$(cut -d . -f 1 /proc/uptime)" -ge 20 ]; do sleep 1; done'
 END
+  put /usr/local/sbin/wait-for-quorum 755 <wait-for-quorum
+  put /etc/systemd/system/pacemaker.service.d/with-quorum.conf <<END
+[Service]
+ExecStartPre=/usr/local/sbin/wait-for-quorum $resource
+TimeoutStartSec=infinity
+END
+  put /usr/local/sbin/move-primary 755 <move-primary
+  put_failback "/usr/local/sbin/move-primary $resource $(host_name_of "$primary")"
+  systemctl daemon-reload
   systemctl -q enable sbd.service pacemaker.service
   systemctl stop corosync.service
-  systemctl start corosync-qdevice.service pacemaker.service
+  systemctl start corosync-qdevice.service
+  systemctl start --no-block pacemaker.service
 }
 
 undo() {
-  [ -e "$kept/units" ] || return 0
+  [ -e "$kept/units" ] || { restore_files; return; }
   stop_unit pacemaker.service
   systemctl -q disable sbd.service
   systemctl stop corosync.service

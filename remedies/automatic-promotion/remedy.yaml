@@ -7,22 +7,23 @@ change:
   de: Pacemaker den Standby hochstufen lassen; ein Watchdog (SBD) setzt einen Knoten zurück, der hängt oder sein Quorum verliert
 cost:
   en: >-
-    WARNING: when the standby's line drops for 7 to 10 s, the healthy Primary can reset itself.
-    A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its line drops. Uploads wait meanwhile.
-    The service returns to the Primary by itself, which is a second outage.
+    A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its line drops for more than 3 s.
+    Uploads then wait for about 20 s, and so do downloads of files that are not in memory.
+    After a failover the service stays on the standby until you run fail-back there, which is a second outage.
   de: >-
-    WARNUNG: Fällt die Leitung des Standby für 7 bis 10 s aus, kann sich der gesunde Primary zurücksetzen.
-    Ein Knoten, der sein Quorum verliert oder 7 s stockt, wird zurückgesetzt: der Standby bei jedem Ausfall seiner Leitung. Uploads warten so lange.
-    Der Dienst kehrt von selbst zum Primary zurück, was ein zweiter Ausfall ist.
+    Ein Knoten, der sein Quorum verliert oder 7 s stockt, wird zurückgesetzt: der Standby, sooft seine Leitung länger als 3 s ausfällt.
+    Uploads warten dann etwa 20 s, ebenso Downloads von Dateien, die nicht im Speicher liegen.
+    Nach einem Failover bleibt der Dienst auf dem Standby, bis Sie dort fail-back aufrufen, was ein zweiter Ausfall ist.
 before:
-  en: Do not take this step behind a home line, where a drop of 7 to 10 s can reset the healthy Primary. Both nodes must boot without help, and whatever else runs on them must stand a reset.
-  de: Nicht hinter einem Heimanschluss umsetzen; dort kann ein Ausfall von 7 bis 10 s den gesunden Primary zurücksetzen. Beide Knoten müssen ohne Hilfe starten, und was sonst auf ihnen läuft, muss einen Reset vertragen.
+  en: Both nodes must boot without help, and whatever else runs on them must stand a reset.
+  de: Beide Knoten müssen ohne Hilfe starten, und was sonst auf ihnen läuft, muss einen Reset vertragen.
 unproven:
   en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
   de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume, third-vote]
 unless: [tiebreaker]
-proven_by: [isolate-prod, isolate-mirror]
+proven_by: [isolate-prod, isolate-mirror, sweep-home-link]
+also_changes: [kill-prod, freeze-prod, power-cycle-prod, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 stops_service: true
 parts:
   - {on: [primary, standby], script: member.sh, packages: [pacemaker, pacemaker-cli-utils, resource-agents, sbd, psmisc]}
@@ -33,4 +34,6 @@ cluster_file:
     steps:
       - {name: wait for Pacemaker, on: "{standby}", run: [mountpoint, -q, "{volume}"], attempts: 120}
     restore:
-      - {name: wait for the way back, on: "{primary}", run: [mountpoint, -q, "{volume}"], attempts: 300}
+      - {name: fail back, on: "{standby}", run: [/usr/local/sbin/fail-back], timeout: 4min}
+      - {name: wait for the volume, on: "{primary}", run: [mountpoint, -q, "{volume}"], attempts: 120}
+    restore_after_takeover: true

@@ -1,6 +1,8 @@
 #!/bin/sh
 # Tells Pacemaker what to run. Once is enough: it passes that on to the other node.
 
+. ../network.sh
+
 is_configured() { cibadmin --query --xpath '//clone[@id="pair"]' >/dev/null 2>&1; }
 in_place() { is_configured && { mountpoint -q "$volume" || crm_resource --locate -r files 2>&1 | grep -q 'running on'; }; }
 both_joined() { [ "$(cibadmin --query --scope status | grep -c 'join="member"')" = 2 ]; }
@@ -13,8 +15,8 @@ can_apply() {
 
 apply() {
   within 180 both_joined
-  # Twice the watchdog's time: by then a lost node has reset itself.
-  crm_attribute --name stonith-watchdog-timeout --update 14s
+  # A node that is cut off waits 4.5 s for the witness, SBD notices within 4 s, and the watchdog takes 7 s.
+  crm_attribute --name stonith-watchdog-timeout --update 17s
   # Pacemaker would take one step at a time on a busy node, which a takeover always is.
   crm_attribute --name load-threshold --update 1000%
   cibadmin --modify --scope configuration --xml-pipe <<END
@@ -49,9 +51,9 @@ apply() {
       </operations>
     </primitive>
     <primitive id="files" class="ocf" provider="heartbeat" type="Filesystem">
-      <!-- With the rule below: a Primary that loses its disk serves on, from the standby's. -->
+      <!-- More than any copy is worth: the service stays where it is, even on a node that has lost its disk. -->
       <meta_attributes id="files-meta">
-        <nvpair id="files-stay" name="resource-stickiness" value="2000"/>
+        <nvpair id="files-stay" name="resource-stickiness" value="12000"/>
       </meta_attributes>
       <instance_attributes id="files-params">
         <nvpair id="files-device" name="device" value="$(drbdadm sh-dev "$resource")"/>
@@ -75,10 +77,10 @@ apply() {
     <rsc_order id="free-after-files" first="files" first-action="stop" then="free-volume" then-action="stop" symmetrical="false" kind="Optional"/>
     <rsc_order id="free-before-data" first="free-volume" first-action="stop" then="pair" then-action="demote" symmetrical="false" kind="Optional"/>
     <rsc_location id="home" rsc="pair">
-      <!-- Enough to win against an equal copy, too little to win against a better one, and nothing without data. -->
-      <rule id="home-rule" role="Promoted" score="9000" boolean-op="and">
+      <!-- Decides between equal copies when nobody serves yet, and is nothing without data. -->
+      <rule id="home-rule" role="Promoted" score="50" boolean-op="and">
         <expression id="home-has-data" attribute="master-replica" operation="gt" type="number" value="0"/>
-        <expression id="home-node" attribute="#uname" operation="eq" value="$primary"/>
+        <expression id="home-node" attribute="#uname" operation="eq" value="$(host_name_of "$primary")"/>
       </rule>
     </rsc_location>
   </constraints>

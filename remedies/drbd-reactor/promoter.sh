@@ -1,13 +1,17 @@
 #!/bin/sh
 # Hands DRBD and the volume over to drbd-reactor, which mounts it on whichever node DRBD allows to become Primary.
 
+. ../network.sh
 . ../hand-over.sh
 
 snippet=/etc/drbd-reactor.d/$resource.toml
-in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml; }
+is_outdated() { [ -e "$kept/units" ] && [ ! -e /usr/local/sbin/fail-back ]; }
+in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml && ! is_outdated; }
 
 can_apply() {
   command -v drbd-reactor >/dev/null || die "drbd-reactor is not installed"
+  ! is_outdated || die "an earlier version of this step is in place; roll it back first"
+  dpkg --compare-versions "$(drbd-reactor --version | cut -d ' ' -f 2)" ge 1.9 || die "drbd-reactor before 1.9 always fails back by itself"
   [ $(($(drbdadm --version | sed -n 's/^DRBDADM_VERSION_CODE=//p'))) -ge $((0x091d00)) ] || die "drbd-reactor needs drbd-utils 9.29 or later"
   drbdadm dump "$resource" | grep -qw "$tiebreaker" || die "$tiebreaker is no member of $resource"
   [ -e "$kept/units" ] || [ "$(drbd_option quorum)" != off ] || die "switch DRBD's quorum on first, on every member"
@@ -15,7 +19,10 @@ can_apply() {
 }
 
 apply() {
-  watchdog=$(find_watchdog)
+  watchdog=$(find_watchdog feed-watchdog.service)
+  for unit in drbd-reactor.service "drbd@$(systemd-escape "$resource").service"; do
+    { needed_units; tunnel_units "$primary_address" "$standby_address" "$tiebreaker_address"; } | start_after "$unit"
+  done
   hand_over
   set_drbd_option options auto-promote no
   # Writes that wait for a quorum would keep the volume from being unmounted.
@@ -39,10 +46,18 @@ END
 [promoter.resources.$resource]
 start = ["feed-watchdog.service", "free-volume.service", "ocf:heartbeat:Filesystem files $files run_fsck=no options=${options:-defaults}"]
 on-drbd-demote-failure = "reboot-immediate"
-preferred-nodes = ["$primary", "$standby"]
+preferred-nodes = ["$(host_name_of "$primary")", "$(host_name_of "$standby")"]
+preferred-nodes-policy = "start-only"
 # The standby waits 12 s: a Primary that is cut off may keep its quorum for two ping intervals longer.
 sleep-before-promote-factor = 6
 END
+  put /etc/systemd/system/drbd-reactor.service.d/with-drbd.conf <<END
+# drbd-reactor tries this only once, and it fails while a tunnel has no address yet.
+[Service]
+ExecStartPre=/bin/sh -c 'until drbdadm adjust $resource; do sleep 2; done'
+TimeoutStartSec=infinity
+END
+  put_failback "drbd-reactorctl evict $resource"
   systemctl daemon-reload
   start_unit drbd-reactor.service
 }

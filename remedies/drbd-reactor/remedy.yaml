@@ -1,4 +1,4 @@
-order: 71
+order: 55
 what:
   en: Automatic promotion by DRBD 9's quorum
   de: Automatische Hochstufung durch das Quorum von DRBD 9
@@ -8,18 +8,26 @@ change:
 cost:
   en: >-
     A Primary that stalls for 15 s is reset, and one that loses both other members stops serving.
-    The service returns to the Primary by itself, which is a second outage.
+    After a failover the service stays on the standby until you run fail-back there, which is a second outage.
   de: >-
     Ein Primary, der 15 s stockt, wird zurückgesetzt, und einer, der beide anderen Mitglieder verliert, stellt den Dienst ein.
-    Der Dienst kehrt von selbst zum Primary zurück, was ein zweiter Ausfall ist.
+    Nach einem Failover bleibt der Dienst auf dem Standby, bis Sie dort fail-back aufrufen, was ein zweiter Ausfall ist.
 before:
-  en: Install drbd-reactor and drbd-utils 9.29 or later on both nodes with data; Debian 12 has neither. They must boot without help.
-  de: Installieren Sie drbd-reactor und drbd-utils ab 9.29 auf beiden Knoten mit Daten; Debian 12 hat beides nicht. Sie müssen ohne Hilfe starten.
+  en: Install drbd-reactor 1.9 and drbd-utils 9.29, or later ones, on both nodes with data; Debian has neither. The nodes must boot without help.
+  de: Installieren Sie drbd-reactor ab 1.9 und drbd-utils ab 9.29 auf beiden Knoten mit Daten; Debian hat beides nicht. Die Knoten müssen ohne Hilfe starten.
+to_fit:
+  en: >-
+    This is the gentler way to HA: no node is reset when a line drops. It takes LINBIT's DRBD 9 module, built anew for each kernel, on three nodes;
+    the third as a member without a disk, with `quorum majority`; and drbd-reactor. Debian has none of these.
+  de: >-
+    Das ist der schonendere Weg zu HA: Kein Knoten wird zurückgesetzt, wenn eine Leitung ausfällt. Nötig sind das DRBD-9-Modul von LINBIT, für jeden Kernel neu gebaut, auf drei Knoten;
+    der dritte als Mitglied ohne Datenträger, mit `quorum majority`; und drbd-reactor. Debian hat nichts davon.
 unproven:
   en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
   de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume]
-proven_by: [isolate-prod, freeze-prod]
+proven_by: [isolate-prod, freeze-prod, sweep-home-link]
+also_changes: [kill-prod, power-cycle-prod, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 stops_service: true
 parts:
   - {on: [primary, standby], script: promoter.sh, packages: [resource-agents, psmisc]}
@@ -29,4 +37,6 @@ cluster_file:
     steps:
       - {name: wait for the promoter, on: "{standby}", run: [mountpoint, -q, "{volume}"], attempts: 120}
     restore:
-      - {name: wait for the way back, on: "{primary}", run: [mountpoint, -q, "{volume}"], attempts: 300}
+      - {name: fail back, on: "{standby}", run: [/usr/local/sbin/fail-back], timeout: 4min}
+      - {name: wait for the volume, on: "{primary}", run: [mountpoint, -q, "{volume}"], attempts: 120}
+    restore_after_takeover: true

@@ -23,6 +23,7 @@ unproven:
     Mit OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
     --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
 proven_by: [kill-prod]
+also_changes: [kill-prod-attended, power-cycle-prod, large-upload, sweep-home-link]
 stops_service: true
 parts:
   - {on: [primary, standby], script: mount.sh}

@@ -9,5 +9,6 @@ cost:
   en: A line that stalls for five seconds counts as cut, and a short resync follows.
   de: Eine Leitung, die fünf Sekunden stockt, gilt als getrennt; danach folgt ein kurzer Abgleich.
 proven_by: [isolate-mirror]
+also_changes: [sweep-home-link]
 parts:
   - {on: [standby, primary], script: drbd.sh}

@@ -8,6 +8,11 @@ below_the_mount() { # ATTRIBUTE
   unshare --mount sh -c '! mountpoint -q "$1" || umount -l "$1"; chattr "$0" "$1"' "$1" "$volume"
 }
 
+can_apply() {
+  KUBECONFIG=/var/lib/rancher/k3s/agent/kubelet.kubeconfig k3s kubectl --request-timeout=20s get node "$(uname -n)" >/dev/null ||
+    die "expected a node of K3s with this host's name, $(uname -n)"
+}
+
 apply() {
   below_the_mount +i
   put /usr/local/sbin/volume-label 755 <volume-label

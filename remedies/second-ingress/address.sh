@@ -1,23 +1,41 @@
 #!/bin/sh
 # The address belongs to the first ingress, unless that is lost, or only the second one reaches the service.
 
-in_place() { is_running keepalived.service && grep -qF "$service_address" /etc/keepalived/keepalived.conf; }
+. ../network.sh
+
+config=/etc/keepalived/keepalived.conf
+is_ours() { grep -qs address-is-here $config; }
+is_outdated() { is_ours && ! grep -q auth_type $config; }
+in_place() { is_running keepalived.service && grep -qF "$service_address" $config && ! is_outdated; }
+
+if [ "$node" = "$ingress" ]; then
+  own=$ingress_address peer=$second_ingress_address priority=120 variable=ingress_address
+else
+  own=$second_ingress_address peer=$ingress_address priority=100 variable=second_ingress_address
+fi
+
+can_apply() {
+  [ ! -s $config ] || is_ours || die "keepalived has a configuration of its own here"
+  need_own_address "$own" $variable
+  case $service_address$(numeric "$own")$(numeric "$peer") in *:*) die "keepalived can only authenticate over IPv4" ;; esac
+  case $(device_to "$peer") in tailscale*) die "Tailscale does not carry VRRP, so both would hold the address; name other addresses with: ernstfall plan --set $variable=ADDRESS" ;; esac
+}
+
+# keepalived uses eight characters at most.
+random_password() { head -c 6 /dev/urandom | base64; }
 
 apply() {
-  if [ "$node" = "$ingress" ]; then
-    own=$ingress_address peer=$second_ingress_address priority=120
-  else
-    own=$second_ingress_address peer=$ingress_address priority=100
-  fi
+  [ "$node" != "$ingress" ] || make_key password random_password
+  need_key password
   # A control node that has just booted is too busy to serve users well.
   is_up=/bin/true
   [ "$node" != "${control:-}" ] || ! systemctl -q is-enabled k3s.service || is_up='/bin/systemctl -q is-active k3s.service'
-  device=$(ip -o route get "$peer" | sed -n 's/.* dev \([^ ]*\).*/\1/p')
-  put /etc/keepalived/address-is-here 755 <<END
+  # The owner writes into this one.
+  [ -e /etc/keepalived/address-is-here ] || put /etc/keepalived/address-is-here 755 <<END
 #!/bin/sh
 # Runs when $service_address has come to this node. If your hoster routes that address, call its API here.
 END
-  put /etc/keepalived/keepalived.conf <<END
+  put $config 600 <<END
 global_defs {
   enable_script_security
   script_user root
@@ -47,15 +65,20 @@ vrrp_script is_connected {
   rise 1
 }
 vrrp_instance service {
-  interface $device
+  interface $(device_to "$peer")
   virtual_router_id 77
   priority $priority
   advert_int 1
   # After both have held the address, neighbours would believe the wrong one for a minute.
   garp_master_refresh 2
-  unicast_src_ip $own
+  authentication {
+    auth_type AH
+    auth_pass $(cat "$keys/password")
+  }
+  unicast_src_ip $(numeric "$own")
+  check_unicast_src
   unicast_peer {
-    $peer
+    $(numeric "$peer")
   }
   virtual_ipaddress {
     $service_address/32
@@ -72,6 +95,8 @@ END
 }
 
 undo() {
+  [ ! -s $config ] || is_ours || return 0
   stop_unit keepalived.service
   restore_files
+  rm -rf "$keys"
 }

@@ -11,11 +11,11 @@ cost:
 before:
   en: >-
     Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
-    Both nodes with data must answer in plain HTTP (port 9200, or --set service_port=PORT). Afterwards, point the service's name at the new address,
+    It must reach both nodes with data through a private network or VPN, on port 9200 (or --set service_port=PORT). Afterwards, point the service's name at the new address,
     and only then verify: OpenCloud calls itself by that name.
   de: >-
     Legen Sie Zertifikat und Schlüssel als eine Datei auf den zweiten Ingress (/etc/ssl/cloud/ingress.pem oder --set certificate=PFAD), und halten Sie dort Port 443 frei.
-    Beide Knoten mit Daten müssen in einfachem HTTP antworten (Port 9200 oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen,
+    Er muss beide Knoten mit Daten über ein privates Netz oder VPN erreichen, auf Port 9200 (oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen,
     und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf.
 unproven:
   en: >-
@@ -25,9 +25,10 @@ unproven:
     Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Beim Anbieter muss /etc/keepalived/address-is-here eine API aufrufen,
     was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
 proven_by: [kill-control, partition-load-from-prod]
+also_changes: [partition-load, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 parts:
   - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
-  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping]}
+  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping], keys: {password: ingress}}
   - {on: [primary, standby], script: name.sh}
 cluster_file:
   roles: {second_ingress: ingress}

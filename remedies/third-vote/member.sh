@@ -1,13 +1,30 @@
 #!/bin/sh
 # Corosync tells each node with data whether it has two of the three votes.
 
-in_place() { is_running corosync-qdevice.service && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
+. ../network.sh
+
+is_authenticated() { grep -q '^ *tls: required' /etc/corosync/corosync.conf; }
+in_place() { is_running corosync-qdevice.service && is_authenticated && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
+is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! is_authenticated; }
 
 can_apply() {
+  need_debian
+  need_host_names
+  if [ "$node" = "$primary" ]; then need_own_address "$primary_address" primary_address; else need_own_address "$standby_address" standby_address; fi
+  [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first, and take it again afterwards"
   ! systemctl -q is-active pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
 }
 
+random_key() { head -c 256 /dev/urandom | base64; }
+
 apply() {
+  [ "$node" != "$primary" ] || make_key authkey random_key
+  need_key authkey
+  need_key certificate
+  base64 -d "$keys/authkey" | put /etc/corosync/authkey 400
+  for file in cert9.db key4.db; do
+    base64 -d "$keys/certificate" | tar -xzO $file | put /etc/corosync/qdevice/net/nssdb/$file 600
+  done
   # Its package makes Corosync wait for it, and it would reset this node.
   ! systemctl -q is-enabled sbd.service 2>/dev/null || systemctl -q disable sbd.service
   put /etc/corosync/corosync.conf <<END
@@ -17,33 +34,44 @@ totem {
   transport: knet
   # Milliseconds. A node that is silent for this long is lost 1.2 times as long later.
   token: 3000
+  crypto_cipher: aes256
+  crypto_hash: sha256
+  interface {
+    linknumber: 0
+    # A link counts as down before the nodes would part, and then stays down for 25 s. So a node that has lost its
+    # quorum is reset before it can come back; otherwise its view of the cluster can get the healthy node reset.
+    knet_ping_interval: 500
+    knet_ping_timeout: 4500
+    knet_pong_count: 50
+  }
 }
 nodelist {
   node {
-    name: $primary
+    name: $(host_name_of "$primary")
     nodeid: 1
     ring0_addr: $primary_address
   }
   node {
-    name: $standby
+    name: $(host_name_of "$standby")
     nodeid: 2
     ring0_addr: $standby_address
   }
 }
 quorum {
   provider: corosync_votequorum
+  # With lms, a node that is alone keeps the witness's vote while the witness restarts. This makes that safe: the other
+  # node cannot get that vote after a boot.
+  wait_for_all: 1
   device {
-    votes: 1
     model: net
-    # A node must know that it has no quorum before its watchdog would run out.
+    # The witness gives up a silent node after 1.2 times `timeout`; the other waits for the vote a little longer.
     timeout: 3000
-    sync_timeout: 6000
+    sync_timeout: 4500
     net {
       host: $witness_address
       # If both reach the witness but not each other, $primary wins.
-      algorithm: ffsplit
-      tie_breaker: 1
-      tls: off
+      algorithm: lms
+      tls: required
     }
   }
 }
@@ -51,10 +79,20 @@ logging {
   to_syslog: yes
 }
 END
+  put /etc/systemd/system/corosync.service.d/third-vote.conf <<END
+# An upgrade of its package stops the daemon of the third vote, and does not start it again.
+[Unit]
+Upholds=corosync-qdevice.service
+END
+  tunnel_units "$primary_address" "$standby_address" "$witness_address" | start_after corosync.service
+  systemctl daemon-reload
   start_unit corosync.service corosync-qdevice.service
 }
 
 undo() {
-  stop_unit corosync-qdevice.service corosync.service
+  [ -d "$kept/before" ] || [ -d "$kept/absent" ] || return 0
+  [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first"
+  stop_unit corosync.service corosync-qdevice.service
   restore_files
+  rm -rf "$keys"
 }

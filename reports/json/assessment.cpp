@@ -2,6 +2,7 @@
 // every field. Sentences are English, whatever language other reports have.
 #include "reports/analysis/assess/assessment.h"
 
+#include "reports/analysis/assess/everyday.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
@@ -36,6 +37,39 @@ ReportJson need_json(const NeedResult& result) {
           {"left_out", result.left_out}};
 }
 
+ReportJson everyday_json(const EverydayResult& result) {
+  const EverydayEntry& entry = everyday_entry(result.kind);
+  const bool tested = !result.runs.empty();
+  return {{"id", entry.id},
+          {"title", Text(entry.title)},
+          {"judged", entry.is_judged},
+          {"steps", result.steps},
+          {"downloads_longest", only_if(tested, outage_json(result.downloads))},
+          {"uploads_longest", only_if(tested, outage_json(result.uploads))},
+          {"resets", result.resets},
+          {"disturbed", only_if(tested, !result.harm.empty())},
+          {"lost", result.lost},
+          {"runs", json_list(result.runs, run_ref_json)}};
+}
+
+ReportJson year_part_json(const YearPart& part) {
+  static constexpr std::array<std::string_view, 3> kSources{"assumed", "stated", "journal"};
+  static constexpr std::array<std::string_view, 3> kNeeds{"nobody", "person", "repair"};
+  const bool known = part.each.has_value();
+  const Downtime each = part.each.value_or(Downtime());
+  return {{"id", part.id},
+          {"title", part.title},
+          {"key", year_event(part.event).key},
+          {"per_year", part.frequency.per_year},
+          {"source", kSources.at(static_cast<std::size_t>(part.frequency.source))},
+          {"needs", only_if(known, kNeeds.at(static_cast<std::size_t>(part.needs)))},
+          {"downloads_each_ms", only_if(known, each.downloads_ms)},
+          {"uploads_each_ms", only_if(known, each.uploads_ms)},
+          {"downloads_min", only_if(known, part.a_year().downloads_ms / kMsPerMinute)},
+          {"uploads_min", only_if(known, part.a_year().uploads_ms / kMsPerMinute)},
+          {"lost", part.lost}};
+}
+
 ReportJson rule_json(const RuleResult& result, const Assessment& assessment) {
   const RuleEntry& entry = rule_entry(result.rule);
   ReportJson evidence = ReportJson::array();
@@ -51,6 +85,7 @@ ReportJson rule_json(const RuleResult& result, const Assessment& assessment) {
           {"needed_for", cluster_class_name(entry.needed)},
           {"breaks", entry.breaks},
           {"state", rule_state_name(result.state)},
+          {"waived", result.is_waived},
           {"evidence", std::move(evidence)}};
 }
 
@@ -70,6 +105,16 @@ ReportJson next_json(const NextClass& next) {
 }
 
 }  // namespace
+
+ReportJson year_json(const Year& year) {
+  return {{"downloads_min", year.sum().downloads_ms / kMsPerMinute},
+          {"uploads_min", year.sum().uploads_ms / kMsPerMinute},
+          {"unmeasured", year.unmeasured()},
+          {"with_loss", year.with_loss()},
+          {"reaction_ms", to_ms(year.config.reaction.count())},
+          {"repair_ms", to_ms(year.config.repair.count())},
+          {"parts", json_list(year.parts, year_part_json)}};
+}
 
 std::string render_json(const Assessment& assessment, const View& /*view*/) {
   ReportJson rules = ReportJson::array();
@@ -92,6 +137,8 @@ std::string render_json(const Assessment& assessment, const View& /*view*/) {
                         {"counted", assessment.counted},
                         {"rules", std::move(rules)},
                         {"faults", json_list(assessment.needs, need_json)},
+                        {"everyday", json_list(assessment.everyday, everyday_json)},
+                        {"year", year_json(assessment.year)},
                         {"single_points_of_failure", std::move(points)},
                         {"next", json_list(assessment.next, next_json)},
                         {"left_out", assessment.left_out},

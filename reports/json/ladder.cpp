@@ -40,6 +40,7 @@ ReportJson of_rung(const Rung& rung) {
           {"title", remedy.title.english},
           {"state", rung_state_name(rung.state)},
           {"detail", or_null(rung.detail)},
+          {"outdated", rung.is_outdated},
           {"needs", remedy.needs},
           {"lacks", rung.step.lacks},
           {"excluded_by", rung.step.excluded_by},
@@ -49,9 +50,22 @@ ReportJson of_rung(const Rung& rung) {
           {"files", only_if(rung.is_recommended(), "files/" + rung.folder)},
           {"class", rung.assessment ? ReportJson(cluster_class_name(rung.assessment->cluster_class))
                                     : ReportJson()},
+          {"year", rung.assessment ? year_json(rung.assessment->year) : ReportJson()},
           {"upload_before_ms", or_null(rung.upload_before_ms)},
           {"upload_ms", or_null(rung.upload_ms)},
           {"faults", json_list(rung.faults, of_fault)}};
+}
+
+ReportJson of_count(const JournalCount& count) {
+  return {{"event", year_event(count.event).key},
+          {"node", count.node},
+          {"count", count.count},
+          {"days", count.days}};
+}
+
+ReportJson of_best(const std::optional<Stage>& best) {
+  if (!best) return {};
+  return best->rung == nullptr ? "as-it-is" : best->rung->step.remedy.name;
 }
 
 ReportJson of_assessment(const std::optional<Assessment>& assessment) {
@@ -68,6 +82,8 @@ std::string render_json(const Ladder& ladder, const View& /*view*/) {
                         {"target_ms", ladder.target_ms},
                         {"round_trip_ms", or_null(ladder.round_trip_ms)},
                         {"volume_bytes", or_null(ladder.volume_bytes)},
+                        {"journals", json_list(ladder.journals, ladder_json::of_count)},
+                        {"best_step", ladder_json::of_best(best_stage(ladder))},
                         {"steps", json_list(ladder.rungs, ladder_json::of_rung)},
                         {"start", ladder_json::of_assessment(ladder.start)},
                         {"end", ladder_json::of_assessment(ladder.end)}};

@@ -27,7 +27,7 @@ std::string render_json(const LintReport& report, const View& /*view*/) {
                    {"severity", lint_severity_name(rule.severity)},
                    {"state", lint_state_name(outcome.state)},
                    {"title", say(Language::english, rule.title)},
-                   {"why", say(Language::english, rule.explanation())},
+                   {"why", say(Language::english, outcome.explanation())},
                    {"source", rule.source}};
     if (!outcome.found.empty()) one["found"] = json_places(outcome.found, "what");
     if (!outcome.unknown.empty()) one["unknown"] = json_places(outcome.unknown, "why");

@@ -33,6 +33,19 @@ void to_json(ReportJson& json, const OutageValue& outage) {
   if (outage.ended_by_test_ms) json["ended_by_test"] = *outage.ended_by_test_ms;
 }
 
+void to_json(ReportJson& json, const Impact& step) {
+  json = {{"fault", step.fault},
+          {"node", step.node},
+          {"unit", or_null(step.unit)},
+          {"length_ms", or_null(step.length_ms)},
+          {"downloads", step.downloads},
+          {"uploads", step.uploads},
+          {"server", or_null(step.server)},
+          {"reset", only_if(step.resets_known, step.reset)},
+          {"server_stopped", step.server_stopped},
+          {"taken_over_by", or_null(step.taken_over_by)}};
+}
+
 void to_json(ReportJson& json, const RunSummary& run) {
   json = {{"run_id", run.run_id},
           {"started", or_null(run.started_utc)},
@@ -54,6 +67,17 @@ void to_json(ReportJson& json, const LeftOutRun& run) {
 
 void to_json(ReportJson& json, const SettingChange& change) {
   json = {{"what", change.what}, {"before", change.before}, {"now", change.now}};
+}
+
+void add_steps_json(const RunReport& report, ReportJson& root) {
+  root["steps"] = report.impacts;
+  if (!report.is_series()) return;
+  const auto of_timeout = [](const SeriesFacts::Timeout& timeout) {
+    return ReportJson{{"name", timeout.name}, {"ms", timeout.ms}};
+  };
+  root["series"] = {{"planned_steps", report.series.planned},
+                    {"timeouts", json_list(report.series.timeouts, of_timeout)},
+                    {"ended_because", or_null(report.series.ended_because.english())}};
 }
 
 ReportJson differences_json(const std::vector<EnvironmentDifference>& differences) {

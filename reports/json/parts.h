@@ -6,6 +6,7 @@
 #include "harness/core/json.h"
 #include "reports/analysis/archive/measures.h"
 #include "reports/analysis/archive/runs.h"
+#include "reports/analysis/assess/year.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -30,9 +31,13 @@ ReportJson json_list(const Items& items, Convert convert) {
 void to_json(ReportJson& json, const Bounds& bounds);
 void to_json(ReportJson& json, const SampleSummary& summary);
 void to_json(ReportJson& json, const OutageValue& outage);
+void to_json(ReportJson& json, const Impact& step);
 void to_json(ReportJson& json, const RunSummary& run);
 void to_json(ReportJson& json, const LeftOutRun& run);
 void to_json(ReportJson& json, const SettingChange& change);
+void add_steps_json(const RunReport& report,
+                    ReportJson& root);  // "steps", and "series" if it is one
 ReportJson differences_json(const std::vector<EnvironmentDifference>& differences);
+ReportJson year_json(const Year& year);
 
 }  // namespace ernstfall

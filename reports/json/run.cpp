@@ -411,6 +411,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
                      {"refusing_writes", refusing}};
   root["journal_problem"] = report.journal_problem;
   add_aftermath_json(report, root);
+  add_steps_json(report, root);
   // Node output may hold any bytes; they must not keep a result from being written.
   return dump_json(root, 2);
 }

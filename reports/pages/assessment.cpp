@@ -7,6 +7,7 @@
 
 #include "reports/document.h"
 #include "reports/pages/run_words.h"
+#include "reports/pages/year.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -167,6 +168,8 @@ class AssessmentPage {
          {Paragraph{sentences(a_.why), Weight::lead}, Paragraph{target_text(a_), Weight::small}}},
         single_points(),
         matrix(),
+        everyday(),
+        {Msg::year_title, {Paragraph{year_text(a_.year)}, year_table(a_.year, view_)}},
         rules()};
     for (const NextClass& next : a_.next) page.sections.push_back(gaps(next));
     page.sections.push_back(left_out());
@@ -179,6 +182,13 @@ class AssessmentPage {
   }
 
  private:
+  // With no run at all, the reasons above have said so.
+  Section everyday() const {
+    const auto has_runs = [](const EverydayResult& result) { return !result.runs.empty(); };
+    if (std::ranges::none_of(a_.everyday, has_runs)) return {};
+    return {Msg::day_title, {everyday_table(a_.everyday, view_)}};
+  }
+
   Link link_to(const RunRef& run) const {
     return run_link(run.folder, run.has_page, run.scenario, view_);
   }

@@ -3,6 +3,7 @@
 
 #include "harness/faults/fault.h"
 #include "reports/analysis/assess/assessment.h"
+#include "reports/analysis/assess/everyday.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -57,13 +58,23 @@ std::string render_rubric_page() {
       "not met |\n|---|---|---|---|---|\n";
   page += rule_rows();
   page +=
-      "\n## Faults\n\nEvery rule except `fencing` applies to every run of these faults. The "
+      "\n## Faults\n\nEvery rule except `fencing` and `everyday` applies to every run of these "
+      "faults. The "
       "recovery rules (`served-again`, `unattended`, `target`, `redundancy`) do not apply to "
       "pairs.\nA fault without a run that counts, or with a run that ended badly after its fault "
       "had begun, leaves the rule untested.\nOther runs (a slow link, a full volume, a soak) can "
       "break a data rule but cannot satisfy one.\n\n| fault | what happens | applies to | any one "
       "of |\n|---|---|---|---|\n";
-  return page + need_rows();
+  page += need_rows();
+  page +=
+      "\n## Everyday events\n\nTheir scenarios have `expect.undisturbed`. Without a run of one, "
+      "the "
+      "class stands, and the report says what was not tested.\n\n| event | what happens | a "
+      "scenario "
+      "is one if it has |\n|---|---|---|\n";
+  for (const EverydayEntry& entry : everyday_events())
+    page += fmt::format("| `{}` | {} | {} |\n", entry.id, Text(entry.title).english(), entry.about);
+  return page;
 }
 
 }  // namespace ernstfall

@@ -2,8 +2,10 @@
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "reports/pages/ladder_words.h"
+#include "reports/pages/ladder_year.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/twin.h"
+#include "reports/pages/year.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -54,11 +56,13 @@ class LadderPage {
     Document page;
     page.title = {Msg::la_title, {ladder_.cluster}};
     page.finding = finding();
-    page.sections = {lead(), {Msg::la_steps, {overview()}}};
+    page.sections = {lead(), {Msg::la_steps, {overview(), ways_not_open()}}};
     if (view_.brief()) return page;
     for (const Rung& rung : ladder_.rungs)
       if (rung.is_recommended() || !rung.faults.empty()) page.sections.push_back(details(rung));
     if (ladder_.end) page.sections.push_back({Msg::la_compared, {every_fault(*ladder_.end)}});
+    if (ladder_.start) page.sections.push_back(year(Msg::la_as_it_is, *ladder_.start));
+    if (ladder_.end) page.sections.push_back(year(Msg::la_with_all, *ladder_.end));
     page.sections.push_back(
         {Msg::la_limits,
          {Items{{}, {Msg::la_limit_pairs, Msg::la_limit_site, Msg::la_limit_data}}}});
@@ -90,67 +94,59 @@ class LadderPage {
     if (!ladder_.not_asked.empty())
       section.parts.emplace_back(Paragraph{{Msg::la_not_asked, {ladder_.not_asked}}});
     if (ladder_.end) {
+      section.parts.emplace_back(Paragraph{best_stop_text(ladder_), Weight::lead});
       if (ladder_.end->cluster_class != ClusterClass::ha)
         section.parts.emplace_back(Paragraph{sentences(ladder_.end->why), Weight::lead});
       if (const NeedResult* worst = worst_single_fault(*ladder_.end))
         section.parts.emplace_back(
             Paragraph{{Msg::la_worst, {inner(worst->need.title()), worst->worst}}, Weight::lead});
     }
-    section.parts.emplace_back(picture());
+    if (!view_.brief()) section.parts.emplace_back(year_picture(ladder_));
     return section;
-  }
-
-  // A bar that is as long as the share of faults that the cluster survives.
-  Bars::Bar bar(const Text& who, const Assessment& assessment, const Text& note) const {
-    std::uint64_t single = 0;
-    std::uint64_t survived = 0;
-    for (const NeedResult& result : assessment.needs) {
-      if (result.need.is_pair()) continue;
-      ++single;
-      const bool by_itself =
-          result.outcome == NeedOutcome::served || result.outcome == NeedOutcome::by_itself;
-      if (by_itself && result.safe && result.lost == 0 && result.worst.upper_ms &&
-          *result.worst.upper_ms <= ladder_.target_ms)
-        ++survived;
-    }
-    return {who,
-            100.0 * static_cast<double>(survived) / static_cast<double>(single),
-            {Msg::as_of, {CountValue{survived}, CountValue{single}}},
-            note};
-  }
-
-  Bars picture() const {
-    Bars bars{{Msg::la_picture, {DurationValue{ladder_.target_ms}}}, {}, 100};
-    if (!ladder_.start) return bars;
-    bars.bars.push_back(bar(Msg::la_start, *ladder_.start, class_of(ladder_.start)));
-    for (std::size_t i = 0; i < ladder_.rungs.size(); ++i)
-      if (const Rung& rung = ladder_.rungs[i]; rung.assessment && rung.is_recommended())
-        bars.bars.push_back(bar({Msg::la_step_number, {CountValue{i + 1}}}, *rung.assessment,
-                                rung.step.remedy.name));
-    if (ladder_.end) bars.bars.push_back(bar(Msg::la_end, *ladder_.end, class_of(ladder_.end)));
-    return bars;
   }
 
   Table overview() const {
     Table table{{}, {{Msg::la_step}, {Msg::la_result}}};
     table.is_grid = true;
-    const auto add = [&](const Text& step, const std::optional<Assessment>& assessment,
-                         const Cell& result) {
-      table.rows.push_back({step, result});
-      if (ladder_.start)
-        table.rows.back().insert(table.rows.back().begin() + 1, class_of(assessment));
-    };
     if (ladder_.start) {
-      table.columns.insert(table.columns.begin() + 1, {Msg::la_class});
+      table.columns.insert(table.columns.begin() + 1,
+                           {{Msg::la_class},
+                            {Msg::year_downloads, true},
+                            {Msg::year_uploads, true},
+                            {Msg::la_loss_window, false, Column::page_only}});
       table.caption = Msg::la_class_about;
-      add(Msg::la_as_it_is, ladder_.start, Text());
+      table.shows_titles = true;
     }
+    const auto best = best_stage(ladder_);
+    const auto add = [&](const Text& step, const Rung* rung, Cell result) {
+      if (best && best->rung == rung) result.text = clauses(Msg::la_best_mark, result.text);
+      const std::optional<Assessment>& assessment =
+          rung == nullptr ? ladder_.start : rung->assessment;
+      std::vector<Cell>& row = table.rows.emplace_back(std::vector<Cell>{step});
+      if (assessment)
+        row.insert(
+            row.end(),
+            {class_of(assessment), minutes_text(assessment->year.sum().downloads_ms),
+             minutes_text(assessment->year.sum().uploads_ms), lost_in_year(assessment->year)});
+      row.resize(table.columns.size() - 1, Text());
+      if (assessment && assessment->year.unmeasured() > 0)
+        result.notes.push_back({Msg::year_incomplete, {CountValue{assessment->year.unmeasured()}}});
+      row.push_back(std::move(result));
+    };
+    if (ladder_.start) add(Msg::la_as_it_is, nullptr, Text());
     for (const Rung& rung : ladder_.rungs) {
       const Text title = with_note(rung_title(ladder_, rung), rung.step.remedy.name);
-      add(view_.brief() ? Text(rung.folder) : title, rung.assessment, rung_result(ladder_, rung));
+      add(view_.brief() ? Text(rung.folder) : title, &rung, rung_result(ladder_, rung));
     }
-    if (ladder_.end) add(Msg::la_all_steps, ladder_.end, Text());
     return table;
+  }
+
+  Items ways_not_open() const {
+    Items items;
+    for (const Rung& rung : ladder_.rungs)
+      if (!rung.step.lacks.empty() && !rung.step.remedy.to_fit.english.empty())
+        items.items.emplace_back(labelled(rung.step.remedy.name, rung.step.remedy.to_fit));
+    return items;
   }
 
   Link link(const RunRef& run, const Text& label) const {
@@ -198,7 +194,14 @@ class LadderPage {
     if (!remedy.unproven.english.empty())
       notes.items.emplace_back(labelled(Msg::la_not_provable, remedy.unproven), Tone::unclear);
     if (rung.is_recommended()) notes.items.emplace_back(Link{"files/README.md", Msg::la_files});
-    return {rung_title(ladder_, rung), {std::move(table), std::move(notes)}};
+    return {rung_title(ladder_, rung),
+            {std::move(table), changed_parts(ladder_, rung), std::move(notes)}};
+  }
+
+  Section year(Msg stage, const Assessment& assessment) const {
+    return {labelled(Msg::year_title, stage),
+            {Paragraph{year_text(assessment.year)}, year_table(assessment.year, view_),
+             everyday_table(assessment.everyday, view_)}};
   }
 
   Table every_fault(const Assessment& end) const {

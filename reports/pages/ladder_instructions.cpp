@@ -1,6 +1,7 @@
 // ladder_instructions: the README beside a plan's files: the commands for each step, to paste.
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
+#include "harness/remedy/step_script.h"
 #include "reports/pages/ladder_words.h"
 #include "reports/render.h"
 
@@ -13,13 +14,21 @@ Cell to_paste(std::string line) {
   return cell;
 }
 
-Items step_commands(Msg title, const Rung& rung, bool undo) {
-  Items items{title, {}};
-  for (const StepCommand& command : rung.step.commands(undo))
-    items.items.push_back(
-        to_paste(shell_quote({"ssh", "root@" + command.script->node, "sh", "-s", command.action}) +
-                 " <" + shell_quote_word(rung.folder + "/" + command.script->file)));
-  return items;
+Items step_command(Msg title, const Rung& rung, const char* action) {
+  if (rung.step.scripts.empty()) return {};
+  return {title, {to_paste(shell_quote({"sh", rung.folder + "/" + kStepScriptFile, action}))}};
+}
+
+// A step that holds the volume cannot be changed while it runs; the others are just taken again.
+Section renewal(const Ladder& ladder) {
+  Section section{Msg::la_renew_title};
+  const auto outdated = [](const Rung& rung) { return rung.is_outdated && rung.is_recommended(); };
+  if (std::ranges::none_of(ladder.rungs, outdated)) return section;
+  section.parts.emplace_back(Paragraph{Msg::la_renew});
+  for (auto rung = ladder.rungs.rbegin(); rung != ladder.rungs.rend(); ++rung)
+    if (outdated(*rung) && rung->step.remedy.stops_service)
+      section.parts.emplace_back(step_command(Msg::la_renew_first, *rung, "undo"));
+  return section;
 }
 
 Section step_instructions(const Ladder& ladder, const Rung& rung) {
@@ -34,7 +43,7 @@ Section step_instructions(const Ladder& ladder, const Rung& rung) {
   say_if(!remedy.before.english.empty(), labelled(Msg::la_first, remedy.before));
   say_if(!rung.step.unset.empty(), {Msg::la_unset, {join(rung.step.unset, ", ")}});
   say_if(remedy.stops_service, Msg::la_stops_service);
-  section.parts.emplace_back(step_commands(Msg::la_take, rung, false));
+  section.parts.emplace_back(step_command(Msg::la_take, rung, "apply"));
   say_if(change.runbook || change.usual_runbook || change.moves_address || !change.roles.empty(),
          {Msg::la_new_cluster_file, {cluster_file}});
   Items verify{Msg::la_verify, {}};
@@ -42,7 +51,7 @@ Section step_instructions(const Ladder& ladder, const Rung& rung) {
     verify.items.push_back(
         to_paste(shell_quote({"ernstfall", "run", scenario, "--cluster", cluster_file, "--yes"})));
   section.parts.emplace_back(std::move(verify));
-  section.parts.emplace_back(step_commands(Msg::la_take_back, rung, true));
+  section.parts.emplace_back(step_command(Msg::la_take_back, rung, "undo"));
   return section;
 }
 
@@ -53,12 +62,13 @@ std::string render_instructions(const Ladder& ladder, Language language,
   Document page;
   page.title = {Msg::la_how_title, {ladder.cluster}};
   page.sections.push_back({{}, {Paragraph{Msg::la_how}}});
+  page.sections.push_back(renewal(ladder));
   std::string last;
   for (const Rung& rung : ladder.rungs) {
     if (contains(taken, rung.folder))
       page.sections.push_back({rung_title(ladder, rung),
                                {Paragraph{labelled(Msg::la_result, Msg::la_in_place)},
-                                step_commands(Msg::la_take_back, rung, true)}});
+                                step_command(Msg::la_take_back, rung, "undo")}});
     if (!rung.is_recommended()) continue;
     page.sections.push_back(step_instructions(ladder, rung));
     last = rung.folder;

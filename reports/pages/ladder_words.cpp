@@ -16,6 +16,13 @@ bool has_a_price(const Rung& rung) {
          });
 }
 
+// A node that is missing has no address either.
+std::vector<std::string> lacking(const Step& step) {
+  std::vector<std::string> names = step.lacks;
+  for (const std::string& name : step.lacks) std::erase(names, name + "_address");
+  return names;
+}
+
 Cell rung_state_cell(const Rung& rung) {
   switch (rung.state) {
     case RungState::in_place:
@@ -25,7 +32,8 @@ Cell rung_state_cell(const Rung& rung) {
     case RungState::does_not_fit:
       if (rung.step.lacks.empty())
         return Text(Msg::la_excluded, {join(rung.step.excluded_by, ", ")});
-      return Text(Msg::la_does_not_fit, {join(pluck(rung.step.lacks, source_of_variable), ", ")});
+      return Text(Msg::la_does_not_fit,
+                  {join(pluck(lacking(rung.step), source_of_variable), ", ")});
     case RungState::failed:
       return with_notes({Msg::la_failed, Tone::bad}, {rung.detail});
     case RungState::unclear:
@@ -56,6 +64,7 @@ Cell rung_result(const Ladder& ladder, const Rung& rung) {
   const std::vector<std::string> later = ladder.needed_by(rung);
   if ((rung.state == RungState::nothing || rung.state == RungState::worse) && !later.empty())
     cell.text = clauses(cell.text, {Msg::la_needed_by, {join(later, ", ")}});
+  if (rung.is_outdated) cell.text = clauses(cell.text, Msg::la_outdated);
   return cell;
 }
 

@@ -56,7 +56,7 @@ std::vector<Cell> finding_lines(const LintOutcome& outcome, const View& view) {
   std::vector<Cell> lines;
   for (const auto& [what, nodes] : by_text(outcome.found, &LintPlace::what))
     lines.emplace_back(nodes.empty() ? what : labelled(join(nodes, ", "), what));
-  lines.emplace_back(outcome.rule->explanation());
+  lines.emplace_back(outcome.explanation());
   if (const auto& cost = outcome.measured) {
     const Text run(Msg::lint_measured_in, {cost->scenario, UtcValue{cost->started_utc}});
     lines.emplace_back(Text(Msg::lint_measured, {inner(cost->what)})).links = {

@@ -9,6 +9,7 @@
 #include "reports/pages/run_cards.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
+#include "reports/pages/series.h"
 #include "reports/pages/twin.h"
 #include "reports/render.h"
 
@@ -136,12 +137,12 @@ Section happened(const RunReport& report, const View& view) {
   return {Msg::h_happened, std::move(parts)};
 }
 
-// Only for a soak, which has many.
+// Only for a soak or a series, which have many.
 Section faults(const RunReport& report) {
   Table table;
   table.columns = {
       {Msg::col_at, true}, {Msg::col_fault}, {Msg::col_on}, {Msg::col_outcome}, {Msg::col_proven}};
-  if (report.soak)
+  if (report.has_many_faults())
     for (const FaultResult& fault : report.faults)
       table.rows.push_back({fault.effect_at ? seconds_text(*fault.effect_at) : Text(), fault.fault,
                             fault.node, held_text(fault.outcome),
@@ -220,7 +221,7 @@ Section about(const RunReport& report) {
                {Msg::fact_seed, std::to_string(report.seed)},
                {Msg::fact_started, report.started_utc},
                {Msg::fact_length, DurationValue{report.duration_s * 1000}}}};
-  if (!report.soak)
+  if (!report.has_many_faults())
     for (const FaultResult& fault : report.faults) {
       facts.facts.emplace_back(
           Msg::col_fault, fault.intended.empty() ? Text(Msg::proof_fault, {fault.fault, fault.node})
@@ -252,8 +253,9 @@ Document page_of(const RunReport& report, const View& view) {
                   verdict_text(report.verdict),
                   class_text(report.cluster_class),
                   {Msg::rr_class, {class_word(report.cluster_class)}}};
-  page.sections = {run_figures(report), side_by_side(report, view), explanation(report, view),
-                   happened(report, view), checks(report)};
+  page.sections = {run_figures(report),       side_by_side(report, view),
+                   explanation(report, view), series_section(report, view),
+                   happened(report, view),    checks(report)};
   if (report.is_rehearsal()) {
     const int level =
         std::ranges::min(report.rehearsals, {}, &RehearsalResult::evidence_level).evidence_level;

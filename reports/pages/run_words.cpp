@@ -161,7 +161,8 @@ Text latency_text(const RunSummary& run) {
 }
 
 Text redundancy_text(const RunReport& report) {
-  return redundancy_text(report.rto.redundancy_ms, report.soak && is_whole_at_end(report));
+  return redundancy_text(report.rto.redundancy_ms,
+                         report.has_many_faults() && is_whole_at_end(report));
 }
 
 Text redundancy_text(const std::optional<Bounds>& restored, bool whole_at_end) {

@@ -206,12 +206,17 @@ class DocumentConsole {
       if (table.columns[i].role != Column::page_only) shown.push_back(i);
     const std::size_t last = shown.back();
     shown.pop_back();
+    std::vector<std::vector<Cell>> rows = table.rows;
+    if (table.shows_titles && !rows.empty()) {
+      rows.emplace(rows.begin());
+      for (const Column& column : table.columns) rows.front().emplace_back(column.title);
+    }
     std::vector<std::size_t> widths(last);
-    for (const auto& cells : table.rows)
+    for (const auto& cells : rows)
       for (const std::size_t i : shown)
         widths[i] = std::max(widths[i], display_width(cell(cells[i])));
     std::string text;
-    for (const auto& cells : table.rows) {
+    for (const auto& cells : rows) {
       std::string head = "  ";
       for (const std::size_t i : shown) {
         const std::string value = cell(cells[i]);

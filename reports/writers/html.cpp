@@ -100,10 +100,11 @@ class DocumentHtml {
     std::string text = heading(bars.title);
     for (const Bars::Bar& bar : bars.bars)
       text += fmt::format(
-          "<div class=\"side\"><div class=\"who\">{}</div><div class=\"track\"><div class=\"bar\" "
+          "<div class=\"side{}\"><div class=\"who\">{}</div><div class=\"track\"><div "
+          "class=\"bar\" "
           "style=\"width:{:.2f}%\"></div>{}</div><div class=\"how\"><b>{}</b> {}</div></div>",
-          word(bar.who), std::clamp(98 * bar.length / longest, 0.4, 98.0), line, word(bar.value),
-          word(bar.note));
+          bars.has_long_names ? " named" : "", word(bar.who),
+          std::clamp(98 * bar.length / longest, 0.4, 98.0), line, word(bar.value), word(bar.note));
     return text;
   }
 

@@ -32,7 +32,7 @@ seen_while_it_holds() { # N INDEX: looks that begin after the undo has do not co
 look_from() { # FAULT: what the run says when its effect can be looked for
   case $1 in
     # They may be back as soon as it is confirmed.
-    node.power-cycle | node.reboot | node.crash | k8s.pod-kill | k8s.pod-delete) echo 'inject  ' ;;
+    node.power-cycle | node.reboot | node.crash | unit.restart | k8s.pod-kill | k8s.pod-delete) echo 'inject  ' ;;
     *) echo 'in effect, and seen to be' ;;
   esac
 }

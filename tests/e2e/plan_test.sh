@@ -21,9 +21,8 @@ is_now() { plan_ends_with 0 --dry-run "${@:3}" && step_has "$1" ".state == \"$2\
 paste() { # HEADING: every command below it in the instructions
   local line
   while read -r line; do
-    (ssh() { "$program" lab ssh "${1#root@}" --lab "$lab" -- "${@:2}"; } && cd "$work/plan/files" && eval "$line") >>"$work/node.log" 2>&1 ||
-      { tail -n 5 "$work/node.log" >&3; return 1; }
-  done < <(sed -n "/^#* $1/,/^#/p" "$work/plan/files/README.md" | grep -o 'ssh root@.*\.sh')
+    (cd "$work/plan/files" && eval "$line") >>"$work/node.log" 2>&1 </dev/null || { tail -n 5 "$work/node.log" >&3; return 1; }
+  done < <(sed -n "/^#* $1/,/^#/p" "$work/plan/files/README.md" | grep -oE 'sh [^ ]*/step\.sh (apply|undo)')
 }
 without_nodes() { # ARGUMENT...
   sed 's/10\.78\.0\.2/10.78.0.3/' "$files/cluster.yaml" >"$files/gone.yaml"
@@ -47,7 +46,7 @@ durable_uploads() {
   check "also one that has further remedies before it" is_now durable-uploads in-place --only durable-uploads --remedies "$top/tests/e2e/remedies"
   check "a plan that reaches no node and leaves the step out" without_nodes --dry-run --only short-resync
   check "then one that reaches them" is_now durable-uploads in-place --only durable-uploads
-  check "keep the commands that take it back" paste 'Take it back'
+  check "keep the commands that take it back" paste 'Roll it back'
   check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
   check "users are served again" eventually 20 serves
 
@@ -55,7 +54,7 @@ durable_uploads() {
   on_node atlas 'cp /etc/drbd.d/files.res /root/before.res'
   check "which take that step" paste 'Take the step'
   check "in the running resource" is_now faster-detection in-place --only faster-detection
-  check "and take it back" paste 'Take it back'
+  check "and take it back" paste 'Roll it back'
   check "to the byte" on_node atlas 'cmp /etc/drbd.d/files.res /root/before.res && drbdsetup show files --show-defaults | grep "ping-int.*10;"'
 }
 

@@ -148,6 +148,7 @@ struct SimCluster : World {
   std::map<std::string, std::shared_ptr<SimNode>> nodes;
   std::unique_ptr<NodeSet> set;
   mocks::FakeWebdav* service = nullptr;  // in simulated time
+  HttpScript service_script;             // in its place
 
   explicit SimCluster(const std::vector<std::string>& names) {
     cluster.name = "sim";
@@ -167,6 +168,7 @@ struct SimCluster : World {
     return std::make_unique<SimPower>(node.name, nodes.at(node.name));
   }
   Result<std::unique_ptr<HttpEngine>> http(const RunClock& clock) const final {
+    if (service_script) return simulated_http(clock, service_script);
     if (service == nullptr) return World::http(clock);
     return simulated_http(clock, [this](const auto& request, Deadline) {
       pass(std::chrono::milliseconds(1));

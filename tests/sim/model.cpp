@@ -86,12 +86,24 @@ void Model::step_machine(Machine& machine) {
   }
   if (!machine.up) return;
   for (auto& [token, mark] : machine.marks) {
+    if (mark.lasts && steady_now() >= mark.applied_at + *mark.lasts) end_drop(machine, mark);
     if (steady_now() < mark.fires_at) continue;
     note(machine.name + ": a dead-man fires");
     undo(machine, mark);
   }
   std::erase_if(machine.marks, [](const auto& one) { return steady_now() >= one.second.fires_at; });
   if (!connected_ || line_works()) write_back(machine, steady_now() - traits.writeback);
+}
+
+void Model::end_drop(const Machine& machine, Mark& mark) {
+  const Nanos lasted = std::exchange(mark.lasts, {}).value_or(Nanos());
+  mark.program.clear();
+  if (&machine != &mirror || !traits.fatal_drop || lasted < traits.fatal_drop->first ||
+      lasted > traits.fatal_drop->second)
+    return;
+  note("the watchdog resets prod");
+  power(prod, false);
+  power(prod, true);
 }
 
 void Model::step_replication() {

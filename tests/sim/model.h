@@ -28,6 +28,8 @@ struct Traits {
   bool ingress_waits = false;                // for a backend, instead of answering 503
   std::uint64_t needs_free_bytes = 0;
   std::string kernel = "6.1.0";
+  // A cluster manager resets prod after a drop of mirror's line that lasts between these times.
+  std::optional<std::pair<Nanos, Nanos>> fatal_drop = {};
 };
 
 using Write = mocks::HttpServer::Received;
@@ -40,6 +42,8 @@ struct Mark {
   std::string program = {};  // "filter" for net/filter.sh; empty unless the fault is in effect
   Argv args = {};
   bool undo_begun = false;
+  SteadyTime applied_at = {};
+  std::optional<Nanos> lasts = {};  // net.drop ends on time
 };
 
 struct Machine {
@@ -133,6 +137,7 @@ class Model {
 
  private:
   void step_machine(Machine& machine);
+  void end_drop(const Machine& machine, Mark& mark);
   void step_replication();
   void connect();
   void take_over(Machine& machine);

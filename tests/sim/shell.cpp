@@ -4,6 +4,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/core/lists.h"
+#include "harness/core/units.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -67,6 +68,9 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   if (!contains(Argv{"filter", "kill", "disconnect", "fill"}, program))
     ADD_FAILURE() << "the simulation has no fault script " << program;
   mark->second.program = program;
+  mark->second.applied_at = steady_now();
+  if (program == "filter" && args[8] != "0" && args[9] == "0")
+    mark->second.lasts = parse_duration(args[8] + "s").value();
   mark->second.args = std::move(args);
   if (program == "kill") machine.serves_from.reset();
   if (program == "disconnect") machine.stands_alone = true;
@@ -143,8 +147,11 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   const Argv& argv = command.argv;
   if (order == "state") return state(model, machine, argv[2]);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
+  if (order == "timeouts" && model.traits.fatal_drop)
+    return says("token 3000ms\nconsensus 3600ms\nwatchdog 7s\n");
   // `check` finds nothing out here.
-  if (contains(Argv{"settings", "host", "drbd", "k8s"}, order)) return says("== end\n");
+  if (contains(Argv{"settings", "host", "drbd", "k8s", "timeouts", "journals"}, order))
+    return says("== end\n");
   if (!command.stdin_text.empty())
     return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});
   if (order.ends_with("boot_id")) return says(boot_id(machine));

@@ -21,7 +21,9 @@ FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filte
   std::string intended =
       fmt::format("{} packets {}", filter.reject ? "reject" : "drop", scope.words);
   if (filter.longer_than > 0) intended += fmt::format(", longer than {} bytes", filter.longer_than);
-  if (filter.down.count() > 0)
+  if (filter.down.count() > 0 && filter.up.count() == 0)
+    intended += ", for " + format_duration(filter.down);
+  else if (filter.down.count() > 0)
     intended += fmt::format(", for {}, then not for {}, and so on", format_duration(filter.down),
                             format_duration(filter.up));
   return plan_scripts(fault, {embedded::net_filter_sh}, args, intended,

@@ -124,7 +124,7 @@ tc_rules() {
 }
 
 # $1 control $2 ssh port $3 direction $4 peers $5 ports $6 drop|reject $7 longer than $8 loopback
-# $9 down ${10} up ${11} yes: who is asked has to answer before
+# $9 down ${10} up (0: down only once) ${11} yes: who is asked has to answer before
 ready() {
   need ping iputils-ping
   [ "$5" = any ] || need bash bash
@@ -175,7 +175,9 @@ way=$1 cookie=$2 table=$3 keep=$4 down=$5 up=$6
 while :; do
   on; sleep "$down"
   counters >>"$keep/hits"
-  off; sleep "$up"
+  off
+  [ "$up" != 0 ] || break
+  sleep "$up"
 done
 EOF
   systemd-run --quiet --collect --unit="$mark-flap" /bin/sh "$keep/flap" "$way" "$cookie" "$table" "$keep" "$down" "$up" ||
@@ -202,7 +204,7 @@ confirm() {
   # shellcheck source=switch.sh
   . "$keep/switch"
   way=$(cat "$keep/way")
-  if [ "$down" != 0 ]; then
+  if [ "$up" != 0 ]; then
     systemctl is-active --quiet "$mark-flap.service" || no "the flapping has ended"
   fi
   for peer in $(asked); do

@@ -24,6 +24,14 @@ Result<FaultPlan> plan_dns_failure(const FaultRequest& fault) {
   return plan_filter(fault, scope, filter);
 }
 
+// net.drop: the node's line is down for a moment. The node times it, so a short one is exact.
+Result<FaultPlan> plan_drop(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const Scope scope, scope_of(fault));
+  Filter filter;
+  filter.down = std::max<Nanos>(fault.step.hold, std::chrono::seconds(1));
+  return plan_filter(fault, scope, filter);
+}
+
 // net.flap: the link to others is down, up, down, up.
 Result<FaultPlan> plan_flap(const FaultRequest& fault) {
   constexpr Nanos kShortest = std::chrono::milliseconds(500);
@@ -96,6 +104,17 @@ std::vector<FaultType> filter_faults() {
        .confirmed_by = "the rules have matched packets, and the node's name servers do not answer",
        .undone_by = kFilterUndoneBy,
        .plan = plan_dns_failure},
+
+      {.name = "net.drop",
+       .summary = "block all of a node's traffic for exactly the hold time, a second at least",
+       .precondition = kFilterNeeds,
+       .confirmed_by = "the rules have matched packets while the line was down",
+       .undone_by = "the node removes the rules on time; afterwards proven by their absence",
+       .plan = plan_drop,
+       .takes = Takes::copy,
+       .only_by_name = true,
+       .node_fate = NodeFate::away,
+       .traits = {FaultTrait::node_isolated, FaultTrait::peer_silent, FaultTrait::passes}},
 
       {.name = "net.flap",
        .summary = "repeatedly cut and restore the link between a node and others",

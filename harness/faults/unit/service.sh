@@ -16,7 +16,8 @@ cgroup() { # version 2; beside version 1 systemd has it as `unified`; or version
   done
   return 1
 }
-processes() { c=$(cgroup) && find "$c" -name cgroup.procs -exec cat {} + 2>/dev/null; }
+# Corosync leaves its cgroup, to get real-time priority.
+processes() { { prop MainPID; c=$(cgroup) && find "$c" -name cgroup.procs -exec cat {} +; } 2>/dev/null | grep -vx 0 | sort -un; }
 started() { # PID: when, in ticks; nothing for one that is gone or a zombie
   awk '{sub(/.*\) /, "")} $1 !~ /[ZX]/ {print $20}' "/proc/$1/stat" 2>/dev/null
 }

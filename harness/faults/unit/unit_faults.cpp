@@ -33,6 +33,15 @@ Result<FaultPlan> plan_pause(const FaultRequest& fault) {
                    "freeze " + unit + " on " + fault.node.name, unit + " stands still");
 }
 
+// unit.restart: a service is stopped and started in good order, as in an upgrade.
+Result<FaultPlan> plan_restart(const FaultRequest& fault) {
+  ERNSTFALL_TRY(const std::string unit, unit_of(fault));
+  FaultPlan plan = plan_unit(fault, unit, {embedded::unit_restart_sh}, {},
+                             "restart " + unit + " on " + fault.node.name, unit + " is restarted");
+  plan.ends_by_itself = true;
+  return plan;
+}
+
 }  // namespace
 }  // namespace unit
 
@@ -92,6 +101,17 @@ std::vector<FaultType> unit_faults() {
            "thawed, and started if something ended it meanwhile; proven by the kernel's state",
        .plan = plan_pause,
        .traits = {FaultTrait::process_hangs}},
+
+      {.name = "unit.restart",
+       .summary = "restart a service in good order",
+       .params = {kUnit},
+       .precondition = "the service is active and has processes; not SSH, D-Bus or the journal",
+       .confirmed_by = "systemd shows it stopping, starting, or with a new invocation id",
+       .undone_by = "it starts by itself; any unit that stopped with it and stayed off is started; "
+                    "proven by systemd's state",
+       .plan = plan_restart,
+       .only_by_name = true,
+       .traits = {FaultTrait::unit_restarted, FaultTrait::ends_by_itself, FaultTrait::passes}},
 
       // unit.stop: a service is stopped cleanly, as by a person, and started again.
       {.name = "unit.stop",

@@ -57,7 +57,10 @@ std::string_view cure_for(const CrashResync& resync, const DrbdOptions& options)
   return "net { csums-alg sha1; } disk { c-fill-target 1M; }";
 }
 
+constexpr std::uint64_t kShortResyncBytes = 257ULL << 22U;  // the activity log after that step
+
 void judge_crash_resync(const LintFacts& facts, Look& look) {
+  std::uint64_t largest_bytes = 0;
   for (const DrbdFacts& drbd : facts.drbd) {
     look.at(drbd.node);
     const DrbdNodeState* state = look.need(drbd.state);
@@ -69,11 +72,13 @@ void judge_crash_resync(const LintFacts& facts, Look& look) {
     const double rate = stated > 0 ? stated : kHomeLineBitsPerS;
     const Nanos time = resync.shortest(rate);
     if (time <= kLongResync) continue;
+    largest_bytes = std::max(largest_bytes, resync.bytes);
     look.found({stated > 0 ? Msg::lint_long_resync_what : Msg::lint_long_resync_assumed,
                 {FigureValue{format_bytes(resync.bytes)},
                  NumberValue{to_seconds(time.count()) / 60, 0}, NumberValue{rate / 1e6, 0}}},
                set_drbd_option(drbd, cure_for(resync, *options)));
   }
+  if (largest_bytes > 0 && largest_bytes <= kShortResyncBytes) look.remedy_is_in_place();
 }
 
 const LintRule kDrbdOptionRules[] = {

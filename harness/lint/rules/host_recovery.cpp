@@ -70,6 +70,9 @@ const LintRule kHostRecoveryRules[] = {
      .judge =
          [](const HostFacts& host, Look& look) {
            const auto* states = look.need(host.watchdogs);
+           // These need the watchdog for themselves, drbd-reactor only while its node serves.
+           for (const char* unit : {"sbd.service", "drbd-reactor.service"})
+             if (host.ha_units && host.ha_units->contains(unit)) return;
            if (states != nullptr && !states->empty() && !contains(*states, "active"))
              look.found("/dev/watchdog",
                         "mkdir -p /etc/systemd/system.conf.d && printf "

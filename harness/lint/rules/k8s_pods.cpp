@@ -140,7 +140,8 @@ const LintRule kK8sPodRules[] = {
            if (const auto* pods = look.need(k8s->pods))
              for (const K8sPod& pod : *pods)
                for (const K8sFolder& folder : pod.folders)
-                 judge(pod.name, folder, "kubectl edit " + controller_in_namespace(pod));
+                 if (!pod.follows_volume)
+                   judge(pod.name, folder, "kubectl edit " + controller_in_namespace(pod));
            if (const auto* volumes = look.need(k8s->volumes))
              for (const K8sVolume& volume : *volumes)
                if (volume.folder)

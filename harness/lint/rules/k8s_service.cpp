@@ -62,7 +62,7 @@ const LintRule kK8sServiceRules[] = {
      .judge =
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))
-             if (!pod.stays_s || *pod.stays_s > kStaysSeconds)
+             if (!pod.follows_volume && (!pod.stays_s || *pod.stays_s > kStaysSeconds))
                look.found(pod.stays_s ? Text(Msg::lint_k8s_stays_what,
                                              {pod.name, DurationValue{*pod.stays_s * 1e3}})
                                       : Text(Msg::lint_k8s_stays_ever, {pod.name}),

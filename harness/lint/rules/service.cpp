@@ -5,8 +5,6 @@
 namespace ernstfall {
 namespace {
 
-constexpr int kRenewalDays = 14;
-
 std::string curl(const ServiceConfig& service) {
   return "curl -v " + shell_quote_word(service.url);
 }

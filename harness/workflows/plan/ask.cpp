@@ -3,7 +3,9 @@
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
 #include "harness/launch/signals.h"
+#include "harness/workflows/journals.h"
 #include "harness/workflows/plan/plan.h"
+#include "harness/workflows/remembered.h"
 #include "harness/workflows/twin_lab.h"
 
 namespace ernstfall {
@@ -11,15 +13,19 @@ namespace {
 
 constexpr Nanos kCheckMax = std::chrono::seconds(60);
 
-Result<bool> is_in_place(const Step& step, const NodeSet& nodes, const std::stop_token& stop) {
-  for (const StepScript& script : step.scripts) {
+Status ask_for_step(Rung& rung, const NodeSet& nodes, const std::stop_token& stop) {
+  bool in_place = true;
+  for (const StepScript& script : rung.step.scripts) {
     ERNSTFALL_TRY(const ExecResult said, exec_script(*nodes.remote(script.node), script.text,
                                                      {"check"}, Deadline::after(kCheckMax), stop));
     if (said.ok()) continue;
-    if (trim(said.out).ends_with("not in place")) return false;
-    return fail_at(Errc::protocol, script.node, "{}: {}", step.remedy.name, said.summary());
+    if (!trim(said.out).ends_with("not in place"))
+      return fail_at(Errc::protocol, script.node, "{}: {}", rung.step.remedy.name, said.summary());
+    in_place = false;
+    rung.is_outdated = rung.is_outdated || trim(said.out).ends_with("outdated: not in place");
   }
-  return true;
+  if (in_place) rung.state = RungState::in_place;
+  return {};
 }
 
 // The least of "rtt min/avg/max/mdev = 20.1/20.4/21.0/0.3 ms".
@@ -46,6 +52,13 @@ std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables&
                .value_or("")));
 }
 
+std::vector<RunSummary> own_runs(const Cluster& cluster) {
+  const std::filesystem::path folder = RunRequest().runs;
+  std::error_code ec;
+  if (!std::filesystem::exists(folder, ec)) return {};
+  return recall(folder, cluster.name).value_or(Remembered()).runs;
+}
+
 }  // namespace
 
 // Also those that are left out: a twin has to have what the cluster has.
@@ -59,11 +72,11 @@ Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
     if (rung.state == RungState::does_not_fit ||
         !is_in_cluster_file(rung.step.remedy, cluster, subject.variables))
       continue;
-    ERNSTFALL_TRY(const bool in_place, is_in_place(rung.step, *nodes, stop));
-    if (in_place) rung.state = RungState::in_place;
+    ERNSTFALL_CHECK(ask_for_step(rung, *nodes, stop));
   }
   ladder.round_trip_ms = round_trip_ms(*nodes, subject.variables, stop);
   ladder.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
+  ladder.journals = ask_journals(*nodes, own_runs(cluster), stop);
   return {};
 }
 
@@ -83,11 +96,18 @@ Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject
     ladder.round_trip_ms = time.get<double>();
   if (const auto& size = answer.at("volume_bytes"); size.is_number())
     ladder.volume_bytes = size.get<std::uint64_t>();
+  for (const auto& count : answer.at("journals"))
+    for (const YearEventEntry& entry : year_events())
+      if (json_text_at(count, {"event"}) == entry.key)
+        ladder.journals.push_back({entry.event, json_text_at(count, {"node"}),
+                                   count.value("count", 0), count.value("days", 0.0)});
   for (Rung& rung : ladder.rungs)
-    for (const auto& step : answer.at("steps"))
-      if (json_text_at(step, {"remedy"}) == rung.step.remedy.name &&
-          json_text_at(step, {"state"}) == rung_state_name(RungState::in_place))
+    for (const auto& step : answer.at("steps")) {
+      if (json_text_at(step, {"remedy"}) != rung.step.remedy.name) continue;
+      rung.is_outdated = json_at(step, {"outdated"}) == true;
+      if (json_text_at(step, {"state"}) == rung_state_name(RungState::in_place))
         rung.state = RungState::in_place;
+    }
   return {};
 }
 

@@ -1,5 +1,6 @@
 // files: writes the page of a plan, and the scripts of its steps.
 #include "harness/core/lists.h"
+#include "harness/remedy/step_script.h"
 #include "harness/workflows/plan/plan.h"
 
 namespace ernstfall {
@@ -11,6 +12,9 @@ Status write_step_files(const fs::path& folder, const Step& step, const Cluster&
   ERNSTFALL_CHECK(make_directories(folder));
   for (const StepCommand& command : step.commands(false))
     ERNSTFALL_CHECK(write_file_atomic(folder / command.script->file, command.script->text));
+  if (!step.scripts.empty())
+    ERNSTFALL_CHECK(write_file_atomic(folder / kStepScriptFile,
+                                      step_script(step, after, own_program().string())));
   return write_file_atomic(folder / "cluster.yaml", dump_cluster(after));
 }
 
@@ -23,28 +27,22 @@ void remove_step_files(const fs::path& folder) {
   fs::remove(folder, ec);
 }
 
-// An earlier plan's files may be the way back of a step that was taken, wholly or in part, so only
-// those go that are written anew or that the twin has spoken against. Returns the folders of the
-// steps that are in place.
-std::vector<std::string> clear_earlier_files(const fs::path& files, const Ladder& ladder) {
-  std::vector<std::string> earlier;
+// Those of a step that is left out may be the way back of one that was taken in part, so they stay.
+void clear_earlier_files(const fs::path& files, const Ladder& ladder) {
+  std::vector<fs::path> earlier;
   std::error_code ec;
   for (const auto& entry : fs::directory_iterator(files, ec))
-    if (entry.is_directory(ec)) earlier.push_back(entry.path().filename().string());
-  // A new remedy changes the numbers of those after it.
-  const auto unnumbered = [](const std::string& name) { return name.substr(name.find('-') + 1); };
-  std::vector<std::string> taken;
+    if (entry.is_directory(ec)) earlier.push_back(entry.path());
   for (const Rung& rung : ladder.rungs)
-    for (const std::string& folder : earlier) {
-      if (unnumbered(folder) != rung.step.remedy.name) continue;
-      if (rung.state == RungState::in_place) {
-        fs::rename(files / folder, files / rung.folder, ec);
-        taken.push_back(rung.folder);
-      } else if (rung.state != RungState::left_out && rung.state != RungState::does_not_fit) {
-        remove_step_files(files / folder);
-      }
+    for (const fs::path& folder : earlier) {
+      // A new remedy changes the numbers of those after it.
+      const std::string name = folder.filename().string();
+      if (name.substr(name.find('-') + 1) != rung.step.remedy.name) continue;
+      if (rung.state == RungState::in_place)
+        fs::rename(folder, files / rung.folder, ec);
+      else if (rung.state != RungState::left_out && rung.state != RungState::does_not_fit)
+        remove_step_files(folder);
     }
-  return taken;
 }
 
 }  // namespace
@@ -53,10 +51,16 @@ Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subje
                             const Ladder& ladder) {
   const fs::path files = fs::path(request.folder) / "files";
   ERNSTFALL_CHECK(make_directories(files));
-  const std::vector<std::string> taken = clear_earlier_files(files, ladder);
+  clear_earlier_files(files, ladder);
+  std::vector<std::string> taken;
   Cluster after = subject.cluster;
   for (const Rung& rung : ladder.rungs) {
-    if (!rung.is_recommended()) continue;
+    // Today's scripts can roll back what an earlier plan's have done, and do it better.
+    std::error_code ec;
+    const bool was_taken = rung.state == RungState::in_place &&
+                           fs::exists(files / rung.folder, ec) && !rung.step.scripts.empty();
+    if (was_taken) taken.push_back(rung.folder);
+    if (!rung.is_recommended() && !was_taken) continue;
     after = cluster_after(rung.step.remedy, after, subject.variables);
     ERNSTFALL_CHECK(write_step_files(files / rung.folder, rung.step, after));
   }

@@ -92,6 +92,9 @@ class LabMachines : public TwinMachines {
       Remote& remote = *nodes->remote(script.node);
       for (const auto& [path, from] : script.copies)
         ERNSTFALL_CHECK(copy_between(*nodes->remote(from), remote, path, stop));
+      if (command.action == std::string_view("apply"))
+        for (const auto& [path, from] : script.keys)
+          ERNSTFALL_CHECK(copy_between(*nodes->remote(from), remote, path, stop));
       ERNSTFALL_TRY(const ExecResult said, exec_script(remote, script.text, {command.action},
                                                        Deadline::after(kStepScriptMax), stop));
       if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());

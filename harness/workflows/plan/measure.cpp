@@ -92,7 +92,10 @@ class Measuring {
     const Remedy& remedy = rung.step.remedy;
     const std::string before = std::exchange(last_step_, remedy.name);
     twin_.add(remedy);
-    const Result<AssessedRuns> runs = measure(remedy.name, remedy.proven_by, true);
+    std::vector<std::string> scenarios = remedy.proven_by;
+    if (ladder_.is_whole)
+      for (const std::string& scenario : remedy.also_changes) add_once(scenarios, scenario);
+    const Result<AssessedRuns> runs = measure(remedy.name, scenarios, true);
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
     // What went wrong before this step began is not its fault.
     if (!runs && !twin_.has_begun_last()) return tl::unexpected(runs.error());
@@ -109,7 +112,7 @@ class Measuring {
       last_step_ = before;
       return {};
     }
-    newest_ = runs_named(newest_, remedy.proven_by, false);
+    newest_ = runs_named(newest_, scenarios, false);
     newest_.insert(newest_.end(), runs->begin(), runs->end());
     if (ladder_.is_whole) {
       ERNSTFALL_TRY(rung.assessment, assess(newest_));
@@ -118,7 +121,18 @@ class Measuring {
   }
 
   Result<Assessment> assess(const AssessedRuns& runs) const {
-    return assess_runs(runs, {ladder_.target_ms});
+    AssessSettings settings{ladder_.target_ms, subject_.cluster.year.value_or(YearConfig()),
+                            ladder_.journals};
+    // The twin has the same nodes in the same order, but may have had to rename them.
+    const std::vector<Node> twins = twin_.cluster().nodes;
+    for (JournalCount& count : settings.journals)
+      for (std::size_t i = 0; i < twins.size() && twins.size() == subject_.cluster.nodes.size();
+           ++i)
+        if (subject_.cluster.nodes[i].name == count.node) {
+          count.node = twins[i].name;
+          break;
+        }
+    return assess_runs(runs, settings);
   }
 
   Result<std::vector<Scenario>> fitting() const {

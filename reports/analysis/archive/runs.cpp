@@ -165,7 +165,7 @@ RunSummary summary_of(const StoredRun& run) {
   row.lost = report.rpo.lost;
   row.not_read_back = report.rpo.stuck + report.rpo.unaudited;
   row.redundancy_ms = report.rto.redundancy_ms;
-  row.whole_at_end = report.soak && is_whole_at_end(report);
+  row.whole_at_end = report.has_many_faults() && is_whole_at_end(report);
   row.cluster_class = report.cluster_class;
   return row;
 }

@@ -1,7 +1,9 @@
 // assess: from runs to rules, from rules to the class.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "reports/analysis/assess/assessment.h"
+#include "reports/analysis/assess/everyday.h"
 #include "reports/analysis/assess/gaps.h"
 #include "reports/analysis/assess/plan.h"
 #include "reports/analysis/assess/rules.h"
@@ -61,7 +63,7 @@ SortedRuns sort_runs(const std::vector<AssessedRun>& runs, Assessment& assessmen
         if (out->may_hide) sorted.may_hide[i] = true;
       }
     }
-    if (!asked_for && !out) assessment.other_runs.push_back(ref_of(run));
+    if (!asked_for && !out && !everyday_kind(run)) assessment.other_runs.push_back(ref_of(run));
   }
   return sorted;
 }
@@ -213,7 +215,7 @@ std::string rule_ids(const Assessment& assessment, RuleState state, ClusterClass
   std::string ids;
   for (const RuleResult& result : assessment.rules) {
     const RuleEntry& entry = rule_entry(result.rule);
-    if (result.state == state && class_rank(entry.needed) <= class_rank(up_to))
+    if (result.state == state && !result.is_waived && class_rank(entry.needed) <= class_rank(up_to))
       ids += (ids.empty() ? "" : ", ") + std::string(entry.id);
   }
   return ids;
@@ -240,7 +242,9 @@ void decide(Assessment& assessment) {
         {Msg::why_ceiling, {std::string(cluster_class_name(assessment.at_most))}});
     assessment.why.push_back({Msg::why_untested, {missing}});
   } else {
-    assessment.why.push_back({Msg::why_class, {}});
+    const bool lacks = assessment.at_most == ClusterClass::ha &&
+                       contains(assessment.rules, &RuleResult::is_waived, true);
+    assessment.why.emplace_back(lacks ? Msg::why_class_as_tested : Msg::why_class);
   }
   const std::string not_met = rule_ids(assessment, RuleState::not_met, ClusterClass::ha);
   if (!not_met.empty()) assessment.why.push_back({Msg::why_not_better, {not_met}});
@@ -249,6 +253,13 @@ void decide(Assessment& assessment) {
   });
   if (assessment.cluster_class == ClusterClass::backup_like && blocks_untested)
     assessment.why.push_back({Msg::why_unsafe_not_excluded, {}});
+}
+
+void note_untested_events(Assessment& assessment) {
+  std::vector<Text> titles;
+  for (const EverydayResult& result : assessment.everyday)
+    if (result.runs.empty()) titles.emplace_back(everyday_entry(result.kind).title);
+  if (!titles.empty()) assessment.why.push_back({Msg::why_not_tested, {std::move(titles)}});
 }
 
 // Newest last: by time of start.
@@ -268,7 +279,8 @@ std::vector<EnvironmentDifference> differences_of(const std::vector<const Assess
   for (EnvironmentDifference& difference : environment_differences(environments, environments)) {
     const bool counts =
         difference.key.starts_with("version: drbd") || difference.key.starts_with("cluster: ");
-    if (counts) kept.push_back(std::move(difference));
+    if (counts && !difference.key.starts_with("cluster: year."))
+      kept.push_back(std::move(difference));
   }
   return kept;
 }
@@ -300,6 +312,8 @@ Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
   for (const RuleEntry& entry : assessment_rules()) {
     if (entry.rule == AssessRule::fencing) {
       assessment.rules.push_back(judge_fencing(sorted.counted, sorted.readable, cluster));
+    } else if (entry.rule == AssessRule::everyday) {
+      assessment.rules.push_back(judge_everyday(sorted.readable, cluster));
     } else if (is_moving_pod(cluster) && is_about_replicas(entry.rule)) {
       assessment.rules.push_back({entry.rule, RuleState::met, {}});
       assessment.rules.back().statements.push_back({RuleState::met, {}, Msg::ev_no_replicas, {}});
@@ -308,6 +322,9 @@ Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
     }
   }
   decide(assessment);
+  assessment.everyday = everyday_results(sorted.readable, cluster);
+  note_untested_events(assessment);
+  assessment.year = year_of(assessment, runs, cluster);
   assessment.differences = differences_of(sorted.counted);
   find_single_points(assessment, cluster, sorted.of_need);
   find_gaps(assessment, cluster, sorted.counted);

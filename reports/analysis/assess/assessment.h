@@ -20,6 +20,7 @@
 #include "harness/lang/messages.h"
 #include "harness/scenario/scenario.h"
 #include "reports/analysis/archive/runs.h"
+#include "reports/analysis/assess/year.h"
 #include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {
@@ -36,7 +37,8 @@ enum class AssessRule {
   unattended,
   target,
   redundancy,
-  fencing
+  fencing,
+  everyday
 };
 
 enum class RuleState { met, not_met, untested };
@@ -96,6 +98,14 @@ struct FaultNeed {
 // Errc::usage: the cluster file does not say which node holds the data.
 Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster);
 
+enum class EverydayKind : std::uint8_t {
+  line_drops,
+  reboots,
+  daemon_restarts,
+  large_upload,
+  standby_away
+};
+
 // --- the runs ---
 
 struct AssessedRun {
@@ -110,13 +120,6 @@ bool is_run_of(const AssessedRun& run, const FaultNeed& need);
 
 // --- the answer ---
 
-struct RunRef {
-  std::string folder;
-  std::string run_id;
-  std::string scenario;
-  bool has_page = true;
-};
-
 // One piece of evidence. Without a run: why nothing is known.
 struct Statement {
   RuleState state = RuleState::untested;
@@ -129,6 +132,7 @@ struct RuleResult {
   AssessRule rule;
   RuleState state = RuleState::untested;
   std::vector<Statement> statements;  // not met first, then untested, then met
+  bool is_waived = false;             // untested, and the class stands without it
 };
 
 // One row of the matrix: the outcome of one fault's runs. Best to worst.
@@ -147,6 +151,17 @@ struct NeedResult {
   std::uint64_t acknowledged = 0;                // writes, over all runs
   std::uint64_t lost = 0;
   bool safe = true;  // no invariant was seen broken
+};
+
+struct EverydayResult {
+  EverydayKind kind;
+  std::vector<RunRef> runs = {};  // none: not tested
+  std::uint64_t steps = 0;
+  OutageValue downloads = {};  // the longest of any step
+  OutageValue uploads = {};
+  std::map<std::string, std::uint64_t> resets = {};  // by node
+  Text harm = {};                                    // to the node that served
+  std::uint64_t lost = 0;
 };
 
 // What cannot fail without users noticing for longer than allowed.
@@ -176,7 +191,9 @@ struct NextClass {
 };
 
 struct AssessSettings {
-  std::optional<double> target_ms;  // users cut off at most; none: each scenario's own rto_max
+  std::optional<double> target_ms;      // users cut off at most; none: each scenario's own rto_max
+  std::optional<YearConfig> year = {};  // none: that of the newest run's cluster file
+  std::vector<JournalCount> journals = {};
 };
 
 struct Assessment {
@@ -192,6 +209,8 @@ struct Assessment {
   std::size_t counted = 0;
   std::size_t loss_known = 0;  // of these: every acknowledged write was read back
   std::vector<NeedResult> needs;
+  std::vector<EverydayResult> everyday;
+  Year year;
   std::vector<RuleResult> rules;  // in the order of assessment_rules()
   std::vector<SinglePoint> single_points;
   std::vector<NextClass> next;  // from the nearest class to `ha`

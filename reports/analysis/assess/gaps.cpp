@@ -113,6 +113,10 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     return gap;
   }
   add_data_options(gap, cluster, protocols);
+  if (result.rule == AssessRule::everyday) {
+    gap.missing = result.statements[gap.evidence.front()].text;
+    return gap;
+  }
   const Msg id = !missed                          ? (canary ? Msg::gap_canary : Msg::gap_untested)
                  : rule_entry(result.rule).breaks ? Msg::gap_broken
                  : result.rule == AssessRule::service_loss ? Msg::gap_lost
@@ -173,7 +177,8 @@ void find_gaps(Assessment& assessment, const Cluster& cluster,
        {ClusterClass::backup_like, ClusterClass::data_ha, ClusterClass::ha}) {
     NextClass next{value, {}};
     for (const RuleResult& result : assessment.rules)
-      if (rule_entry(result.rule).needed == value && result.state != RuleState::met)
+      if (rule_entry(result.rule).needed == value && result.state != RuleState::met &&
+          !result.is_waived)
         next.gaps.push_back(gap_of(result, assessment, cluster, protocols, drbd_nine));
     if (!next.gaps.empty()) assessment.next.push_back(std::move(next));
   }

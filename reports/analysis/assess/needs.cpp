@@ -26,7 +26,7 @@ const NeedEntry& need_entry(NeedKind kind) {
 // Every fault of the run is this one, on this node: then it is a single fault, however often.
 bool is_single(const AssessedRun& run) {
   const auto& faults = run.run.report.faults;
-  return !run.run.report.soak && !faults.empty() &&
+  return !run.run.report.soak && !run.scenario.is_series() && !faults.empty() &&
          std::ranges::all_of(faults, [&](const FaultResult& fault) {
            return fault.fault == faults.front().fault && fault.node == faults.front().node;
          });

@@ -32,13 +32,13 @@ GapOption remedy(std::string_view name) {
 std::vector<GapOption> take_over(AssessRule rule, const std::string& lost, const Cluster& cluster,
                                  bool drbd_nine) {
   std::vector<GapOption> options;
-  if (!drbd_nine) options.push_back(remedy("automatic-promotion"));
   const GapOption reactor = remedy("drbd-reactor");
   if (drbd_nine && cluster.drbd && cluster.drbd->nodes.size() >= kQuorumMembers)
     options.push_back(reactor);
   else
     options.push_back({{Msg::opt_promoter, {inner(reactor.what)}},
                        {Msg::opt_promoter_cost, {lost, inner(reactor.trade_off)}}});
+  if (!drbd_nine) options.push_back(remedy("automatic-promotion"));
   options.push_back(
       option(Msg::opt_pacemaker, Msg::opt_pacemaker_cost, {other_data_node(cluster, lost), lost}));
   if (rule == AssessRule::served_again) options.push_back(remedy("runbook"));
@@ -117,6 +117,7 @@ std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Clust
   if (state == RuleState::untested)
     return {canary ? option(Msg::opt_canary, Msg::opt_canary_cost)
                    : option(Msg::opt_run, Msg::opt_run_cost)};
+  if (rule == AssessRule::everyday) return {option(Msg::series_advice, Msg::opt_everyday_cost)};
   if (rule == AssessRule::service_loss)
     return {remedy("durable-uploads"), option(Msg::opt_protocol, Msg::opt_protocol_cost)};
   if (is_moving_pod(cluster) && rule_entry(rule).breaks)

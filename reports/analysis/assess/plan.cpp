@@ -6,6 +6,7 @@
 #include "harness/core/lists.h"
 #include "harness/faults/fault.h"
 #include "harness/suite/shortest_run.h"
+#include "reports/analysis/assess/everyday.h"
 
 namespace ernstfall {
 namespace {
@@ -16,7 +17,7 @@ void add_scenario(AssessPlan& plan, const Scenario& scenario, std::size_t need) 
     known->needs.push_back(need);
     return;
   }
-  plan.scenarios.push_back({&scenario, {need}, shortest_run(scenario)});
+  plan.scenarios.push_back({&scenario, {need}, {}, shortest_run(scenario)});
 }
 
 }  // namespace
@@ -53,19 +54,27 @@ Result<AssessPlan> plan_assessment(const std::vector<Scenario>& scenarios, const
   ERNSTFALL_TRY(plan.needs, needs_of(cluster));
   std::vector<AssessedRun> runs;
   for (const Scenario& scenario : scenarios) runs.push_back(as_run(scenario, cluster));
-  for (std::size_t need = 0; need < plan.needs.size(); ++need) {
+  const auto chosen = [&](const auto& is_fitting) {
     std::vector<const Scenario*> fitting;
     for (std::size_t i = 0; i < runs.size(); ++i)
-      if (is_run_of(runs[i], plan.needs[need])) fitting.push_back(&scenarios[i]);
-    if (fitting.empty()) {
-      plan.missing.push_back(need);
-      continue;
-    }
-    const bool tagged = std::ranges::any_of(
-        fitting, [](const Scenario* s) { return contains(s->tags, kAssessTag); });
-    if (!tagged) fitting.resize(1);
-    for (const Scenario* scenario : fitting)
-      if (!tagged || contains(scenario->tags, kAssessTag)) add_scenario(plan, *scenario, need);
+      if (is_fitting(runs[i])) fitting.push_back(&scenarios[i]);
+    std::vector<const Scenario*> tagged = fitting;
+    std::erase_if(tagged, [](const Scenario* one) { return !contains(one->tags, kAssessTag); });
+    if (tagged.empty() && !fitting.empty()) tagged.push_back(fitting.front());
+    return tagged;
+  };
+  for (std::size_t need = 0; need < plan.needs.size(); ++need) {
+    const auto found =
+        chosen([&](const AssessedRun& run) { return is_run_of(run, plan.needs[need]); });
+    if (found.empty()) plan.missing.push_back(need);
+    for (const Scenario* scenario : found) add_scenario(plan, *scenario, need);
+  }
+  for (const EverydayKind kind : everyday_events_of(cluster)) {
+    const auto found =
+        chosen([kind](const AssessedRun& run) { return everyday_kind(run) == kind; });
+    if (found.empty()) plan.missing_events.push_back(kind);
+    for (const Scenario* scenario : found)
+      plan.scenarios.push_back({scenario, {}, kind, shortest_run(*scenario)});
   }
   return plan;
 }

@@ -143,7 +143,9 @@ const std::vector<RuleEntry>& assessment_rules() {
       {AssessRule::redundancy, "redundancy", ClusterClass::ha, false, Msg::rule_redundancy,
        Msg::rule_redundancy_how},
       {AssessRule::fencing, "fencing", ClusterClass::ha, false, Msg::rule_fencing,
-       Msg::rule_fencing_how}};
+       Msg::rule_fencing_how},
+      {AssessRule::everyday, "everyday", ClusterClass::ha, false, Msg::rule_everyday,
+       Msg::rule_everyday_how}};
   return kRules;
 }
 

@@ -7,6 +7,7 @@
 #include "harness/core/lists.h"
 #include "probes/catalog.h"
 #include "probes/probe.h"
+#include "reports/analysis/assess/everyday.h"
 
 namespace ernstfall {
 namespace ladder_figures {
@@ -14,6 +15,8 @@ namespace {
 
 constexpr double kSameWithinMs = 3000;
 constexpr double kSameUploadWithinMs = 100;
+// Single runs scatter, so a step has to save a twentieth of the minutes.
+constexpr double kWorthAStep = 0.95;
 
 Change compare(double before, double after, double same_within) {
   if (std::abs(after - before) < std::max(same_within, std::max(before, after) / 3))
@@ -97,10 +100,15 @@ FaultFigures figures_of(const AssessedRun& run) {
   figures.title = report.title;
   figures.sibling = run.scenario.compare_with;
   figures.counts = !left_out_of_assessment(run.run);
-  figures.is_harmful =
-      report.cluster_class == ClusterClass::unsafe || report.verdict == RunVerdict::dirty;
+  figures.is_harmful = report.cluster_class == ClusterClass::unsafe ||
+                       report.verdict == RunVerdict::dirty || has_disturbed(run);
   figures.is_pair = run.scenario.faults.size() > 1;
   figures.outage = report.rto.outage();
+  // `rto` is that of the probe that decides; a sweep's longest outage is that of any step.
+  for (const Impact& step : report.impacts)
+    if (everyday_kind(run) && likely_ms(step.uploads) > likely_ms(figures.outage))
+      figures.outage = step.uploads;
+  if (everyday_kind(run)) figures.outage.ended_by_test_ms.reset();
   figures.lost = std::max(report.rpo.lost, report.rpo.broken);
   if (figures.lost > 0)
     figures.loss_window_ms = 1000 * report.rpo.seconds.value_or(0);
@@ -188,6 +196,34 @@ const NeedResult* worst_single_fault(const Assessment& assessment) {
         (worst == nullptr || length(&result) > length(worst)))
       worst = &result;
   return worst;
+}
+
+std::vector<Stage> stages_of(const Ladder& ladder) {
+  if (!ladder.start) return {};
+  std::vector<Stage> stages{{nullptr, &*ladder.start}};
+  for (const Rung& rung : ladder.rungs)
+    if (rung.assessment && rung.is_recommended()) stages.push_back({&rung, &*rung.assessment});
+  return stages;
+}
+
+std::optional<Stage> best_stage(const Ladder& ladder) {
+  if (!ladder.end) return std::nullopt;
+  // An event that was not measured makes a sum look smaller than it is.
+  const auto rank = [](const Stage& stage) {
+    const Year& year = stage.assessment->year;
+    return std::tuple(stage.assessment->at_most == ClusterClass::unsafe, year.with_loss(),
+                      year.unmeasured());
+  };
+  const auto ms = [](const Stage& stage) {
+    const Downtime sum = stage.assessment->year.sum();
+    return sum.downloads_ms + sum.uploads_ms;
+  };
+  std::optional<Stage> best;
+  for (const Stage& stage : stages_of(ladder))
+    if (!best || rank(stage) < rank(*best) ||
+        (rank(stage) == rank(*best) && ms(stage) < ladder_figures::kWorthAStep * ms(*best)))
+      best = stage;
+  return best;
 }
 
 ExitCode exit_code_for(const Ladder& ladder) {

@@ -12,8 +12,9 @@ struct FaultFigures {
   std::string title;
   std::string sibling;  // `compare_with` of its scenario
   bool counts = false;
-  bool is_harmful = false;  // an invariant was broken, or the cluster was left broken
-  bool is_pair = false;     // of faults, under which only the data has to survive
+  bool is_harmful =
+      false;             // it broke an invariant or the rule `everyday`, or left the cluster broken
+  bool is_pair = false;  // of faults, under which only the data has to survive
   OutageValue outage;
   std::uint64_t lost = 0;
   std::optional<double> loss_window_ms;  // 0: nothing was lost
@@ -52,8 +53,9 @@ std::string_view rung_state_name(RungState state);  // "in-place"
 struct Rung {
   Step step;
   RungState state = RungState::unproven;
-  std::string detail = {};  // left_out: the remedy that it lacks; failed: the error
-  std::string folder = {};  // of its files, below the plan's
+  std::string detail = {};   // left_out: the remedy that it lacks; failed: the error
+  std::string folder = {};   // of its files, below the plan's
+  bool is_outdated = false;  // the real cluster has an earlier version of it
   std::vector<FaultChange> faults = {};
   std::optional<double> upload_before_ms = {};
   std::optional<double> upload_ms = {};
@@ -72,6 +74,7 @@ struct Ladder {
   double target_ms = 0;
   std::optional<double> round_trip_ms;        // between the real Primary and its standby
   std::optional<std::uint64_t> volume_bytes;  // of the real Primary's disk
+  std::vector<JournalCount> journals;         // of the real nodes
   std::optional<TwinOf> twin;
   std::map<std::string, std::string> twin_versions;
   std::optional<Assessment> start;
@@ -84,6 +87,15 @@ struct Ladder {
 };
 // The single fault that cut users off for longest; nullptr: none was measured.
 const NeedResult* worst_single_fault(const Assessment& assessment);
+// The cluster as it is, and after each step that is recommended and measured.
+struct Stage {
+  const Rung* rung = nullptr;  // nullptr: as it is
+  const Assessment* assessment = nullptr;
+};
+std::vector<Stage> stages_of(const Ladder& ladder);
+// Safe data and fewer lost uploads come before minutes. None until the plan is whole.
+std::optional<Stage> best_stage(const Ladder& ladder);
+
 ExitCode exit_code_for(const Ladder& ladder);
 
 }  // namespace ernstfall

@@ -215,7 +215,9 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
     return;
   }
   suggest_for_losses(report, protocol);
-  if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
+  if (has_failed(report, kUndisturbed)) {
+    report.next_steps.push_back(Msg::series_advice);
+  } else if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
     if (const OperatorFacts* failed = failed_runbook_step(facts))
       report.next_steps.push_back({Msg::next_mend_runbook, {failed->step}});
     else if (promotion_helps(report, cluster) || outvoted(report, cluster))

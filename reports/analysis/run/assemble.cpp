@@ -65,6 +65,10 @@ RecoveredBy who_recovered(const RtoMeasurement& rto, const RunFacts& facts) {
   const TimeNs up = *rto.outage->ended_by;
   const std::vector<OperatorFacts>& repairs = facts.aftermath.repairs;
   if (!repairs.empty() && up > repairs.front().begin) return RecoveredBy::repair;
+  const auto passes = [](const FaultFacts& fault) { return fault.traits.has(FaultTrait::passes); };
+  if (facts.series.planned > 0 || std::ranges::all_of(facts.faults, passes))
+    return test_stepped_in(facts, rto.outage->began_by, up) ? RecoveredBy::undo
+                                                            : RecoveredBy::itself;
   if (facts.undo_begin_at() && up > *facts.undo_begin_at() && !rto.follows_recovery &&
       !std::ranges::all_of(facts.faults, only_kills_pods))
     return RecoveredBy::undo;
@@ -203,8 +207,7 @@ void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts
   const NodeTimes times(input.history);
   const std::vector<JournalLine> journal = journal_lines(input.history);
   report.clocks = times.summaries();
-  // A soak has many faults, and no one moment to count from.
-  if (report.soak) return;
+  if (report.has_many_faults()) return;
   std::map<std::string, std::string> settings = input.settings;
   settings.insert(facts.settings.begin(), facts.settings.end());
   const RecoveryInput recovery{input.history, input.cluster, input.scenario, facts,   drbd,
@@ -361,6 +364,9 @@ RunReport assemble(const AssembleInput& input) {
   take_identity(report, input, facts);
   take_faults(report, facts, input.history);
   take_rto(report, rto, facts);
+  report.series = facts.series;
+  if (!report.soak)
+    report.impacts = impacts_of({input.history, input.cluster, input.scenario}, facts, drbd);
   report.past_ingress = past_ingress(input.history, report.rto);
   report.latencies = measure_latency(input.history, input.scenario, facts);
   report.alarm = first_alarm(facts);

@@ -47,7 +47,8 @@ struct Rules {
   Verdict recovered_in_fault = Verdict::unknown;
   Verdict unattended = Verdict::unknown;
   Verdict redundant = Verdict::unknown;
-  bool cut = false;  // the end of the run is not recorded
+  std::optional<Verdict> undisturbed;  // only where the scenario expects it
+  bool cut = false;                    // the end of the run is not recorded
 };
 
 Verdict holds_if(bool condition) {
@@ -86,6 +87,8 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
   }
   if (was_blind_in_fault(report)) rules.recovered_in_fault = rules.unattended = Verdict::unknown;
   rules.redundant = verdict_of(check_of(report, kConverged.name));
+  if (const CheckResult* check = check_of(report, kUndisturbed.name))
+    rules.undisturbed = check->verdict;
   rules.cut = report.history_truncated;
   return rules;
 }
@@ -100,9 +103,10 @@ ClusterClass class_of(const Rules& rules) {
   if (rules.nothing_lost != Verdict::pass || rules.recovered_in_fault != Verdict::pass)
     return ClusterClass::unknown;
   if (rules.canary && rules.blocks != Verdict::pass) return ClusterClass::unknown;
-  if (rules.unattended == Verdict::fail || rules.redundant == Verdict::fail)
+  if (rules.unattended == Verdict::fail || rules.redundant == Verdict::fail ||
+      rules.undisturbed == Verdict::fail)
     return ClusterClass::data_ha;
-  if (rules.cut) return ClusterClass::unknown;
+  if (rules.cut || rules.undisturbed == Verdict::unknown) return ClusterClass::unknown;
   return rules.redundant == Verdict::pass ? ClusterClass::ha : ClusterClass::unknown;
 }
 
@@ -150,6 +154,9 @@ void classify(RunReport& report, const RunFacts& facts) {
           : report.rto.problem);
   add(Msg::reason_unattended, rules.unattended, recovered);
   add(Msg::reason_redundant, rules.redundant, message_of(check_of(report, kConverged.name)));
+  if (rules.undisturbed)
+    add(Msg::reason_undisturbed, *rules.undisturbed,
+        message_of(check_of(report, kUndisturbed.name)));
 }
 
 }  // namespace ernstfall

@@ -1,6 +1,7 @@
 // explain: why a run came out as it did, and what it did not measure.
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
@@ -167,6 +168,29 @@ Text soak_story(const RunReport& report) {
       {plain_number(report.faults.size()), plain_number(count(FaultOutcome::held)), inner(others)}};
 }
 
+Text series_story(const RunReport& report) {
+  Text story(Msg::series_taken,
+             {CountValue{report.impacts.size()}, CountValue{report.series.planned}});
+  std::map<std::string, std::uint64_t> resets;
+  for (const Impact& step : report.impacts)
+    for (const std::string& node : step.reset) ++resets[node];
+  for (const auto& [node, times] : resets)
+    story = sentences(story, {Msg::series_node_reset, {node, CountValue{times}}});
+  if (resets.empty() && std::ranges::all_of(report.impacts, &Impact::resets_known))
+    story = sentences(story, Msg::series_no_reset);
+  if (!report.series.ended_because.empty())
+    story = sentences(story, {Msg::series_ended, {inner(report.series.ended_because)}});
+  if (report.rto.way_back && report.rto.way_back->observed)
+    story = sentences(story, {Msg::why_way_back, {*report.rto.way_back}});
+  return story;
+}
+
+Text disturbance_story(const RunReport& report) {
+  const CheckResult* check = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
+  if (check == nullptr || check->verdict != Verdict::fail) return {};
+  return {Msg::series_disturbed, {inner(check->message)}};
+}
+
 // Whether the losses point at DRBD or at the service.
 Text blocks_story(const RunReport& report) {
   if (!report.blocks) return {};
@@ -208,7 +232,9 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
     return report.faults.front().problem.empty()
                ? Text(Msg::why_not_seen)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
-  Text text = recovery_story(report, facts, cluster);
+  Text text =
+      sentences(disturbance_story(report),
+                report.is_series() ? series_story(report) : recovery_story(report, facts, cluster));
   for (const CheckResult& check : report.checks)
     if ((check.name == kBrokenFiles.name && report.rpo.broken > 0) ||
         (report.rpo.lost > 0 ? check.name == kRpo.name

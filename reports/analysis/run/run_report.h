@@ -22,6 +22,7 @@
 #include "probes/checks/run_facts.h"
 #include "reports/analysis/run/acceptance.h"
 #include "reports/analysis/run/environment.h"
+#include "reports/analysis/run/impact.h"
 #include "reports/analysis/statistics.h"
 
 namespace ernstfall {
@@ -349,6 +350,8 @@ struct RunReport {
   std::vector<FaultResult> faults;
   std::vector<StartSkew> start_skews;  // per step with two or more nodes
   bool soak = false;
+  SeriesFacts series;
+  std::vector<Impact> impacts;  // one for each step that took effect; none in a soak
   RtoResult rto;
   std::optional<PastIngress> past_ingress;  // for most of the outage
   std::optional<double> rto_allowed_ms;
@@ -381,6 +384,9 @@ struct RunReport {
   Text journal_problem;  // undo still pending on a node; empty if none
   Text aborted;          // why the run ended early; empty when it did not
 
+  bool is_series() const { return series.planned > 0; }
+  // There is no one moment from which a recovery could be counted.
+  bool has_many_faults() const { return soak || is_series(); }
   bool is_rehearsal() const { return !faults.empty() && rehearsals.size() == faults.size(); }
 };
 

@@ -15,9 +15,9 @@ std::optional<TimeNs> test_stepped_in(const RunFacts& facts, TimeNs after, TimeN
     if (at > after && at < before) latest = std::max(latest.value_or(at), at);
   };
   for (const FaultFacts& fault : facts.faults) {
-    const bool ends_alone =
-        fault.traits.has_any({FaultTrait::node_restarts, FaultTrait::rehearsal}) ||
-        only_kills_pods(fault);
+    const bool ends_alone = fault.traits.has_any({FaultTrait::node_restarts, FaultTrait::rehearsal,
+                                                  FaultTrait::passes}) ||
+                            only_kills_pods(fault);
     if (fault.undo_begin_at && !ends_alone) take(*fault.undo_begin_at);
   }
   if (!facts.aftermath.repairs.empty()) take(facts.aftermath.repairs.front().begin);

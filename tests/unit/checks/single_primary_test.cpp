@@ -50,6 +50,20 @@ TEST(SinglePrimary, APrimaryWithoutQuorumIsNotAWriter) {
   }
 }
 
+TEST(SinglePrimary, ANodeThatSaysItsResourceIsDownIsNoPrimary) {
+  const auto down_until = [](int until_s) {
+    HistoryBuilder out = healthy(20);
+    out.drbd_connection("prod", 20, "Connecting", "Unknown");
+    out.event(out.source("drbd.state", "mirror"), 20, kinds::kDrbdStreamClosed, "{}");
+    for (int at_s = 22; at_s < until_s; at_s += 2)
+      out.event(out.source("drbd.state", "mirror"), at_s, kinds::kDrbdPoll, "exists -\n");
+    polls(out, "prod", 22, 60, "Primary", "Connecting", "Unknown");
+    return judge_drbd("single-primary", out.finish()).verdict;
+  };
+  EXPECT_EQ(down_until(60), Verdict::pass);
+  EXPECT_EQ(down_until(30), Verdict::unknown);
+}
+
 TEST(SinglePrimary, ANodeThatSeesTwoPrimariesIsBelieved) {
   HistoryBuilder out = healthy();
   out.drbd_connection("prod", 30, "Connected", "Primary");

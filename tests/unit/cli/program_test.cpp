@@ -117,10 +117,10 @@ TEST_F(Program, ShippedScenariosMakeEveryFaultThatAnAssessmentNeeds) {
 disposable: true
 nodes:
   prod: {address: 192.0.2.11, roles: [drbd-primary, service], ssh: {transport: local}, power: {kind: command, "on": ["false"], "off": ["false"], status: ["false"]}}
-  mirror: {address: 192.0.2.12, roles: [drbd-secondary], ssh: {transport: local}}
-  load: {address: 192.0.2.13, roles: [ingress, control], ssh: {transport: local}}
+  mirror: {address: 192.0.2.12, roles: [drbd-secondary], ssh: {transport: local}, power: {kind: command, "on": ["false"], "off": ["false"], status: ["false"]}}
+  load: {address: 192.0.2.13, roles: [ingress, control], ssh: {transport: local}, power: {kind: command, "on": ["false"], "off": ["false"], status: ["false"]}}
 drbd: {resource: r0, nodes: [prod, mirror]}
-service: {url: "https://cloud.test/")";
+service: {url: "https://cloud.test/", user: tester, password: {env: HOME})";
   const auto plan = [&](const std::string& rest) {
     const fs::path file = write("homelab.yaml", homelab + rest);
     return run(
@@ -130,7 +130,7 @@ service: {url: "https://cloud.test/")";
   EXPECT_EQ(result.exit_code, 0) << result.err;
   EXPECT_THAT(result.out,
               AllOf(HasSubstr("kill-prod-while-mirror-is-behind"),
-                    HasSubstr("16 of 16 to run, at least "), Not(HasSubstr("no scenario"))));
+                    HasSubstr("21 of 21 to run, at least "), Not(HasSubstr("no scenario"))));
   EXPECT_THAT(plan("}").out, AllOf(HasSubstr("no scenario"), HasSubstr("has no service.units")));
   EXPECT_THAT(created(), IsEmpty());
 }

@@ -66,6 +66,7 @@ class FaultContract : public ::testing::TestWithParam<const FaultType*> {
     mirror.roles = {"drbd-secondary", "ingress", "control"};
     cluster.nodes = {prod, mirror};
     cluster.drbd = DrbdConfig{"r0", {"prod", "mirror"}};
+    cluster.service.emplace().user = "tester";
     return cluster;
   }
   static Result<FaultPlan> plan(const std::string& token = "0123abcd") {

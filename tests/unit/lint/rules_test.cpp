@@ -118,6 +118,44 @@ TEST(LintRules, ALongResyncIsCuredByAFastLineChecksumsOrASmallLog) {
   EXPECT_EQ(judged(world).state, State::passed);
 }
 
+TEST(LintRules, DoNotAdviseAgainstAStepOfThePlanOrForOneThatIsInPlace) {
+  const auto judged = [](const LintFacts& facts, const char* rule) {
+    return lint(facts, {.rules = {rule}}).outcomes.front();
+  };
+  LintWorld world("home");
+  ASSERT_TRUE(world.plant("prod", "drbd", "size:262100", "size:20971520"));
+  world.cluster().drbd->line_bits_per_s = 2e6;
+  EXPECT_THAT(judged(world.facts(), "drbd.long-resync").explanation().english(),
+              testing::HasSubstr("short-resync"));
+  ASSERT_TRUE(world.plant("prod", "drbd", "\t1237;", "\t257;"));
+  const LintOutcome still_long = judged(world.facts(), "drbd.long-resync");
+  EXPECT_EQ(still_long.state, State::found);
+  EXPECT_THAT(still_long.explanation().english(), testing::Not(testing::HasSubstr("short-resync")));
+
+  LintFacts facts = world.facts();
+  for (const bool follows : {false, true}) {
+    for (K8sPod& pod : *facts.k8s.front().pods) {
+      pod.stays_s.reset();
+      pod.folders = {{"/srv/cloud", ""}};
+      pod.follows_volume = follows;
+    }
+    for (const char* rule : {"k8s.slow-failover", "k8s.empty-folder"})
+      EXPECT_EQ(judged(facts, rule).state, follows ? State::passed : State::found) << rule;
+  }
+
+  facts.hosts.front().watchdogs = std::vector<std::string>{"inactive"};
+  EXPECT_EQ(judged(facts, "host.watchdog").state, State::passed) << "SBD needs that device";
+  EXPECT_EQ(judged(facts, "ha.watchdog").state, State::found);
+}
+
+TEST(LintRules, AFenceConstraintIsRightWhileTheStandbyIsBehind) {
+  LintWorld world("home");
+  ASSERT_TRUE(
+      world.plant("prod", "host", "== ha-holds\n", "== ha-holds\ndrbd-fence-by-handler-r0-pair\n"));
+  ASSERT_TRUE(world.plant("prod", "drbd", "peer-disk:UpToDate", "peer-disk:Outdated"));
+  EXPECT_EQ(outcome_of(lint(world.facts(), {}), "ha.fence-constraint").state, State::passed);
+}
+
 TEST(LintRules, AQuorumOfTwoIsFound) {
   LintWorld world("home");
   world.cluster().drbd->nodes = {"prod", "mirror"};

@@ -18,7 +18,7 @@ TEST(SudoRules, NameEveryCommandThatIsAskedForAsRoot) {
       if (entry.path().extension() != ".sh") continue;
       const std::string text = read_file(entry.path()).value_or("");
       // Not `$client`, which has a key of its own.
-      const std::regex asked(R"(\$sudo ([a-z0-9]+))");
+      const std::regex asked(R"(\$sudo ([-a-z0-9]+))");
       for (std::sregex_iterator found(text.begin(), text.end(), asked), end; found != end;
            ++found) {
         ++commands;

@@ -9,6 +9,7 @@
 #include "harness/remedy/advice.h"
 #include "harness/remedy/steps.h"
 #include "tests/mocks/temp_folder.h"
+#include "tests/unit/remedy/remedy_testing.h"
 
 namespace ernstfall::remedy_test {
 namespace {
@@ -19,31 +20,6 @@ using testing::HasSubstr;
 using testing::IsEmpty;
 using testing::Not;
 using testing::UnorderedElementsAre;
-
-Cluster four_nodes() {
-  Cluster cluster;
-  for (const auto& [name, roles] :
-       std::vector<std::pair<std::string, Argv>>{{"dirac", {}},
-                                                 {"atlas", {"drbd-primary"}},
-                                                 {"borg", {"drbd-secondary"}},
-                                                 {"curie", {"ingress", "control"}}}) {
-    Node& node = cluster.nodes.emplace_back();
-    node.name = name;
-    node.roles = roles;
-    node.address = fmt::format("192.0.2.{}", cluster.nodes.size());
-  }
-  cluster.drbd = DrbdConfig{"files", {"atlas", "borg"}};
-  cluster.drbd->line_bits_per_s = 20e6;
-  cluster.service.emplace().url = "https://files.example/";
-  cluster.service->pods = PodSelection{.selector = "app=files"};
-  return cluster;
-}
-
-Step step_for(const std::string& name, const Cluster& cluster, const Variables& set = {}) {
-  const Remedies remedies = load_remedies().value();
-  return fit_remedy(*find_by(remedies.all, &Remedy::name, name), remedies,
-                    variables_of(cluster, set).value());
-}
 
 ProcessResult run_sh(const Argv& argv, const std::string& script) {
   return run_process({argv, script}, Deadline::after(std::chrono::seconds(60)), {}).value();

@@ -36,11 +36,11 @@ std::vector<std::string> states_of(const Assessment& assessment) {
 TEST(Assess, HomelabIsBackupLikeRuleByRule) {
   const Assessment a = assess(homelab_runs());
   EXPECT_EQ(a.cluster_class, ClusterClass::backup_like);
-  EXPECT_THAT(
-      states_of(a),
-      ElementsAre("one-primary: met", "no-split-brain: met", "block-loss: untested",
-                  "write-order: untested", "service-loss: met", "served-again: not met",
-                  "unattended: not met", "target: not met", "redundancy: met", "fencing: not met"));
+  EXPECT_THAT(states_of(a),
+              ElementsAre("one-primary: met", "no-split-brain: met", "block-loss: untested",
+                          "write-order: untested", "service-loss: met", "served-again: not met",
+                          "unattended: not met", "target: not met", "redundancy: met",
+                          "fencing: not met", "everyday: untested"));
   EXPECT_EQ(exit_code_for(a), ExitCode::pass);
   EXPECT_THAT(evidence_of(a, AssessRule::unattended, RuleState::not_met),
               Contains(AllOf(HasSubstr("prod loses power: recovered only after the fault was "
@@ -175,8 +175,10 @@ TEST(Assess, TheRulesAboutBlocksHaveChecksAndScenariosThatFeedThem) {
   for (const auto& entry : std::filesystem::directory_iterator("scenarios")) {
     const std::string text = read_file(entry.path()).value_or("");
     const std::size_t tags = text.find("\ntags:");
-    if (tags == std::string::npos ||
-        text.substr(tags, text.find('\n', tags + 1) - tags).find("assess") == std::string::npos)
+    if (tags == std::string::npos) continue;
+    const std::string line = text.substr(tags, text.find('\n', tags + 1) - tags);
+    // Everyday events are none of the faults that these rules ask for.
+    if (line.find("assess") == std::string::npos || line.find("everyday") != std::string::npos)
       continue;
     ++assessed;
     EXPECT_NE(text.find("load: canary.block"), std::string::npos) << entry.path();

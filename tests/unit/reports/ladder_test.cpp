@@ -97,9 +97,9 @@ TEST(Ladder, ThePageShowsThePriceBesideTheGainAndWhereTheStepsEnd) {
                     HasSubstr("2000 ms (before: 200 ms)"), HasSubstr("before: the last 30.0 s"),
                     HasSubstr("without them it is BACKUP-LIKE")));
   ladder.rungs[0].step.scripts = {{"prod", "1-prod-a.sh", ""}};
-  EXPECT_THAT(
-      render_instructions(ladder, Language::english),
-      AllOf(HasSubstr("## 1."), HasSubstr("`ssh root@prod sh -s apply <step/1-prod-a.sh`")));
+  EXPECT_THAT(render_instructions(ladder, Language::english),
+              AllOf(HasSubstr("## 1."), HasSubstr("`sh step/step.sh apply`"),
+                    HasSubstr("`sh step/step.sh undo`")));
   EXPECT_THAT(render(ladder, {Format::markdown, Language::german}), HasSubstr("Ein Schritt"));
 }
 

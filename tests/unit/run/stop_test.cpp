@@ -59,6 +59,7 @@ class StoppedRun {
     step_.fault = std::string(type.name);
     step_.on = "prod";
     step_.params = testing_support::required_params(type);
+    if (type.traits.has(FaultTrait::large_upload)) add_service();
     remember_deeds();
   }
 
@@ -83,6 +84,27 @@ class StoppedRun {
   int deeds = 0;
 
  private:
+  // It holds one file, and the deed is the upload.
+  void add_service() {
+    ServiceConfig& service = sim_.cluster.service.emplace();
+    service.url = "https://cloud.example.org/";
+    service.user = "tester";
+    service.password = {SecretRef::Kind::environment, "PATH"};
+    sim_.service_script = [this](const mocks::HttpServer::Received& request, Deadline) {
+      mocks::HttpServer::Answer answer;
+      answer.status = 404;
+      if (request.method == "PUT") {
+        ++deeds;
+        if (stopped()) late_deeds.push_back(request.method);
+        has_file_ = true;
+      }
+      if (request.method == "DELETE") has_file_ = false;
+      if (request.method == "PUT" || request.method == "MKCOL") answer.status = 201;
+      if (request.method == "HEAD" && has_file_) answer.status = 200;
+      moment();
+      return std::optional(answer);
+    };
+  }
   // The text of an apply script is the same for every use.
   void remember_deeds() {
     const auto plan = plan_fault({sim_.cluster.nodes.front(), "boot-1", &sim_.cluster}, step_);
@@ -127,6 +149,7 @@ class StoppedRun {
   const int at_;
   std::set<std::string> deeds_;
   int moments_ = 0;
+  bool has_file_ = false;
   std::stop_source stop_;
 };
 

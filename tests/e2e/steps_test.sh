@@ -1,0 +1,122 @@
+#!/usr/bin/env bash
+# steps_test: all steps of a plan, taken from their files on the owner's cluster behind a home line, and rolled back.
+# usage: steps_test PROGRAM [--lab NAME] [--topology FILE] CASE...
+#   take  wrong_keys  upgrade  power_cut  roll_back     in this order, each needs the first
+#   renew                                                in place of `take`: over the steps of release 1.1.0
+set -uo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+need_kubernetes
+# Pacemaker resets a node that is too slow for it.
+first_on_the_processors
+topology=${topology:-$top/lab/topologies/owner-home-line.yaml}
+release_with_old_steps=711d953e
+unset ERNSTFALL_OPENCLOUD ERNSTFALL_DRBD9
+case " $* " in
+  *" renew "*) git -C "$top" cat-file -e $release_with_old_steps 2>/dev/null || { say "skipped: git lacks release 1.1.0"; exit 77; } ;;
+esac
+bring_lab_up
+cluster=$files/cluster.yaml
+steps=$work/plan/files
+address=10.77.0.10
+
+node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2"; }
+plan() { "$program" plan --cluster "$cluster" --dry-run --output "$work/plan" --set service_address=$address >"$work/plan.log" 2>&1; }
+step() { # REMEDY ACTION
+  sh "$steps"/*-"$1"/step.sh "$2" >>"$work/steps.log" 2>&1 </dev/null || { tail -n 8 "$work/steps.log" >&3; return 1; }
+}
+# "REMEDY ACTION" of each command in the instructions, from the top.
+commands_under() { sed -n "/^#* $1/,/^#/p" "$steps/README.md" | sed -nE 's#.*sh [0-9]+-([^/]*)/step\.sh (apply|undo).*#\1 \2#p'; }
+follow() { # COMMANDS
+  local remedy action
+  [ -n "$1" ] || { bad "the instructions have no commands"; return 1; }
+  while read -r remedy action; do check "$action $remedy" step "$remedy" "$action" || return; done <<<"$1"
+}
+take_all() {
+  node load 'cat /etc/ssl/cloud/ingress.pem' | node dash 'install -D -m 600 /dev/stdin /etc/ssl/cloud/ingress.pem'
+  follow "$(commands_under 'Take the step')" || return
+  cp "$steps"/*-second-ingress/cluster.yaml "$work/with-steps.yaml"
+  cluster=$work/with-steps.yaml
+}
+ha_findings_are() { # RULE...
+  "$program" check --cluster "$cluster" --json >"$work/check.json" 2>>"$work/node.log"
+  jq -e --arg wanted "$*" '[.rules[] | select(.rule | startswith("ha."))] |
+    length > 0 and (map(select(.state == "found" or .state == "unknown") | .rule) | join(" ")) == $wanted' "$work/check.json" | grep -qx true
+}
+all_in_place() { plan && json_has "$work/plan/plan.json" 'all(.steps[]; .state == "in-place" or .state == "does-not-fit")' '[.steps[] | {remedy, state}]'; }
+serves() { on_node load 'curl -fk https://localhost/status.php'; }
+has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3"'; }
+boot_ids() { node prod 'cat /proc/sys/kernel/random/boot_id' && node mirror 'cat /proc/sys/kernel/random/boot_id'; }
+
+take() {
+  check "a plan's files" plan && take_all || return
+  check "the next plan finds every step in place" all_in_place
+  check "and check nothing wrong with them" eventually 60 ha_findings_are
+}
+
+renew() {
+  mkdir "$work/old"
+  git -C "$top" archive $release_with_old_steps remedies scenarios | tar -x -C "$work/old"
+  ERNSTFALL_DATA=$work/old check "the files of release 1.1.0" plan || return
+  sed -i '/ install$/d' "$steps"/*/step.sh # an action that they do not have
+  take_all || return
+  check "check finds them" eventually 60 ha_findings_are ha.unauthenticated ha.old-steps
+  check "today's plan" plan || return
+  follow "$(commands_under 'First roll this one back')" && take_all || return
+  check "finds every step in place" all_in_place
+  check "and check is content" eventually 60 ha_findings_are
+}
+
+# mirror plays the stranger. Without Pacemaker it has no watchdog to fear.
+wrong_keys() {
+  local db=/etc/corosync/qdevice/net/nssdb
+  node mirror "systemctl stop pacemaker corosync && cp -a /etc/corosync /root/corosync && head -c 256 /dev/urandom >/etc/corosync/authkey &&
+    certutil -F -d sql:$db -n 'Cluster Cert' && certutil -S -x -d sql:$db -n 'Cluster Cert' -s CN=r0 -t u,u,u -z /etc/corosync/authkey &&
+    systemctl start corosync" >>"$work/node.log" 2>&1
+  # Corosync leaves its unit's cgroup, so the journal knows it only by name.
+  check "prod refuses packets with another key" eventually 90 on_node prod 'journalctl -t corosync --since -2min | grep -i "unable to decrypt\|digest does not match"'
+  check "and stays alone" on_node prod 'corosync-quorumtool -s | grep -x "Nodes: *1"'
+  check "the witness refuses another certificate" eventually 60 on_node load 'journalctl -u corosync-qnetd --since -3min | grep -i "unhandled error when reading from client"'
+  check "and gives it no vote" on_node load '! corosync-qnetd-tool -l | grep "Node ID 2"'
+  node mirror 'systemctl stop corosync && rm -r /etc/corosync && mv /root/corosync /etc/corosync && systemctl start --no-block pacemaker'
+
+  node dash 'cd /etc/keepalived && cp -p keepalived.conf /root && sed -i "s/auth_pass .*/auth_pass stranger/; s/priority 100/priority 250/" keepalived.conf &&
+    systemctl restart keepalived'
+  check "the ingress refuses a claim to the address with another password" eventually 60 on_node load 'journalctl -u keepalived --since -2min | grep -i "invalid IPSEC HMAC"'
+  check "and keeps the address" on_node load "ip address | grep -F $address/32"
+  node dash 'cp -p /root/keepalived.conf /etc/keepalived && systemctl restart keepalived'
+  check "with their own keys both are members again" eventually 180 ha_findings_are
+}
+
+upgrade() {
+  local before name
+  before=$(boot_ids)
+  for name in mirror prod; do
+    check "corosync-qdevice is installed anew on $name" node $name 'DEBIAN_FRONTEND=noninteractive apt-get install -qq --reinstall corosync-qdevice >/dev/null 2>&1'
+    check "and votes again" eventually 30 has_third_vote $name
+  done
+  check "no node was reset" test "$(boot_ids)" = "$before"
+  node load 'systemctl stop corosync-qnetd'
+  check "check reports a witness that is stopped" eventually 30 ha_findings_are ha.stopped ha.third-vote
+  node load 'systemctl start corosync-qnetd'
+  check "until it is back" eventually 60 ha_findings_are
+}
+
+power_cut() {
+  check "prod loses power" ends_with_a_result "$work/runs" "$work/run.log" "$program" run kill-prod --cluster "$cluster" --runs "$work/runs" || return
+  check "mirror takes over by itself, nothing is lost, and the owner's command fails back" json_has "$work/runs/latest/result.json" \
+    '.class == "ha" and .rpo.acknowledged > 0 and .rpo.lost == 0 and .blocks.lost == 0 and .rto.way_back != null' '{class, rto, rpo, blocks}'
+}
+
+roll_back() {
+  follow "$(commands_under 'Roll it back' | tac)" || return
+  check "users are served" eventually 120 serves
+  check "by prod, with a second copy" eventually 120 on_node prod 'mountpoint /srv/cloud && drbdadm dstate r0 | grep -x UpToDate/UpToDate'
+  for name in prod mirror load dash; do
+    check "$name has no file, key or daemon of a step" on_node $name '! find /var/lib/ernstfall-remedies -type f ! -path "*/replaced/*" | grep . &&
+      ! systemctl is-active pacemaker sbd corosync corosync-qnetd keepalived second-ingress pod-mover volume-label | grep -x active'
+  done
+}
+
+[ $# -gt 0 ] || set -- take wrong_keys upgrade power_cut roll_back
+for case in "$@"; do $case || [ "$case" != "$1" ] || break; done
+finish

@@ -1,0 +1,149 @@
+// scripts_test: the steps' scripts on clusters unlike the lab, with stand-ins for the nodes' programs.
+#include <gmock/gmock.h>
+
+#include "harness/core/lists.h"
+#include "harness/remedy/step_script.h"
+#include "tests/mocks/fake_root.h"
+#include "tests/unit/remedy/remedy_testing.h"
+
+namespace ernstfall::remedy_test {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+using testing::StartsWith;
+
+// One node, on which every program succeeds and says nothing until a test replaces it.
+class StandIn : public testing_support::FakeRoot {
+ public:
+  StandIn(const std::string& remedy, const std::string& file, Variables set = {}) {
+    set.insert({"service_address", "192.0.2.9"});
+    const Step step = step_for(remedy, four_nodes(), set);
+    for (const StepScript& script : step.scripts)
+      if (script.file.ends_with(file))
+        write("/etc/step.sh", script.text.substr(0, script.text.rfind("main ")));
+    for (const char* name : {"systemctl", "ip", "ss", "modprobe", "drbdadm", "curl", "k3s", "sync"})
+      tool(name, ":");
+    tool("getent", "echo $2 STREAM");
+    tool("timeout", "exit 1");
+    write("/etc/os-release", "ID=debian\nVERSION_ID=13\n");
+  }
+  std::string run(const std::string& command) const {
+    return said("/dev/null", "action=prepare; . /etc/step.sh; " + command);
+  }
+};
+
+TEST(RemedyScripts, UseTheHostNamesThatDrbdHas) {
+  StandIn node("third-vote", "atlas-member.sh");
+  node.tool("drbdadm", "printf ' on atlas.example.org {\\n on borg {\\n'");
+  node.tool("uname", "echo atlas.example.org");
+  EXPECT_EQ(node.run("need_host_names; host_name_of atlas; host_name_of borg"),
+            "atlas.example.org\nborg\n");
+  node.tool("uname", "echo atlas");
+  EXPECT_THAT(node.run("need_host_names"), HasSubstr("calls itself atlas"));
+}
+
+TEST(RemedyScripts, RefuseAnotherDistributionAndAnAddressThatTheNodeDoesNotHave) {
+  StandIn node("third-vote", "witness.sh");
+  EXPECT_THAT(node.run("can_apply"), HasSubstr("--set witness_address="));
+  node.write("/etc/os-release", "ID=ubuntu\nVERSION_ID=24.04\n");
+  EXPECT_THAT(node.run("can_apply"), HasSubstr("this is ubuntu 24.04"));
+}
+
+TEST(RemedyScripts, LeaveATunnelRunningAndStartAfterIt) {
+  StandIn node("automatic-promotion", "atlas-member.sh");
+  node.tool("systemctl", R"(case $* in
+  *Requires*.mount) echo promote.service ;;
+  *Requires*promote.service) echo drbd.service wg-quick@wg0.service ;;
+  *Id,*promote.service) echo 'ExecStart=drbdadm primary' ;;
+  *Id,*) for unit; do :; done; echo "Id=$unit" ;;
+esac)");
+  EXPECT_THAT(
+      node.run("starters a.mount"),
+      "ours a.mount\nours promote.service\nours drbd.service\nneeded wg-quick@wg0.service\n");
+  node.tool("ip", "echo '192.0.2.3 dev wg0 src 192.0.2.2'");
+  EXPECT_THAT(node.run("tunnel_units 192.0.2.3 | start_after corosync.service; cat "
+                       "/etc/systemd/system/corosync.service.d/*"),
+              HasSubstr("After=wg-quick@wg0.service"));
+}
+
+TEST(RemedyScripts, TheFenceHandlerGetsWordsWherePacemakerWritesTimes) {
+  testing_support::FakeRoot node;
+  node.write("/etc/fence-peer", read_file("remedies/automatic-promotion/fence-peer").value());
+  node.tool(
+      "cibadmin",
+      R"(echo '<node_state uname="a" in_ccm="1766" crmd="1767">'; echo '<node_state uname="b" in_ccm="0" crmd="0">')");
+  node.write("/usr/lib/drbd/crm-fence-peer.sh", "#!/bin/bash\ncibadmin -Ql\n");
+  EXPECT_EQ(node.said("/dev/null", "chmod +x /usr/lib/drbd/*; bash /etc/fence-peer"),
+            "<node_state uname=\"a\" in_ccm=\"true\" crmd=\"online\">\n"
+            "<node_state uname=\"b\" in_ccm=\"false\" crmd=\"offline\">\n");
+}
+
+TEST(RemedyScripts, TheSecondIngressSendsNothingOverAPublicNetworkAndNeedsABackendAndItsPort) {
+  const Variables in_vpn{{"primary_address", "10.0.0.1"}, {"standby_address", "100.64.0.2"}};
+  const auto refusal = [](const Variables& set, const std::string& tool, const std::string& does) {
+    StandIn node("second-ingress", "proxy.sh", set);
+    node.tool("openssl", ":");
+    node.tool(tool, does);
+    return node.run("certificate=/etc/os-release; can_apply; backend_scheme");
+  };
+  EXPECT_THAT(refusal({}, "curl", ":"), HasSubstr("would cross a public network to 192.0.2.2"));
+  EXPECT_EQ(refusal({}, "ip", "printf '192.0.2.2 dev wg0 src\\n    wireguard addrgenmode\\n'"),
+            "http\n");
+  EXPECT_EQ(refusal(in_vpn, "curl", "case $* in *https:*) ;; *) exit 52 ;; esac"), "https\n");
+  EXPECT_THAT(refusal(in_vpn, "curl", "exit 7"), HasSubstr("neither atlas nor borg answers"));
+  EXPECT_THAT(refusal(in_vpn, "timeout", ":"), HasSubstr("ServiceLB"))
+      << "nothing listens, yet it connects";
+  EXPECT_THAT(refusal(in_vpn, "openssl", "exit 1"), HasSubstr("has expired"));
+}
+
+TEST(RemedyScripts, TheAddressKeepsTheOwnersHookAndRefusesTailscale) {
+  StandIn node("second-ingress", "curie-address.sh");
+  node.write("/etc/keepalived/address-is-here", "call the hoster\n");
+  node.write("/dev/urandom", "chance");
+  EXPECT_THAT(
+      node.run("apply; cat /etc/keepalived/address-is-here /etc/keepalived/keepalived.conf"),
+      AllOf(StartsWith("call the hoster"), HasSubstr("auth_type AH"),
+            HasSubstr("check_unicast_src")));
+  node.tool("ip", "echo ' 192.0.2.4/32 dev tailscale0 src'");
+  EXPECT_THAT(node.run("can_apply"), HasSubstr("Tailscale does not carry VRRP"));
+}
+
+TEST(RemedyScripts, ThePodIsUnpinnedAndRollingBackKeepsANewerImage) {
+  StandIn node("pod-follows-volume", "mover.sh");
+  node.tool("k3s", R"(case $* in
+  *' patch '*) echo "$*" ;;
+  *nodeSelector*) echo '{"kubernetes.io/hostname":"atlas"}' ;;
+  *strategy*) echo '{"type":"RollingUpdate"}' ;;
+esac)");
+  EXPECT_THAT(node.run("apply"), HasSubstr("\"kubernetes.io/hostname\": null"));
+  EXPECT_THAT(node.run("undo"),
+              AllOf(HasSubstr("{\"kubernetes.io/hostname\":\"atlas\"}"), HasSubstr("RollingUpdate"),
+                    Not(HasSubstr("image")), Not(HasSubstr("rollout"))));
+}
+
+TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
+  const Step step = step_for("third-vote", four_nodes());
+  const auto run = [&step](const std::string& failing) {
+    testing_support::FakeRoot desk;
+    desk.write("/srv/step.sh", step_script(step, four_nodes(), "ernstfall"));
+    for (const StepScript& script : step.scripts) desk.write("/srv/" + script.file, script.file);
+    desk.tool("ssh",
+              "case $* in *' cat '*) echo the-key; exit ;; esac\n"
+              "for action; do :; done; said=\"$(cat) $action\"; echo \"$said\"; [ \"$said\" != '" +
+                  failing + "' ]");
+    return desk.said("/dev/null", "sh /srv/step.sh apply 2>&1; echo \"status $?\"");
+  };
+  EXPECT_THAT(run(""),
+              AllOf(HasSubstr("the-key /var/lib/ernstfall-remedies/third-vote/keys/authkey\n"),
+                    HasSubstr("3-borg-member.sh apply\nstatus 0")));
+  EXPECT_THAT(run("3-borg-member.sh prepare"),
+              AllOf(HasSubstr("Nothing was changed.\nstatus 1"), Not(HasSubstr(" apply"))));
+  EXPECT_THAT(run("2-atlas-member.sh apply"),
+              AllOf(HasSubstr("Roll back with: sh /srv/step.sh undo\nstatus 1"),
+                    Not(HasSubstr("borg-member.sh apply"))));
+}
+
+}  // namespace
+}  // namespace ernstfall::remedy_test

@@ -1,0 +1,179 @@
+// everyday_test: sweeps, the way back after a failover, and a whole plan on a simulated twin.
+#include <gmock/gmock.h>
+
+#include "harness/core/files.h"
+#include "harness/core/lists.h"
+#include "harness/workflows/plan/twin.h"
+#include "reports/render.h"
+#include "tests/sim/simulation.h"
+
+namespace ernstfall::sim {
+namespace {
+
+using ::testing::ElementsAre;
+using ::testing::HasSubstr;
+using ::testing::IsEmpty;
+
+// Between two lengths of the survey, so that only the tries near the timeouts can meet it.
+constexpr std::pair<Nanos, Nanos> kTrap{7300ms, 8900ms};
+
+Verdict undisturbed(const RunReport& report) {
+  const CheckResult* check = find_by(report.checks, &CheckResult::name, "undisturbed");
+  return check == nullptr ? Verdict::unknown : check->verdict;
+}
+
+TEST(SimulatedSweep, FindsANarrowTrapWithoutBeingToldAndStopsThere) {
+  in_simulated_time(1, [] {
+    Simulation simulation({.writeback = 0s, .fatal_drop = kTrap});
+    const RunReport report = simulation.run(simulation.scenario("sweep-home-link")).value();
+    EXPECT_EQ(report.verdict, RunVerdict::violated);
+    EXPECT_EQ(undisturbed(report), Verdict::fail);
+    EXPECT_THAT(report.impacts.back().reset, ElementsAre("prod"));
+    EXPECT_EQ(simulation.model.prod.boots, 2);
+    EXPECT_GT(likely_ms(report.impacts.back().downloads), 20e3);
+    EXPECT_THAT(report.why.english(), HasSubstr("prod was reset"));
+    EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
+  });
+}
+
+TEST(SimulatedSweep, PassesWhereOnlyUploadsWait) {
+  in_simulated_time(1, [] {
+    Simulation simulation({.writeback = 0s});
+    const RunReport report = simulation.run(simulation.scenario("sweep-home-link")).value();
+    EXPECT_EQ(report.verdict, RunVerdict::pass) << report.why.english();
+    EXPECT_EQ(undisturbed(report), Verdict::pass);
+    ASSERT_EQ(report.impacts.size(), 20U);
+    for (const Impact& step : report.impacts) {
+      EXPECT_FALSE(step.downloads.observed);
+      if (step.length_ms > 5e3) {
+        EXPECT_TRUE(step.uploads.observed) << step.title().english();
+      }
+    }
+  });
+}
+
+TEST(SimulatedSweep, BeginsNoDropAfterAStop) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    simulation.at("aftermath", 1s, [&] { simulation.stop(); });
+    const RunReport report = simulation.run(simulation.scenario("sweep-home-link")).value();
+    EXPECT_EQ(report.faults.size(), 1U);
+    EXPECT_NE(report.verdict, RunVerdict::pass);
+    EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
+  });
+}
+
+TEST(SimulatedRun, FailsBackAfterAFailoverOnlyIfTheRunbookSaysSo) {
+  for (const bool says_so : {false, true})
+    in_simulated_time(1, [says_so] {
+      Simulation simulation({.writeback = 0s, .takeover_after = 10s});
+      simulation.cluster.runbook.value().restore_after_takeover = says_so;
+      const RunReport report = simulation.run(simulation.scenario("kill-prod")).value();
+      EXPECT_EQ(report.rto.recovered_by, RecoveredBy::itself);
+      EXPECT_EQ(simulation.model.prod.primary, says_so);
+      EXPECT_EQ(report.rto.way_back.has_value(), says_so);
+    });
+}
+
+// Its steps change the model as their names say.
+class SimulatedMachines : public TwinMachines {
+ public:
+  SimulatedMachines(Model& model, std::vector<std::string>& told) : model_(model), told_(told) {}
+
+  Status reset() override {
+    told_.emplace_back("reset");
+    model_.traits = {};
+    return {};
+  }
+  Status take(const Step& step, const std::stop_token& /*stop*/) override {
+    const std::string& name = told_.emplace_back(step.remedy.name);
+    if (name == "flush") model_.traits.writeback = 0s;
+    if (name == "trap") model_.traits.fatal_drop = kTrap;
+    return {};
+  }
+
+ private:
+  Model& model_;
+  std::vector<std::string>& told_;
+};
+
+class Planning : public Simulation {
+ public:
+  Planning() {
+    request_.world = &world;
+    request_.folder = home.path() / "plan";
+    request_.scenarios = home.path() / "scenarios";
+    request_.remedies = home.path() / "remedies";
+    cluster.disposable = true;
+    const std::string watched =
+        "title: t\nprobes: [{probe: webdav.write, rate: 1Hz}, {probe: webdav.read, rate: 1Hz}, "
+        "{probe: drbd.state, on: \"*\"}]\nload: [{load: ledger.webdav, rate: 1Hz}]\n";
+    write("scenarios/cut.yaml", watched + "faults: [{fault: node.power-off, on: prod, hold: 20s}]");
+    write("scenarios/drops.yaml", watched +
+                                      "faults: [{fault: net.drop, on: mirror, sweep: 7.5s..8.5s, "
+                                      "tries: 2}]\nexpect: {undisturbed: true}");
+    add_remedy("flush", "order: 1\nproven_by: [cut]\nalso_changes: [drops]");
+    add_remedy("trap", "order: 2\nproven_by: [drops]");
+    add_remedy("on-top", "order: 3\nproven_by: [cut]\nneeds: [trap]");
+    add_remedy("placebo", "order: 4\nproven_by: [cut]");
+    const Remedies shipped = load_remedies().value();
+    request_.without = pluck(shipped.all, &Remedy::name);
+  }
+
+  Ladder plan() {
+    const PlanSubject subject{cluster, load_remedies(request_.remedies).value(),
+                              variables_of(cluster, {}).value()};
+    Ladder ladder = list_steps(request_, subject).value();
+    PlanTwin twin(subject, std::make_unique<SimulatedMachines>(model, told), cluster,
+                  subject.variables, "twin");
+    as_harness([&] {
+      const Status measured = measure_steps(request_, subject, ladder, twin);
+      EXPECT_TRUE(measured) << to_string(measured.error());
+    });
+    return ladder;
+  }
+
+  std::vector<std::string> told;
+
+ private:
+  void write(const std::string& name, const std::string& text) {
+    ASSERT_TRUE(make_directories((home.path() / name).parent_path()));
+    ASSERT_TRUE(write_file_atomic(home.path() / name, text + "\n"));
+  }
+  void add_remedy(const std::string& name, const std::string& keys) {
+    write("remedies/" + name + "/a.sh", "in_place() { false; }\napply() { :; }\nundo() { :; }");
+    write("remedies/" + name + "/remedy.yaml",
+          "what: {en: " + name + "}\ncost: {en: none}\nparts: [{on: [primary], script: a.sh}]\n" +
+              keys);
+  }
+
+  PlanRequest request_;
+};
+
+TEST(SimulatedPlan, DropsAStepThatDisturbsTheServerAndResumesWithoutNewRuns) {
+  in_simulated_time(1, [] {
+    Planning home;
+    const Ladder ladder = home.plan();
+    std::vector<RungState> states = pluck(ladder.rungs, &Rung::state);
+    states.resize(4);
+    EXPECT_THAT(states, ElementsAre(RungState::helps, RungState::harms, RungState::left_out,
+                                    RungState::nothing));
+    EXPECT_THAT(home.told, ElementsAre("flush", "trap", "reset", "flush", "placebo"));
+    EXPECT_EQ(exit_code_for(ladder), ExitCode::violated);
+
+    // Flushing makes uploads wait at each drop, and is the best stop all the same: it ends the loss.
+    const Year& before = ladder.start.value().year;
+    const Year& after = ladder.rungs.front().assessment.value().year;
+    EXPECT_GT(after.sum().uploads_ms, before.sum().uploads_ms);
+    EXPECT_EQ(before.with_loss(), 1U);
+    EXPECT_EQ(after.with_loss(), 0U);
+    EXPECT_EQ(best_stage(ladder).value().rung, ladder.rungs.data());
+
+    home.told.clear();
+    EXPECT_EQ(home.plan().rungs[1].state, RungState::harms);
+    EXPECT_THAT(home.told, IsEmpty());
+  });
+}
+
+}  // namespace
+}  // namespace ernstfall::sim
