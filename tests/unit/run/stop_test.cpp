@@ -90,6 +90,12 @@ class StoppedRun {
     service.url = "https://cloud.example.org/";
     service.user = "tester";
     service.password = {SecretRef::Kind::environment, "PATH"};
+    sim_["prod"].answer = [](const RemoteCommand& command) {
+      ExecResult result;
+      result.exit_code = 0;
+      if (command.argv.front() == "stat") result.out = "1000 4096\n";  // the volume's free space
+      return result;
+    };
     sim_.service_script = [this](const mocks::HttpServer::Received& request, Deadline) {
       mocks::HttpServer::Answer answer;
       answer.status = 404;
