@@ -39,6 +39,7 @@ ingress_certificate() {
 
 # Those of release 1.1.0.
 old_steps() {
+  ! grep -qs -- --watch-only /usr/local/sbin/pod-mover || echo pod-follows-volume
   [ ! -e $steps/third-vote/member.sh/before ] || grep -qs 'tls: required' $corosync_conf || ! has_unit corosync || echo third-vote
   [ ! -d $steps/third-vote/witness.sh ] || ! grep -qs -- '-s off' /etc/default/corosync-qnetd || echo third-vote
   for step in automatic-promotion/member.sh drbd-reactor/promoter.sh; do

@@ -4,7 +4,8 @@
 deployment() { kube get deployment --selector "$pods" -o "$1"; }
 of_pod() { deployment "jsonpath={.items[0].spec.template.spec.$1}"; } # FIELD
 is_pinned() { of_pod nodeSelector | grep -q kubernetes.io/hostname; }
-in_place() { is_running pod-mover.service && of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned; }
+is_outdated() { grep -qs -- --watch-only /usr/local/sbin/pod-mover; }
+in_place() { is_running pod-mover.service && of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned && ! is_outdated; }
 
 can_apply() {
   [ "$(deployment name | wc -w)" = 1 ] || die "expected one Deployment with the labels $pods"
@@ -21,6 +22,9 @@ rollback_patch() { # NODE-SELECTOR TOLERATIONS STRATEGY
 }
 strategy() { deployment 'jsonpath={.items[0].spec.strategy}'; }
 
+# A patch replaces the pod, and the next step may need the service.
+wait_for_pod() { within 300 kube rollout status "$(deployment name)" --timeout=15s >/dev/null; }
+
 apply() {
   mkdir -p "$kept"
   [ -s "$kept/rollback" ] || [ -s "$kept/revision" ] || rollback_patch "$(of_pod nodeSelector)" "$(of_pod tolerations)" "$(strategy)" >"$kept/rollback"
@@ -32,6 +36,7 @@ apply() {
       {"key": "node.kubernetes.io/unreachable", '"$stays"'}, {"key": "node.kubernetes.io/not-ready", '"$stays"'}]}}}}'
   put /usr/local/sbin/pod-mover 755 <pod-mover
   start_service pod-mover "Moves the service's pod to the node that has its volume" "/usr/local/sbin/pod-mover $namespace $pods"
+  wait_for_pod
 }
 
 # Release 1.1.0 kept only the number of the revision.
@@ -52,4 +57,5 @@ undo() {
   [ -s "$kept/rollback" ] || return 0
   kube patch "$(deployment name)" --type json --patch "$(cat "$kept/rollback")"
   rm "$kept/rollback"
+  wait_for_pod
 }

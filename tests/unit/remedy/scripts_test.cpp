@@ -123,6 +123,45 @@ esac)");
                     Not(HasSubstr("image")), Not(HasSubstr("rollout"))));
 }
 
+TEST(RemedyScripts, AStepThatReplacesThePodEndsWhenTheNewOneIsReady) {
+  StandIn node("pod-follows-volume", "mover.sh");
+  node.tool("sleep", "echo waits >&2");
+  node.tool("k3s", R"(case $* in
+  *' patch '*) : >"$0.starting" ;;
+  *'rollout status'*) ! rm "$0.starting" 2>/dev/null ;;
+esac)");
+  EXPECT_EQ(node.run("apply 2>&1"), "waits\n");
+  EXPECT_EQ(node.run("undo 2>&1"), "waits\n");
+}
+
+// What one round of pod-mover changes. borg gets the volume just after the nodes were listed.
+std::string moves_after(const std::string& listed) {
+  testing_support::FakeRoot node;
+  node.write("/etc/pod-mover", read_file("remedies/pod-follows-volume/pod-mover").value());
+  node.tool("sleep", R"([ $1 = 1 ] || mkdir "$0.once" 2>/dev/null)");
+  node.tool("k3s", "listed='" + listed + "'\n" + R"(case $* in
+  *watch=1*resourceVersion=41*)
+    echo '{"type":"MODIFIED","object":{"kind":"Node","metadata":{"name":"atlas"}}}'
+    echo '{"type":"ADDED","object":{"kind":"Node","metadata":{"name":"borg","uid":"1"}}}' ;;
+  *watch*) ;;
+  *--raw*) echo '{"metadata":{"resourceVersion":"41"},"items":[{"metadata":{"resourceVersion":"7"}}]}' ;;
+  *'get nodes'*) echo "$listed" ;;
+  *'label nodes'*) ! mkdir "$0.fails-once" 2>/dev/null && echo "unlabel all but ${8#*!=}" ;;
+  *'label node'*) echo "unlabel $7" ;;
+  *delete*) kept=${10%,*}; echo "end pods but on ${kept#*!=}" ;;
+esac)");
+  return node.said("/dev/null", "sh /etc/pod-mover default app=cloud");
+}
+
+TEST(PodMover, FollowsAVolumeThatMovesBeforeItsWatchHasBegun) {
+  const std::string to_borg = "unlabel all but borg\nend pods but on borg\n";
+  EXPECT_EQ(moves_after(""), to_borg);
+  EXPECT_EQ(moves_after("atlas Ready"), "end pods but on atlas\n" + to_borg)
+      << "atlas is dead, which Kubernetes does not know yet; borg must keep its label";
+  EXPECT_EQ(moves_after("atlas NotReady\nborg Ready"),
+            "unlabel atlas\nend pods but on borg\n" + to_borg);
+}
+
 TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
   const Step step = step_for("third-vote", four_nodes());
   const auto run = [&step](const std::string& failing) {
