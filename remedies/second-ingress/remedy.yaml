@@ -1,4 +1,5 @@
-order: 80
+# Before the ways of promotion, so that a plan can stop short of those and still have this.
+order: 52
 what:
   en: A second ingress, and an address that moves
   de: Ein zweiter Ingress und eine Adresse, die umzieht
@@ -25,7 +26,8 @@ unproven:
     Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Beim Anbieter muss /etc/keepalived/address-is-here eine API aufrufen,
     was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
 proven_by: [kill-control, partition-load-from-prod]
-also_changes: [partition-load, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
+also_changes: [partition-load, isolate-second-ingress, partition-second-ingress-from-prod, partition-second-ingress-from-mirror,
+               reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 parts:
   - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
   - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping], keys: {password: ingress}}
