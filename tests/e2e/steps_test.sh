@@ -1,10 +1,13 @@
 #!/usr/bin/env bash
 # steps_test: all steps of a plan, taken from their files on the owner's cluster behind a home line, and rolled back.
-# usage: steps_test PROGRAM [--lab NAME] [--topology FILE] CASE...
-#   take  wrong_keys  upgrade  power_cut  roll_back     in this order, each needs the first
-#   renew                                                in place of `take`: over the steps of release 1.1.0
+# usage: steps_test PROGRAM [--lab NAME --output FOLDER] [--topology FILE] CASE...
+#   take                 first, unless an earlier call has taken the steps with the same lab and folder
+#   take_old  renew      in its place: the steps of release 1.1.0, and the way from those to today's
+#   wrong_keys  lost_witness  "drops SECONDS..."  upgrade  power_cut  roll_back
+# With a topology that has DRBD 9, and drbd-reactor in its overlay, it takes that way; two cases then do not fit: the keys and the witness.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$top/tests/e2e/ordinary_days.sh"
 need_kubernetes
 # Pacemaker resets a node that is too slow for it.
 first_on_the_processors
@@ -12,15 +15,20 @@ topology=${topology:-$top/lab/topologies/owner-home-line.yaml}
 release_with_old_steps=711d953e
 unset ERNSTFALL_OPENCLOUD ERNSTFALL_DRBD9
 case " $* " in
-  *" renew "*) git -C "$top" cat-file -e $release_with_old_steps 2>/dev/null || { say "skipped: git lacks release 1.1.0"; exit 77; } ;;
+  *" take_old "*) git -C "$top" cat-file -e $release_with_old_steps 2>/dev/null || { say "skipped: git lacks release 1.1.0"; exit 77; } ;;
 esac
 bring_lab_up
-cluster=$files/cluster.yaml
-steps=$work/plan/files
+output=${output:-$work}
+cluster=$output/cluster.yaml
+[ -e "$cluster" ] || cp "$files/cluster.yaml" "$cluster"
+steps=$output/plan/files
+way=automatic-promotion
+! on_node prod 'grep "^version: 9" /proc/drbd' || way=drbd-reactor
+at_exit() { rm -f "$work/client-runs"; }
 address=10.77.0.10
 
 node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2"; }
-plan() { "$program" plan --cluster "$cluster" --dry-run --output "$work/plan" --set service_address=$address >"$work/plan.log" 2>&1; }
+plan() { "$program" plan --cluster "$cluster" --dry-run --output "$output/plan" --set service_address=$address >"$work/plan.log" 2>&1; }
 step() { # REMEDY ACTION
   sh "$steps"/*-"$1"/step.sh "$2" >>"$work/steps.log" 2>&1 </dev/null || { tail -n 8 "$work/steps.log" >&3; return 1; }
 }
@@ -34,18 +42,16 @@ follow() { # COMMANDS
 take_all() {
   node load 'cat /etc/ssl/cloud/ingress.pem' | node dash 'install -D -m 600 /dev/stdin /etc/ssl/cloud/ingress.pem'
   follow "$(commands_under 'Take the step')" || return
-  cp "$steps"/*-second-ingress/cluster.yaml "$work/with-steps.yaml"
-  cluster=$work/with-steps.yaml
+  cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
 }
 ha_findings_are() { # RULE...
   "$program" check --cluster "$cluster" --json >"$work/check.json" 2>>"$work/node.log"
   jq -e --arg wanted "$*" '[.rules[] | select(.rule | startswith("ha."))] |
     length > 0 and (map(select(.state == "found" or .state == "unknown") | .rule) | join(" ")) == $wanted' "$work/check.json" | grep -qx true
 }
-all_in_place() { plan && json_has "$work/plan/plan.json" 'all(.steps[]; .state == "in-place" or .state == "does-not-fit")' '[.steps[] | {remedy, state}]'; }
+all_in_place() { plan && json_has "$output/plan/plan.json" 'all(.steps[]; .state == "in-place" or .state == "does-not-fit")' '[.steps[] | {remedy, state}]'; }
 serves() { on_node load 'curl -fk https://localhost/status.php'; }
 has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3"'; }
-boot_ids() { node prod 'cat /proc/sys/kernel/random/boot_id' && node mirror 'cat /proc/sys/kernel/random/boot_id'; }
 
 take() {
   check "a plan's files" plan && take_all || return
@@ -53,13 +59,16 @@ take() {
   check "and check nothing wrong with them" eventually 60 ha_findings_are
 }
 
-renew() {
+take_old() {
   mkdir "$work/old"
   git -C "$top" archive $release_with_old_steps remedies scenarios | tar -x -C "$work/old"
   ERNSTFALL_DATA=$work/old check "the files of release 1.1.0" plan || return
   sed -i '/ install$/d' "$steps"/*/step.sh # an action that they do not have
   take_all || return
   check "check finds them" eventually 60 ha_findings_are ha.unauthenticated ha.old-steps
+}
+
+renew() {
   check "today's plan" plan || return
   follow "$(commands_under 'First roll this one back')" && take_all || return
   check "finds every step in place" all_in_place
@@ -87,14 +96,7 @@ wrong_keys() {
   check "with their own keys both are members again" eventually 180 ha_findings_are
 }
 
-upgrade() {
-  local before name
-  before=$(boot_ids)
-  for name in mirror prod; do
-    check "corosync-qdevice is installed anew on $name" node $name 'DEBIAN_FRONTEND=noninteractive apt-get install -qq --reinstall corosync-qdevice >/dev/null 2>&1'
-    check "and votes again" eventually 30 has_third_vote $name
-  done
-  check "no node was reset" test "$(boot_ids)" = "$before"
+lost_witness() {
   node load 'systemctl stop corosync-qnetd'
   check "check reports a witness that is stopped" eventually 30 ha_findings_are ha.stopped ha.third-vote
   node load 'systemctl start corosync-qnetd'
@@ -102,8 +104,8 @@ upgrade() {
 }
 
 power_cut() {
-  check "prod loses power" ends_with_a_result "$work/runs" "$work/run.log" "$program" run kill-prod --cluster "$cluster" --runs "$work/runs" || return
-  check "mirror takes over by itself, nothing is lost, and the owner's command fails back" json_has "$work/runs/latest/result.json" \
+  check "prod loses power" ends_with_a_result "$output/runs" "$work/run.log" "$program" run kill-prod --cluster "$cluster" --runs "$output/runs" || return
+  check "mirror takes over by itself, nothing is lost, and the owner's command fails back" json_has "$output/runs/latest/result.json" \
     '.class == "ha" and .rpo.acknowledged > 0 and .rpo.lost == 0 and .blocks.lost == 0 and .rto.way_back != null' '{class, rto, rpo, blocks}'
 }
 
@@ -117,6 +119,6 @@ roll_back() {
   done
 }
 
-[ $# -gt 0 ] || set -- take wrong_keys upgrade power_cut roll_back
+[ $# -gt 0 ] || set -- take wrong_keys lost_witness "drops 4 7 8.5" upgrade power_cut roll_back
 for case in "$@"; do $case || [ "$case" != "$1" ] || break; done
 finish

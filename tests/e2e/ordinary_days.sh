@@ -1,0 +1,70 @@
+# shellcheck shell=bash disable=SC2154 # steps_test.sh sets the variables
+# ordinary_days: the cases of steps_test that make everyday events without the harness, and watch them with curl.
+
+start_client() {
+  touch "$work/client-runs"
+  "$program" lab exec --lab "$lab" -- "$top/tests/e2e/curl_client" "$files" "$address" "$work/client-runs" >"$work/client.log" &
+  client=$!
+  check "the cluster is whole, and a client is served" eventually 240 is_calm
+}
+stop_client() { rm -f "$work/client-runs" && wait "$client"; }
+failed_since() { awk -v from="$1" -v kind="$2" '$1 >= from && $2 == kind && $3 != "ok" {n++} END {print n + 0}' "$work/client.log"; } # UNIX-TIME KIND
+failures_since() { echo "downloads failed for $(failed_since "$1" download) s, uploads for $(failed_since "$1" upload) s"; }
+
+boot_of() { node "$1" 'cat /proc/sys/kernel/random/boot_id'; }
+is_whole() {
+  on_node prod 'drbdadm status r0 | grep -c disk:UpToDate | grep -x 2 && ! drbdadm status r0 | grep connection:' || return
+  [ "$way" = drbd-reactor ] || { has_third_vote prod && has_third_vote mirror && on_node prod '! cibadmin -Q -o constraints | grep drbd-fence && crm_mon -1 | grep Unpromoted'; }
+}
+# For longer than a request may take, so none of the event's is still open.
+is_calm() { [ "$(tail -n 14 "$work/client.log" | grep -c ' ok$')" = 14 ] && is_whole; }
+# A watchdog runs out some time after its cause has gone.
+watch_aftermath() { sleep 15 && eventually 300 is_calm; }
+
+# Outside the nodes, so that a drop outlasts a reset.
+home_line() { "$program" lab exec --lab "$lab" -- ip link set near0 "$@"; }
+
+drops() { # SECONDS...
+  local length began prod_boot mirror_boot
+  start_client || return
+  prod_boot=$(boot_of prod)
+  for length; do
+    began=$EPOCHSECONDS mirror_boot=$(boot_of mirror)
+    home_line nomaster || bad "the line cannot be dropped"
+    sleep "$length"
+    home_line master lab0
+    check "whole again after a drop of $length s" watch_aftermath || break
+    say "drop of $length s: $(failures_since "$began")$([ "$(boot_of mirror)" = "$mirror_boot" ] || echo ', mirror was reset')"
+    check "prod was not reset, and has the volume" on_node prod "grep -x $prod_boot /proc/sys/kernel/random/boot_id && mountpoint /srv/cloud" || break
+    check "no download failed" test "$(failed_since "$began" download)" = 0
+  done
+  stop_client
+}
+
+boot_ids() { for name in prod mirror load dash; do boot_of $name; done; }
+
+reinstall() { # NODE PACKAGE...: runs the packages' scripts as an upgrade does
+  local at=$1 package before began
+  for package in "${@:2}"; do
+    before=$(boot_ids) began=$EPOCHSECONDS
+    check "$package is installed anew on $at" node "$at" "DEBIAN_FRONTEND=noninteractive timeout 300 apt-get install -qq --reinstall $package >/var/log/reinstall.log 2>&1"
+    check "the cluster is whole, with all votes" watch_aftermath || return
+    check "no node was reset" test "$(boot_ids)" = "$before"
+    say "upgrade of $package on $at: $(failures_since "$began")"
+    on_node prod 'mountpoint /srv/cloud' && continue
+    check "it handed the service over, which only one on prod may" test "$at" = prod
+    began=$EPOCHSECONDS
+    check "the owner fails back" node mirror /usr/local/sbin/fail-back
+    check "and users are served" watch_aftermath || return
+    say "failback: $(failures_since "$began")"
+  done
+}
+
+upgrade() {
+  local of_pair=(corosync-qdevice sbd drbd-utils resource-agents pacemaker corosync) of_load=(keepalived haproxy corosync-qnetd)
+  [ "$way" != drbd-reactor ] || of_pair=(resource-agents) of_load=(keepalived haproxy)
+  start_client || return
+  reinstall dash haproxy keepalived && reinstall load "${of_load[@]}" && reinstall mirror "${of_pair[@]}" && reinstall prod "${of_pair[@]}"
+  stop_client
+  check "check is content" eventually 60 ha_findings_are
+}
