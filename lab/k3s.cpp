@@ -3,6 +3,14 @@
 #include "lab/guest.h"
 
 namespace ernstfall {
+namespace {
+
+// A step of `plan` gives the volume to a cluster manager, and nobody else may promote then.
+std::string unless_handed_over(std::string_view command) {
+  return fmt::format("[ \"$(systemctl is-enabled srv-cloud.mount)\" = disabled ] || {}\n", command);
+}
+
+}  // namespace
 
 Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
   std::vector<Script> all{
@@ -33,12 +41,13 @@ Status Guests::stop_pod(Deadline deadline, const std::stop_token& stop) {
                          "kubectl delete pod --selector app=cloud --ignore-not-found\n",
                          deadline, stop));
   return script(topology_.drbd_primary, "volume",
-                "systemctl stop srv-cloud.mount cloud-primary.service\n", deadline, stop);
+                unless_handed_over("systemctl stop srv-cloud.mount cloud-primary.service"),
+                deadline, stop);
 }
 
 Status Guests::start_pod(Deadline deadline, const std::stop_token& stop) {
-  ERNSTFALL_CHECK(script(topology_.drbd_primary, "volume", "systemctl start srv-cloud.mount\n",
-                         deadline, stop));
+  ERNSTFALL_CHECK(script(topology_.drbd_primary, "volume",
+                         unless_handed_over("systemctl start srv-cloud.mount"), deadline, stop));
   // K3s creates the Deployment some time after its first start.
   return script(topology_.k3s->server, "service",
                 "until kubectl scale deployment cloud --replicas=1; do sleep 2; done\n", deadline,

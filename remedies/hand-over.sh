@@ -26,11 +26,12 @@ starters() { # UNIT
     esac
   done
 }
+our_units() { starters "$mount_unit" | sed -n 's/^ours //p'; }
 needed_units() { starters "$mount_unit" | sed -n 's/^needed //p'; }
 
 hand_over() {
   mkdir -p "$kept"
-  at_boot=$(starters "$mount_unit" | sed -n 's/^ours //p'; echo drbd.service)
+  at_boot=$(our_units; echo drbd.service)
   [ -e "$kept/units" ] || for unit in $at_boot; do
     [ "$(systemctl is-enabled "$unit" 2>/dev/null)" != enabled ] || echo "$unit"
   done >"$kept/units"
@@ -79,6 +80,8 @@ END
 }
 
 hand_back() {
+  # One that somebody has started meanwhile still counts as active, although the manager has taken DRBD down.
+  mountpoint -q "$volume" || our_units | xargs -d '\n' systemctl stop
   # Not waited for: DRBD waits for its peer, whose turn may come next.
   xargs -r systemctl -q enable --now --no-block <"$kept/units"
   rm "$kept/units"

@@ -57,6 +57,8 @@ take() {
   check "a plan's files" plan && take_all || return
   check "the next plan finds every step in place" all_in_place
   check "and check nothing wrong with them" eventually 60 ha_findings_are
+  bring_lab_up
+  check "another lab up leaves the promotion to the manager" not_seen prod 'systemctl is-active cloud-primary.service'
 }
 
 take_old() {

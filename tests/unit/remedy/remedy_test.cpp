@@ -47,7 +47,7 @@ TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
     }
   }
   EXPECT_THAT(step_for("pod-follows-volume", four_nodes()).scripts.back().text,
-              AllOf(HasSubstr("app=files"), HasSubstr("--output-watch-events")));
+              AllOf(HasSubstr("app=files"), HasSubstr("# pod-mover NAMESPACE")));
   EXPECT_THAT(step_for("automatic-promotion", four_nodes()).scripts.front().text,
               AllOf(HasSubstr("hand_over() {"), HasSubstr("free-volume DEVICE")));
 }

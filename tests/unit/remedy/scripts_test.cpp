@@ -68,6 +68,22 @@ esac)");
               HasSubstr("After=wg-quick@wg0.service"));
 }
 
+TEST(RemedyScripts, RollingBackStartsAUnitAnewThatSomebodyHasStartedMeanwhile) {
+  StandIn node("automatic-promotion", "atlas-member.sh");
+  node.tool("systemctl", R"(case $* in
+  *Requires*.mount) echo drbd.service ;;
+  *Id,*) echo Id=drbd.service ;;
+  stop* | *enable*) echo "$*" ;;
+esac)");
+  const std::string hand_back =
+      "mount_unit=a.mount; mkdir -p $kept; echo a.mount >$kept/units; hand_back";
+  const std::string starts = "-q enable --now --no-block a.mount\n";
+  node.tool("mountpoint", "exit 1");
+  EXPECT_EQ(node.run(hand_back), "stop a.mount drbd.service\n" + starts);
+  node.tool("mountpoint", ":");
+  EXPECT_EQ(node.run(hand_back), starts) << "the step failed at a volume that is busy";
+}
+
 TEST(RemedyScripts, TheFenceHandlerGetsWordsWherePacemakerWritesTimes) {
   testing_support::FakeRoot node;
   node.write("/etc/fence-peer", read_file("remedies/automatic-promotion/fence-peer").value());
