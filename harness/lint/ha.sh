@@ -18,7 +18,10 @@ ha_units() {
 has_unit() { case $units in *"$1.service "*) ;; *) false ;; esac; }
 
 # The tool fails without a quorum, and has answered all the same.
-votes() { $sudo corosync-quorumtool -s | grep -E '^(Expected|Total) votes:|Qdevice|\(local\)'; }
+votes() {
+  $sudo corosync-quorumtool -s | grep -E '^(Expected|Total) votes:|Qdevice|\(local\)' || return
+  ! systemctl -q is-active corosync-qdevice.service || $sudo corosync-qdevice-tool -s | grep '^State:'
+}
 corosync_keys() { sed -nE 's/^[[:space:]]*(crypto_hash|secauth|tls|model|ring0_addr):[[:space:]]*([^[:space:]#]+).*/\1 \2/p' $corosync_conf; }
 pacemaker_holds() {
   cib=$($sudo cibadmin --query --scope configuration) || return 1

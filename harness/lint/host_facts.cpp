@@ -122,6 +122,9 @@ std::map<std::string, std::string> parse_units(const std::vector<std::string>& l
 
 // "0 1 Qdevice" among the members. One that does not vote is "0 0 Qdevice (votes 1)", or missing.
 bool parse_third_vote(const std::vector<std::string>& lines) {
+  // With the algorithm lms a lost witness's vote is still listed, until the moment it is needed.
+  for (const std::string& line : lines)
+    if (line.starts_with("State:") && !line.ends_with("Connected")) return false;
   return std::ranges::any_of(lines, [](const std::string& line) {
     const std::vector<std::string> words = words_of(line);
     return words.size() > 2 && words[2] == "Qdevice" && parse_number<int>(words[1]) > 0;

@@ -22,7 +22,7 @@ void judge_third_vote(const HostFacts& host, Look& look) {
   const bool* has_vote = look.need(host.has_third_vote);
   if (has_vote != nullptr && !*has_vote)
     look.found(Msg::lint_third_vote_what,
-               "systemctl start corosync-qdevice && corosync-quorumtool -s");
+               "systemctl start corosync-qdevice && corosync-qdevice-tool -s");
 }
 
 void judge_watchdog(const HostFacts& host, Look& look) {

@@ -55,6 +55,7 @@ inline const Planted kPlanted[] = {
      "Qdevice does not vote"},
     {"ha.third-vote", "prod", "host", "         0          1            Qdevice\n", "",
      "Qdevice does not vote"},
+    {"ha.third-vote", "prod", "host", "\tConnected", "\tConnect failed", "Qdevice does not vote"},
     {"ha.watchdog", "prod", "host", "sbd.service active", "sbd.service failed",
      "sbd.service: failed"},
     {"ha.fence-constraint", "prod", "host", "== ha-holds\n",
