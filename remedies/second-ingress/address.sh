@@ -99,4 +99,5 @@ undo() {
   stop_unit keepalived.service
   restore_files
   rm -rf "$keys"
+  for copy in "$kept"/*"$config"; do [ ! -e "$copy" ] || sed -i /auth_pass/d "$copy"; done
 }

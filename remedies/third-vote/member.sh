@@ -94,5 +94,5 @@ undo() {
   [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first"
   stop_unit corosync.service corosync-qdevice.service
   restore_files
-  rm -rf "$keys"
+  rm -rf "$keys" "$kept"/*/etc/corosync/authkey "$kept"/*/etc/corosync/qdevice
 }

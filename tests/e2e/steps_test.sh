@@ -116,8 +116,12 @@ roll_back() {
   check "users are served" eventually 120 serves
   check "by prod, with a second copy" eventually 120 on_node prod 'mountpoint /srv/cloud && drbdadm dstate r0 | grep -x UpToDate/UpToDate'
   for name in prod mirror load dash; do
-    check "$name has no file, key or daemon of a step" on_node $name '! find /var/lib/ernstfall-remedies -type f ! -path "*/replaced/*" | grep . &&
-      ! systemctl is-active pacemaker sbd corosync corosync-qnetd keepalived second-ingress pod-mover volume-label | grep -x active'
+    # Copies of replaced files stay, in case the owner has edited them.
+    check "$name has its files back" not_seen $name 'find /var/lib/ernstfall-remedies -type f ! -path "*/replaced/*" ! -path "*/undone/*" | grep .'
+    check "no key of a step" not_seen $name 'cd /var/lib/ernstfall-remedies; grep -rl auth_pass . || find . -name authkey -o -name key4.db | grep .'
+    # The lab has a volume-label of its own, which takes no argument.
+    check "and none of their daemons" not_seen $name 'systemctl cat volume-label | grep "volume-label /srv" ||
+      systemctl is-active pacemaker sbd corosync corosync-qnetd keepalived second-ingress pod-mover | grep -x active'
   done
 }
 
