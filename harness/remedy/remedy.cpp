@@ -110,7 +110,7 @@ void change_keys(Keys& keys, ClusterFileChange& change) {
 void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
                  const std::vector<std::string>& names) {
   keys.integer("order", remedy.order, 0, 1000,
-               "lower ones come first; the shipped ones have 10 to 80");
+               "lower ones come first; the shipped ones have 10 to 70");
   keys.mapping(
       "what", remedy.title, phrase_keys,
       required("what it is, in a few words. This and the next five have the keys `en` and `de`"));
