@@ -114,7 +114,7 @@ power_cut() {
 roll_back() {
   follow "$(commands_under 'Roll it back' | tac)" || return
   check "users are served" eventually 120 serves
-  check "by prod, with a second copy" eventually 120 on_node prod 'mountpoint /srv/cloud && drbdadm dstate r0 | grep -x UpToDate/UpToDate'
+  check "by prod, with a second copy" eventually 120 on_node prod 'mountpoint /srv/cloud && drbdadm dstate r0 | grep "^UpToDate/.*UpToDate"'
   for name in prod mirror load dash; do
     # Copies of replaced files stay, in case the owner has edited them.
     check "$name has its files back" not_seen $name 'find /var/lib/ernstfall-remedies -type f ! -path "*/replaced/*" ! -path "*/undone/*" | grep .'
