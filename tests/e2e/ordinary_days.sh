@@ -48,6 +48,7 @@ reinstall() { # NODE PACKAGE...: runs the packages' scripts as an upgrade does
   for package in "${@:2}"; do
     before=$(boot_ids) began=$EPOCHSECONDS
     check "$package is installed anew on $at" node "$at" "DEBIAN_FRONTEND=noninteractive timeout 300 apt-get install -qq --reinstall $package >/var/log/reinstall.log 2>&1"
+    [ "$package" != corosync-qdevice ] || check "and votes again" eventually 30 has_third_vote "$at"
     check "the cluster is whole, with all votes" watch_aftermath || return
     check "no node was reset" test "$(boot_ids)" = "$before"
     say "upgrade of $package on $at: $(failures_since "$began")"

@@ -51,7 +51,7 @@ ha_findings_are() { # RULE...
 }
 all_in_place() { plan && json_has "$output/plan/plan.json" 'all(.steps[]; .state == "in-place" or .state == "does-not-fit")' '[.steps[] | {remedy, state}]'; }
 serves() { on_node load 'curl -fk https://localhost/status.php'; }
-has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3"'; }
+has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3" && corosync-qdevice-tool -s | grep "^State:.*Connected"'; }
 
 take() {
   check "a plan's files" plan && take_all || return
