@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "harness/core/hash.h"
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "probes/json_match.h"
@@ -110,6 +111,12 @@ Judgement judge_stored(const HttpResponse& response) {
   }
   if (response.status == 201 || response.status == 204) return {Outcome::ok, {}};
   return wrong_status(response);
+}
+
+std::optional<bool> says_maintenance(std::string_view status_page) {
+  const auto said = nlohmann::json::parse(status_page, nullptr, false);
+  const nlohmann::json& maintenance = json_at(said, {"maintenance"});
+  return maintenance.is_boolean() ? std::optional(maintenance.get<bool>()) : std::nullopt;
 }
 
 }  // namespace ernstfall

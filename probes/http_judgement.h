@@ -5,6 +5,7 @@
 //   a write     that may have been sent and has no answer: indeterminate, it may be stored
 #pragma once
 
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -31,6 +32,9 @@ Judgement judge_page(const HttpResponse& response, std::string_view contains,
 Judgement judge_known_file(const HttpResponse& response, std::size_t size, std::string_view sha256);
 // PUT under a new name: 201, or 204.
 Judgement judge_stored(const HttpResponse& response);
+
+// By the status page of OpenCloud, ownCloud or Nextcloud. None: this is no such page.
+std::optional<bool> says_maintenance(std::string_view status_page);
 
 // For Sample::code.
 std::int32_t code_of(const HttpResponse& response);

@@ -10,6 +10,7 @@ ExitCode exit_code_for(const Error& error) {
       return ExitCode::usage;
     case Errc::unreachable:
     case Errc::busy:
+    case Errc::postponed:
     case Errc::timeout:
     case Errc::auth:
     case Errc::host_key:

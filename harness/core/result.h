@@ -24,6 +24,7 @@ enum class Errc {
   protocol,     // the other side spoke something we do not understand
   refused,      // a guard or precondition says no
   busy,         // another run is in progress on the cluster
+  postponed,    // the cluster is healthy, but in the middle of its own maintenance
   unsupported,  // this node, version or backend cannot do it
   internal,     // a bug in Ernstfall, or a third-party exception
 };

@@ -37,9 +37,7 @@ std::string page_for_people(const HttpResponse& answer) {
 // OpenCloud, ownCloud and Nextcloud have this page; where it is another one, there is no such mode.
 Result<bool> maintenance_of(const Result<HttpResponse>& status, const HealthRequest& health) {
   if (!status) return tl::unexpected(status.error());
-  const auto said = nlohmann::json::parse(status->body, nullptr, false);
-  const nlohmann::json& maintenance = json_at(said, {"maintenance"});
-  if (maintenance.is_boolean()) return maintenance.get<bool>();
+  if (const auto said = says_maintenance(status->body)) return *said;
   const std::string seen = page_for_people(*status);
   if (!seen.empty() && health.path == HealthRequest().path)
     return fail(Errc::protocol, "status.php: {}", seen);

@@ -4,6 +4,7 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/run/bad_moment.h"
 #include "harness/run/patience.h"
 #include "harness/run/phases.h"
 #include "harness/run/volumes.h"
@@ -66,7 +67,9 @@ bool hold_baseline(RunContext& run) {
   run.event(kinds::kBaseline, baseline);
   run.steady_at = run.clock.now();
   if (!trouble.empty() && !run.stopped()) {
-    run.abort(Text(Msg::rec_not_steady, {inner(trouble)}));
+    const Status open = check_no_maintenance(run.nodes, run.stop);
+    run.abort(open ? Text(Msg::rec_not_steady, {inner(trouble)})
+                   : Text(Msg::rec_postponed, {inner(message_of(open.error()))}));
     for (const StateDifference& dead : dead_volumes(run.nodes, run.stop)) run.report_residue(dead);
   }
   return trouble.empty() && !run.stopped();

@@ -3,6 +3,7 @@
 #include "harness/core/parallel.h"
 #include "harness/core/threads.h"
 #include "harness/lang/stored.h"
+#include "harness/run/bad_moment.h"
 #include "harness/run/guards.h"
 #include "harness/run/phases.h"
 #include "harness/run/rehearsal/rehearsal.h"
@@ -68,7 +69,8 @@ Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop
   if (!hold_baseline(run))
     return fail(Errc::refused, "the service did not come back to its steady state");
   // That took a while, and DRBD may have changed meanwhile.
-  if (changes && run.board->drbd_changes() == changes) return {};
+  if (changes && run.board->drbd_changes() == changes)
+    return check_no_package_manager(run.nodes, planned, stop);
   return check_guards_now(run, planned, stop);
 }
 
@@ -158,6 +160,7 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
 
 Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
   ERNSTFALL_CHECK(check_standpoint(planned, run.plan.standpoint));
+  ERNSTFALL_CHECK(check_no_package_manager(run.nodes, planned, stop));
   if (!endangers_copies(planned)) return {};
   std::set<std::string> asked = drbd_nodes(run.cluster, state_to_json(run.plan.state));
   for (const FaultPlan& plan : planned.plans) asked.insert(plan.node);
@@ -173,6 +176,8 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
   const Text text(Msg::rec_not_applied, {fault, inner(message_of(why))});
   if (stop.stop_requested())
     run.progress.note("stopped before " + fault + " was applied");
+  else if (why.code == Errc::postponed && !run.touched)
+    run.abort(Text(Msg::rec_postponed, {inner(message_of(why))}));
   else if (why.code == Errc::cancelled)
     run.abort(text);
   else

@@ -23,8 +23,10 @@ Status wait_until_allowed(RunContext& run, PlannedStep& planned, const std::stop
     Status allowed = update_plan(run.nodes, planned, run.options.seed, stop);
     if (allowed) allowed = check_guards_now(run, planned, stop);
     if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was planned");
-    if (allowed || allowed.error().code != Errc::refused || !run.touched || planned.step.at)
-      return allowed;
+    if (allowed || planned.step.at) return allowed;
+    // The first step does not wait for an upgrade, which would later look like the run's own changes.
+    const Errc code = allowed.error().code;
+    if (!run.touched || (code != Errc::refused && code != Errc::postponed)) return allowed;
     if (first) run.progress.note("waiting, because " + to_string(allowed.error()));
     if (!sleep_until(deadline.at_most(std::chrono::seconds(1)), stop) || deadline.expired())
       return allowed;

@@ -5,6 +5,7 @@
 
 #include "harness/core/text.h"
 #include "harness/core/units.h"
+#include "harness/run/bad_moment.h"
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/recovery_settings.h"
@@ -260,6 +261,9 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   for (const FaultStep& step : scenario.faults)
     ERNSTFALL_CHECK(plan_steps(nodes, step, result, stop));
   ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
+  if (scenario.touches_anything()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
+  if (!result.faults.empty())
+    ERNSTFALL_CHECK(check_no_package_manager(nodes, result.faults.front(), stop));
   if (scenario.is_series()) result.timeouts = read_timeouts(nodes, result, stop);
   if (scenario.soak) ERNSTFALL_CHECK(plan_soak(nodes, *scenario.soak, result, stop));
   return result;

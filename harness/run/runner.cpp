@@ -4,6 +4,8 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/run/bad_moment.h"
+#include "harness/run/guards.h"
 #include "harness/run/patience.h"
 #include "harness/run/phases.h"
 
@@ -28,6 +30,26 @@ Price price_with_takeover(Scenario scenario, const Cluster& cluster, const Prefl
   Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
   return price;
+}
+
+// Everything is read anew after a wait, because an upgrade changes the nodes.
+Result<PreflightResult> preflight_at_good_moment(const NodeSet& nodes, const Scenario& scenario,
+                                                 const RunOptions& options, Progress& progress,
+                                                 const std::stop_token& stop) {
+  const Nanos patience = nodes.cluster().scaled(scenario.settle_max);
+  const Deadline deadline = Deadline::after(patience);
+  for (bool first = true;; first = false) {
+    auto plan = preflight(nodes, scenario, options.runs_root, options.seed, stop);
+    if (plan || plan.error().code != Errc::postponed) return plan;
+    if (first && !options.dry_run)
+      progress.note(fmt::format("waiting for up to {}, because {}", format_roughly(patience),
+                                plan.error().what));
+    if (options.dry_run || deadline.expired() ||
+        !sleep_until(deadline.at_most(kAskForBetterMomentEvery), stop) ||
+        !check_window_now(nodes.cluster()))
+      return fail_with(Errc::postponed,
+                       Text(Msg::rec_postponed, {inner(message_of(plan.error()))}));
+  }
 }
 
 Result<RunOutcome> go_through_phases(RunContext& run) {
@@ -64,7 +86,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   ERNSTFALL_TRY(const Scenario resolved, fit_scenario(scenario, cluster));
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
-  auto plan = preflight(*nodes, resolved, options.runs_root, options.seed, stop);
+  auto plan = preflight_at_good_moment(*nodes, resolved, options, progress, stop);
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());

@@ -79,10 +79,15 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
           wanted.uploads && works([&] { return upload_a_file(nodes, run_id, stop); })};
 }
 
+std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop) {
+  const auto& service = nodes.cluster().service;
+  if (!service || service->url.empty()) return {};
+  const auto page = await_answer(nodes, service_request(*service, "status.php"), stop);
+  return page ? page->body : "";
+}
+
 nlohmann::json ask_product(const NodeSet& nodes, const std::stop_token& stop) {
-  const auto page =
-      await_answer(nodes, service_request(*nodes.cluster().service, "status.php"), stop);
-  const auto status = nlohmann::json::parse(page ? page->body : "", nullptr, false);
+  const auto status = nlohmann::json::parse(ask_status_page(nodes, stop), nullptr, false);
   const std::string name = json_text_at(status, {"productname"});
   if (name.empty()) return nlohmann::json::object();
   return {{"name", elide(name, 80)},

@@ -43,6 +43,8 @@ class ServiceCare {
   bool repaired_ = false;
 };
 
+// Empty if there is no answer, or no web service.
+std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop);
 // The fields of kinds::kProduct; empty unless the service has a status page.
 nlohmann::json ask_product(const NodeSet& nodes, const std::stop_token& stop);
 

@@ -97,7 +97,7 @@ Result<std::vector<SoakEntry>> soak_schedule(const Soak& soak, const Cluster& cl
 // usage: what a pattern drew makes no sense on this node (no peer, no such device ...).
 bool is_skip(const Error& error) {
   return error.code == Errc::refused || error.code == Errc::usage ||
-         error.code == Errc::unsupported;
+         error.code == Errc::unsupported || error.code == Errc::postponed;
 }
 
 std::string describe_entry(const SoakEntry& entry) {

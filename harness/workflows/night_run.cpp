@@ -8,6 +8,7 @@
 #include "harness/core/files.h"
 #include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/stored.h"
 #include "harness/launch/catalogue.h"
 #include "harness/run/cluster_state.h"
 #include "harness/run/guards.h"
@@ -40,6 +41,8 @@ NotRun why_not_begun(const Error& error) {
   switch (error.code) {
     case Errc::busy:
       return NotRun::busy;
+    case Errc::postponed:
+      return NotRun::postponed;
     case Errc::cancelled:
       return NotRun::stopped;
     case Errc::unreachable:
@@ -252,6 +255,8 @@ class NightInProgress {
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
       end(NotRun::left_dirty, what_is_left(made_run->loaded.report));
+    else if (const Text& why = made_run->loaded.report.aborted; why.id == Msg::rec_postponed)
+      return not_begun(scenario, fail_with(Errc::postponed, why).value());
     else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
       // The service was not well: that is no result of the scenario.
       end(NotRun::unwell, run->aborted);

@@ -33,6 +33,7 @@ bool ends_suite(const Error& error) {
       return true;
     case Errc::unreachable:
     case Errc::busy:
+    case Errc::postponed:
     case Errc::timeout:
     case Errc::cancelled:
     case Errc::protocol:

@@ -126,6 +126,8 @@ Text night_ended_text(const NightReport& night) {
       return Msg::ni_ended_busy;
     case NotRun::unwell:
       return began ? Msg::ni_ended_unwell : Msg::ni_skipped_unwell;
+    case NotRun::postponed:
+      return Msg::ni_postponed;
     case NotRun::unreachable:
       return Msg::ni_ended_unreachable;
     case NotRun::left_dirty:

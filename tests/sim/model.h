@@ -58,6 +58,7 @@ struct Machine {
   std::map<std::string, Mark> marks = {};  // by token
   std::string lock_owner = {};
   SteadyTime lock_until = {};
+  SteadyTime upgrades_until = {};
   bool runs_backup = false;  // a neighbour's timer job
 
   bool primary = false;

@@ -147,6 +147,7 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   const Argv& argv = command.argv;
   if (order == "state") return state(model, machine, argv[2]);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
+  if (order == "bad_moment") return says(steady_now() < machine.upgrades_until ? "dpkg\n" : "");
   if (order == "timeouts" && model.traits.fatal_drop)
     return says("token 3000ms\nconsensus 3600ms\nwatchdog 7s\n");
   // `check` finds nothing out here.

@@ -2,10 +2,11 @@
 # rehearse: makes a writable copy of a standby's data, and takes it away with all that harness/run/rehearsal started on it.
 # $2 the disk below DRBD, $3 bytes for changes.
 . ./disk_copy.sh
+. ../packages.sh
 
 no_upgrade() {
   local busy
-  busy=$(grep -shxE 'apt|apt-get|dpkg|dnf|dnf5|yum|rpm|zypper|pacman|apk' /proc/[0-9]*/comm | head -n 1)
+  busy=$(package_manager)
   [ -z "$busy" ] || no "packages are being changed here ($busy is running)"
 }
 is_replicating() {

@@ -37,6 +37,11 @@ NightNews news_of(const RunSummary& run, const RunSummary* before) {
   return is_accepted(run.accepted) ? NightNews::same : NightNews::broke;
 }
 
+bool was_unfit_for_tests(const NightReport& night) {
+  return night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
+         night.ended_by == NotRun::postponed;
+}
+
 // Left idle, a cluster that is only ever rehearsed would go untested without anyone being told.
 bool could_not_even_rehearse(const NightReport& night) {
   return night.runs.empty() &&
@@ -114,8 +119,7 @@ void judge_night(NightReport& night) {
       });
   if (all_good)
     night.outcome = slower_scenarios(night).empty() ? NightOutcome::good : NightOutcome::slower;
-  if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable)
-    take(NightOutcome::unwell);
+  if (was_unfit_for_tests(night)) take(NightOutcome::unwell);
   if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
   if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
     take(NightOutcome::inconclusive);
@@ -138,8 +142,8 @@ std::vector<std::string> bad_news(const NightReport& night) {
   for (const NightRun& run : night.runs)
     if (const NightOutcome outcome = outcome_of_run(run.run); outcome != NightOutcome::good)
       news.push_back(run.run.scenario + " " + std::string(night_outcome_name(outcome)));
-  if (night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
-      night.ended_by == NotRun::left_dirty || night.ended_by == NotRun::not_begun)
+  if (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
+      night.ended_by == NotRun::not_begun)
     news.emplace_back(not_run_name(*night.ended_by));
   if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
   if (could_not_even_rehearse(night))

@@ -44,7 +44,7 @@ int nights_at(Nanos all, const std::optional<Nanos>& budget) {
       std::ceil(static_cast<double>(all.count()) / static_cast<double>(budget->count())));
 }
 
-constexpr std::array<Named<NotRun>, 12> kNotRun{{
+constexpr std::array<Named<NotRun>, 13> kNotRun{{
     {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
     {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
     {NotRun::not_due, "not-due", Msg::ni_why_not_due},
@@ -53,6 +53,7 @@ constexpr std::array<Named<NotRun>, 12> kNotRun{{
     {NotRun::stopped, "stopped", Msg::ni_why_stopped},
     {NotRun::busy, "busy", Msg::ni_why_busy},
     {NotRun::unwell, "unwell", Msg::ni_why_unwell},
+    {NotRun::postponed, "postponed", Msg::ni_why_postponed},
     {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
     {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
     {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},

@@ -48,6 +48,7 @@ enum class NotRun {
   stopped,       // by the user
   busy,          // another run was in progress
   unwell,        // the cluster was not fit for a test
+  postponed,     // the service was in maintenance mode, or a node was changing packages
   unreachable,   // no node could be reached: the network in between, or all of them
   left_dirty,    // a run before it left something on a node
   not_possible,  // not on this cluster

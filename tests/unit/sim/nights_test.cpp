@@ -126,5 +126,43 @@ TEST(SimulatedNights, AWayBackThatMissesTheWindowIsTakenInTheNextOne) {
   });
 }
 
+TEST(SimulatedNights, ArePostponedByMaintenanceModeAndByALongUpgrade) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    const auto expect_postponed = [&](const std::string& why) {
+      const NightReport night = nights.night({"kill-prod"}).value();
+      EXPECT_EQ(night.ended_by, NotRun::postponed);
+      EXPECT_EQ(night.outcome, NightOutcome::unwell);
+      EXPECT_EQ(exit_code_for(night), ExitCode::unreachable);
+      EXPECT_THAT(night.why.english(), ::testing::HasSubstr(why));
+      EXPECT_EQ(nights.model.prod.boots, 1);
+    };
+    nights.model.in_front = [](const Write&) {
+      mocks::HttpServer::Answer page{200};
+      page.body = R"({"installed": true, "maintenance": true})";
+      return std::optional(page);
+    };
+    expect_postponed("maintenance mode");
+    nights.model.in_front = {};
+    nights.model.prod.upgrades_until = SteadyTime::max();
+    expect_postponed("on prod (dpkg is running)");
+  });
+}
+
+TEST(BadMoment, AShortUpgradeIsWaitedForAndOneThatBeginsInTheBaselineEndsTheRun) {
+  in_simulated_time(1, [] {
+    Simulation home;
+    home.model.prod.upgrades_until = steady_now() + 3min;
+    EXPECT_TRUE(home.run(home.scenario("kill-prod")).value().aborted.empty());
+    EXPECT_GT(home.phases.at("baseline"), home.model.prod.upgrades_until);
+  });
+  in_simulated_time(1, [] {
+    Simulation home;
+    home.at("baseline", 5s, [&] { home.model.prod.upgrades_until = SteadyTime::max(); });
+    EXPECT_EQ(home.run(home.scenario("kill-prod")).value().aborted.id, Msg::rec_postponed);
+    EXPECT_EQ(home.model.prod.boots, 1);
+  });
+}
+
 }  // namespace
 }  // namespace ernstfall::sim
