@@ -1,7 +1,8 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how much of the memory of {primary} may be in use
 cause: >-
-  a process takes the memory of {primary} up to a level, 40 s each
+  a process takes the memory of {primary} up to a level, 40 s each;
+  on a Kubernetes node this counts from the kubelet's limit, unless the cluster file allows crossing it
 effect: >-
   the page cache gives way first; near the end answers get slow, or the kernel kills somebody
 tags: [threshold, resources]
@@ -12,7 +13,7 @@ settle_max: 10min
 resync_max: 24h
 
 faults:
-  - {fault: resource.memory, on: "{primary}", hold: 40s}
+  - {fault: resource.memory, on: "{primary}", hold: 40s, with: {spare_kubelet: true}}
 
 threshold:
   vary: to

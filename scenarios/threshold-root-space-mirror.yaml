@@ -1,7 +1,8 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how little space on the root volume of {standby} is too little
 cause: >-
-  the root file system of {standby} is filled until less and less is left, 30 s each
+  the root file system of {standby} is filled until less and less is left, 30 s each;
+  on a Kubernetes node this counts from the kubelet's limit, unless the cluster file allows crossing it
 effect: >-
   replication does not write to the root volume: users notice nothing, and every replica stays UpToDate
 tags: [threshold, disk]
@@ -12,7 +13,7 @@ settle_max: 10min
 resync_max: 24h
 
 faults:
-  - {fault: disk.fill, on: "{standby}", hold: 30s, with: {mount: /}}
+  - {fault: disk.fill, on: "{standby}", hold: 30s, with: {mount: /, spare_kubelet: true}}
 
 threshold:
   vary: leave

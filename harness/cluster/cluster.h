@@ -221,6 +221,7 @@ struct ClusterGuards {
   std::vector<std::string> windows;
   std::vector<std::string> harness_needs = {};  // nodes without which it cannot undo a fault
   std::optional<Nanos> outage_max = {};         // of a fault that awaits a takeover
+  bool cross_kubelet_limits = false;
 };
 
 struct NightsConfig {

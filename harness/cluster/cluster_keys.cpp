@@ -36,6 +36,10 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
       "outage_max", guards.outage_max, Nanos(0),
       {"a fault that awaits a takeover is undone after this time, or after its own `hold`",
        "no limit"});
+  if (!keys.writing() || guards.cross_kubelet_limits)
+    keys.boolean(
+        "cross_kubelet_limits", guards.cross_kubelet_limits,
+        "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
   if (keys.writing() && guards.harness_needs.empty()) return;
   keys.distinct_words(
       "harness_needs", guards.harness_needs, node_format(cluster),

@@ -108,7 +108,7 @@ bool Footprint::may_have_caused(const NodeChange& change) const {
   if (has_our_mark(change)) return true;
   if (section == "units" || section == "failed-units") return explains_unit(change);
   if (section == "mounts") return explains_mount(change);
-  if (section == "kubernetes") return disturbs_;
+  if (section == "kubernetes" || section == "pressure") return disturbs_;
   if (section == "other-drbd")
     return disturbs_ && !change.was.empty() && !resource_has_recovered(change);
   // A rehearsal's table cannot outlast the device with our mark that it points to.

@@ -8,6 +8,7 @@
 #include "harness/run/bad_moment.h"
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
+#include "harness/run/kubelet_limits.h"
 #include "harness/run/recovery_settings.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/runbook_steps.h"
@@ -120,10 +121,13 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
       ERNSTFALL_TRY(plan, plan_fault(facts, step));
       planned.planned_for[i] = now;
     }
-    for (const Observation& wanted : plan.preconditions)
-      if (const auto yes = executor.look(wanted, deadline, stop); !yes)
+    for (const Observation& wanted : plan.preconditions) {
+      const auto yes = executor.look(wanted, deadline, stop);
+      if (!yes)
         return fail_at(Errc::refused, step.on_place.empty() ? step.fault : step.on_place,
                        "{} cannot be applied: {}", step.fault, to_string(yes.error()));
+      take_kubelet_limit(planned, target, yes->english());
+    }
     if (Power* power = nodes.power(target); power != nullptr) {
       ERNSTFALL_TRY(const bool on, power->is_on(deadline, stop));
       if (!on)

@@ -31,6 +31,8 @@ struct PlannedStep {
     bool operator==(const Target&) const = default;
   };
   std::vector<Target> planned_for = {};
+  std::vector<std::string> kubelet_notes = {};  // for the price
+  bool crosses_kubelet_limit = false;
 };
 
 // One entry of a soak's schedule, and why it would be skipped if it began now.

@@ -175,7 +175,7 @@ void leave_out_starting(Lines& was, Lines& is) {
 // Sections that list only problems: a removed line is not residue.
 bool says_only_trouble(std::string_view section) {
   return section == kinds::kRefusedWrites || section == "ext4-errors" ||
-         section == "failed-units" || section == "kubernetes";
+         section == "failed-units" || section == "kubernetes" || section == "pressure";
 }
 
 // What stays the same when a unit, mount, device or resource changes.

@@ -1,6 +1,7 @@
 // runner: one run, from top to bottom. phases.h names the file of each phase.
 #include "harness/run/runner.h"
 
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
@@ -27,6 +28,8 @@ Price price_with_takeover(Scenario scenario, const Cluster& cluster, const Prefl
     step.hold = longest;
     step.end_when_recovered = true;
   }
+  for (const PlannedStep& planned : plan.faults)
+    for (const std::string& note : planned.kubelet_notes) add_once(notes, note);
   Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
   return price;

@@ -4,6 +4,7 @@
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/guards.h"
+#include "harness/run/kubelet_limits.h"
 #include "harness/run/phases.h"
 #include "harness/run/volumes.h"
 
@@ -137,6 +138,7 @@ class Settling {
 
 void settle(RunContext& run) {
   run.phase("settle", "until the service is stable and every replica has the data");
+  if (run.touched) wait_until_nodes_take_pods(run.nodes, run.plan, run.say);
   Settling(run).go();
   if (run.scenario.watches_resets() && run.touched) note_boots(run, run.stop);
 }

@@ -30,13 +30,15 @@ refused_writes() { # SECONDS: one mount of each device that is meant to take wri
 
 # Only what is wrong, on a control node: nodes that are not Ready, replicas that are missing, pods that do not end.
 kubernetes_trouble() {
-  all=$(kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp' 2>&1) ||
+  all=$(kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp,TAINTS:.spec.taints[*].key' 2>&1) ||
     { echo "the API does not answer: $(printf '%s\n' "$all" | tail -n 1)"; return; }
   printf '%s\n' "$all" | awk '
     $1 == "Node" && $4 != "True" {print "node " $3 " is not Ready"}
     ($1 == "Deployment" || $1 == "StatefulSet") && $6 + 0 < $5 + 0 {print $1 " " $2 "/" $3 " has " $6 + 0 " of " $5 " replicas"}
     $1 == "DaemonSet" && $8 + 0 < $7 + 0 {print $1 " " $2 "/" $3 " runs on " $8 + 0 " of " $7 " nodes"}
-    $1 == "Pod" && $9 != "<none>" {print "pod " $2 "/" $3 " was told to end and has not"}'
+    $1 == "Pod" && $9 != "<none>" {print "pod " $2 "/" $3 " was told to end and has not"}
+    $1 == "Node" && match($10, /[a-z]+-pressure/) {short = short "\nnode " $3 " takes no pods (" substr($10, RSTART, RLENGTH) ")"}
+    END {print "== pressure" short}'
 }
 
 # What begins and ends by itself: units that a timer starts, transient ones, and what was mounted on demand or for a running job.

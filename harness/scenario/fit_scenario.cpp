@@ -131,6 +131,7 @@ class Fitting {
   void params(Params& params, const std::string& place) {
     const auto path = params.find("path");
     if (path != params.end() && path->second.text == kHealth) health(params, place);
+    if (cluster_.guards.cross_kubelet_limits) params.erase(kSpareKubeletParam);
     for (auto& [name, value] : params)
       if (value.kind == ParamValue::Kind::text) text(value.text, place);
   }

@@ -53,6 +53,9 @@ Result<ParamValue> parse_param(ParamValue::Kind kind, std::string_view text);
 Result<ParamValue> param_or_default(std::span<const ParamSpec> specs, const Params& params,
                                     std::string_view name);
 
+// Of a fault; `guards.cross_kubelet_limits` takes it away.
+inline constexpr const char* kSpareKubeletParam = "spare_kubelet";
+
 struct NanosRange {
   Nanos min{};
   Nanos max{};

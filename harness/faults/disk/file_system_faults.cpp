@@ -2,6 +2,7 @@
 #include <cmath>
 
 #include "harness/faults/disk/mount.h"
+#include "harness/faults/kubelet.h"
 
 namespace ernstfall::faults {
 namespace disk {
@@ -19,8 +20,9 @@ Result<FaultPlan> plan_fill(const FaultRequest& fault) {
                   fmt::format("{:.0f}", leave.number)};
   const std::string words = by_rest ? fmt::format("{} until {} are left", mount, leave.text)
                                     : fmt::format("{} to {}", mount, to.text);
-  FaultPlan plan = plan_scripts(fault, {embedded::disk_fill_sh, true}, args, "fill " + words,
-                                mount + " is filled");
+  FaultPlan plan =
+      plan_scripts(fault, {embedded::disk_fill_sh, true}, with_kubelet_choice(args, fault),
+                   "fill " + words + kubelet_choice_words(fault), mount + " is filled");
   // Where fallocate is not supported, zeros are written.
   std::get<ScriptAction>(plan.apply.front()).timeout = std::chrono::minutes(5);
   return plan;
@@ -67,7 +69,8 @@ std::vector<FaultType> file_system_faults() {
                    "target usage as df counts it; root's reserve stays free",
                    between("1%", "100%")},
                   {"leave", Kind::bytes, "0B", false,
-                   "instead of \"to\": bytes left for ordinary users"}},
+                   "instead of \"to\": bytes left for ordinary users"},
+                  kSpareKubelet},
        .precondition = "a mounted file system on a block device that is not at the level yet; "
                        "fallocate, to fill more than 256 MiB",
        .confirmed_by = "statfs, and ENOSPC for an ordinary user if less than 16 MiB is left",

@@ -1,26 +1,32 @@
 #!/bin/sh
 # fill: one file takes the space of a file system.
 . ./mount.sh
+. ../kubelet.sh
 
-# $1 mount; $2 hundredths of a percent that shall be used, or "leave"; $3 bytes that shall be left
+# $1 mount; $2 hundredths of a percent that shall be used, or "leave"; $3 bytes that shall be left;
+# $4 "spare": levels count from the kubelet's limit
 # Levels are those of df: of the space that ordinary users may fill. What the file system reserves
 # for root stays.
 know_level() {
-  if [ "$2" = leave ]; then leave=$3
-  else leave=$(( ($(space_used) + $(space_free)) / 10000 * (10000 - $2) )); fi
+  limit=$(kubelet_limit_on "$mount" space $(($(stat -f -c '%b * %S' "$mount")))) spared=0
+  # With a margin for what others write meanwhile.
+  [ "$4" != spare ] || [ "$limit" = 0 ] || spared=$((limit + limit / 10 + 33554432))
+  if [ "$2" = leave ]; then leave=$((spared + $3))
+  else leave=$((spared + ($(space_used) + $(space_free) - spared) / 10000 * (10000 - $2))); fi
   file=$mount/.ernstfall-$token
   slack=$((leave / 50 + 1048576))
 }
 
 ready() {
-  know_level "$@"
   mount_ready
+  know_level "$@"
   mount_writable
   need fallocate util-linux
   need setpriv util-linux
   free=$(space_free)
   [ "$free" -gt $((leave + slack)) ] ||
     no "$mount has $free bytes left already, and $leave shall be: nothing to fill, and it is left as it is"
+  tell_kubelet_limit $((leave / 1048576)) $((limit / 1048576)) MiB
 }
 
 # Allocating costs nothing. Zeros cross DRBD's line ahead of users' writes, and use up a thin pool: 256 MiB at most.

@@ -1,6 +1,7 @@
 #!/bin/sh
 # inodes: empty files use up the inodes of a file system.
 . ./mount.sh
+. ../kubelet.sh
 
 # $1 mount; $2 inodes that shall be left
 ready() {
@@ -12,6 +13,7 @@ ready() {
   [ "$free" -gt $(($2 + 8)) ] || no "$mount has $free inodes left already, and $2 shall be: it is left as it is"
   [ $((free - $2)) -le 1000000 ] || no "$((free - $2)) files would have to be made; at most 1000000 are"
   [ "$(space_free)" -gt $(((free - $2) * 64)) ] || no "$mount has not the space for the names of $((free - $2)) files"
+  tell_kubelet_limit "$2" "$(kubelet_limit_on "$mount" inodes "$(stat -f -c %c "$mount")")" inodes
 }
 
 # The loop asks again at its end, because others make and remove files meanwhile.

@@ -2,6 +2,7 @@
 #include "harness/core/units.h"
 #include "harness/faults/catalog.h"
 #include "harness/faults/disk/mount.h"
+#include "harness/faults/kubelet.h"
 #include "harness/faults/node_script.h"
 #include "harness/faults/unit/service.h"
 
@@ -78,9 +79,11 @@ Result<FaultPlan> plan_memory(const FaultRequest& fault) {
   if (fault.step.params.count("unit") != 0)
     return fail(Errc::usage, "resource.memory: unit goes with \"until: oom\" only");
   const ParamValue& to = fault.param("to");
-  return plan_scripts(fault, {embedded::resource_memory_sh}, {fmt::format("{:.0f}", to.number)},
-                      fmt::format("take memory until {} of it are in use", to.text),
-                      "memory is scarce");
+  return plan_scripts(
+      fault, {embedded::resource_memory_sh},
+      with_kubelet_choice({fmt::format("{:.0f}", to.number)}, fault),
+      fmt::format("take memory until {} of it are in use{}", to.text, kubelet_choice_words(fault)),
+      "memory is scarce");
 }
 
 // resource.processes: the node can start only a few more processes or threads.
@@ -160,7 +163,8 @@ std::vector<FaultType> resource_faults() {
                    one_of("level oom")},
                   {"unit", Kind::text, "", false,
                    "with until: oom, the service in which memory runs out: its limit is lowered to "
-                   "64 KiB; without it, the whole node"}},
+                   "64 KiB; without it, the whole node"},
+                  kSpareKubelet},
        .precondition = "perl-base on the node; less memory in use than intended; until: oom: no "
                        "vm.panic_on_oom, and no user-space OOM killer (systemd-oomd, earlyoom); "
                        "with unit: an active service that uses 1 MiB or more",
