@@ -202,6 +202,8 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
   Draft draft;
   draft.cluster.name = choice.name;
   ERNSTFALL_TRY(draft.cluster.nodes, draft_nodes(nodes));
+  for (const SurveyedNode& node : nodes)
+    if (!node.lacks_root.empty()) draft.notes["nodes." + node.name + ".ssh"] = node.lacks_root;
   ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
   const Route* route = nullptr;
   for (const SurveyedNode& node : nodes)

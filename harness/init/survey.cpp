@@ -9,6 +9,7 @@
 #include "harness/core/parallel.h"
 #include "harness/drbd/events2.h"
 #include "harness/remote/ssh_settings.h"
+#include "harness/remote/sudo.h"
 
 namespace ernstfall {
 namespace {
@@ -116,8 +117,12 @@ Nanos round_trip_of(Remote& remote, Deadline deadline, const std::stop_token& st
 
 Result<SurveyedNode> survey(const SshAccess& ssh, double time_scale, const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto remote, make_remote(ssh.host, ssh, time_scale));
-  const RemoteCommand command{
-      {"sh", "-s"}, with_time_scale(embedded::survey_sh, time_scale), kMaxSurveyBytes};
+  ERNSTFALL_TRY(const std::string lacks_root,
+                why_not_root(*remote, survey_deadline(time_scale), stop));
+  const RemoteCommand command{.argv = {"sh", "-s"},
+                              .stdin_text = with_time_scale(embedded::survey_sh, time_scale),
+                              .max_output_bytes = kMaxSurveyBytes,
+                              .by_sudo = lacks_root.empty()};
   const RunClock clock;
   const auto result = remote->exec(command, survey_deadline(time_scale), stop);
   const Nanos took(clock.now());
@@ -129,6 +134,7 @@ Result<SurveyedNode> survey(const SshAccess& ssh, double time_scale, const std::
   if (!answers.whole())
     return fail_at(Errc::protocol, ssh.host, "{}", answers.whole().error().what);
   SurveyedNode node = read_survey(for_cluster_file(ssh, time_scale, stop), answers);
+  node.lacks_root = lacks_root;
   node.survey_took = took;
   node.round_trip = round_trip_of(*remote, survey_deadline(time_scale), stop);
   return node;

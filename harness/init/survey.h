@@ -41,6 +41,7 @@ struct SurveyedNode {
   std::vector<Replicated> replicated;
   bool drbd_unread = false;           // DRBD is there, and its state could not be read
   std::vector<std::string> managers;  // "pacemaker", "drbd-reactor"
+  std::string lacks_root;             // why; empty: the user is root, or may become it
   Nanos survey_took{};
   Nanos round_trip{};   // of a command that does nothing
   Pairs volumes;        // device -> where it is mounted, of those that lie on DRBD

@@ -35,10 +35,12 @@ Status still_wanted(const Action& action, const std::stop_token& stop) {
 
 }  // namespace
 
-Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster, const World& world) {
+Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster, const World& world,
+                                               Sudo sudo) {
   std::map<std::string, std::unique_ptr<Remote>> remotes;
   std::map<std::string, std::unique_ptr<Power>> powers;
-  for (const Node& node : cluster.nodes) {
+  for (Node node : cluster.nodes) {
+    node.ssh.sudo = sudo;
     ERNSTFALL_TRY(remotes[node.name], world.remote(node, cluster.time_scale));
     if (node.power.kind != PowerConfig::Kind::none) {
       ERNSTFALL_TRY(powers[node.name], world.power(node, cluster.time_scale));

@@ -17,7 +17,8 @@ namespace ernstfall {
 class NodeSet {
  public:
   static Result<std::unique_ptr<NodeSet>> open(const Cluster& cluster,
-                                               const World& world = real_world());
+                                               const World& world = real_world(),
+                                               Sudo sudo = Sudo::if_allowed);
   // For tests: fakes instead of the real things.
   NodeSet(const Cluster& cluster, std::map<std::string, std::unique_ptr<Remote>> remotes,
           std::map<std::string, std::unique_ptr<Power>> powers, const World& world = real_world());

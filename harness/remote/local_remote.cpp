@@ -1,5 +1,6 @@
 // local_remote: this machine as a node, for tests and single-host use; no shell in between.
 #include "harness/remote/process_stream.h"
+#include "harness/remote/sudo.h"
 #include "harness/remote/transports.h"
 
 namespace ernstfall {
@@ -7,7 +8,7 @@ namespace {
 
 ProcessSpec to_spec(const RemoteCommand& command) {
   ProcessSpec spec;
-  spec.argv = command.argv;
+  spec.argv = command.by_sudo ? through_sudo(command.argv) : command.argv;
   spec.stdin_text = command.stdin_text;
   spec.max_output_bytes = command.max_output_bytes;
   return spec;
@@ -27,7 +28,7 @@ class LocalRemote final : public Remote {
   // what the command has started in another one.
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
-    ERNSTFALL_CHECK(find_program(command.argv.front()));
+    if (!command.by_sudo) ERNSTFALL_CHECK(find_program(command.argv.front()));
     Carrier sh{.mark = random_mark(), .where = node_name_, .how_ended = to_exec_result};
     sh.process.argv = stream_argv(command, sh.mark);
     return open_process_stream(std::move(sh), command, deadline, stop);

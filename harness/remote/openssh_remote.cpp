@@ -113,8 +113,9 @@ class OpensshRemote final : public Remote {
       (is_stderr ? err : out).feed(bytes);
       return out.complete() && err.complete();
     };
-    auto ended = run_process_watched(client_->spec(command, exec_line(command.argv, mark)), watcher,
-                                     deadline, stop);
+    auto ended =
+        run_process_watched(client_->spec(command, exec_line(command.argv, mark, command.by_sudo)),
+                            watcher, deadline, stop);
     if (!ended) return failed_to_run(std::move(ended.error()));
     if (out.complete() && err.complete()) {
       client_->reached();

@@ -10,6 +10,7 @@
 
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh_key_file.h"
+#include "harness/remote/sudo.h"
 #include "harness/remote/trace.h"
 #include "harness/remote/transports.h"
 
@@ -55,17 +56,21 @@ Status check_ssh_access(const std::string& node_name, const SshAccess& access) {
 
 Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const SshAccess& access,
                                             double time_scale) {
+  const auto finished = [&](std::unique_ptr<Remote> remote, bool is_root) {
+    return with_sudo(with_trace(node_name, std::move(remote)), is_root ? Sudo::never : access.sudo);
+  };
   if (access.transport == Transport::local)
-    return with_trace(node_name, make_local_remote(node_name));
+    return finished(make_local_remote(node_name), ::geteuid() == 0);
   ERNSTFALL_TRY(SshSettings settings, checked(node_name, access));
   for (Nanos* limit : {&settings.access.connect_timeout, &settings.access.keepalive})
     *limit = std::chrono::duration_cast<Nanos>(*limit * time_scale);
+  const bool is_root = settings.access.user == "root";
   if (settings.by == Transport::libssh2)
-    return with_trace(node_name, make_ssh2_remote(node_name, settings));
+    return finished(make_ssh2_remote(node_name, settings), is_root);
   if (settings.by == Transport::automatic)
-    return with_trace(node_name, make_either_remote(node_name, settings));
+    return finished(make_either_remote(node_name, settings), is_root);
   ERNSTFALL_TRY(auto openssh, make_openssh_remote(node_name, settings));
-  return with_trace(node_name, std::move(openssh));
+  return finished(std::move(openssh), is_root);
 }
 
 Status LineStream::write(std::string_view /*text*/) {

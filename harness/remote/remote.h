@@ -25,6 +25,10 @@ namespace ernstfall {
 
 enum class Transport { libssh2, openssh, local, automatic };
 
+// Whether an ordinary user's commands go through sudo. Whatever changes a node needs `required`:
+// without root a proof may see no fault only because it may not look.
+enum class Sudo { never, if_allowed, required };
+
 // How to reach one node, as configured; ssh_settings.h fills in the rest. Holds only file paths, no
 // secrets.
 //
@@ -43,6 +47,7 @@ struct SshAccess {
   // A node that was silent for this long is asked for a sign of life; after three times this it is
   // unreachable, and so is everything that waits for it. At least 2 s.
   Nanos keepalive = std::chrono::seconds(5);
+  Sudo sudo = Sudo::never;  // chosen by the command, never in a file
 };
 
 struct RemoteCommand {
@@ -50,6 +55,7 @@ struct RemoteCommand {
   std::string stdin_text = {};  // secrets go here, never into argv
   std::size_t max_output_bytes = 1U << 20U;
   bool keep_stdin = false;  // of a stream, without stdin_text: its stdin stays open, for write()
+  bool by_sudo = false;     // set by with_sudo()
 };
 
 struct ExecResult {

@@ -7,6 +7,7 @@
 #include <random>
 
 #include "embedded/remote.h"
+#include "harness/remote/sudo.h"
 
 namespace ernstfall {
 namespace {
@@ -40,6 +41,11 @@ std::string line_for_any_shell(std::string_view script, const Argv& args) {
   return fmt::format("sh -c 'eval \"set -- $(printf %b \"$1\")\"; {}' sh '{}'", script, digits);
 }
 
+// The marks come from inside sudo, so its refusal is never taken for the command's own answer.
+std::string sudo_words(bool by_sudo) {
+  return by_sudo ? shell_quote(through_sudo({})) + " " : "";
+}
+
 Argv stream_args(const RemoteCommand& command, const std::string& mark) {
   Argv args{"sh", "-c", std::string(embedded::stream_sh), "sh", mark};
   args.push_back(command.keep_stdin ? "kept" : std::to_string(command.stdin_text.size()));
@@ -54,21 +60,22 @@ std::string random_mark() {
   return fmt::format("ernstfall-{:08x}{:08x}{:08x}", random(), random(), random());
 }
 
-std::string exec_line(const Argv& argv, const std::string& mark) {
+std::string exec_line(const Argv& argv, const std::string& mark, bool by_sudo) {
   Argv args{mark};
   args.insert(args.end(), argv.begin(), argv.end());
-  return line_for_any_shell(kExecScript, args);
+  return sudo_words(by_sudo) + line_for_any_shell(kExecScript, args);
 }
 
 std::string stream_line(const RemoteCommand& command, const std::string& mark) {
-  return line_for_any_shell(kStreamScript, stream_args(command, mark));
+  return sudo_words(command.by_sudo) +
+         line_for_any_shell(kStreamScript, stream_args(command, mark));
 }
 
 Argv stream_argv(const RemoteCommand& command, const std::string& mark) {
   Argv argv{"sh", "-c", std::string(kStreamScript), "sh"};
   const Argv args = stream_args(command, mark);
   argv.insert(argv.end(), args.begin(), args.end());
-  return argv;
+  return command.by_sudo ? through_sudo(argv) : argv;
 }
 
 // Moves the first bytes of what is pending into the text.

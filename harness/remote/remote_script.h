@@ -17,7 +17,7 @@ namespace ernstfall {
 
 std::string random_mark();
 // A line for a login shell, which may be bash, dash, fish, tcsh ...: runs `command` and then marks its end.
-std::string exec_line(const Argv& argv, const std::string& mark);
+std::string exec_line(const Argv& argv, const std::string& mark, bool by_sudo = false);
 // The same for a long-running command. Its input must stay open: once that closes for any reason,
 // the node kills the command and its children.
 std::string stream_line(const RemoteCommand& command, const std::string& mark);

@@ -77,8 +77,8 @@ class Ssh2Remote final : public Remote {
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
     const std::string mark = random_mark();
-    auto job = std::make_shared<Ssh2Job>(command, exec_line(command.argv, mark), mark, false,
-                                         deadline, stop);
+    auto job = std::make_shared<Ssh2Job>(command, exec_line(command.argv, mark, command.by_sudo),
+                                         mark, false, deadline, stop);
     ERNSTFALL_CHECK(owner_->submit(job));
     std::unique_lock lock(job->mutex);
     const bool ended =

@@ -158,7 +158,7 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
     return report;
   }
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
   ERNSTFALL_TRY(Journal journal, Journal::open(run_folder));
   Healer healer{{*nodes, options, stop}};
 
@@ -188,7 +188,7 @@ Status heal_as_keeper(const std::filesystem::path& run_folder, const World& worl
 
 Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
                                 const std::stop_token& stop) {
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
   Healer healer{{*nodes, options, stop}};
   for (const Node& node : cluster.nodes) {
     Power* power = nodes->power(node.name);

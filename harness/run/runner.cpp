@@ -88,7 +88,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
                                 const std::stop_token& stop) {
   ERNSTFALL_TRY(const Scenario resolved, fit_scenario(scenario, cluster));
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
   auto plan = preflight_at_good_moment(*nodes, resolved, options, progress, stop);
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");

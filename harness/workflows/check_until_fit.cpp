@@ -37,7 +37,8 @@ ExitCode exit_code_for(const LintReport& report) {
 
 Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
                                    const std::stop_token& stop, const World& world) {
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, world));
+  // Its scripts call sudo themselves, for a short list of commands.
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, world, Sudo::never));
   const Deadline until = Deadline::after(wait);
   std::string said;
   while (true) {

@@ -4,7 +4,7 @@
 
 # $1: units that go on as well, separated by spaces.
 except=$1
-user=$(id -u)
+user=${SUDO_UID:-$(id -u)}
 goes_on() { # CGROUP
   [ "$1" != "$own" ] || return 0
   case ${1##*/} in
