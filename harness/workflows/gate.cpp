@@ -16,6 +16,15 @@ namespace fs = std::filesystem;
 // Those named, or else those tagged nightly.
 Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
   ERNSTFALL_TRY(std::vector<Scenario> all, load_scenarios_for(cluster, settings.scenarios));
+  std::vector<std::string> wanted = settings.wanted;
+  for (std::string& file : wanted) {
+    if (std::error_code ec; !fs::is_regular_file(file, ec)) continue;
+    ERNSTFALL_TRY(const Scenario written, read_scenario(file));
+    ERNSTFALL_TRY(Scenario fitted, scenario_for(written, cluster));
+    std::erase_if(all, [&written](const Scenario& one) { return one.name == written.name; });
+    all.push_back(std::move(fitted));
+    file = written.name;
+  }
   const auto none = [&cluster, &settings, fitting = all] {
     return tl::unexpected(
         none_fits(cluster, fitting, settings.scenarios,
@@ -23,15 +32,15 @@ Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const
   };
   if (all.empty()) return none();
   std::vector<std::string> names = pluck(all, &Scenario::name);
-  for (const std::string& name : settings.wanted) {
+  for (const std::string& name : wanted) {
     if (contains(names, name)) continue;
     const auto nearest = nearest_name(name, names);
     return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
                 cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
   }
-  std::erase_if(all, [&settings](const Scenario& scenario) {
-    const auto& list = settings.wanted.empty() ? scenario.tags : settings.wanted;
-    const std::string& one = settings.wanted.empty() ? kNightlyTag : scenario.name;
+  std::erase_if(all, [&wanted](const Scenario& scenario) {
+    const auto& list = wanted.empty() ? scenario.tags : wanted;
+    const std::string& one = wanted.empty() ? kNightlyTag : scenario.name;
     return scenario.is_suite() || !contains(list, one);
   });
   if (all.empty()) return none();

@@ -79,8 +79,7 @@ class Gate {
  private:
   Status plan() {
     ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
-    std::vector<std::string> names = pluck(scenarios_, &Scenario::name);
-    report_.plan = plan_gate(names, past.runs, versions_);
+    report_.plan = plan_gate(scenarios_, past.runs, versions_);
     return {};
   }
   std::size_t runs_of(const std::string& name) const {

@@ -9,6 +9,7 @@
 #include "harness/launch/signals.h"
 #include "harness/run/run_folder.h"
 #include "harness/workflows/plan/twin.h"
+#include "reports/analysis/archive/proof.h"
 #include "reports/analysis/assess/plan.h"
 
 namespace ernstfall {
@@ -154,7 +155,7 @@ class Measuring {
 
   // A run that has left the twin broken still counts, but would refuse every later one in its
   // folder, although a reset has mended the twin.
-  Result<AssessedRuns> runs_so_far() {
+  Result<AssessedRuns> runs_so_far(const std::vector<Scenario>& scenarios) {
     for (fs::path run; !(run = find_unhealed_run(folder(), twin_.cluster().name)).empty();) {
       ERNSTFALL_CHECK(make_directories(folder() / kLeftBroken));
       std::error_code ec;
@@ -162,14 +163,19 @@ class Measuring {
       if (ec) return fail_at(Errc::io, run.string(), "cannot be moved: {}", ec.message());
       twin_.distrust();
     }
-    return runs_in(folder());
+    ERNSTFALL_TRY(AssessedRuns runs, runs_in(folder()));
+    std::erase_if(runs, [&scenarios](const AssessedRun& one) {
+      const Scenario* now = find_by(scenarios, &Scenario::name, one.run.report.scenario);
+      return now != nullptr && !SameScenario(*now)(now->name, one.run.environment);
+    });
+    return runs;
   }
 
   // Skips scenarios that do not fit the twin.
   Result<AssessedRuns> measure(const std::string& what, const std::vector<std::string>& names,
                                bool ends_at_harm) {
     ERNSTFALL_TRY(const std::vector<Scenario> scenarios, fitting());
-    ERNSTFALL_TRY(AssessedRuns runs, runs_so_far());
+    ERNSTFALL_TRY(AssessedRuns runs, runs_so_far(scenarios));
     const auto any = [&runs](const auto& holds) { return std::ranges::any_of(runs, holds); };
     for (std::size_t i = 0; i < names.size(); ++i) {
       const Scenario* scenario = find_by(scenarios, &Scenario::name, names[i]);
@@ -182,7 +188,7 @@ class Measuring {
       ERNSTFALL_CHECK(twin_.catch_up(stop_));
       fmt::print(stderr, "plan: {}: run {} of {}: {}\n", what, i + 1, names.size(), names[i]);
       ERNSTFALL_CHECK(run_when_fit(*scenario));
-      ERNSTFALL_TRY(runs, runs_so_far());
+      ERNSTFALL_TRY(runs, runs_so_far(scenarios));
     }
     return runs_named(runs, names, true);
   }

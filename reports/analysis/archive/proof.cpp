@@ -31,11 +31,10 @@ Versions newest_versions(const std::vector<RunSummary>& past) {
 }
 
 std::vector<const RunSummary*> Proofs::of(const Scenario& scenario) const {
-  const Environment words = scenario_environment(scenario_once(scenario));
+  const SameScenario is_same(scenario);
   std::vector<const RunSummary*> proofs;
   for (const RunSummary& run : past_)
-    if (run.counts && run.scenario == scenario.name &&
-        scenario_part(run.settings->values) == words &&
+    if (run.counts && is_same(run.scenario, run.settings->values) &&
         versions_that_differ(versions_of_run(run), today_).empty())
       proofs.push_back(&run);
   return proofs;

@@ -1,5 +1,5 @@
-// proof: whether a run is evidence for a scenario on the cluster as it is today. `night` and
-// `assess` both use this, so they count each other's runs.
+// proof: whether a run is evidence for a scenario on the cluster as it is today. Every command
+// that counts earlier runs asks here.
 #pragma once
 
 #include <map>
@@ -18,6 +18,21 @@ Versions versions_of_run(const RunSummary& run);
 std::vector<SettingChange> versions_that_differ(const Versions& before, const Versions& now);
 // From the newest run that recorded any.
 Versions newest_versions(const std::vector<RunSummary>& past);
+
+// Whether a run that recorded `environment` was made of the scenario as it is now.
+class SameScenario {
+ public:
+  explicit SameScenario(const Scenario& scenario)
+      : name_(scenario.name), words_(scenario_environment(scenario_once(scenario))) {}
+
+  bool operator()(const std::string& name, const Environment& environment) const {
+    return name == name_ && scenario_part(environment) == words_;
+  }
+
+ private:
+  std::string name_;
+  Environment words_;
+};
 
 // Matches a cluster's runs to a scenario. Not counted: inconclusive or aborted runs; changed
 // scenario wording or limits; other versions on the nodes.

@@ -18,15 +18,27 @@ bool can_be_compared(const RunSummary& run) {
   return run.counts && !run.folder.empty();
 }
 
-std::vector<std::string> runs_with(const std::vector<RunSummary>& past, const std::string& scenario,
-                                   const Versions& versions) {
+std::vector<std::string> newest_folders(const std::vector<const RunSummary*>& runs,
+                                        const Versions& versions) {
   std::vector<std::string> folders;
-  for (const RunSummary& run : past)
-    if (can_be_compared(run) && run.scenario == scenario && with_versions(run, versions))
-      folders.push_back(run.folder);
+  for (const RunSummary* run : runs)
+    if (can_be_compared(*run) && with_versions(*run, versions)) folders.push_back(run->folder);
   if (folders.size() > kMaxGateRuns)
     folders.erase(folders.begin(), folders.end() - std::ptrdiff_t{kMaxGateRuns});
   return folders;
+}
+
+// The old versions cannot be run again. So runs of an earlier form of the scenario stand in, and the
+// comparison says whether that was another test.
+std::vector<std::string> runs_before_upgrade(const Scenario& scenario,
+                                             const std::vector<RunSummary>& past,
+                                             const Versions& versions) {
+  std::vector<std::string> folders = newest_folders(Proofs(past, versions).of(scenario), versions);
+  if (!folders.empty()) return folders;
+  std::vector<const RunSummary*> namesakes;
+  for (const RunSummary& run : past)
+    if (run.scenario == scenario.name) namesakes.push_back(&run);
+  return newest_folders(namesakes, versions);
 }
 
 }  // namespace
@@ -40,21 +52,22 @@ std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {
   return fewest->name;
 }
 
-GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<RunSummary>& past,
+GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
                    const Versions& today) {
   GatePlan plan;
   const auto wanted = [&scenarios](const RunSummary& run) {
-    return can_be_compared(run) && contains(scenarios, run.scenario);
+    return can_be_compared(run) && contains(scenarios, &Scenario::name, run.scenario);
   };
   const auto before = std::find_if(past.rbegin(), past.rend(), [&](const RunSummary& run) {
     return wanted(run) && !versions_that_differ(versions_of_run(run), today).empty();
   });
   const Versions versions = before == past.rend() ? Versions() : versions_of_run(*before);
   plan.changes = versions_that_differ(versions, today);
-  for (const std::string& name : scenarios)
-    plan.scenarios.push_back(
-        {name, plan.upgraded() ? runs_with(past, name, versions) : std::vector<std::string>(),
-         runs_with(past, name, today)});
+  for (const Scenario& scenario : scenarios)
+    plan.scenarios.push_back({scenario.name,
+                              plan.upgraded() ? runs_before_upgrade(scenario, past, versions)
+                                              : std::vector<std::string>(),
+                              newest_folders(Proofs(past, today).of(scenario), today)});
   return plan;
 }
 

@@ -32,7 +32,7 @@ struct GatePlan {
 };
 
 // Pure. `past`: the runs of this cluster, the oldest first.
-GatePlan plan_gate(const std::vector<std::string>& scenarios, const std::vector<RunSummary>& past,
+GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
                    const Versions& today);
 
 // shut: not now, or worse than before. unknown is never taken for open.

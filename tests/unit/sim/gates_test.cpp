@@ -23,12 +23,11 @@ class Upgrades : public Simulation {
     auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
-    as_harness([&] {
-      report = run_gate(cluster, {scenario("kill-service")}, settings, {}).value().value();
-    });
+    as_harness([&] { report = run_gate(cluster, {gated}, settings, {}).value().value(); });
     return {report.outcome, faults};
   }
 
+  Scenario gated = scenario("kill-service");
   GateReport report;
   int faults = 0;
 };
@@ -56,6 +55,22 @@ TEST(SimulatedGate, TouchesNoClusterThatIsUnknownOrLacksANode) {
     EXPECT_EQ(home.gate(), std::pair(GateOutcome::unknown, 0));
     home.model.power(home.model.mirror, false);
     EXPECT_EQ(home.gate(), std::pair(GateOutcome::shut, 0));
+  });
+}
+
+TEST(SimulatedGate, CountsNoRunOfAScenarioThatHasChangedSince) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    home.gated.faults.front().hold += 6s;
+    EXPECT_EQ(home.gate(true), std::pair(GateOutcome::unknown, 0));
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    home.model.traits.kernel = "6.2.0";
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    home.model.traits.kernel = "6.2.1";
+    home.gated.faults.front().hold += 6s;
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::unknown, 5))
+        << "the change must not hide the upgrade";
   });
 }
 
