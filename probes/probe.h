@@ -89,6 +89,11 @@ const ProbeType* find_probe(std::string_view name);
 // The rank of the probe that a source belongs to; 0 also for other sources.
 int service_rank(const Source& source);
 
+// A question to a node that this machine tried to send, and could not. A slot that was skipped took no time.
+inline bool could_not_be_sent(const Sample& sample) {
+  return sample.outcome == Outcome::missed && sample.ended > sample.started;
+}
+
 // Whether every node probe has something to watch on its targets; contacts no node. Targets must be
 // resolvable. Reports all problems at once, with locations.
 Status check_probe_targets(const Scenario& scenario, const Cluster& cluster);

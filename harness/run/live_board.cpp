@@ -29,7 +29,8 @@ Status LiveBoard::append(const Sample& sample) {
     // Like the previous request.
     if (sample.outcome == Outcome::held_back && view.is_service())
       keep_answer({sample.ended, !view.bad_since});
-    if (was_asked(sample.outcome)) {
+    if (was_asked(sample.outcome) ||
+        (view.source.kind == kNodeReach.name && could_not_be_sent(sample))) {
       const bool good = is_available(sample.outcome);
       if (view.is_service()) keep_answer({sample.ended, good});
       ++(good ? view.good : view.bad);

@@ -41,7 +41,8 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
   ERNSTFALL_CHECK(watch_power(run.watchers, run.nodes, board, run.source));
   run.clocks->ask_all("the run begins", run.within(seconds(10)), run.stop);
   for (const std::string& node : journal_nodes(cluster, run.scenario))
-    ERNSTFALL_CHECK(watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node)));
+    ERNSTFALL_CHECK(
+        watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node), run.stop));
   ERNSTFALL_CHECK(watch_kubernetes(run.streams, run.nodes, board, kubernetes));
   if (const auto& metric = run.scenario.stop_when.metric) {
     ERNSTFALL_TRY(run.metric, MetricWatch::start(run.nodes.world(), *cluster.prometheus, *metric,

@@ -37,7 +37,7 @@ std::vector<Silence> silences_of(const std::string& node, std::vector<const Samp
   std::vector<Silence> found;
   const Sample* last_good = nullptr;
   for (const Sample* sample : samples) {
-    if (!was_asked(sample->outcome)) continue;
+    if (!was_asked(sample->outcome) && !could_not_be_sent(*sample)) continue;
     const bool is_open = !found.empty() && found.back().until == kNever;
     if (is_available(sample->outcome)) {
       if (is_open) found.back().until = sample->ended;
@@ -59,7 +59,8 @@ bool is_witness(const Silence& silence, const RunFacts& facts,
     return fault.node == silence.node && fault.intended_at && *fault.intended_at < silence.until &&
            silence.from < fault.undone_at.value_or(kNever);
   };
-  return std::ranges::none_of(facts.faults, touches) && boots_of(silence.node, journal).empty();
+  return std::ranges::none_of(facts.faults, touches) &&
+         std::ranges::none_of(boots_of(silence.node, journal), [](TimeNs at) { return at > 0; });
 }
 
 void add_stretch(std::vector<BlindStretch>& stretches, BlindStretch next, TimeNs joins_ns) {

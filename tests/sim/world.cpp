@@ -160,6 +160,7 @@ class SimPing final : public ReachEngine {
               .has_value();
       response.ended = clock_.now();
       response.timed_out = !response.answered;
+      response.own_fault = !response.answered && world_.mishaps.line_stalls;
       done(response);
     });
     return true;

@@ -39,6 +39,20 @@ bool tells(const std::string& message, const std::string& unit, bool kernel) {
          (unit.ends_with(".service") || unit.ends_with(".mount"));
 }
 
+// Its boot, and the time since then. Empty if the node does not say.
+std::map<std::string, std::int64_t> last_journal_line(const NodeSet& nodes, const std::string& node,
+                                                      const std::stop_token& stop) {
+  Remote* remote = nodes.remote(node);
+  if (remote == nullptr) return {};
+  const auto said = ask_patiently(
+      *remote, {"journalctl", "-q", "-b", "-n", "1", "-o", "json", "--output-fields=_BOOT_ID"},
+      nodes.cluster().scaled(std::chrono::seconds(10)), stop);
+  const json entry = json::parse(said.value_or(""), nullptr, false);
+  const auto at = parse_number<std::int64_t>(json_text_at(entry, {"__MONOTONIC_TIMESTAMP"}));
+  if (!at) return {};
+  return {{json_text_at(entry, {"_BOOT_ID"}), *at}};
+}
+
 }  // namespace
 
 std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& scenario) {
@@ -95,7 +109,7 @@ std::optional<std::string> take_journal_line(std::string_view line) {
 }
 
 Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
-                     const std::string& node, bool kubernetes) {
+                     const std::string& node, bool kubernetes, const std::stop_token& stop) {
   struct Position {
     // Time of the last line per boot, to skip lines replayed after a lost stream.
     std::map<std::string, std::int64_t> heard;
@@ -103,6 +117,8 @@ Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& hist
     std::size_t lines = 0;
   };
   const auto read = std::make_shared<Position>();
+  // A replay must not bring mounts and starts from before the run, which would look like a recovery.
+  read->heard = last_journal_line(nodes, node, stop);
   Followed journal{.opened = kinds::kJournalOpen, .closed = kinds::kJournalClosed};
   journal.command = [read, kubernetes](bool again) {
     read->before = read->heard;

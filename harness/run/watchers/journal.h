@@ -28,6 +28,6 @@ std::optional<std::string> take_journal_line(std::string_view line);
 
 // `kubernetes`: it runs on the node, and its log is followed too.
 Status watch_journal(Threads& threads, const NodeSet& nodes, HistoryWriter& history,
-                     const std::string& node, bool kubernetes);
+                     const std::string& node, bool kubernetes, const std::stop_token& stop = {});
 
 }  // namespace ernstfall

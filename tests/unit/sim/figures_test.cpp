@@ -111,17 +111,19 @@ TEST(Figures, AFailedRunbookIsNamedAndTakenBackAtOnce) {
   });
 }
 
-TEST(Observer, ADropOfItsOwnLineIsNoOutage) {
-  in_simulated_time(1, [] {
-    Simulation simulation;
-    simulation.at("hold", 5s,
-                  [&] { simulation.world.mishaps.line_down_until = steady_now() + 13s; });
-    const RunReport report = simulation.run(simulation.scenario("disconnect-drbd")).value();
-    EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
-    EXPECT_FALSE(report.rto.outage_observed);
-    EXPECT_THAT(report.why.english(), HasSubstr("its own network was probably down"));
-    EXPECT_NEAR(to_ms(report.blind.at(0).until - report.blind.at(0).from), 13'500, 1000);
-  });
+TEST(Observer, ADropOrStallOfItsOwnLineIsNoOutage) {
+  for (const bool stalls : {false, true})
+    in_simulated_time(1, [stalls] {
+      Simulation simulation;
+      simulation.world.mishaps.line_stalls = stalls;
+      simulation.at("hold", 5s,
+                    [&] { simulation.world.mishaps.line_down_until = steady_now() + 13s; });
+      const RunReport report = simulation.run(simulation.scenario("disconnect-drbd")).value();
+      EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
+      EXPECT_FALSE(report.rto.outage_observed);
+      EXPECT_THAT(report.why.english(), HasSubstr("its own network was probably down"));
+      EXPECT_NEAR(to_ms(report.blind.at(0).until - report.blind.at(0).from), 13'500, 1000);
+    });
 }
 
 TEST(Observer, BacksOffAtARateLimitAndNamesIt) {
