@@ -28,6 +28,12 @@ bool is_privileged(const json& config) {
          });
 }
 
+// For a volume that the image declares and the pod does not mount, containerd fills a folder per container.
+bool is_volume_of_image(const json& mount) {
+  return matches_glob("*/io.containerd.*cri*/containers/*/volumes/*",
+                      json_text_at(mount, {"source"}));
+}
+
 Argv secret_values(const json& environment) {
   Argv values;
   for (const json& entry : environment) {
@@ -94,6 +100,13 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
     kernel["namespaces"].push_back({{"type", type}});
   for (json mount : json_at(real, {"mounts"})) {
     if (json_text_at(mount, {"destination"}).ends_with("kubernetes.io/serviceaccount")) continue;
+    if (is_volume_of_image(mount)) {
+      // A new container finds the image's own files there, and may write.
+      if (json_at(real, {"root", "readonly"}) != true) continue;
+      mount.update({{"type", "tmpfs"},
+                    {"source", "tmpfs"},
+                    {"options", json::array({"tmpcopyup", "mode=1777", "size=64m"})}});
+    }
     if (const std::string source = json_text_at(mount, {"source"}); source.starts_with('/')) {
       mount["source"] = fmt::format("mounts/{}", container.sources.size());
       container.sources.push_back(source);

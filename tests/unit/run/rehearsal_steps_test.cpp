@@ -84,6 +84,19 @@ TEST(ConfinedPod, KeepsItsUserAndNothingOfTheRealNode) {
   EXPECT_THAT(container->secrets, ElementsAre("a=b"));
 }
 
+TEST(ConfinedPod, ExpectsNoFolderOnTheStandbyForAVolumeOfItsImage) {
+  for (const bool read_only : {false, true}) {
+    nlohmann::json config = running_container();
+    config["root"]["readonly"] = read_only;
+    config["mounts"].push_back(
+        {{"destination", "/etc/cloud"},
+         {"source", "/data/containerd/io.containerd.grpc.v1.cri/containers/1f/volumes/2e"}});
+    const ConfinedContainer container = confine_container(config.dump(), "mark", 0).value();
+    EXPECT_THAT(container.sources, ElementsAre("/real/volume"));
+    EXPECT_EQ(container.config.find("tmpcopyup") != std::string::npos, read_only);
+  }
+}
+
 TEST(ConfinedPod, NamesItsImageAsContainerdListsIt) {
   const std::map<std::string, std::string> names{
       {"cloud", "docker.io/library/cloud:latest"},
