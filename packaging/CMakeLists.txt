@@ -11,6 +11,7 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/lab DESTINATION ${data} USE_SOURCE_PERMISS
 # A strict umask at the checkout says nothing about who may read it here.
 install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
   chmod -R u=rwX,go=rX \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${data}/lab\")")
+install(PROGRAMS ${CMAKE_SOURCE_DIR}/probes/clients/folder ${CMAKE_SOURCE_DIR}/probes/clients/postgresql DESTINATION ${data}/probes/clients)
 install(DIRECTORY sudo kubernetes grafana DESTINATION ${data})
 install(FILES prometheus/ernstfall.rules.yaml DESTINATION ${data}/prometheus)
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME ernstfall)

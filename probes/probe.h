@@ -74,7 +74,9 @@ struct ProbeType {
   // The probe to run instead on the node named by the parameter `direct`, the syntax of earlier
   // releases.
   const ProbeType* direct = nullptr;
-  bool per_resource = false;  // made once more for each of Cluster::further_resources()
+  bool per_resource = false;       // made once more for each of Cluster::further_resources()
+  bool needs_login = false;        // it stores files
+  bool works_with_client = false;  // see client_engine.h
 };
 
 // What the names of a further resource's sources end with: "/db". Empty for the first resource.

@@ -47,6 +47,7 @@ Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
 
 Status keep_service_folder(HttpEngine& http, const ServiceConfig& service,
                            const std::string& run_id, Deadline deadline) {
+  if (service.has_client()) return fail(Errc::unsupported, "a client cannot rename them");
   ERNSTFALL_CHECK(remove_service_folder(http, service, kEvidence, deadline, {}));
   ERNSTFALL_TRY(Question question, about_folder(service, "MOVE", run_id, {201, 204}));
   std::string to = webdav_url(service, run_folder(kEvidence) + "/");

@@ -2,6 +2,7 @@
 #include "probes/service_request.h"
 
 #include "harness/http/url.h"
+#include "probes/client_engine.h"
 
 namespace ernstfall {
 
@@ -14,6 +15,7 @@ HttpRequest service_request(const ServiceConfig& service, std::string_view path)
 }
 
 std::string webdav_url(const ServiceConfig& service, std::string_view path) {
+  if (service.has_client()) return std::string(kClientScheme).append(path);
   const std::string files = service.files_path.empty()
                                 ? "remote.php/dav/files/" + percent_encode(service.user)
                                 : service.files_path;
@@ -26,6 +28,7 @@ Result<HttpRequest> webdav_request(const ServiceConfig& service, std::string_vie
   HttpRequest request = service_request(service, "");
   request.method = method;
   request.url = webdav_url(service, path);
+  request.client = client_command(service);
   request.user = service.user;
   request.password = std::move(password);
   return request;

@@ -118,6 +118,7 @@ const ProbeType kTusUpload{
     .default_timeout = std::chrono::seconds(10),
     .make = tus_upload::make_tus_upload,
     .service_rank = 1,
+    .needs_login = true,
 };
 
 }  // namespace ernstfall

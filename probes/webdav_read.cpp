@@ -97,6 +97,8 @@ const ProbeType kWebdavRead{
     .default_timeout = std::chrono::seconds(2),
     .make = webdav_read::make_webdav_read,
     .service_rank = 2,
+    .needs_login = true,
+    .works_with_client = true,
 };
 
 }  // namespace ernstfall

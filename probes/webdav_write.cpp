@@ -59,6 +59,8 @@ const ProbeType kWebdavWrite{
     .default_timeout = std::chrono::seconds(2),
     .make = webdav_write::make_webdav_write,
     .service_rank = 3,
+    .needs_login = true,
+    .works_with_client = true,
 };
 
 }  // namespace ernstfall

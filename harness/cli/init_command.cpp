@@ -26,6 +26,7 @@ struct InitArguments {
   std::string output = "cluster.yaml";
   DraftChoice choice;
   std::string power;
+  std::string client;
   std::string identity;
   std::string known_hosts;
   Language language = Language::english;
@@ -46,6 +47,14 @@ Result<std::vector<SshAccess>> typed_nodes(const InitArguments& arguments) {
   return nodes;
 }
 
+// Its path was typed relative to the working folder, but is resolved relative to the file.
+Argv typed_command(const std::string& text, const fs::path& output) {
+  Argv argv = words_of(text);
+  if (!argv.empty() && argv.front().find('/') != std::string::npos && output.has_parent_path())
+    argv.front() = fs::absolute(argv.front()).lexically_normal().string();
+  return argv;
+}
+
 // The command must know every node; asking for its state changes nothing.
 Status check_power(const Cluster& cluster) {
   for (const Node& node : cluster.nodes) {
@@ -59,7 +68,7 @@ Status check_power(const Cluster& cluster) {
 
 // Where DNS does not know the service's name, it is looked for where users arrive.
 void find_service(Draft& draft) {
-  if (!draft.cluster.service || draft.users_reach.empty()) return;
+  if (!draft.cluster.has_web_service() || draft.users_reach.empty()) return;
   ServiceConfig& service = *draft.cluster.service;
   const std::string host = host_of_url(service.url);
   if (resolve_to_literal(host)) return;
@@ -71,7 +80,9 @@ void find_service(Draft& draft) {
 std::vector<std::string> find_clouds(const std::vector<SurveyedNode>& nodes,
                                      const DraftChoice& choice) {
   std::vector<std::string> urls = possible_urls(nodes);
-  if (!choice.url.empty() || urls.size() < 2 || urls.size() > kMostUrlsAsked) return {};
+  if (!choice.url.empty() || !choice.client.empty() || urls.size() < 2 ||
+      urls.size() > kMostUrlsAsked)
+    return {};
   const auto listens = std::ranges::find_if(nodes, [](const SurveyedNode& node) {
     return node.listener({443, 80}) != nullptr;
   });
@@ -102,7 +113,7 @@ void propose_timeout(const ServiceFacts& facts, Draft& draft) {
 
 // OpenCloud, ownCloud and Nextcloud have a status page. For other services, use the front page.
 void try_service(Draft& draft) {
-  if (!draft.cluster.service) return;
+  if (!draft.cluster.has_web_service()) return;
   ServiceConfig asked = *draft.cluster.service;
   if (draft.url_is_assumed) asked.user.clear();
   const ServiceFacts facts = ask_service(asked, draft.cluster.scaled(kAskPageMax), {});
@@ -119,12 +130,8 @@ Result<ExitCode> init(InitArguments arguments) {
   if (arguments.choice.name.empty()) arguments.choice.name = fs::path(arguments.output).stem();
   if (fs::exists(arguments.output)) return tl::unexpected(is_there(arguments.output));
   DraftChoice& choice = arguments.choice;
-  choice.power = split(trim(arguments.power), ' ');
-  std::erase(choice.power, "");
-  // The path was typed relative to the working folder, but is resolved relative to the file.
-  if (!choice.power.empty() && choice.power.front().find('/') != std::string::npos &&
-      fs::path(arguments.output).has_parent_path())
-    choice.power.front() = fs::absolute(choice.power.front()).lexically_normal().string();
+  choice.power = typed_command(arguments.power, arguments.output);
+  choice.client = typed_command(arguments.client, arguments.output);
   if (!choice.ca_file.empty()) choice.ca_file = fs::absolute(choice.ca_file).string();
   if (!choice.password.name.empty())
     choice.password = {SecretRef::Kind::file, fs::absolute(choice.password.name).string()};
@@ -167,6 +174,11 @@ void add_init(CLI::App& app, Context& context) {
           "--resource", options->choice.resources,
           "a DRBD resource of the service; repeatable (default: followed from its pods or units)")
       ->allow_extra_args(false);
+  command
+      ->add_option("--client", options->client,
+                   "for a service without WebDAV: 'postgresql host=HOST dbname=NAME', 'folder "
+                   "/mnt/share' or './own-client'")
+      ->excludes("--url");
   command->add_option("--ca", options->choice.ca_file, "its CA file (default: the system's)");
   command->add_option("--user", options->choice.user, "a service user reserved for test runs");
   command->add_option("--password-file", options->choice.password.name, "its password (mode 0600)");

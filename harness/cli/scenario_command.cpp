@@ -88,10 +88,10 @@ std::string as_yaml(const nlohmann::ordered_json& value) {
 std::string scenario_text(const NewScenario& wanted, const nlohmann::ordered_json& fault,
                           const Cluster& cluster) {
   std::string probes;
-  const bool has_user = cluster.service && !cluster.service->user.empty();
+  const bool has_user = cluster.service && cluster.service->can_store();
   if (has_user)
     probes += "  - {probe: webdav.write, timeout: 2s}\n  - {probe: webdav.read, timeout: 2s}\n";
-  if (cluster.service) probes += "  - {probe: http.get, timeout: 2s, with: {path: \"{health}\"}}\n";
+  probes += "  - {probe: http.get, timeout: 2s, with: {path: \"{health}\"}}\n";
   if (cluster.drbd) probes += "  - {probe: drbd.state, on: \"*\"}\n";
   return fmt::format(
       R"(# Written by `ernstfall scenario new`: it is yours now. All keys: ernstfall schema scenario --markdown

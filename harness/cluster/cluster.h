@@ -125,7 +125,15 @@ struct ServiceConfig {
   std::optional<PodSelection> pods = {};
   HealthRequest health = {};
   std::optional<Nanos> timeout = {};  // how long users wait for an answer
+  Argv client = {};                   // instead of `url`: a program that stores and reads values
+
+  bool has_client() const { return !client.empty(); }
+  // An own `files_path` may be open to everybody.
+  bool can_store() const { return has_client() || !user.empty() || !files_path.empty(); }
 };
+
+// `client`, with the path of a shipped one in place of its name.
+Argv client_command(const ServiceConfig& service);
 
 // Used by the stop condition `metric`.
 struct PrometheusConfig {
@@ -259,6 +267,7 @@ struct Cluster {
   std::vector<Cluster> further_resources() const;
   std::vector<Cluster> each_resource() const;  // the cluster itself, then those
   bool serves_from_pods() const { return service && service->pods; }
+  bool has_web_service() const { return service && !service->has_client(); }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // From the cluster file; defaults to the alerts of its Prometheus.
   std::optional<AlarmConfig> where_alarms_arrive() const;

@@ -89,6 +89,11 @@ Status check_cluster(const Cluster& cluster) {
     if (!service.ca_file.empty() && ::access(service.ca_file.c_str(), R_OK) != 0)
       problems.push_back(fmt::format("{}: ca: {}: cannot be read", place_or(service.place, cluster),
                                      service.ca_file));
+    if (service.has_client())
+      if (const auto found = find_program(client_command(service).front()); !found)
+        problems.push_back(
+            fmt::format("{}: client: {}; expected postgresql, folder, or a program of your own",
+                        place_or(service.place, cluster), to_string(found.error())));
     // A variable may be set later by the caller; a file can be checked now.
     if (service.password.kind == SecretRef::Kind::file)
       if (const auto secret = read_secret(service.password); !secret)

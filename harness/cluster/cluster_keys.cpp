@@ -2,7 +2,6 @@
 #include "harness/cluster/cluster_keys.h"
 
 #include "harness/cluster/window.h"
-#include "harness/config/json_value.h"
 #include "harness/core/lists.h"
 
 namespace ernstfall {
@@ -11,15 +10,6 @@ namespace {
 using yaml::Format;
 using yaml::Keys;
 using yaml::required;
-
-// The name of a node of this cluster.
-Format node_format(const Cluster& cluster) {
-  return {yaml::plain_name().schema, [&cluster](std::string_view, const std::string& name) {
-            if (cluster.find_node(name) != nullptr) return std::string();
-            std::vector<std::string> names = pluck(cluster.nodes, &Node::name);
-            return fmt::format("there is no node \"{}\"{}", name, yaml::suggestion(name, names));
-          }};
-}
 
 void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
   const auto window_problem = [](std::string_view key, const std::string& text) {
@@ -161,68 +151,6 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
             {"further resources that the service lies on, on the same nodes", "none"});
 }
 
-void health_keys(Keys& keys, HealthRequest& health) {
-  keys.text("path", health.path, yaml::like("^/", "; expected a path, as /health"),
-            "page to request");
-  if (keys.reading() && !keys.given("json")) health.json = "{}";
-  const auto parse = [&health](const std::string& text) -> Status {
-    if (!yaml::Json::parse(text, nullptr, false).is_object())
-      return fail(Errc::usage, "\"{}\" is not a JSON object; expected one as in {{key: value}}",
-                  elide(text, 80));
-    health.json = text;
-    return {};
-  };
-  if (keys.given("json") && keys.yaml("json").IsMap())
-    health.json = json_of_yaml(keys.yaml("json"), "json", keys.problems()).value_or("{}");
-  else
-    keys.value("json", health.json, {{"type", {"object", "string"}}, {"pattern", "^ *\\{"}}, parse,
-               {"members that the answer must have: `{installed: true}`", "none"});
-  keys.text("contains", health.contains, yaml::free_text(), "text that must be in the answer");
-}
-
-void pod_keys(Keys& keys, PodSelection& pods) {
-  keys.text("namespace", pods.name_space, yaml::plain_name(), "the pods' namespace");
-  keys.text("selector", pods.selector,
-            yaml::like("^[A-Za-z0-9][-A-Za-z0-9_./]*=[-A-Za-z0-9_.]+(,[A-Za-z0-9][-A-Za-z0-9_./"
-                       "]*=[-A-Za-z0-9_.]+)*$",
-                       "; expected labels, as app=cloud"),
-            required("their labels, such as `app=cloud` or `app=cloud,tier=web`"));
-}
-
-void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
-  keys.place(service.place);
-  keys.text("url", service.url, url_format(),
-            required("`https://...` or `http://...`, without user and password"));
-  keys.text("resolve", service.resolve_address, address_format(),
-            {"connect to this address instead", "DNS"});
-  keys.path("ca", service.ca_file, {"CA certificate file", "the system's"});
-  keys.text("user", service.user, yaml::free_text(), "account for probes and the ledger");
-  secret_key(keys, "password", service.password,
-             "the user's password; for OpenCloud, an app token");
-  if (service.user.empty()) keys.refuse("password", "a password without \"user\" is never sent");
-  keys.text(
-      "files", service.files_path,
-      yaml::like("^/[-A-Za-z0-9._~!$&'()*+,;=:@%/]*$", "; expected a path, as /dav/spaces/ID"),
-      {"percent-encoded WebDAV path for test files: `/dav/spaces/ID` is an OpenCloud space",
-       "`/remote.php/dav/files/USER`"});
-  keys.texts("direct", service.direct_urls, node_format(cluster), url_format(),
-             "node -> URL of the same service without the ingress");
-  keys.words("units", service.units,
-             yaml::like("[.]service$", "; expected a service, as apache2.service"),
-             "the service's systemd units, such as `[apache2.service]`; if set, `assess` counts "
-             "only faults on these as service failures");
-  keys.mapping("pods", service.pods, pod_keys,
-               {"the service's Kubernetes pods, of which one runs at a time", "none"});
-  keys.mapping("health", service.health, health_keys,
-               {"the service's health check: `\"{health}\"` in scenarios",
-                "`/status.php` with `{installed: true}`"});
-  keys.duration("timeout", service.timeout, std::chrono::milliseconds(1),
-                {"how long users wait for an answer: no probe of the service gives up sooner",
-                 "each probe's `timeout`"});
-  if (service.pods && !service.units.empty())
-    keys.refuse("pods", "pods: the service runs in pods or as \"units\", not both");
-}
-
 void prometheus_keys(Keys& keys, PrometheusConfig& prometheus) {
   keys.place(prometheus.place);
   keys.text("url", prometheus.url, url_format(),
@@ -308,6 +236,14 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
 }
 
 }  // namespace
+
+yaml::Format node_format(const Cluster& cluster) {
+  return {yaml::plain_name().schema, [&cluster](std::string_view, const std::string& name) {
+            if (cluster.find_node(name) != nullptr) return std::string();
+            std::vector<std::string> names = pluck(cluster.nodes, &Node::name);
+            return fmt::format("there is no node \"{}\"{}", name, yaml::suggestion(name, names));
+          }};
+}
 
 Result<Cluster> parse_cluster(std::string_view text, const std::filesystem::path& path) {
   Cluster cluster;

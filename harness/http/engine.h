@@ -38,6 +38,8 @@ struct HttpRequest {
   bool fresh_connection = true;
   std::size_t max_body_bytes = 1U << 20U;  // of the answer; more is an error
   bool want_certificate = false;           // when it ends
+  std::vector<std::string> client =
+      {};  // a program that answers in place of a server; see probes/client_engine.h
 
   std::uint64_t body_bytes() const {
     return repeat_body_to_bytes > 0 && !body.empty() ? repeat_body_to_bytes : body.size();

@@ -114,6 +114,13 @@ bool may_be_called_by_users(const std::string& name, const std::vector<std::stri
 
 Status draft_service(const std::vector<SurveyedNode>& surveyed, const DraftChoice& choice,
                      Draft& draft) {
+  if (!choice.client.empty()) {
+    ServiceConfig& own = draft.cluster.service.emplace();
+    own.client = choice.client;
+    own.user = choice.user;
+    own.password = choice.password;
+    return {};
+  }
   const std::vector<std::string> possible = possible_urls(surveyed);
   const std::vector<std::string>& likely = choice.clouds.empty() ? possible : choice.clouds;
   if (choice.url.empty() && likely.empty()) return {};
@@ -207,7 +214,7 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
   ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
   const Route* route = nullptr;
   for (const SurveyedNode& node : nodes)
-    if (route == nullptr && draft.cluster.service)
+    if (route == nullptr && draft.cluster.has_web_service())
       route = route_to(node.routes, draft.cluster.service->url);
   ERNSTFALL_CHECK(draft_drbd(nodes, choice, route, draft));
   draft_prometheus(nodes, draft);

@@ -26,6 +26,7 @@ struct DraftChoice {
   std::vector<std::string> resources =
       {};                                // of the service; empty: followed from its pods or units
   std::vector<std::string> clouds = {};  // those of possible_urls() that answer as a cloud does
+  Argv client = {};                      // instead of a URL
 };
 
 // What users may call, as Kubernetes or else the certificates say.

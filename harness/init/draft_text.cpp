@@ -26,7 +26,7 @@ constexpr const char* kDraftEnd = R"(
 constexpr const char* kNoService = R"(
 # What users call. Without it runs see DRBD and the nodes, and not what users see.
 # service:
-#   url: https://cloud.example.org/
+#   url: https://cloud.example.org/   # or client: [postgresql, host=HOST, dbname=NAME], or client: [folder, /mnt/share]
 #   user: probe                       # a user of its own; with it, lost writes are counted
 #   password: {env: CLOUD_PASSWORD}   # never in this file
 )";
@@ -37,7 +37,7 @@ constexpr const char* kNoLineRate =
 )";
 
 constexpr const char* kNoUser =
-    R"(  # With a user of its own, runs also count every acknowledged write that is lost:
+    R"(  # The shipped scenarios upload files, so they need a user of their own:
   # user: probe
   # password: {env: CLOUD_PASSWORD}   # never in this file
 )";
@@ -161,6 +161,7 @@ class DraftWriter {
       if (!value.empty()) add(key, yaml_text(value));
     };
     add_text("url", service->url);
+    if (service->has_client()) add("client", yaml_list(service->client));
     add_text("resolve", service->resolve_address);
     add_text("ca", service->ca_file);
     if (!service->units.empty())
@@ -174,7 +175,7 @@ class DraftWriter {
                       yaml_text(service->pods->selector)));
     if (service->health.path != HealthRequest().path)
       add("health", fmt::format("{{path: {}}}", yaml_text(service->health.path)));
-    if (service->user.empty()) return text + kNoUser;
+    if (service->user.empty()) return service->has_client() ? text : text + kNoUser;
     if (draft_.url_is_assumed) indent = "  # ";
     add_text("user", service->user);
     const SecretRef& password = service->password;

@@ -2,6 +2,7 @@
 #include "harness/inject/world.h"
 
 #include "harness/process/tool.h"
+#include "probes/client_engine.h"
 
 namespace ernstfall {
 
@@ -14,7 +15,8 @@ Result<std::unique_ptr<Power>> World::power(const Node& node, double time_scale)
 }
 
 Result<std::unique_ptr<HttpEngine>> World::http(const RunClock& clock) const {
-  return HttpEngine::start(clock);
+  ERNSTFALL_TRY(auto engine, HttpEngine::start(clock));
+  return with_clients(std::move(engine), clock);
 }
 
 Result<std::unique_ptr<ReachEngine>> World::reach(const RunClock& clock) const {

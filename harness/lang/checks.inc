@@ -178,3 +178,4 @@ MESSAGE(wo_broken_later, "block {0} was acknowledged and is lost, block {1} was 
 MESSAGE(wo_block, "block {0} is {1} on {2}, block {3} is there", "Block {0} ist auf {2} {1}, Block {3} ist da")
 MESSAGE(wo_intact, "the order of {0} acknowledged blocks is intact", "die Reihenfolge von {0} bestätigten Blöcken ist gewahrt")
 MESSAGE(wo_end_lost, "{0} {0|block was|blocks were} lost, and no later one survived", "{0} {0|Block ging|Blöcke gingen} verloren, und kein späterer blieb erhalten")
+MESSAGE(obs_client_broke, "{0} `service.client` did not work: {1}", "{0} funktionierte `service.client` nicht: {1}")

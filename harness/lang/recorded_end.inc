@@ -22,3 +22,4 @@ MESSAGE(end_repair_in_vain, "the repair steps did not help", "die Reparaturschri
 MESSAGE(end_repair_failed, "the repair was not possible: {0}", "die Reparatur war nicht möglich: {0}")
 MESSAGE(rec_series_server_reset, "{0} was reset while it served", "{0} wurde zurückgesetzt, während er den Dienst trug")
 MESSAGE(rec_series_moved, "the service has left {0}", "der Dienst hat {0} verlassen")
+MESSAGE(end_client_broke, "it is unknown whether users are served: {0}", "ob Benutzer bedient werden, ist unbekannt: {0}")

@@ -123,3 +123,4 @@ MESSAGE(owed_not_undone, "not proven undone: {0}", "nicht nachweislich zurückge
 MESSAGE(owed_never_applied, "{0}: never applied; the timer for its undo may still be on the node", "{0}: nie ausgelöst; der Timer für die Rücknahme kann noch auf dem Knoten sein")
 MESSAGE(owed_undo, "undo {0}", "Rücknahme {0}")
 MESSAGE(why_several_outages, "Users were cut off {0} times during this run; the figure is for one of these outages.", "Benutzer waren in diesem Lauf {0}-mal abgeschnitten; der Wert gilt für einen dieser Ausfälle.")
+MESSAGE(why_no_service, "The cluster file names no service, so the outage, lost writes of users and the class were not measured; add `service.url` or `service.client`.", "Die Cluster-Datei nennt keinen Dienst; Ausfallzeit, verlorene Schreibvorgänge der Benutzer und Klasse wurden daher nicht gemessen. Ergänzen Sie `service.url` oder `service.client`.")

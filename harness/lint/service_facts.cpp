@@ -3,6 +3,7 @@
 
 #include "harness/core/threads.h"
 #include "harness/kubernetes/objects.h"
+#include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
 
@@ -13,7 +14,9 @@ Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos time
                                const std::stop_token& stop) {
   request.timeout = timeout;
   ERNSTFALL_TRY(HttpResponse response, http.perform(std::move(request), stop));
-  if (!response.completed()) return fail(Errc::unreachable, "{}", response.error);
+  if (!response.completed())
+    return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
+                response.error);
   return response;
 }
 
@@ -69,6 +72,16 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
     facts.page = facts.login = facts.certificate_days = tl::unexpected(http.error());
     facts.maintenance = tl::unexpected(http.error());
     facts.health = tl::unexpected(http.error());
+    return facts;
+  }
+  if (service.has_client()) {
+    const auto no_web = fail(Errc::unsupported, "it is no web service");
+    facts.login = facts.certificate_days = facts.health = no_web;
+    facts.maintenance = no_web;
+    facts.page =
+        webdav_request(service, "GET", run_folder("check") + "/key")
+            .and_then([&](const HttpRequest& get) { return answer_to(**http, get, timeout, stop); })
+            .map(status_of);
     return facts;
   }
   const auto ask = [&](Result<HttpRequest> request) {

@@ -92,6 +92,7 @@ class Audit {
       ask_what_is_due();
       for (auto& [index, response] : wait_for_answers()) {
         --in_flight_;
+        if (response.our_fault) own_trouble_ = ": " + response.error;
         if (index == kControl)
           take_control(response);
         else
@@ -348,8 +349,8 @@ class Audit {
     }
     if (error_) return tl::unexpected(*error_);
     if (silent > 0)
-      return fail(Errc::timeout, "{} of {} acknowledged writes could not be read back in time",
-                  silent, acknowledged);
+      return fail(Errc::timeout, "{} of {} acknowledged writes could not be read back in time{}",
+                  silent, acknowledged, own_trouble_);
     return {};
   }
 
@@ -372,6 +373,7 @@ class Audit {
   bool away_ = false;  // the control was refused
   SteadyTime away_until_{};
   SteadyTime next_word_;
+  std::string own_trouble_;
   std::optional<Error> error_;
 };
 

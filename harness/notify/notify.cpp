@@ -96,7 +96,7 @@ std::vector<std::string> hosts_of(const Cluster& cluster) {
     hosts.push_back(node.name);
     for (std::string& address : node.addresses()) hosts.push_back(std::move(address));
   }
-  if (cluster.service) hosts.push_back(host_of_url(cluster.service->url));
+  if (cluster.has_web_service()) hosts.push_back(host_of_url(cluster.service->url));
   return hosts;
 }
 

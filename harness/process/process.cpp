@@ -66,6 +66,7 @@ Result<ProcessResult> run_process_watched(const ProcessSpec& spec, const OutputW
       return tl::unexpected(errno_error(spec.argv.front(), "cannot wait for the process"));
     if (entries[0].revents != 0) {
       drain(pipes, watcher);
+      if (spec.ends_its_children) child.kill_group();
       return child.reap();
     }
     if (stop.stop_requested())

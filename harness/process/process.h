@@ -30,6 +30,7 @@ struct ProcessSpec {
   std::vector<std::pair<std::string, std::string>> extra_env = {};  // secrets: here, never in argv
   std::string working_folder = {};                                  // empty: ours
   std::size_t max_output_bytes = 1U << 20U;                         // each of stdout and stderr
+  bool ends_its_children = false;  // run_process() kills the group after an ordinary exit, too
 };
 
 struct ProcessResult {

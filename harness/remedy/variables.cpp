@@ -103,10 +103,11 @@ constexpr std::array kOthers{
                return c.service && !c.service->units.empty() ? Value(join(c.service->units, ","))
                                                              : Value();
              }},
-    Variable{"service_host", "the host name in `service.url`",
-             [](C c, V) { return c.service ? Value(host_of_url(c.service->url)) : Value(); }},
+    Variable{
+        "service_host", "the host name in `service.url`",
+        [](C c, V) { return c.has_web_service() ? Value(host_of_url(c.service->url)) : Value(); }},
     Variable{"health", "`service.health.path`",
-             [](C c, V) { return c.service ? Value(c.service->health.path) : Value(); }},
+             [](C c, V) { return c.has_web_service() ? Value(c.service->health.path) : Value(); }},
     Variable{"service_port", "where the nodes with data answer, with or without TLS: 9200",
              [](C, V) { return Value("9200"); }},
     Variable{

@@ -41,6 +41,11 @@ Nanos time_for_writes(const Scenario& fitted) {
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
 // connections), and a slow service longer still to write enough to detect a loss.
 bool hold_baseline(RunContext& run) {
+  if (!run.cluster.service && !run.scenario.loads.empty()) {
+    run.phase("baseline", "no service is known, so the block canary alone writes for " +
+                              format_duration(run.fitted.baseline));
+    sleep_until(Deadline::after(run.fitted.baseline), run.stop);
+  }
   if (!watches_service(run.scenario)) return !run.stopped();
   run.phase("baseline",
             fmt::format("the steady state must hold for {}", format_duration(run.fitted.baseline)));

@@ -88,7 +88,7 @@ class Aftercare {
       if (is_open(kServiceUndoId)) healer_.mark_clean(service_undo(), journal_);
     } else if (healer_.stop.stop_requested()) {
       healer_.problem("stopped before users were seen to be served");
-    } else if (trouble.id == Msg::end_turned_away) {
+    } else if (hides_the_service(trouble)) {
       healer_.problem(trouble.english());
     } else {
       (void)journal_.leave_open(service_undo(), trouble, false);

@@ -9,6 +9,7 @@
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
+#include "probes/client_engine.h"
 
 namespace ernstfall {
 
@@ -26,6 +27,8 @@ Status LiveBoard::append(const Sample& sample) {
     SourceView& view = views_[sample.source];
     if (sample.outcome == Outcome::missed) ++view.missed;
     if (sample.outcome == Outcome::missed && sample.code > 0) view.was_turned_away = true;
+    if (sample.outcome != Outcome::held_back)
+      view.client_defect = sample.code == -kClientBroke ? sample.detail : "";
     // Like the previous request.
     if (sample.outcome == Outcome::held_back && view.is_service())
       keep_answer({sample.ended, !view.bad_since});
@@ -143,6 +146,7 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
     any = true;
     const bool is_recent =
         now - view.last_ended <= 5 * view.source.period_ns + view.source.timeout_ns;
+    if (!view.client_defect.empty()) return {Msg::end_client_broke, {view.client_defect}};
     if (view.was_turned_away && !is_recent) return {Msg::end_turned_away, {view.source.name}};
     if (!view.good_since)
       return Text(Msg::rec_failing,

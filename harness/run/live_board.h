@@ -30,6 +30,7 @@ struct SourceView {
   TimeNs last_latency_ns = 0;
   std::string last_detail;
   bool was_turned_away = false;  // by a rate limit or a ban
+  std::string client_defect;     // of the latest request
 
   // Probes as a user would, not one node.
   bool is_service() const { return service_rank(source) > 0; }

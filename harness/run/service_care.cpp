@@ -8,6 +8,7 @@
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
+#include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
 
@@ -32,6 +33,7 @@ Result<HttpResponse> await_answer(const NodeSet& nodes, HttpRequest request,
 
 Status served_if_good(const HttpResponse& response, const Judgement& judgement) {
   if (is_available(judgement.outcome)) return {};
+  if (response.curl_error == kClientBroke) return fail(Errc::unsupported, "{}", judgement.detail);
   if (!response.completed()) return fail(Errc::unreachable, "{}", judgement.detail);
   if (is_turned_away(response)) return fail(Errc::busy, "HTTP {}", response.status);
   return fail(response.status == 401 ? Errc::auth : Errc::protocol, "HTTP {}{}{}", response.status,
@@ -108,9 +110,10 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
         page && run_.service.uploads ? upload_a_file(nodes_, run_.run_id, stop) : page;
     if (stored) return {};
     const bool turned_away = stored.error().code == Errc::busy;
-    Text trouble(turned_away ? Msg::end_turned_away
-                 : page      ? Msg::end_uploads_fail
-                             : Msg::end_health_fails,
+    Text trouble(turned_away                                ? Msg::end_turned_away
+                 : stored.error().code == Errc::unsupported ? Msg::end_client_broke
+                 : page                                     ? Msg::end_uploads_fail
+                                                            : Msg::end_health_fails,
                  {inner(message_of(stored.error()))});
     if (asked >= kLeastRequests && deadline.expired()) return trouble;
     if (asked == kLeastRequests)
@@ -131,8 +134,7 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   if (const auto secret = read_secret(cluster.service->password); run_.service.uploads && !secret)
     return {Msg::end_cannot_ask, {to_string(secret.error())}};
   Text trouble = wait_until_served(left_alone, stop);
-  if (trouble.empty() || trouble.id == Msg::end_turned_away || stop.stop_requested())
-    return trouble;
+  if (trouble.empty() || hides_the_service(trouble) || stop.stop_requested()) return trouble;
   if (!cluster.allows_repair()) return clauses(trouble, Msg::end_no_repair);
   if (repaired_) return clauses(trouble, Msg::end_repair_in_vain);
   say_(trouble.english() + "; taking the cluster file's repair steps");
@@ -145,6 +147,10 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   trouble = wait_until_served(
       Deadline::after(std::min(patience_, cluster.scaled(kStartAfterRepairMax))), stop);
   return trouble.empty() ? trouble : clauses(trouble, Msg::end_repair_in_vain);
+}
+
+bool hides_the_service(const Text& trouble) {
+  return trouble.id == Msg::end_turned_away || trouble.id == Msg::end_client_broke;
 }
 
 }  // namespace ernstfall

@@ -43,6 +43,9 @@ class ServiceCare {
   bool repaired_ = false;
 };
 
+// A rate limit or a broken client hides the service from us, and not from its users.
+bool hides_the_service(const Text& trouble);
+
 // Empty if there is no answer, or no web service.
 std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop);
 // The fields of kinds::kProduct; empty unless the service has a status page.

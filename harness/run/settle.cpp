@@ -16,8 +16,7 @@ constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
 
 // Journalled first: the run stays dirty until `heal` has seen users served.
 void declare_emergency(RunContext& run, const Text& why) {
-  // A rate limit hides the service from us, and not from its users.
-  if (why.id == Msg::end_turned_away) return run.abort(why);
+  if (hides_the_service(why)) return run.abort(why);
   if (std::exchange(run.emergency, true)) return;
   (void)run.journal->leave_open(service_undo(), why, false);
   run.event(kinds::kEmergency, put_message("why", why, {}));

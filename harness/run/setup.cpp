@@ -61,7 +61,9 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
 
 // A run that writes nothing otherwise does so only if its fault is one that breaks uploads.
 bool tries_uploads(const RunContext& run) {
-  if (!run.cluster.service || run.cluster.service->user.empty()) return false;
+  if (!run.cluster.has_web_service())
+    return run.cluster.service.has_value();  // a client has no health page
+  if (run.cluster.service->user.empty()) return false;
   return run.scenario.writes_to_service() ||
          contains(run.scenario.probes, &ProbeSpec::probe, kWebdavWrite.name) ||
          std::ranges::any_of(run.scenario.faults, [](const FaultStep& step) {
@@ -74,7 +76,8 @@ bool tries_uploads(const RunContext& run) {
 Status note_what_works(RunContext& run) {
   const ServiceProof works =
       run.scenario.touches_anything()
-          ? prove_service(run.nodes, run.id(), {true, tries_uploads(run)}, run.stop)
+          ? prove_service(run.nodes, run.id(), {run.cluster.has_web_service(), tries_uploads(run)},
+                          run.stop)
           : ServiceProof();
   if (run.cluster.service && run.scenario.touches_anything() && !works.health && !works.uploads &&
       !run.stopped())

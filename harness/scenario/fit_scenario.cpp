@@ -218,6 +218,28 @@ std::vector<OperatorStep> for_each_resource(const std::vector<OperatorStep>& ste
   return all;
 }
 
+bool asks_health(const ProbeSpec& probe) {
+  return probe.params.contains("path") && probe.params.at("path").text == kHealth;
+}
+
+// The block canary takes the ledger's place, unless a fault needs the volume to itself.
+void leave_out_service(Scenario& scenario, const Cluster& cluster) {
+  std::erase_if(scenario.probes, [](const ProbeSpec& probe) { return probe.on.empty(); });
+  const bool wrote = std::erase_if(scenario.loads, std::not_fn(&LoadSpec::on_volume)) > 0;
+  const bool hits_volume = std::ranges::any_of(scenario.faults, [](const FaultStep& step) {
+    return step.params.contains("mount") && step.params.at("mount").text == "{volume}";
+  });
+  if (wrote && scenario.loads.empty() && cluster.drbd && !hits_volume)
+    scenario.loads.push_back({.load = "canary.block",
+                              .rate_hz = 10,
+                              .rate_fixed = true,
+                              .params = {{"path", {ParamValue::Kind::text, "{volume}"}}},
+                              .on_volume = true});
+  scenario.expect.rto_max = scenario.expect.latency_max = std::nullopt;
+  scenario.stop_when.service_down_for.reset();
+  scenario.stop_when.service_error_rate.reset();
+}
+
 // Where the kubelet mounts a volume there is no lasting path for a block canary.
 std::vector<LoadSpec> for_each_volume(const std::vector<LoadSpec>& loads, const Cluster& cluster) {
   std::vector<LoadSpec> all;
@@ -239,6 +261,10 @@ std::vector<LoadSpec> for_each_volume(const std::vector<LoadSpec>& loads, const 
 
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   Fitting fitting(scenario.source, cluster);
+  // A scenario that asks for "{health}" was written for any cluster.
+  if (!cluster.has_web_service() && std::erase_if(scenario.probes, asks_health) > 0 &&
+      !cluster.service)
+    leave_out_service(scenario, cluster);
   if (scenario.attended) {
     Operator& attended = *scenario.attended;
     if (attended.steps.empty()) static_cast<Runbook&>(attended) = runbook_of(cluster);

@@ -132,10 +132,12 @@ void copy_kubernetes(const Cluster& cluster, const std::optional<LabK3s>& timeou
 
 void copy_service(const Cluster& cluster, const GivenPrograms& programs, Topology& lab) {
   lab.ingress = ingress_of(cluster, lab);
-  lab.service_name = cluster.service ? host_of_url(cluster.service->url) : "cloud.lab.test";
+  lab.service_name =
+      cluster.has_web_service() ? host_of_url(cluster.service->url) : "cloud.lab.test";
   lab.runs_opencloud = programs.opencloud;
   lab.service_user = programs.opencloud ? "admin" : "einstein";
-  if (!programs.opencloud) lab.twin->lacks.emplace_back("service");
+  if (!programs.opencloud || (cluster.service && cluster.service->has_client()))
+    lab.twin->lacks.emplace_back("service");
 }
 
 // Lab host names are a single lowercase label: "Cloud.berlin" becomes cloud-berlin.

@@ -10,6 +10,7 @@
 #include "probes/checks/node_time.h"
 #include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
+#include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/probe.h"
 
@@ -149,6 +150,9 @@ void discount_blind_samples(History& history) {
     if (turned_away)
       observer::add_stretch(limits, {sample.started, sample.ended, {}, sample.code},
                             observer::kSameLimitNs);
+    if (sample.code == -kClientBroke)
+      observer::add_stretch(limits, {sample.started, sample.ended, {}, 0, sample.detail},
+                            observer::kSameLimitNs);
     if (turned_away || was_blind(history, sample.started, sample.ended))
       sample.outcome = Outcome::missed;
   }
@@ -168,6 +172,7 @@ Text blind_text(const std::vector<BlindStretch>& stretches) {
       inner({Msg::check_span, {seconds_value(first.from), seconds_value(first.until)}});
   Text text = first.status > 0 ? Text(Msg::obs_turned_away, {span, std::to_string(first.status)})
                                : Text(Msg::obs_no_node, {span, join(first.silent_nodes, ", ")});
+  if (!first.client_defect.empty()) text = {Msg::obs_client_broke, {span, first.client_defect}};
   if (stretches.size() == 1) return text;
   return {Msg::obs_more, {inner(text), CountValue{stretches.size() - 1}}};
 }

@@ -41,7 +41,8 @@ ReportJson blind_json(const BlindStretch& stretch) {
   return {{"from_ms", to_ms(stretch.from)},
           {"until_ms", to_ms(stretch.until)},
           {"silent_nodes", stretch.silent_nodes},
-          {"http_status", only_if(stretch.status > 0, stretch.status)}};
+          {"http_status", only_if(stretch.status > 0, stretch.status)},
+          {"client_defect", or_null(stretch.client_defect)}};
 }
 
 ReportJson rto_json(const RunReport& report) {

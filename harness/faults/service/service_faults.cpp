@@ -8,9 +8,10 @@ namespace {
 // service.large-upload: somebody uploads a video, and the others go on working.
 Result<FaultPlan> plan_large_upload(const FaultRequest& fault) {
   const Cluster* cluster = fault.cluster;
-  if (cluster == nullptr || !cluster->service || cluster->service->user.empty())
-    return fail(Errc::usage,
-                "service.large-upload: expected a `service` with a `user` in the cluster file");
+  if (cluster == nullptr || !cluster->has_web_service() || cluster->service->user.empty())
+    return fail(
+        Errc::usage,
+        "service.large-upload: expected a `service` with a `url` and a `user` in the cluster file");
   const auto bytes = static_cast<std::uint64_t>(fault.param("size").number);
   const std::string& node = fault.node.name;
   FaultPlan plan;

@@ -41,6 +41,12 @@ const LintRule kServiceRules[] = {
            constexpr int kNotFound = 404;
            constexpr int kServerError = 500;
            const ServiceConfig& config = service.config;
+           if (config.has_client() &&
+               (service.page || service.page.error().code != Errc::unreachable))
+             return void(look.need(service.page));
+           if (config.has_client())
+             return look.found(service.page.error().what,
+                               shell_quote(client_command(config)) + " get ernstfall-check/key");
            if (!service.page)
              return look.found(config.url + ": " + service.page.error().what, curl(config));
            const int page = *look.need(service.page);

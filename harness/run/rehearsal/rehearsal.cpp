@@ -179,7 +179,11 @@ void Rehearsal::take_steps() {
   // What is not on this volume may be on another.
   if (searched && !files.missing().empty() && !run_.cluster.drbd->also.empty())
     searched = fail_with(Errc::unsupported, only_first_resource(run_.cluster));
-  record("files", searched.and_then([&] { return files.judge(copied_at); }));
+  // A database keeps its values in files of its own.
+  if (!run_.cluster.has_web_service() && (files.all().empty() || !files.missing().empty()))
+    record("files", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
+  else
+    record("files", searched.and_then([&] { return files.judge(copied_at); }));
   record("fsck",
          on_copy(embedded::rehearsal_copy_sh, {"check_file_system", type}).map([](const Argv& by) {
            return Text(Msg::reh_clean, {join(by, " ")});
@@ -218,6 +222,10 @@ bool Rehearsal::start_service(const OwedFiles& files) {
   if (!known || param("service").number == 0) {
     record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
            {{"wanted", false}});
+    return false;
+  }
+  if (service->has_client()) {
+    record("service", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
     return false;
   }
   if (!run_.cluster.drbd->also.empty()) {

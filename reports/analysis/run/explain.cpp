@@ -112,6 +112,7 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
   const TextValue victim = inner(victim_text(report));
   const std::string survivor = survivor_of(report, cluster);
   const RtoResult& rto = report.rto;
+  if (!cluster.service) return Msg::why_no_service;
   if (!rto.problem.empty()) return {Msg::why_unknown, {inner(rto.problem)}};
   if (!rto.outage_observed)
     return was_blind_in_fault(report) ? Msg::why_none_seen : Msg::why_served;

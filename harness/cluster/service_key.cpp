@@ -1,0 +1,103 @@
+// service_key: `service` of a cluster file.
+#include "harness/cluster/cluster_keys.h"
+#include "harness/config/json_value.h"
+#include "harness/core/installed.h"
+
+namespace ernstfall {
+namespace {
+
+using yaml::Keys;
+using yaml::required;
+
+void health_keys(Keys& keys, HealthRequest& health) {
+  keys.text("path", health.path, yaml::like("^/", "; expected a path, as /health"),
+            "page to request");
+  if (keys.reading() && !keys.given("json")) health.json = "{}";
+  const auto parse = [&health](const std::string& text) -> Status {
+    if (!yaml::Json::parse(text, nullptr, false).is_object())
+      return fail(Errc::usage, "\"{}\" is not a JSON object; expected one as in {{key: value}}",
+                  elide(text, 80));
+    health.json = text;
+    return {};
+  };
+  if (keys.given("json") && keys.yaml("json").IsMap())
+    health.json = json_of_yaml(keys.yaml("json"), "json", keys.problems()).value_or("{}");
+  else
+    keys.value("json", health.json, {{"type", {"object", "string"}}, {"pattern", "^ *\\{"}}, parse,
+               {"members that the answer must have: `{installed: true}`", "none"});
+  keys.text("contains", health.contains, yaml::free_text(), "text that must be in the answer");
+}
+
+}  // namespace
+
+void pod_keys(Keys& keys, PodSelection& pods) {
+  keys.text("namespace", pods.name_space, yaml::plain_name(), "the pods' namespace");
+  keys.text("selector", pods.selector,
+            yaml::like("^[A-Za-z0-9][-A-Za-z0-9_./]*=[-A-Za-z0-9_.]+(,[A-Za-z0-9][-A-Za-z0-9_./"
+                       "]*=[-A-Za-z0-9_.]+)*$",
+                       "; expected labels, as app=cloud"),
+            required("their labels, such as `app=cloud` or `app=cloud,tier=web`"));
+}
+
+void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
+  keys.place(service.place);
+  yaml::About url("`https://...` or `http://...`, without user and password",
+                  "required, unless there is a `client`");
+  url.is_required = keys.reading() && !keys.given("client");
+  if (!keys.writing() || !service.has_client()) keys.text("url", service.url, url_format(), url);
+  if (!keys.writing() || service.has_client())
+    keys.command("client", service.client,
+                 {"for a service without WebDAV: `[postgresql, CONNECTION]`, `[folder, PATH]`, or "
+                  "a program of your own with its arguments",
+                  "none"});
+  keys.refuse_empty("client", "client: expected a program and its arguments");
+  keys.schema(yaml::Json::parse(R"({"oneOf": [{"required": ["url"]}, {"required": ["client"]}]})"));
+  if (service.has_client())
+    for (const char* key : {"url", "resolve", "ca", "files", "direct", "health"})
+      keys.refuse(key, fmt::format("{}: only for a web service, and not beside \"client\"", key));
+  if (std::ranges::any_of(service.client, [](const std::string& word) {
+        return matches_glob("*password=*", word) || matches_glob("*://*:*@*", word);
+      }))
+    keys.refuse("client",
+                "client: arguments show in the process list; use \"user\" and \"password\"");
+  keys.text("resolve", service.resolve_address, address_format(),
+            {"connect to this address instead", "DNS"});
+  keys.path("ca", service.ca_file, {"CA certificate file", "the system's"});
+  keys.text("user", service.user, yaml::free_text(), "account for probes and the ledger");
+  secret_key(keys, "password", service.password,
+             "the user's password; for OpenCloud, an app token");
+  if (service.user.empty()) keys.refuse("password", "a password without \"user\" is never sent");
+  keys.text(
+      "files", service.files_path,
+      yaml::like("^/[-A-Za-z0-9._~!$&'()*+,;=:@%/]*$", "; expected a path, as /dav/spaces/ID"),
+      {"percent-encoded WebDAV path for test files: `/dav/spaces/ID` is an OpenCloud space",
+       "`/remote.php/dav/files/USER`"});
+  if (!keys.writing() || !service.has_client())
+    keys.texts("direct", service.direct_urls, node_format(cluster), url_format(),
+               "node -> URL of the same service without the ingress");
+  keys.words("units", service.units,
+             yaml::like("[.]service$", "; expected a service, as apache2.service"),
+             "the service's systemd units, such as `[apache2.service]`; if set, `assess` counts "
+             "only faults on these as service failures");
+  keys.mapping("pods", service.pods, pod_keys,
+               {"the service's Kubernetes pods, of which one runs at a time", "none"});
+  if (!keys.writing() || !service.has_client())
+    keys.mapping("health", service.health, health_keys,
+                 {"the service's health check: `\"{health}\"` in scenarios",
+                  "`/status.php` with `{installed: true}`"});
+  keys.duration("timeout", service.timeout, std::chrono::milliseconds(1),
+                {"how long users wait for an answer: no probe of the service gives up sooner",
+                 "each probe's `timeout`"});
+  if (service.pods && !service.units.empty())
+    keys.refuse("pods", "pods: the service runs in pods or as \"units\", not both");
+}
+
+Argv client_command(const ServiceConfig& service) {
+  Argv argv = service.client;
+  if (argv.empty() || argv.front().find('/') != std::string::npos) return argv;
+  const std::filesystem::path shipped = data_folder() / "probes/clients" / argv.front();
+  if (std::error_code ec; std::filesystem::is_regular_file(shipped, ec)) argv.front() = shipped;
+  return argv;
+}
+
+}  // namespace ernstfall
