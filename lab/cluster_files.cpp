@@ -87,12 +87,11 @@ Status write_cluster_files(const LabStore& store, const Topology& topology, doub
     cluster.drbd = DrbdConfig{topology.drbd_resource, topology.drbd_members()};
   if (cluster.drbd) cluster.drbd->line_bits_per_s = topology.replication_bits_per_s().value_or(0);
   if (!topology.service_name.empty()) cluster.service = service_of(store, topology);
-  if (cluster.drbd && cluster.serves_from_pods())
-    cluster.runbook = pods_runbook(*cluster.service->pods);
+  if (cluster.drbd && cluster.serves_from_pods()) cluster.runbook = pods_runbook(cluster);
   // A manager such as Pacemaker would take a restart of its unit for a failure.
   if (cluster.service && (topology.k3s || topology.service_manager.empty())) {
     if (!cluster.runbook) cluster.runbook.emplace();
-    cluster.runbook->repair = restart_service(*cluster.service);
+    cluster.runbook->repair = restart_service(cluster);
   }
   for (const Node& node : cluster.nodes)
     if (node.has_role("monitoring"))

@@ -107,6 +107,16 @@ struct PodSelection {
   std::string selector;  // "app=cloud"
 };
 
+// The owner of pods that serve users or use the volume.
+struct Workload {
+  std::string name;  // as kubectl takes it: "statefulset/db"
+  PodSelection pods;
+  int replicas = 1;
+  std::string managed_by = {};  // what would undo a change: "application/argocd/home"
+
+  bool is_cron_job() const { return name.starts_with("cronjob/"); }
+};
+
 struct ServiceConfig {
   std::string url;              // user-facing URL: https://cloud.example/
   std::string resolve_address;  // connect there instead of asking DNS; empty: DNS
@@ -248,6 +258,7 @@ struct Cluster {
   std::vector<Node> nodes;             // in file order
   std::optional<DrbdConfig> drbd;
   std::optional<ServiceConfig> service;
+  std::vector<Workload> workloads;  // the service's own comes first
   // How long something unknown to Ernstfall needs to take over; 0: nothing does. None: detected.
   std::optional<Nanos> takeover_after;
   std::optional<Runbook> runbook;  // none: usual_runbook()

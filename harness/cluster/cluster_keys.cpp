@@ -195,6 +195,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
     service_keys(inner, value, cluster);
   };
   keys.mapping("service", cluster.service, service, "the service that users access");
+  workloads_key(keys, cluster.workloads);
   keys.duration(
       "takeover_after", cluster.takeover_after, Nanos(0),
       {"how long your own automation needs to move the service; `0s`: nothing does. Faults with "

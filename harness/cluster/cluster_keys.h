@@ -21,7 +21,7 @@ void for_now_keys(yaml::Keys& keys, std::string& reason, std::string& until,
 void lost_max_key(yaml::Keys& keys, std::optional<std::uint64_t>& lost_max,
                   const std::string& without);
 yaml::Format node_format(const Cluster& cluster);  // the name of one of its nodes
-void pod_keys(yaml::Keys& keys, PodSelection& pods);
+void workloads_key(yaml::Keys& keys, std::vector<Workload>& workloads);
 void service_keys(yaml::Keys& keys, ServiceConfig& service, const Cluster& cluster);
 void power_key(yaml::Keys& keys, Node& node);
 void year_key(yaml::Keys& keys, std::optional<YearConfig>& year);

@@ -3,30 +3,112 @@
 
 #include <iterator>
 
+#include "harness/core/lists.h"
+
 namespace ernstfall {
+
+namespace {
 
 using std::chrono::seconds;
 
-std::vector<OperatorStep> scale_pods(const PodSelection& pods, const std::string& control,
-                                     int replicas) {
-  const Argv which{"--namespace", pods.name_space, "--selector", pods.selector};
-  const auto kubectl = [&which](Argv words, const std::string& last) {
-    words.insert(words.begin(), "kubectl");
-    words.insert(words.end(), which.begin(), which.end());
-    words.push_back(last);
-    return words;
-  };
-  std::vector<OperatorStep> steps{
-      {replicas == 0 ? "end the pod" : "start the pod", control,
-       kubectl({"scale", "deployment,statefulset"}, fmt::format("--replicas={}", replicas)),
-       seconds(30), 3}};
-  // Pods that were evicted, or rejected after a restart, stay listed however far one scales down.
-  if (replicas == 0)
-    steps.push_back({"wait for its end", control,
-                     kubectl({"wait", "--for=delete", "pod",
-                              "--field-selector=status.phase!=Failed,status.phase!=Succeeded"},
-                             "--timeout=60s"),
-                     seconds(70), 3});
+// A cluster file that lists none has one without a name, which is found by the labels of the pods.
+std::vector<Workload> workloads_of(const Cluster& cluster) {
+  if (!cluster.workloads.empty() || !cluster.serves_from_pods()) return cluster.workloads;
+  return {{"", *cluster.service->pods}};
+}
+
+Argv set_suspend(const std::string& object, const std::string& name_space, bool suspended) {
+  return {"kubectl",  "patch",
+          object,     "--namespace",
+          name_space, "--type=merge",
+          "--patch",  fmt::format(R"({{"spec":{{"suspend":{}}}}})", suspended)};
+}
+
+// Empty for a manager that is not known.
+Argv suspend_manager(const std::string& manager, bool suspended) {
+  const std::vector<std::string> parts = split(manager, '/');
+  if (parts.size() != 3) return {};
+  const std::string& kind = parts[0];
+  if (kind == "application")
+    return {"kubectl",
+            "annotate",
+            "applications.argoproj.io/" + parts[2],
+            "--namespace",
+            parts[1],
+            "--overwrite",
+            std::string("argocd.argoproj.io/skip-reconcile") + (suspended ? "=true" : "-")};
+  if (kind == "kustomization")
+    return set_suspend("kustomizations.kustomize.toolkit.fluxcd.io/" + parts[2], parts[1],
+                       suspended);
+  if (kind == "helmrelease")
+    return set_suspend("helmreleases.helm.toolkit.fluxcd.io/" + parts[2], parts[1], suspended);
+  return {};
+}
+
+void add_manager_steps(std::vector<OperatorStep>& steps, const Cluster& cluster,
+                       const std::string& control, bool suspended) {
+  for (const Workload& workload : cluster.workloads)
+    if (const Argv run = suspend_manager(workload.managed_by, suspended);
+        !run.empty() && !contains(steps, &OperatorStep::run, run))
+      steps.push_back({(suspended ? "suspend " : "resume ") + workload.managed_by, control, run,
+                       seconds(30), 3});
+}
+
+OperatorStep scale_step(const Workload& workload, const std::string& control, bool runs) {
+  const bool by_labels = workload.name.empty();
+  Argv run{"kubectl", "scale", by_labels ? "deployment,statefulset" : workload.name, "--namespace",
+           workload.pods.name_space};
+  if (by_labels) run.insert(run.end(), {"--selector", workload.pods.selector});
+  run.push_back(fmt::format("--replicas={}", runs ? workload.replicas : 0));
+  if (workload.is_cron_job()) run = set_suspend(workload.name, workload.pods.name_space, !runs);
+  return {(runs ? "start " : "end ") + (by_labels ? "the pod" : workload.name), control, run,
+          seconds(30), 3};
+}
+
+// Pods that were evicted, or rejected after a restart, stay listed however far one scales down.
+OperatorStep wait_step(const Workload& workload, const std::string& control) {
+  Argv run{"kubectl",
+           "wait",
+           "--for=delete",
+           "pod",
+           "--field-selector=status.phase!=Failed,status.phase!=Succeeded",
+           "--namespace",
+           workload.pods.name_space,
+           "--selector",
+           workload.pods.selector,
+           "--timeout=60s"};
+  if (!workload.is_cron_job())
+    return {workload.name.empty() ? "wait for its end" : "wait for the end of " + workload.name,
+            control, run, seconds(70), 3};
+  run = {
+      "sh", "-c",
+      R"sh(active=$(kubectl get "$0" --namespace "$1" -o jsonpath={.status.active}) && [ -z "$active" ])sh",
+      workload.name, workload.pods.name_space};
+  return {"wait for the last job of " + workload.name, control, run, seconds(30), 180};
+}
+
+}  // namespace
+
+bool can_be_suspended(const std::string& manager) {
+  return !suspend_manager(manager, true).empty();
+}
+
+std::vector<OperatorStep> stop_workloads(const Cluster& cluster, const std::string& control) {
+  std::vector<OperatorStep> steps;
+  add_manager_steps(steps, cluster, control, true);
+  std::vector<Workload> workloads = workloads_of(cluster);
+  // A job finishes while users are still served, and the service ends before its database does.
+  std::ranges::stable_partition(workloads, &Workload::is_cron_job);
+  for (const Workload& workload : workloads)
+    steps.insert(steps.end(), {scale_step(workload, control, false), wait_step(workload, control)});
+  return steps;
+}
+
+std::vector<OperatorStep> start_workloads(const Cluster& cluster, const std::string& control) {
+  std::vector<OperatorStep> steps;
+  for (const Workload& workload : workloads_of(cluster))
+    steps.insert(steps.begin(), scale_step(workload, control, true));
+  add_manager_steps(steps, cluster, control, false);
   return steps;
 }
 
@@ -45,7 +127,7 @@ std::vector<OperatorStep> give_volume_back() {
           {"promote " + primary, primary, {"drbdadm", "primary", "{resource}"}, seconds(20), 15}};
 }
 
-Runbook pods_runbook(const PodSelection& pods) {
+Runbook pods_runbook(const Cluster& cluster) {
   const std::string standby = "{standby}";
   const std::string primary = "{primary}";
   const std::string control = "{control}";
@@ -54,25 +136,24 @@ Runbook pods_runbook(const PodSelection& pods) {
       // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
       {"promote " + standby, standby, {"drbdadm", "primary", "{resource}"}, seconds(20), 15},
       {"mount", standby, {"systemctl", "start", "{mount-unit}"}, seconds(30), 3}};
-  runbook.restore = scale_pods(pods, control, 0);
+  runbook.restore = stop_workloads(cluster, control);
   const auto add = [&runbook](const std::vector<OperatorStep>& steps) {
     std::copy(steps.begin(), steps.end(), std::back_inserter(runbook.restore));
   };
   add(give_volume_back());
   add({{"mount on " + primary, primary, {"systemctl", "start", "{mount-unit}"}, seconds(60), 5}});
-  add(scale_pods(pods, control, 1));
+  add(start_workloads(cluster, control));
   return runbook;
 }
 
-std::vector<OperatorStep> restart_service(const ServiceConfig& service) {
+std::vector<OperatorStep> restart_service(const Cluster& cluster) {
   // Deleting the pod would start its successor at once, and both would write to the volume.
-  if (service.pods) {
-    const PodSelection pods{"{namespace}", "{pods}"};
-    std::vector<OperatorStep> steps = scale_pods(pods, "{control}", 0);
-    steps.push_back(scale_pods(pods, "{control}", 1).front());
+  if (cluster.serves_from_pods()) {
+    std::vector<OperatorStep> steps = stop_workloads(cluster, "{control}");
+    std::ranges::move(start_workloads(cluster, "{control}"), std::back_inserter(steps));
     return steps;
   }
-  if (service.units.empty()) return {};
+  if (!cluster.service || cluster.service->units.empty()) return {};
   return {{"restart the service",
            "{service-node}",
            {"systemctl", "restart", "{service}"},
@@ -87,7 +168,7 @@ bool has_runbook(const Cluster& cluster) {
 Runbook runbook_of(const Cluster& cluster) {
   if (has_runbook(cluster)) return *cluster.runbook;
   const bool only_pods = cluster.serves_from_pods() && cluster.service->units.empty();
-  return only_pods ? pods_runbook(*cluster.service->pods) : usual_runbook();
+  return only_pods ? pods_runbook(cluster) : usual_runbook();
 }
 
 }  // namespace ernstfall

@@ -1,4 +1,4 @@
-// service_key: `service` of a cluster file.
+// service_key: `service` and `workloads` of a cluster file.
 #include "harness/cluster/cluster_keys.h"
 #include "harness/config/json_value.h"
 #include "harness/core/installed.h"
@@ -28,15 +28,44 @@ void health_keys(Keys& keys, HealthRequest& health) {
   keys.text("contains", health.contains, yaml::free_text(), "text that must be in the answer");
 }
 
-}  // namespace
+yaml::Format labels_format() {
+  return yaml::like(
+      "^[A-Za-z0-9][-A-Za-z0-9_./]*=[-A-Za-z0-9_.]+(,[A-Za-z0-9][-A-Za-z0-9_./"
+      "]*=[-A-Za-z0-9_.]+)*$",
+      "; expected labels, as app=cloud");
+}
 
 void pod_keys(Keys& keys, PodSelection& pods) {
   keys.text("namespace", pods.name_space, yaml::plain_name(), "the pods' namespace");
-  keys.text("selector", pods.selector,
-            yaml::like("^[A-Za-z0-9][-A-Za-z0-9_./]*=[-A-Za-z0-9_.]+(,[A-Za-z0-9][-A-Za-z0-9_./"
-                       "]*=[-A-Za-z0-9_.]+)*$",
-                       "; expected labels, as app=cloud"),
+  keys.text("selector", pods.selector, labels_format(),
             required("their labels, such as `app=cloud` or `app=cloud,tier=web`"));
+}
+
+void workload_keys(Keys& keys, Workload& workload) {
+  keys.text("name", workload.name,
+            yaml::like("^(deployment|statefulset|cronjob)/[a-z0-9][-a-z0-9.]*$",
+                       "; expected deployment/NAME, statefulset/NAME or cronjob/NAME"),
+            required("`deployment/NAME`, `statefulset/NAME` or `cronjob/NAME`"));
+  keys.text("namespace", workload.pods.name_space, yaml::plain_name(), "its namespace");
+  yaml::About labels("the labels of its pods", "required, except for a CronJob");
+  labels.is_required = keys.reading() && !workload.is_cron_job();
+  keys.text("selector", workload.pods.selector, labels_format(), labels);
+  keys.integer("replicas", workload.replicas, 1, 1000, "how many pods it is started with again");
+  keys.text(
+      "managed_by", workload.managed_by,
+      yaml::like("^[a-z0-9]+/[-a-z0-9.]+/[a-z0-9][-a-z0-9.]*$", "; expected KIND/NAMESPACE/NAME"),
+      {"`KIND/NAMESPACE/NAME` of what would undo a change, such as `application/argocd/home`",
+       "nothing"});
+}
+
+}  // namespace
+
+void workloads_key(Keys& keys, std::vector<Workload>& workloads) {
+  if (keys.writing() && workloads.empty()) return;
+  keys.list("workloads", workloads, "a workload", workload_keys,
+            {"the owners of the service's pods and of all other pods on the volume, the service's "
+             "first; `init` finds them, and `plan` stops and moves them",
+             "whatever has the labels of `service.pods`"});
 }
 
 void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {

@@ -87,11 +87,11 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
       continue;
     }
     node->roles.emplace_back("service");
-    if (!draft.cluster.service || !listener->unit.ends_with(".service")) continue;
+    if (!draft.cluster.has_web_service() || !listener->unit.ends_with(".service")) continue;
     if (only_hosts(listener->unit)) {
-      draft.notes["service.units"] = fmt::format(
-          "none: {} runs other containers too; name a unit that starts only the service",
-          listener->unit);
+      draft.notes["service.units"] =
+          fmt::format("none: {} runs other programs too; name a unit that starts only the service",
+                      listener->unit);
       continue;
     }
     if (std::vector<std::string>& units = draft.cluster.service->units;
@@ -184,8 +184,9 @@ void draft_power(const Argv& command, Node& node) {
 }  // namespace
 
 bool only_hosts(const std::string& unit) {
-  return starts_with_any(unit,
-                         {"docker.", "snap.docker.", "containerd.", "podman.", "rke2-", "user@"});
+  return starts_with_any(unit, {"docker.", "snap.docker.", "containerd.", "podman.", "rke2-",
+                                "user@", "k3s", "kubelet.", "pacemaker", "supervisor", "ssh.",
+                                "sshd.", "cron.", "crond.", "ernstfall-"});
 }
 
 std::vector<std::string> possible_urls(const std::vector<SurveyedNode>& surveyed) {
@@ -222,6 +223,7 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
     draft_pods(nodes, *route, draft);
   else
     draft_units(nodes, draft);
+  draft_volume_users(nodes, draft);
   draft.users_reach = who_waits_for_users(draft.cluster);
   draft.cluster.runbook = draft_runbook(nodes, draft);
   draft_repair(nodes, draft);

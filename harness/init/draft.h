@@ -13,6 +13,9 @@ struct Draft {
   // The node at which users arrive; for a name that DNS does not know.
   std::string users_reach;
   bool url_is_assumed = false;
+  std::vector<std::string> volume_places;  // where the resources are mounted, bind mounts included
+  std::vector<std::string> other_units;    // that use them, and are not the service's
+  std::string primary_in_kubernetes;       // its name there, if pods use the volume
 };
 
 struct DraftChoice {
@@ -40,13 +43,15 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
 // `route` leads to the service's pods, if it has any.
 Status draft_drbd(const std::vector<SurveyedNode>& nodes, const DraftChoice& choice,
                   const Route* route, Draft& draft);
+// Finds the workloads and units on the volume, and notes what it cannot stop.
+void draft_volume_users(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // What a person would do when the Primary is gone, and to go back, from what the nodes have. Nothing
 // without a Primary and a standby.
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // The same in the words of what manages the resource. Nothing if nothing does.
 std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& primary,
                                        const Node& standby, Draft& draft);
-// Whether a unit runs containers or sessions, of which the service is only one.
+// Whether a unit runs containers, sessions or cluster resources, of which the service is only one.
 bool only_hosts(const std::string& unit);
 // Adds a restart of the service to the runbook, or a note on why a run must not restart it.
 void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft);

@@ -126,7 +126,7 @@ std::vector<Candidate> candidates_of(const std::vector<SurveyedNode>& nodes,
 // The folders and mount units that the service's pods or units name.
 std::vector<std::string> needed_by_service(const std::vector<SurveyedNode>& nodes,
                                            const Route* route) {
-  if (route != nullptr) return route->folders;
+  if (route != nullptr) return route->storage.folders;
   std::vector<std::string> needed;
   for (const SurveyedNode& node : nodes)
     if (const Listener* listener = node.listener({443, 80, 8443, 8080, 9200});
@@ -163,7 +163,7 @@ Result<std::vector<Candidate>> of_the_service(const std::vector<Candidate>& all,
   if (all.size() < 2) return all;
   const std::vector<std::string> needed = needed_by_service(nodes, route);
   std::ranges::copy_if(all, std::back_inserter(chosen), [&](const Candidate& one) {
-    return (route != nullptr && contains(route->csi_volumes, one.name)) ||
+    return (route != nullptr && contains(route->storage.csi_volumes, one.name)) ||
            std::ranges::any_of(needed, [&one](const std::string& path) { return one.holds(path); });
   });
   if (chosen.empty())
@@ -201,6 +201,8 @@ Status draft_drbd(const std::vector<SurveyedNode>& nodes, const DraftChoice& cho
   const std::vector<Candidate> all = candidates_of(nodes, notes);
   ERNSTFALL_TRY(const std::vector<Candidate> chosen, of_the_service(all, nodes, choice, route));
   for (const Candidate& one : chosen) {
+    if (on_same_nodes(one, chosen.front()))
+      std::ranges::copy(one.places, std::back_inserter(draft.volume_places));
     if (!draft.cluster.drbd)
       take_first(one, draft);
     else if (!on_same_nodes(one, chosen.front()) || !one.mount())

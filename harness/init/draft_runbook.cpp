@@ -4,6 +4,7 @@
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
 #include "harness/init/draft.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {
@@ -51,13 +52,14 @@ struct Volume {
 
 class RunbookDraft {
  public:
-  RunbookDraft(const Cluster& cluster, const std::vector<SurveyedNode>& nodes, const Node& primary,
+  RunbookDraft(const Draft& draft, const std::vector<SurveyedNode>& nodes, const Node& primary,
                const Node& standby)
-      : cluster_(cluster),
+      : draft_(draft),
+        cluster_(draft.cluster),
         primary_(primary),
         standby_(standby),
         backends_(backends_to_change(nodes, primary, standby)) {
-    for (const Cluster& view : cluster.each_resource()) {
+    for (const Cluster& view : cluster_.each_resource()) {
       Volume& volume = volumes_.emplace_back(Volume{view.drbd->resource, view.drbd->mount});
       const std::string unit = mount_unit(volume.mount);
       for (const SurveyedNode& node : nodes) {
@@ -74,12 +76,16 @@ class RunbookDraft {
     Runbook runbook;
     steps_ = &runbook.steps;
     serve_on(standby_);
+    const bool cordons = replace_stateful_pods();
     point_to(standby_, false);
     steps_ = &runbook.restore;
+    if (cordons)
+      add("allow pods on " + primary_.name, control(),
+          {"kubectl", "uncordon", draft_.primary_in_kubernetes}, 30, 3);
     leave(standby_);
     add("forget failed starts", primary_.name, {"systemctl", "reset-failed"}, 20, 3);
     serve_on(primary_);
-    scale(1);
+    add(start_workloads(cluster_, control()));
     point_to(primary_, true);
     return runbook;
   }
@@ -93,14 +99,30 @@ class RunbookDraft {
     steps_->push_back(
         {std::move(name), node, std::move(run), Nanos(seconds(timeout_s)), attempts, {}});
   }
-  // Where Kubernetes runs the service, its pod follows the volume by itself, and holds it until it has ended.
-  void scale(int replicas) {
-    if (!cluster_.serves_from_pods()) return;
-    for (const Node& node : cluster_.nodes) {
-      if (!node.has_role("control")) continue;
-      const auto steps = scale_pods(*cluster_.service->pods, node.name, replicas);
-      return void(steps_->insert(steps_->end(), steps.begin(), steps.end()));
+  void add(const std::vector<OperatorStep>& steps) {
+    steps_->insert(steps_->end(), steps.begin(), steps.end());
+  }
+  std::string control() const { return nodes_with_api_key(cluster_).front(); }
+  // A Deployment's pod follows the volume by itself. A StatefulSet's is never replaced while its node is silent.
+  bool replace_stateful_pods() {
+    const std::string& lost = draft_.primary_in_kubernetes;
+    bool any = false;
+    for (const Workload& workload : cluster_.workloads) {
+      if (lost.empty() || !workload.name.starts_with("statefulset/")) continue;
+      if (!std::exchange(any, true))
+        add("keep pods off " + primary_.name, control(), {"kubectl", "cordon", lost}, 30, 3);
+      add("replace the pod of " + workload.name, control(),
+          {"kubectl", "delete", "pod", "--namespace", workload.pods.name_space, "--selector",
+           workload.pods.selector, "--field-selector=spec.nodeName=" + lost, "--force",
+           "--wait=false"},
+          30, 3);
     }
+    return any;
+  }
+  void other_units(const std::string& verb, const Node& node) {
+    for (const std::string& unit : draft_.other_units)
+      add(fmt::format("{} {} on {}", verb, unit, node.name), node.name, {"systemctl", verb, unit},
+          120, 3);
   }
   bool has_units() const { return cluster_.service && !cluster_.service->units.empty(); }
 
@@ -115,15 +137,17 @@ class RunbookDraft {
       else if (!volume.device.empty())
         add(name, node.name, {"mount", volume.device, volume.mount}, 30, 3);
     }
+    other_units("start", node);
     if (has_units())
       add("start the service on " + node.name, node.name, {"systemctl", "start", "{service}"}, 60,
           5);
   }
 
   void leave(const Node& node) {
-    scale(0);
+    add(stop_workloads(cluster_, control()));
     if (has_units())
       add("stop the service on " + node.name, node.name, {"systemctl", "stop", "{service}"}, 30, 3);
+    other_units("stop", node);
     // Backwards, as one volume may be mounted within another.
     for (auto volume = volumes_.rbegin(); volume != volumes_.rend(); ++volume) {
       const std::string name = "unmount on " + node.name + of(*volume);
@@ -157,6 +181,7 @@ class RunbookDraft {
     }
   }
 
+  const Draft& draft_;
   const Cluster& cluster_;
   const Node& primary_;
   const Node& standby_;
@@ -179,7 +204,7 @@ std::string why_no_restart(const std::vector<SurveyedNode>& nodes, const Service
 void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   Cluster& cluster = draft.cluster;
   if (!cluster.service) return;
-  std::vector<OperatorStep> steps = restart_service(*cluster.service);
+  std::vector<OperatorStep> steps = restart_service(cluster);
   if (steps.empty()) return;
   if (const std::string why = why_no_restart(nodes, *cluster.service); !why.empty()) {
     draft.notes["runbook.repair"] = "none: " + why;
@@ -202,9 +227,11 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   if (!cluster.drbd || primary == cluster.nodes.end() || standby == cluster.nodes.end())
     return std::nullopt;
   if (auto managed = managed_runbook(nodes, *primary, *standby, draft)) return managed;
-  RunbookDraft runbook(cluster, nodes, *primary, *standby);
+  RunbookDraft runbook(draft, nodes, *primary, *standby);
   std::vector<std::string> unseen;
   if (!runbook.finds_mount()) unseen.emplace_back("where the volume is mounted");
+  if (cluster.workloads.empty() && draft.other_units.empty() && restart_service(cluster).empty())
+    unseen.emplace_back("how to start and stop the service that uses the volume");
   if (!runbook.finds_way_in() && !cluster.serves_from_pods() &&
       with_role("ingress") != cluster.nodes.end())
     unseen.push_back("how users are sent to " + standby->name);

@@ -113,7 +113,7 @@ class DraftWriter {
         "cluster: {}\n{}\nnodes:\n",
         today, yaml_text(cluster.name), time_scale());
     for (const Node& node : cluster.nodes) text += node_text(node);
-    return text + drbd() + service() + runbook() + repair() + prometheus() +
+    return text + drbd() + service() + workloads() + runbook() + repair() + prometheus() +
            (cluster.nodes.front().power.kind == PowerConfig::Kind::none ? kNoPower : "") +
            (cluster.drbd ? kOnlyRehearsals : "") + kDraftEnd;
   }
@@ -183,6 +183,21 @@ class DraftWriter {
       add("password",
           fmt::format("{{{}: {}}}", password.kind == SecretRef::Kind::file ? "file" : "env",
                       yaml_text(password.name)));
+    return text;
+  }
+
+  std::string workloads() const {
+    const std::string why = note("workloads");
+    if (draft_.cluster.workloads.empty()) return why.empty() ? "" : "\n# workloads:" + why + "\n";
+    std::string text = "\n# What must stop before the volume can move.\nworkloads:" + why + "\n";
+    for (const Workload& one : draft_.cluster.workloads) {
+      text += fmt::format("  - {{name: {}, namespace: {}", yaml_text(one.name),
+                          yaml_text(one.pods.name_space));
+      if (!one.is_cron_job())
+        text +=
+            fmt::format(", selector: {}, replicas: {}", yaml_text(one.pods.selector), one.replicas);
+      text += (one.managed_by.empty() ? "" : ", managed_by: " + yaml_text(one.managed_by)) + "}\n";
+    }
     return text;
   }
 

@@ -1,4 +1,4 @@
-// routes: Ingress, Service, pod, claim, volume.
+// routes: from an Ingress, a Gateway's HTTPRoute or Traefik's IngressRoute to a Service and its pods.
 #include "harness/init/routes.h"
 
 #include "harness/core/lists.h"
@@ -10,53 +10,6 @@ namespace {
 
 using Json = nlohmann::json;
 
-Json list_of(const Answers& answers, const char* section) {
-  return Json::parse(answers.text(section).value_or(""), nullptr, false);
-}
-
-// Null if there is none.
-Json item_named(const Json& list, const std::string& name_space, const std::string& name) {
-  for (const Json& item : json_at(list, {"items"}))
-    if (json_text_at(item, {"metadata", "name"}) == name &&
-        json_text_at(item, {"metadata", "namespace"}) == name_space)
-      return item;
-  return {};
-}
-
-// Empty unless the Service selects pods.
-std::string selector_of(const Json& service) {
-  std::vector<std::string> labels;
-  for (const auto& [key, value] : json_at(service, {"spec", "selector"}).items())
-    if (value.is_string()) labels.push_back(key + "=" + value.get<std::string>());
-  return join(labels, ",");
-}
-
-struct Storage {
-  Json pods;
-  Json claims;
-  Json volumes;
-
-  void follow(Route& route) const {
-    for (const Json& pod : json_at(pods, {"items"}))
-      if (selects(route.pods, pod))
-        for (const Json& volume : json_at(pod, {"spec", "volumes"})) {
-          const std::string claim = json_text_at(volume, {"persistentVolumeClaim", "claimName"});
-          const std::string bound = json_text_at(item_named(claims, route.pods.name_space, claim),
-                                                 {"spec", "volumeName"});
-          const Json persistent = item_named(volumes, "", bound);
-          take(claim.empty() ? volume : json_at(persistent, {"spec"}), route);
-        }
-  }
-
-  static void take(const Json& source, Route& route) {
-    for (const char* kind : {"hostPath", "local"})
-      if (const std::string path = json_text_at(source, {kind, "path"}); !path.empty())
-        add_once(route.folders, path);
-    if (const std::string handle = json_text_at(source, {"csi", "volumeHandle"}); !handle.empty())
-      add_once(route.csi_volumes, handle);
-  }
-};
-
 // Whatever its scheme and port, and with one slash at the end.
 std::string host_and_path(const std::string& url) {
   const std::size_t path = url.find('/', url.find("//") + 2);
@@ -64,34 +17,113 @@ std::string host_and_path(const std::string& url) {
   return text.ends_with('/') ? text : text + "/";
 }
 
+// Of Host(`a`, `b`) in a rule of Traefik's: a and b.
+std::vector<std::string> arguments_of(const std::string& rule, const std::string& matcher) {
+  std::vector<std::string> all;
+  for (std::size_t at = 0; (at = rule.find(matcher + "(", at)) != std::string::npos; ++at) {
+    if (at > 0 && rule[at - 1] == '!') continue;
+    std::string call = rule.substr(at, rule.find(')', at) - at);
+    std::ranges::replace(call, '"', '`');
+    const std::vector<std::string> parts = split(call, '`');
+    for (std::size_t i = 1; i < parts.size(); i += 2) all.push_back(parts[i]);
+  }
+  return all;
+}
+
+// A reference without a namespace means that of the object that holds it.
+std::string namespace_meant(const Json& reference, const Json& holder) {
+  const std::string named = json_text_at(reference, {"namespace"});
+  return named.empty() ? object_namespace(holder) : named;
+}
+
+struct Entrance {
+  bool has_tls = false;
+  std::vector<std::string> hosts = {};
+  std::vector<std::string> prefixes = {};  // none: every path
+};
+
+struct Routes {
+  const ApiLists& api;
+  std::vector<Route> all = {};
+
+  void add(Entrance entrance, const Json& service, const Json& holder) {
+    Route route;
+    const std::string& name_space = route.pods.name_space = namespace_meant(service, holder);
+    route.pods.selector = label_selector(json_at(
+        api.item("services", name_space, json_text_at(service, {"name"})), {"spec", "selector"}));
+    if (route.pods.selector.empty()) return;
+    for (const Json& pod : api.items("pods"))
+      if (selects(route.pods, pod))
+        api.add_storage(json_at(pod, {"spec"}), name_space, route.storage);
+    if (entrance.prefixes.empty()) entrance.prefixes = {"/"};
+    std::erase(entrance.hosts, "");
+    for (const std::string& host : entrance.hosts)
+      for (const std::string& prefix : entrance.prefixes) {
+        // Some controllers take a regular expression.
+        route.url = (entrance.has_tls ? "https://" : "http://") +
+                    host_and_path("//" + host + prefix.substr(0, prefix.find_first_of("(*")));
+        all.push_back(route);
+      }
+  }
+
+  void add_ingress(const Json& ingress) {
+    for (const Json& rule : json_at(ingress, {"spec", "rules"}))
+      for (const Json& path : json_at(rule, {"http", "paths"}))
+        add({!json_at(ingress, {"spec", "tls"}).empty(),
+             {json_text_at(rule, {"host"})},
+             {json_text_at(path, {"path"})}},
+            json_at(path, {"backend", "service"}), ingress);
+  }
+
+  Entrance gateways_of(const Json& route) const {
+    Entrance entrance;
+    for (const Json& parent : json_at(route, {"spec", "parentRefs"})) {
+      const std::string section = json_text_at(parent, {"sectionName"});
+      const Json gateway =
+          api.item("gateways", namespace_meant(parent, route), json_text_at(parent, {"name"}));
+      for (const Json& listener : json_at(gateway, {"spec", "listeners"})) {
+        if (!section.empty() && section != json_text_at(listener, {"name"})) continue;
+        entrance.has_tls = entrance.has_tls || json_text_at(listener, {"protocol"}) == "HTTPS";
+        add_once(entrance.hosts, json_text_at(listener, {"hostname"}));
+      }
+    }
+    return entrance;
+  }
+
+  void add_http_route(const Json& route) {
+    Entrance entrance = gateways_of(route);
+    if (const Json& own = json_at(route, {"spec", "hostnames"}); !own.empty())
+      entrance.hosts = pluck(own, [](const Json& host) { return json_text_at(host, {}); });
+    for (const Json& rule : json_at(route, {"spec", "rules"})) {
+      entrance.prefixes = pluck(json_at(rule, {"matches"}), [](const Json& match) {
+        return json_text_at(match, {"path", "value"});
+      });
+      for (const Json& service : json_at(rule, {"backendRefs"})) add(entrance, service, route);
+    }
+  }
+
+  void add_traefik_route(const Json& route) {
+    const bool has_tls = json_at(route, {"spec"}).contains("tls") ||
+                         contains(json_at(route, {"spec", "entryPoints"}), Json("websecure"));
+    for (const Json& rule : json_at(route, {"spec", "routes"})) {
+      const std::string match = json_text_at(rule, {"match"});
+      Entrance entrance{has_tls, arguments_of(match, "Host"), arguments_of(match, "PathPrefix")};
+      std::ranges::move(arguments_of(match, "Path"), std::back_inserter(entrance.prefixes));
+      for (const Json& service : json_at(rule, {"services"})) add(entrance, service, route);
+    }
+  }
+};
+
 }  // namespace
 }  // namespace routes
 
-std::vector<Route> read_routes(const Answers& answers) {
-  using routes::Json, routes::list_of;
-  const Json services = list_of(answers, "services");
-  const Json ingresses = list_of(answers, "ingresses");
-  std::vector<Route> all;
-  for (const Json& ingress : json_at(ingresses, {"items"})) {
-    const std::string scheme = json_at(ingress, {"spec", "tls"}).empty() ? "http://" : "https://";
-    const std::string name_space = json_text_at(ingress, {"metadata", "namespace"});
-    for (const Json& rule : json_at(ingress, {"spec", "rules"}))
-      for (const Json& path : json_at(rule, {"http", "paths"})) {
-        const std::string host = json_text_at(rule, {"host"});
-        const std::string selector = routes::selector_of(routes::item_named(
-            services, name_space, json_text_at(path, {"backend", "service", "name"})));
-        std::string prefix = json_text_at(path, {"path"});
-        // Some controllers take a regular expression.
-        prefix = prefix.substr(0, prefix.find_first_of("(*"));
-        if (!host.empty() && !selector.empty())
-          all.push_back(
-              {scheme + routes::host_and_path("//" + host + prefix), {name_space, selector}});
-      }
-  }
-  const routes::Storage storage{list_of(answers, "pods"), list_of(answers, "claims"),
-                                list_of(answers, "persistent-volumes")};
-  for (Route& route : all) storage.follow(route);
-  return all;
+std::vector<Route> read_routes(const ApiLists& api) {
+  routes::Routes found{api};
+  for (const routes::Json& one : api.items("ingresses")) found.add_ingress(one);
+  for (const routes::Json& one : api.items("http-routes")) found.add_http_route(one);
+  for (const char* section : {"traefik-routes", "traefik-2-routes"})
+    for (const routes::Json& one : api.items(section)) found.add_traefik_route(one);
+  return found.all;
 }
 
 const Route* route_to(const std::vector<Route>& all, const std::string& url) {

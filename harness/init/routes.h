@@ -5,18 +5,17 @@
 #include <vector>
 
 #include "harness/cluster/cluster.h"
-#include "harness/lint/answers.h"
+#include "harness/init/api_lists.h"
 
 namespace ernstfall {
 
 struct Route {
-  std::string url;  // with the Ingress's path
+  std::string url;  // with its path
   PodSelection pods;
-  std::vector<std::string> folders = {};      // on a node, directly or through a claim
-  std::vector<std::string> csi_volumes = {};  // LINSTOR calls its DRBD resources so
+  PodStorage storage = {};
 };
 
-std::vector<Route> read_routes(const Answers& answers);
+std::vector<Route> read_routes(const ApiLists& api);
 // The one with the longest path that `url` lies under; nullptr: there is none.
 const Route* route_to(const std::vector<Route>& routes, const std::string& url);
 

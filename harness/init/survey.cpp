@@ -180,20 +180,24 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
   node.managers = lines("managers");
   node.volumes = read_pairs(lines("volumes"));
   node.devices_below = read_pairs(lines("devices-below"));
+  node.volume_users = read_pairs(lines("volume-users"));
   node.promoters = read_pairs(lines("promoters"));
   node.mounts = read_lists(lines("mounts"));
   node.needs = read_lists(lines("needs"));
   node.backends = read_pairs(lines("backends"));
   node.listeners = read_listeners(lines("listeners"));
   node.certificate_names = lines("certificate-names");
-  for (const char* section : {"ingresses", "services", "pods", "claims", "persistent-volumes"})
+  for (const char* section : {"ingresses", "services", "pods", "claims", "persistent-volumes",
+                              "deployments", "statefulsets", "cronjobs"})
     lines(section);
   for (const std::string& list : lines("nodes"))
     for (std::string& address : internal_addresses(list))
       node.reached.push_back(std::move(address));
   node.control =
       answers.text("services") || answers.text("services").error().code != Errc::unsupported;
-  node.routes = read_routes(answers);
+  const ApiLists api(answers);
+  node.routes = read_routes(api);
+  node.pods = read_pod_owners(api);
   return node;
 }
 

@@ -8,6 +8,7 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/drbd/members.h"
+#include "harness/init/pod_owners.h"
 #include "harness/init/routes.h"
 #include "harness/lint/answers.h"
 
@@ -46,6 +47,7 @@ struct SurveyedNode {
   Nanos round_trip{};   // of a command that does nothing
   Pairs volumes;        // device -> where it is mounted, of those that lie on DRBD
   Pairs devices_below;  // such a device -> "drbd0"
+  Pairs volume_users;   // such a place -> a unit that uses it
   Pairs promoters;      // drbd-reactor's configuration -> its resource
   std::map<std::string, std::vector<std::string>> needs;   // a listener's unit -> units and paths
   std::map<std::string, std::vector<std::string>> mounts;  // mount unit -> services that it starts
@@ -54,7 +56,8 @@ struct SurveyedNode {
   std::vector<std::string> certificate_names;  // "cloud.example.org", of its port 443
   bool control = false;                        // it has a key for the API of Kubernetes
   std::vector<Route> routes;                   // as that API has them
-  std::vector<std::string> unknown;            // "listeners: ss ended with 1"
+  std::vector<OwnedPod> pods;
+  std::vector<std::string> unknown;  // "listeners: ss ended with 1"
 
   const Listener* listener(
       std::initializer_list<int> ports) const;  // nullptr: no process listens there

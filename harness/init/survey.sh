@@ -35,6 +35,21 @@ devices_below() {
     case $source in /dev/drbd[0-9]*) echo "${source#/dev/}" ;; *) lsblk -snro KNAME "$source" 2>/dev/null | grep '^drbd' ;; esac | sed "s|^|$source |"
   done | sort -u
 }
+# "/srv/cloud nfs-server.service": the units that have a file open there, or share it. A timer's job ends by itself.
+volume_users() {
+  volumes | while read -r source place; do
+    {
+      find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$place" -o -lname "$place/*" \) | cut -d / -f 3 | sort -u |
+        while read -r pid; do grep -o '/[^/]*[.]service' "/proc/$pid/cgroup" | sed -n '1s|/||p'; done
+      ! grep -qsE "^${place}[/[:space:]]" /var/lib/nfs/etab || echo nfs-server.service
+      ! grep -qsiE "^[[:space:]]*path[[:space:]]*=[[:space:]]*$place(/|[[:space:]]*\$)" /etc/samba/smb.conf || printf '%s\n' smbd.service smb.service
+    } | sort -u | while read -r unit; do
+      [ "$(systemctl is-active "$unit")" = active ] || continue
+      case $(systemctl show -p TriggeredBy,Transient "$unit") in *.timer* | *Transient=yes*) ;; *) echo "$place $unit" ;; esac
+    done
+  done
+  true
+}
 # "cloud r0": drbd-reactor's configurations, each with a resource that it promotes.
 promoters() {
   grep -Hs '^ *\[promoter[.]resources[.]' /etc/drbd-reactor.d/*.toml | sed -E 's|^.*/(.*)[.]toml:.*resources[.]"?([^]"]*).*|\1 \2|'
@@ -84,7 +99,7 @@ if command -v drbdadm >/dev/null; then
   tell volumes volumes
   tell devices-below devices_below
   tell promoters promoters
-  ! command -v systemctl >/dev/null || { tell mounts mounts; tell needs needs; }
+  ! command -v systemctl >/dev/null || { tell mounts mounts; tell needs needs; tell volume-users volume_users; }
 fi
 tell backends backends
 tell listeners listeners
@@ -96,5 +111,15 @@ if has_key; then
   tell pods api /api/v1/pods
   tell claims api /api/v1/persistentvolumeclaims
   tell persistent-volumes api /api/v1/persistentvolumes
+  tell deployments api /apis/apps/v1/deployments
+  tell statefulsets api /apis/apps/v1/statefulsets
+  tell cronjobs api /apis/batch/v1/cronjobs
+  # Most clusters have few of these kinds, so a failure is not asked about again.
+  if_installed() { api "/apis/$1" || true; }
+  tell gateways if_installed gateway.networking.k8s.io/v1/gateways
+  tell http-routes if_installed gateway.networking.k8s.io/v1/httproutes
+  tell traefik-routes if_installed traefik.io/v1alpha1/ingressroutes
+  tell traefik-2-routes if_installed traefik.containo.us/v1alpha1/ingressroutes
+  tell applications if_installed argoproj.io/v1alpha1/applications
 fi
 whole

@@ -19,7 +19,10 @@ metadata: {name: ernstfall-check}
 rules:
   - {nonResourceURLs: [/readyz], verbs: [get]}
   - {apiGroups: [""], resources: [nodes, pods, services, persistentvolumes, persistentvolumeclaims], verbs: [get, list]}
-  - {apiGroups: [apps], resources: [deployments], verbs: [get, list]}
+  - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list]}
+  - {apiGroups: [batch], resources: [cronjobs], verbs: [get, list]}
+  - {apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes], verbs: [get, list]}
+  - {apiGroups: [traefik.io, traefik.containo.us], resources: [ingressroutes], verbs: [get, list]}
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [get, list]}
 ---

@@ -122,11 +122,12 @@ TEST(Follow, CredentialsAreOnlyForAUrlThatWasGiven) {
   EXPECT_EQ(drafted(pair_with(kubernetes("")), choice).value().service->user, "probe");
 }
 
-TEST(Follow, DockersDaemonIsNotTheService) {
-  EXPECT_TRUE(drafted(pair_with("== listeners\n9200 docker.service *\n"),
-                      {.url = kCloud, .resources = {"photos"}})
-                  .value()
-                  .service->units.empty());
+TEST(Follow, NeitherDockersDaemonNorPacemakerIsTheService) {
+  for (const std::string unit : {"docker.service", "pacemaker.service"})
+    EXPECT_TRUE(drafted(pair_with("== listeners\n9200 " + unit + " *\n"),
+                        {.url = kCloud, .resources = {"photos"}})
+                    .value()
+                    .service->units.empty());
 }
 
 TEST(Follow, AManagerIsAskedAndNotRaced) {
@@ -140,6 +141,85 @@ TEST(Follow, AManagerIsAskedAndNotRaced) {
                      .runbook->restore),
         AllOf(Contains(command), Not(Contains(HasSubstr("drbdadm"))),
               Not(Contains(HasSubstr("other")))));
+}
+
+// A hand-written cloud, its database in another namespace, a job, and two programs that see the whole host.
+const char* const kWorkloads = R"j(== services
+{"items":[{"metadata":{"name":"cloud","namespace":"a"},"spec":{"selector":{"app":"cloud"}}}]}
+== pods
+{"items":[
+ {"metadata":{"namespace":"b","ownerReferences":[{"kind":"StatefulSet","name":"db"}]},"spec":{"nodeName":"one.lan","volumes":[{"hostPath":{"path":"/opt/bound/db"}}]}},
+ {"metadata":{"namespace":"a","labels":{"app":"cloud"},"ownerReferences":[{"kind":"ReplicaSet","name":"my-web-7c9"}]},"spec":{"volumes":[{"hostPath":{"path":"/srv/photos"}}]}},
+ {"metadata":{"namespace":"a","name":"ended"},"status":{"phase":"Succeeded"},"spec":{"volumes":[{"hostPath":{"path":"/srv/photos"}}]}},
+ {"metadata":{"namespace":"c","ownerReferences":[{"kind":"DaemonSet","name":"backup"}]},"spec":{"volumes":[{"hostPath":{"path":"/srv"}}]}},
+ {"metadata":{"namespace":"c","name":"exporter"},"spec":{"containers":[{"volumeMounts":[{"name":"r","mountPropagation":"HostToContainer"}]}],"volumes":[{"name":"r","hostPath":{"path":"/"}}]}}]}
+== deployments
+{"items":[{"metadata":{"name":"my-web","namespace":"a"},"spec":{"replicas":2,"selector":{"matchLabels":{"app":"cloud"}}}}]}
+== statefulsets
+{"items":[{"metadata":{"name":"db","namespace":"b","labels":{"helm.toolkit.fluxcd.io/name":"pg","helm.toolkit.fluxcd.io/namespace":"flux"}},"spec":{"selector":{"matchLabels":{"app":"db"}}}}]}
+== cronjobs
+{"items":[{"metadata":{"name":"scan","namespace":"a"},"spec":{"jobTemplate":{"spec":{"template":{"spec":{"volumes":[{"hostPath":{"path":"/srv/photos"}}]}}}}}}]}
+== applications
+{"items":[{"metadata":{"name":"home","namespace":"cd"},"spec":{"syncPolicy":{"automated":{"selfHeal":true}}},"status":{"resources":[{"kind":"Deployment","namespace":"a","name":"my-web"}]}}]}
+)j";
+const char* const kTraefikRoute = R"j(== traefik-routes
+{"items":[{"metadata":{"namespace":"a"},"spec":{"tls":{},"routes":[{"match":"Host(`home.example`) && PathPrefix(`/files`) && !PathPrefix(`/x`)","services":[{"name":"cloud"}]}]}}]}
+)j";
+const char* const kGatewayRoute = R"j(== gateways
+{"items":[{"metadata":{"name":"in","namespace":"edge"},"spec":{"listeners":[{"protocol":"HTTPS","hostname":"home.example"}]}}]}
+== http-routes
+{"items":[{"metadata":{"namespace":"edge"},"spec":{"parentRefs":[{"name":"in"}],"rules":[{"matches":[{"path":{"value":"/files"}}],"backendRefs":[{"name":"cloud","namespace":"a"}]}]}}]}
+)j";
+
+TEST(Follow, TheRoutesOfTraefikAndOfAGatewayAndSaysIfThereIsNone) {
+  for (const std::string route : {kTraefikRoute, kGatewayRoute}) {
+    const ServiceConfig service =
+        drafted(pair_with(route + kWorkloads), {}).value().service.value();
+    EXPECT_EQ(service.url + " " + service.pods.value().selector,
+              std::string(kCloud) + " app=cloud");
+  }
+  const Draft draft =
+      draft_cluster(pair_with(kWorkloads), {.url = kCloud, .resources = {"photos"}}).value();
+  EXPECT_THAT(draft.notes.at("service.units"), HasSubstr("not found"));
+  EXPECT_EQ(draft.cluster.workloads.size(), 3U);
+}
+
+TEST(Follow, EveryPodOnTheVolumeToItsOwnerAndItsManager) {
+  const auto nodes = pair_with(std::string(kTraefikRoute) + kWorkloads);
+  const Cluster cluster =
+      parse_cluster(dump_cluster(drafted(nodes, {}).value()), "copy.yaml").value();
+  EXPECT_THAT(pluck(cluster.workloads, &Workload::name),
+              ElementsAre("deployment/my-web", "statefulset/db", "cronjob/scan"));
+  EXPECT_EQ(join(pluck(cluster.runbook->restore, &OperatorStep::name), ", "),
+            "allow pods on one, suspend application/cd/home, suspend helmrelease/flux/pg, end "
+            "cronjob/scan, wait for the last job of cronjob/scan, "
+            "end deployment/my-web, wait for the end of deployment/my-web, end statefulset/db, "
+            "wait for the end of statefulset/db, "
+            "unmount on two, demote two, forget failed starts, promote one, mount on one, start "
+            "cronjob/scan, start statefulset/db, "
+            "start deployment/my-web, resume application/cd/home, resume helmrelease/flux/pg");
+  EXPECT_THAT(commands(cluster.runbook->repair),
+              Contains("kubectl scale deployment/my-web --namespace a --replicas=2"));
+  EXPECT_THAT(commands(cluster.runbook->steps),
+              Contains(HasSubstr("app=db --field-selector=spec.nodeName=one.lan --force")));
+  EXPECT_THAT(draft_cluster(nodes, {}).value().notes.at("workloads"),
+              AllOf(HasSubstr("daemonset/backup in c holds the volume"), Not(HasSubstr("exporter")),
+                    Not(HasSubstr("ended"))));
+}
+
+TEST(Follow, AUnitOnTheVolumeMovesWithItOrIsTheClientsService) {
+  const auto nodes = pair_with(
+      "== volume-users\n/srv/photos nfs-server.service\n/srv/photos ssh.service\n/srv/mail "
+      "imap.service\n");
+  DraftChoice choice{.resources = {"photos"}};
+  EXPECT_THAT(draft_cluster(nodes, choice).value().notes.at("service"), HasSubstr("none found"));
+  EXPECT_EQ(commands(drafted(nodes, choice).value().runbook->restore).at(0),
+            "systemctl stop nfs-server.service");
+  choice.client = {"folder", "/mnt/photos"};
+  const Cluster cluster =
+      parse_cluster(dump_cluster(drafted(nodes, choice).value()), "copy.yaml").value();
+  EXPECT_EQ(cluster.service->client, choice.client);
+  EXPECT_THAT(cluster.service->units, ElementsAre("nfs-server.service"));
 }
 
 }  // namespace
