@@ -1,25 +1,29 @@
 #!/bin/sh
 # Stops the service for a step that unmounts its volume: `apply` stops it, `undo` starts it again.
 
-pods_left() { kube get pods --selector "${pods:-}" --field-selector 'status.phase!=Failed,status.phase!=Succeeded' -o name; }
-pod_is_ready() { kube get pods --selector "${pods:-}" -o 'jsonpath={..conditions[?(@.type=="Ready")].status}' | grep -q True; }
+. ./workloads.sh
+
+has_ended() {
+  if is_cron_job; then [ "$(kube get "$workload" -o 'jsonpath={.spec.suspend}{.status.active}')" = true ]; return; fi
+  left=$(kube get pods --selector "$selector" --field-selector 'status.phase!=Failed,status.phase!=Succeeded' -o name) && [ -z "$left" ]
+}
+is_ready() { is_cron_job || kube get pods --selector "$selector" -o 'jsonpath={..conditions[?(@.type=="Ready")].status}' | grep -q True; }
+set_suspend() { kube patch "$workload" --type merge --patch '{"spec": {"suspend": '"$1"'}}'; }
+stop_pods() { if is_cron_job; then set_suspend true; else kube scale "$workload" --replicas=0; fi; }
+start_pods() { if is_cron_job; then set_suspend false; else kube scale "$workload" --replicas="$replicas"; fi; }
 
 in_place() {
-  if [ -n "${pods:-}" ]; then left=$(pods_left) && [ -z "$left" ]; else ! service_units | xargs systemctl -q is-active; fi
+  if [ -n "${pods:-}" ]; then all_workloads has_ended; else ! service_units | xargs systemctl -q is-active; fi
 }
 
-# Its way back starts one pod.
-can_apply() {
-  [ -z "${pods:-}" ] || [ "$(kube get deployment --selector "${pods:-}" -o name | wc -w)" = 1 ] ||
-    die "expected one Deployment with the labels ${pods:-}"
-}
+can_apply() { [ -z "${pods:-}" ] || can_change_workloads; }
 
 apply() {
-  if [ -n "${pods:-}" ]; then kube scale deployment --selector "${pods:-}" --replicas=0; else service_units | xargs systemctl stop; fi
+  if [ -n "${pods:-}" ]; then each_workload stop_pods; else service_units | xargs systemctl stop; fi
 }
 
 undo() {
   [ -n "${pods:-}" ] || { service_units | xargs systemctl start; return; }
-  kube scale deployment --selector "${pods:-}" --replicas=1
-  within 300 pod_is_ready
+  each_workload start_pods
+  within 300 all_workloads is_ready
 }

@@ -172,7 +172,7 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   for (const auto& [name, folder] : folders) names.push_back(name);
   Remedies remedies;
   ERNSTFALL_TRY(remedies.common, read_script(shipped / "common.sh"));
-  ERNSTFALL_TRY(remedies.pause_service, read_script(shipped / "pause-service.sh"));
+  ERNSTFALL_TRY(remedies.pause_service, with_its_files(shipped / "pause-service.sh", true));
   for (const std::string& name : names) {
     Remedy& remedy = remedies.all.emplace_back();
     remedy.name = name;

@@ -48,6 +48,21 @@ bool has_volume(const Cluster& cluster) {
   return cluster.drbd && !cluster.drbd->mount.empty();
 }
 
+Value workload_list(const Cluster& cluster, const Variables&) {
+  std::vector<std::string> all;
+  for (const Workload& one : cluster.workloads)
+    all.push_back(
+        fmt::format("{}:{}:{}:{}", one.pods.name_space, one.name, one.replicas, one.pods.selector));
+  return all.empty() ? Value() : join(all, "@");
+}
+
+Value workload_managers(const Cluster& cluster, const Variables&) {
+  std::vector<std::string> all;
+  for (const Workload& one : cluster.workloads)
+    if (!one.managed_by.empty()) add_once(all, one.managed_by);
+  return all.empty() ? Value() : join(all, ",");
+}
+
 using C = const Cluster&;
 using V = const Variables&;
 constexpr std::array kNodes{
@@ -98,6 +113,12 @@ constexpr std::array kOthers{
     Variable{
         "pods", "`service.pods.selector`",
         [](C c, V) { return c.serves_from_pods() ? Value(c.service->pods->selector) : Value(); }},
+    Variable{"workloads",
+             "`workloads`, each as `NAMESPACE:NAME:REPLICAS:SELECTOR`, separated by `@`",
+             workload_list},
+    Variable{"managed_by",
+             "what would undo a change to them; steps refuse until it is set to `none`",
+             workload_managers},
     Variable{"units", "`service.units`, separated by commas",
              [](C c, V) {
                return c.service && !c.service->units.empty() ? Value(join(c.service->units, ","))

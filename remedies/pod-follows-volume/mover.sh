@@ -1,61 +1,85 @@
 #!/bin/sh
 # The pod stays on its node, whatever Kubernetes thinks of that node, until the volume is mounted on another.
 
-deployment() { kube get deployment --selector "$pods" -o "$1"; }
-of_pod() { deployment "jsonpath={.items[0].spec.template.spec.$1}"; } # FIELD
+. ../workloads.sh
+
+of_pod() { kube get "$workload" -o "jsonpath={.spec.template.spec.$1}"; } # FIELD
 is_pinned() { of_pod nodeSelector | grep -q kubernetes.io/hostname; }
 is_outdated() { grep -qs -- --watch-only /usr/local/sbin/pod-mover; }
-in_place() { is_running pod-mover.service && of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned && ! is_outdated; }
+follows_volume() { is_cron_job || { of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned; }; }
+in_place() { is_running pod-mover.service && all_workloads follows_volume && ! is_outdated; }
 
-can_apply() {
-  [ "$(deployment name | wc -w)" = 1 ] || die "expected one Deployment with the labels $pods"
-  [ -z "$(of_pod nodeName)" ] || die "the Deployment has a nodeName, so its pod can never move; remove that first"
+can_move() {
+  ! is_cron_job || { echo "$workload uses the volume too; give its pods the nodeSelector volume=cloud yourself" >&2; return; }
+  [ -z "$(of_pod nodeName)" ] || die "$workload has a nodeName, so its pod can never move; remove that first"
   wanted=$(of_pod affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution)
-  case $wanted in *\"$standby\"* | *\"$standby.*) ;; *kubernetes.io/hostname*) die "the Deployment's nodeAffinity rules $standby out; change that first" ;; esac
+  case $wanted in *\"$standby\"* | *\"$standby.*) ;; *kubernetes.io/hostname*) die "the nodeAffinity of $workload rules $standby out; change that first" ;; esac
 }
+can_apply() { can_change_workloads; each_workload can_move; }
 
 # A JSON patch that brings back what this step changes, and nothing else: the image may be newer by then.
-rollback_patch() { # NODE-SELECTOR TOLERATIONS STRATEGY
+rollback_patch() { # NODE-SELECTOR TOLERATIONS
   printf '[{"op": "add", "path": "/spec/template/spec/nodeSelector", "value": %s},
-    {"op": "add", "path": "/spec/template/spec/tolerations", "value": %s},
-    {"op": "add", "path": "/spec/strategy", "value": %s}]' "${1:-"{}"}" "${2:-[]}" "$3"
+    {"op": "add", "path": "/spec/template/spec/tolerations", "value": %s}' "${1:-"{}"}" "${2:-[]}"
+  is_stateful || printf ', {"op": "add", "path": "/spec/strategy", "value": %s}' "$(kube get "$workload" -o 'jsonpath={.spec.strategy}')"
+  echo ']'
 }
-strategy() { deployment 'jsonpath={.items[0].spec.strategy}'; }
+# It has no strategy, and never runs two pods of one name.
+is_stateful() { case $workload in statefulset*) ;; *) false ;; esac; }
+find_rollback() { # sets rollback
+  rollback=$kept/rollback
+  [ "$entry" = "$(list_workloads | head -n 1)" ] || rollback=$rollback.$namespace.${workload%/*}.${workload#*/}
+}
 
 # A patch replaces the pod, and the next step may need the service.
-wait_for_pod() { within 300 kube rollout status "$(deployment name)" --timeout=15s >/dev/null; }
+wait_for_pod() { is_cron_job || within 300 kube rollout status "$workload" --timeout=15s >/dev/null; }
 
-apply() {
-  mkdir -p "$kept"
-  [ -s "$kept/rollback" ] || [ -s "$kept/revision" ] || rollback_patch "$(of_pod nodeSelector)" "$(of_pod tolerations)" "$(strategy)" >"$kept/rollback"
+let_follow() {
+  ! is_cron_job || return 0
+  find_rollback
+  [ ! -s "$kept/revision" ] || rollback_from_revision
+  [ -e "$rollback" ] || rollback_patch "$(of_pod nodeSelector)" "$(of_pod tolerations)" >"$rollback"
   stays='"operator": "Exists", "effect": "NoExecute"'
   # Of two tolerations for one taint, the one with a time would count.
   own=$(of_pod tolerations | sed -E 's/^\[//; s/\]$//; s#\{[^}]*node.kubernetes.io/(unreachable|not-ready)[^}]*\},?##g; s/,$//')
-  kube patch "$(deployment name)" --type merge --patch '{"spec": {"strategy": {"type": "Recreate", "rollingUpdate": null},
+  strategy=$(is_stateful || echo '"strategy": {"type": "Recreate", "rollingUpdate": null},')
+  kube patch "$workload" --type merge --patch '{"spec": {'"$strategy"'
     "template": {"spec": {"nodeSelector": {"volume": "cloud", "kubernetes.io/hostname": null}, "tolerations": ['"${own:+$own,}"'
       {"key": "node.kubernetes.io/unreachable", '"$stays"'}, {"key": "node.kubernetes.io/not-ready", '"$stays"'}]}}}}'
+}
+mover_arguments() { is_cron_job || printf ' %s %s' "$namespace" "$selector"; }
+
+apply() {
+  mkdir -p "$kept"
+  each_workload let_follow
+  arguments=$(each_workload mover_arguments)
   put /usr/local/sbin/pod-mover 755 <pod-mover
-  start_service pod-mover "Moves the service's pod to the node that has its volume" "/usr/local/sbin/pod-mover $namespace $pods"
-  wait_for_pod
+  start_service pod-mover "Moves the service's pod to the node that has its volume" "/usr/local/sbin/pod-mover$arguments"
+  each_workload wait_for_pod
 }
 
 # Release 1.1.0 kept only the number of the revision.
 rollback_from_revision() {
   of_then() { kube get replicaset --selector "$pods" -o "jsonpath={.items[?(@.metadata.annotations.deployment\\.kubernetes\\.io/revision==\"$(cat "$kept/revision")\")].$1}"; }
-  if [ -n "$(of_then metadata.name)" ]; then
-    rollback_patch "$(of_then spec.template.spec.nodeSelector)" "$(of_then spec.template.spec.tolerations)" "$(strategy)" >"$kept/rollback"
+  found=$(of_then metadata.name)
+  if [ -n "$found" ]; then
+    rollback_patch "$(of_then spec.template.spec.nodeSelector)" "$(of_then spec.template.spec.tolerations)"
   else
-    echo "the Deployment of before is gone; remove its nodeSelector volume=cloud and its two NoExecute tolerations by hand" >&2
-  fi
+    echo "the Deployment of before is gone; to roll back, remove its nodeSelector volume=cloud and its two NoExecute tolerations by hand" >&2
+  fi >"$rollback"
   rm "$kept/revision"
+}
+
+roll_back() {
+  find_rollback
+  [ ! -s "$kept/revision" ] || rollback_from_revision
+  [ ! -s "$rollback" ] || kube patch "$workload" --type json --patch "$(cat "$rollback")"
+  rm -f "$rollback"
 }
 
 undo() {
   stop_unit pod-mover.service
   restore_files
-  [ ! -s "$kept/revision" ] || rollback_from_revision
-  [ -s "$kept/rollback" ] || return 0
-  kube patch "$(deployment name)" --type json --patch "$(cat "$kept/rollback")"
-  rm "$kept/rollback"
-  wait_for_pod
+  each_workload roll_back
+  each_workload wait_for_pod
 }

@@ -129,6 +129,7 @@ TEST(RemedyScripts, TheAddressKeepsTheOwnersHookAndRefusesTailscale) {
 TEST(RemedyScripts, ThePodIsUnpinnedAndRollingBackKeepsANewerImage) {
   StandIn node("pod-follows-volume", "mover.sh");
   node.tool("k3s", R"(case $* in
+  *'-o name') echo deployment.apps/cloud ;;
   *' patch '*) echo "$*" ;;
   *nodeSelector*) echo '{"kubernetes.io/hostname":"atlas"}' ;;
   *strategy*) echo '{"type":"RollingUpdate"}' ;;
@@ -143,11 +144,25 @@ TEST(RemedyScripts, AStepThatReplacesThePodEndsWhenTheNewOneIsReady) {
   StandIn node("pod-follows-volume", "mover.sh");
   node.tool("sleep", "echo waits >&2");
   node.tool("k3s", R"(case $* in
+  *'-o name') echo deployment.apps/cloud ;;
   *' patch '*) : >"$0.starting" ;;
   *'rollout status'*) ! rm "$0.starting" 2>/dev/null ;;
 esac)");
   EXPECT_EQ(node.run("apply 2>&1"), "waits\n");
   EXPECT_EQ(node.run("undo 2>&1"), "waits\n");
+}
+
+TEST(RemedyScripts, ChangeEveryWorkloadByNameUnlessSomethingWouldUndoIt) {
+  StandIn node("pod-follows-volume", "mover.sh",
+               {{"workloads",
+                 "a:statefulset/web:1:app=web,tier=x@b:statefulset/db:1:app=db@a:cronjob/scan:1:"},
+                {"managed_by", "application/cd/home"}});
+  node.tool("k3s", R"(case $* in *strategy*) exit 1 ;; *' patch '*) echo "$4 $6" ;; esac)");
+  EXPECT_THAT(node.run("can_apply"), HasSubstr("application/cd/home would undo this step"));
+  EXPECT_EQ(node.run("apply"), "a statefulset/web\nb statefulset/db\n");
+  EXPECT_THAT(node.run("cat /etc/systemd/system/pod-mover.service"),
+              HasSubstr("pod-mover a app=web,tier=x b app=db\n"));
+  EXPECT_EQ(node.run("undo"), "a statefulset/web\nb statefulset/db\n");
 }
 
 // What one round of pod-mover changes. borg gets the volume just after the nodes were listed.

@@ -1,0 +1,32 @@
+#!/bin/sh
+# The owners of the service's pods and of all other pods on the volume, as the cluster file lists them.
+
+# NAMESPACE:KIND/NAME:REPLICAS:SELECTOR, the service's own first. Without a list it is found by the labels of its pods.
+list_workloads() {
+  if [ -n "${workloads:-}" ]; then
+    echo "${workloads:-}" | tr @ '\n'
+  else
+    echo "${namespace:-}:$(kube get deployment,statefulset --selector "${pods:-}" -o name | paste -s -d +):1:${pods:-}"
+  fi
+}
+
+# FUNCTION runs in a subshell, with namespace, workload, replicas and selector set.
+with_workload() ( # ENTRY FUNCTION
+  # shellcheck disable=SC2034 # for FUNCTION
+  IFS=: read -r namespace workload replicas selector <<END
+$1
+END
+  case $workload in '' | *+*) die "expected one Deployment or StatefulSet with the labels $selector; name it under \`workloads\` in the cluster file" ;; esac
+  "$2"
+)
+each_workload() { for entry in $(list_workloads); do with_workload "$entry" "$1"; done; } # FUNCTION
+# For a condition: `set -e` does not hold in FUNCTION.
+all_workloads() { for entry in $(list_workloads); do with_workload "$entry" "$1" || return; done; } # FUNCTION
+is_cron_job() { [ "${workload%%/*}" = cronjob ]; }
+
+workload_exists() { kube get "$workload" >/dev/null; }
+can_change_workloads() {
+  [ "${managed_by:-none}" = none ] ||
+    die "${managed_by:-} would undo this step. Suspend it until its source has the same change, then: ernstfall plan --set managed_by=none"
+  each_workload workload_exists
+}
