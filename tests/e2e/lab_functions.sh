@@ -58,6 +58,10 @@ on_node() { # NODE SHELL-TEXT
   [ $status -le 1 ] || { echo "$1: status $status" >>"$work/node.log"; return 2; }
   return $status
 }
+plant() { # NODE SHELL-TEXT; on_node drops what is printed, so errors go round it
+  on_node "$1" "exec 2>/run/planted-errors; $2" ||
+    bad "could not be done on $1: $2: $("$program" lab ssh "$1" --lab "$lab" -- cat /run/planted-errors 2>&1 </dev/null)"
+}
 eventually() { # SECONDS COMMAND...
   local deadline=$((SECONDS + $1))
   shift

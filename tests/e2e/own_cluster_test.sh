@@ -6,18 +6,9 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 topology=$top/tests/e2e/topologies/abc.yaml
 bring_lab_up
-cluster=$work/home.yaml
+. "$top/tests/e2e/as_owner.sh"
 
-# In the lab's network, and in a folder of its own, as an owner's: no scenarios lie there.
-mkdir "$work/home"
-ernstfall() { (cd "$work/home" && "$program" lab exec --lab "$lab" -- "$program" "$@"); }
-result=$work/home/runs/latest/result.json
-ends_well() { ends_with_a_result "$work/home/runs" "$work/$1.log" ernstfall "$@"; }
-run() { ends_well run "$1" --cluster "$cluster" --yes; }
-
-check "init ends with warnings at most" ends_well init root@10.77.0.21 root@10.77.0.22 root@10.77.0.23 --output "$cluster" --identity "$files/id" --known-hosts "$files/known_hosts" \
-  --url https://cloud.abc.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" \
-  --power "$program lab power --lab $lab" || exit 1
+check "init ends with warnings at most" init root --url https://cloud.abc.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" || exit 1
 ernstfall list scenarios --cluster "$cluster" --json >"$work/scenarios.json"
 check "at least 40 of the shipped scenarios fit" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits)] | length >= 40' '[.scenarios[] | select(.fits | not) | .why]'
 check "and what the others lack is said" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits | not)] | length > 0 and all(.why | test("cluster home has no "))'

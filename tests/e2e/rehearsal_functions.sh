@@ -1,10 +1,6 @@
 # rehearsal_functions: runs a rehearsal on the lab of lab_functions.sh, and looks at the standby afterwards.
 runs=${output:-$work}/rehearsals result=$work/rehearsal.json
 
-plant() { # NODE SHELL-TEXT; on_node drops what is printed, so errors go round it
-  on_node "$1" "exec 2>/run/planted-errors; $2" ||
-    bad "could not be done on $1: $2: $("$program" lab ssh "$1" --lab "$lab" -- cat /run/planted-errors 2>&1 </dev/null)"
-}
 is_standby_again() {
   on_node mirror 'drbdsetup events2 --now r0 | grep "replication:Established peer-disk:UpToDate" && [ "$(drbdadm dstate r0 | cut -d / -f 1)" = UpToDate ] &&
     ! { cat /proc/mounts; dmsetup ls; losetup -a; lvs; systemctl list-units --all; ls /run /run/udev/rules.d /run/systemd/system /dev/mapper /sys/fs/cgroup; } |

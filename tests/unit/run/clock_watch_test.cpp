@@ -114,16 +114,22 @@ TEST_F(Watches, AJournalIsFollowedAndWhatIsSaidTwiceIsKeptOnce) {
   const std::string mounted = line("EXT4-fs (drbd0): mounted filesystem", 10, "", "kernel");
   const std::string started = line("Started apache2.service.", 20, "apache2.service");
   const std::string again = line("Started cron.service.", 30, "cron.service");
+  const std::string before_the_run = line("Started apache2.service.", 5, "apache2.service");
+  remotes_["prod"]->on({"journalctl"}).out(before_the_run);
   remotes_["prod"]
       ->on({"nice"})
-      .lines({mounted, line("Started Session 4.", 15, "session-4.scope"), "no json", started})
+      .lines({})
       .times(1)
       .then()
-      .lines({mounted, started, again}, false);
+      .lines({before_the_run, mounted, line("Started Session 4.", 15, "session-4.scope"), "no json",
+              started})
+      .times(1)
+      .then()
+      .lines({before_the_run, mounted, started, again}, false);
   {
     Threads threads;
     ASSERT_TRUE(watch_journal(threads, *nodes_, *history_, "prod", false));
-    ASSERT_TRUE(eventually([&] { return remotes_["prod"]->count({"nice"}) >= 2; }));
+    ASSERT_TRUE(eventually([&] { return remotes_["prod"]->count({"nice"}) >= 3; }));
     // The second stream stays open: nothing more is asked.
     ASSERT_TRUE(eventually([&] {
       const auto now = read_history(folder_.path() / "history");
@@ -131,10 +137,10 @@ TEST_F(Watches, AJournalIsFollowedAndWhatIsSaidTwiceIsKeptOnce) {
     }));
   }
   const auto calls = remotes_["prod"]->calls();
-  ASSERT_EQ(calls.size(), 2U);
-  EXPECT_TRUE(calls[0].stream);
-  EXPECT_THAT(calls[0].argv, Not(Contains("-b"))) << "old lines are not news";
-  EXPECT_THAT(calls[1].argv, Contains("-b")) << "what was said while nobody listened";
+  ASSERT_EQ(calls.size(), 4U);
+  EXPECT_TRUE(calls[1].stream);
+  EXPECT_THAT(calls[1].argv, Not(Contains("-b"))) << "old lines are not news";
+  EXPECT_THAT(calls[2].argv, Contains("-b")) << "what was said while nobody listened";
   const auto lines = journal_lines(history());
   ASSERT_EQ(lines.size(), 3U);
   EXPECT_TRUE(lines[0].kernel);

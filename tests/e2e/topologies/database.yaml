@@ -1,0 +1,9 @@
+# Two nodes with Debian's PostgreSQL.
+lab: database
+network: 10.77.0.0/24
+drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 160MiB}
+service: {name: cloud.lab.test, user: einstein, ingress: mirror}
+nodes:
+  prod:   {address: 10.77.0.11, memory: 640MiB, roles: [drbd-primary, service]}
+  mirror: {address: 10.77.0.12, memory: 640MiB, roles: [drbd-secondary, ingress]}
+packages: [postgresql]

@@ -1,0 +1,13 @@
+# The cluster `owner`, with sudo and without its monitoring node.
+lab: owner-with-sudo
+network: 10.77.0.0/24
+drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 96MiB,
+       version: auto, diskless: [load], quorum: majority}
+k3s: {server: load, agents: [prod, mirror]}
+service: {name: cloud.lab.test, user: einstein, ingress: load, runs: auto}
+nodes:
+  prod:   {address: 10.77.0.11, memory: 640MiB, roles: [drbd-primary, service]}
+  mirror: {address: 10.77.0.12, memory: 640MiB, roles: [drbd-secondary, service], labels: {fenceable: "false"}}
+  load:   {address: 10.77.0.13, memory: 1GiB, roles: [ingress, control]}
+overlay: [../../../lab/topologies/k3s/root, ../../../lab/topologies/owner/root]
+packages: [sudo]
