@@ -31,7 +31,8 @@ Result<std::string> read_script(const fs::path& file) {
 std::optional<fs::path> file_near(const fs::path& script, const std::string& name) {
   std::error_code ec;
   const fs::path file = script.parent_path() / name;
-  if (!is_alphanumeric(name.substr(name.starts_with("../") ? 3 : 0), "._-") ||
+  if (!is_alphanumeric(name.substr(starts_with_any(name, {"../", "./"}) ? name.find('/') + 1 : 0),
+                       "._-") ||
       !fs::is_regular_file(file, ec))
     return std::nullopt;
   return file;
@@ -172,7 +173,7 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   for (const auto& [name, folder] : folders) names.push_back(name);
   Remedies remedies;
   ERNSTFALL_TRY(remedies.common, read_script(shipped / "common.sh"));
-  ERNSTFALL_TRY(remedies.pause_service, with_its_files(shipped / "pause-service.sh", true));
+  ERNSTFALL_TRY(remedies.pause_service, with_its_files(shipped / "pause-service.sh"));
   for (const std::string& name : names) {
     Remedy& remedy = remedies.all.emplace_back();
     remedy.name = name;

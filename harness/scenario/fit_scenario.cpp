@@ -352,7 +352,8 @@ std::string scenario_words_table() {
   for (const Word& word : kWords)
     table += fmt::format("| `{{{}}}` | {} | {} |\n", word.word, word.in_general, word.needs);
   return table +
-         "| `{health}` | the service's health check: the `path` of `http.get` | `service` |\n| "
+         "| `{health}` | the service's health check: the `path` of `http.get` | `service.url`, or "
+         "the probe is left out; without any `service`, so is all else that asks it |\n| "
          "`{service}` | the service's units, as words of a runbook's command | `service.units` |\n";
 }
 

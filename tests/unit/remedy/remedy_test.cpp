@@ -42,6 +42,7 @@ TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
     for (const StepCommand& command : step.commands(false)) {
       const std::string& text = command.script->text;
       EXPECT_EQ(run_sh({"sh", "-n"}, text).err, "") << command.script->file;
+      EXPECT_THAT(text, Not(HasSubstr("\n. ."))) << "no other file reaches the node";
       for (const char* of_the_lab : {"prod", "mirror", "10.77."})
         EXPECT_THAT(text, Not(HasSubstr(of_the_lab))) << command.script->file;
     }

@@ -57,6 +57,24 @@ TEST(FitScenario, SaysTheClustersOwnNames) {
   EXPECT_EQ(dump_scenario(*fit_scenario(*scenario, cluster_of())), dump_scenario(*scenario));
 }
 
+TEST(FitScenario, LeavesOutWhatCannotBeAskedWithAClientOrWithoutAService) {
+  const std::string text = R"(
+title: t
+faults: [{fault: node.power-off, on: borg, hold: 1s}]
+probes: [{probe: http.get, with: {path: "{health}"}}, {probe: webdav.write}, {probe: node.reach, on: "*"}]
+load: [{load: ledger.webdav}]
+expect: {rto_max: 1s}
+)";
+  Cluster cluster = cluster_of();
+  cluster.service->client = {"folder", "/mnt"};
+  EXPECT_EQ(fitted(text, cluster).value().probes.at(0).probe, "webdav.write");
+  cluster.service.reset();
+  const Scenario bare = fitted(text, cluster).value();
+  EXPECT_EQ(bare.probes.at(0).probe, "node.reach");
+  EXPECT_EQ(bare.loads.at(0).params.at("path").text, "/srv/my-files");
+  EXPECT_FALSE(bare.expect.rto_max);
+}
+
 TEST(FitScenario, NamesOfNodesStayAsTheyAre) {
   const auto scenario =
       fitted("title: t\nfaults: [{fault: node.power-off, on: atlas, hold: 1s}]\nprobes: []\n",
@@ -74,7 +92,6 @@ TEST(FitScenario, WhatTheClusterLacksIsSaidOnceEach) {
   EXPECT_EQ(scenario.error().code, Errc::usage);
   const std::string& what = scenario.error().what;
   EXPECT_THAT(what, HasSubstr("{primary}: cluster bare has no node with the role `drbd-primary`"));
-  EXPECT_THAT(what, HasSubstr("{health}: cluster bare has no `service`"));
   EXPECT_THAT(what, HasSubstr("{volume}: cluster bare has no `drbd`"));
 }
 
