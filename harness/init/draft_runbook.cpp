@@ -230,11 +230,11 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   RunbookDraft runbook(draft, nodes, *primary, *standby);
   std::vector<std::string> unseen;
   if (!runbook.finds_mount()) unseen.emplace_back("where the volume is mounted");
-  if (cluster.workloads.empty() && draft.other_units.empty() && restart_service(cluster).empty())
-    unseen.emplace_back("how to start and stop the service that uses the volume");
   if (!runbook.finds_way_in() && !cluster.serves_from_pods() &&
       with_role("ingress") != cluster.nodes.end())
     unseen.push_back("how users are sent to " + standby->name);
+  if (cluster.workloads.empty() && draft.other_units.empty() && restart_service(cluster).empty())
+    unseen.emplace_back("how to start and stop the service that uses the volume");
   if (!unseen.empty()) draft.notes["runbook"] = "not seen, so add it: " + join(unseen, ", and ");
   return runbook.make();
 }

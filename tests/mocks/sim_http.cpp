@@ -32,8 +32,9 @@ class SimHttp final : public HttpEngine {
     mocks::HttpServer::Received sent{request.method, request.url.substr(path), request.headers,
                                      request.body};
     sent.headers.push_back("Content-Length: " + std::to_string(request.body.size()));
-    sent.headers.push_back("Authorization: " +
-                           mocks::basic_authorization(request.user, request.password));
+    if (!request.user.empty())
+      sent.headers.push_back("Authorization: " +
+                             mocks::basic_authorization(request.user, request.password));
     HttpResponse response;
     response.started = clock_.now();
     response.connected = response.maybe_sent = true;

@@ -26,7 +26,7 @@ drbd: {resource: r0, nodes: [atlas, borg], mount: /srv/cloud, disk: /dev/mapper/
 service:
   url: "https://cloud.abc.test/"
   units: [apache2.service]  # assumed: it listens on port 443 of atlas
-  # With a user of its own, runs also count every acknowledged write that is lost:
+  # The shipped scenarios upload files, so they need a user of their own:
   # user: probe
   # password: {env: CLOUD_PASSWORD}   # never in this file
 

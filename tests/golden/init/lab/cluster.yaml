@@ -26,13 +26,13 @@ drbd: {resource: r0, nodes: [prod, mirror], mount: /srv/cloud, disk: /dev/mapper
 
 # What users call. Without it runs see DRBD and the nodes, and not what users see.
 # service:
-#   url: https://cloud.example.org/
+#   url: https://cloud.example.org/   # or client: [postgresql, host=HOST, dbname=NAME], or client: [folder, /mnt/share]
 #   user: probe                       # a user of its own; with it, lost writes are counted
 #   password: {env: CLOUD_PASSWORD}   # never in this file
 
 # What a person does when the Primary is gone, and to go back: proposed from what the nodes have.
 # Look it over before you run an attended scenario.
-runbook:  # not seen, so add it: where the volume is mounted, and how users are sent to mirror
+runbook:  # not seen, so add it: where the volume is mounted, and how to start and stop the service that uses the volume, and how users are sent to mirror
   steps:
     - {name: "promote mirror", on: mirror, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
   restore:
