@@ -57,10 +57,10 @@ broken_clients() {
   init_with "$work/client" || return
   sed -E 's/(hold|baseline): [0-9]+s/\1: 6s/' "$top/scenarios/disconnect-drbd.yaml" >"$work/brief.yaml"
   while IFS=: read -r cause defect; do
-    own_client "if tail -n 1 '$work/run.log' | grep -q ' hold '; then $defect; exit; fi"
+    own_client "if tail -n 1 '$work/run.log' | grep -q ' s  hold '; then $defect; exit; fi"
     ernstfall run "$work/brief.yaml" --cluster "$cluster" --yes >"$work/run.log" 2>&1 </dev/null
     check "a client that $cause makes the result unknown" json_has "$result" \
-      ".verdict == \"inconclusive\" and .class == \"unknown\" and .rpo.lost == 0 and (.why | test(\"the client $cause\"))" '[.verdict, .class, .why]'
+      ".verdict == \"inconclusive\" and .class == \"unknown\" and .faults[0].outcome == \"held\" and .rpo.lost == 0 and (.why | test(\"the client $cause\"))" '[.verdict, .class, .why]'
     check "and leaves no process" test -z "$(pgrep -f "$work/client")"
   done <<'END'
 hung:tail -f "$0"

@@ -35,7 +35,7 @@ takeover() {
 killed_run() {
   (cd "$work/home" && exec "$program" lab exec --lab "$lab" -- "$program" inject drbd.disconnect --on mirror --hold 5min --dead-man 10min --cluster "$cluster" --yes) >"$work/inject.log" 2>&1 &
   local harness=$!
-  check "a fault is in effect" eventually 120 grep -q ' hold ' "$work/inject.log"
+  check "a fault is in effect" eventually 120 grep -q ' s  hold ' "$work/inject.log"
   kill -KILL $harness
   wait $harness 2>/dev/null
   check "after the harness was killed, heal finishes" ernstfall heal runs/latest

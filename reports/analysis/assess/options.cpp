@@ -119,7 +119,9 @@ std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Clust
                    : option(Msg::opt_run, Msg::opt_run_cost)};
   if (rule == AssessRule::everyday) return {option(Msg::series_advice, Msg::opt_everyday_cost)};
   if (rule == AssessRule::service_loss)
-    return {remedy("durable-uploads"), option(Msg::opt_protocol, Msg::opt_protocol_cost)};
+    return {cluster.has_web_service() ? remedy("durable-uploads")
+                                      : option(Msg::opt_flush_first, Msg::opt_flush_first_cost),
+            option(Msg::opt_protocol, Msg::opt_protocol_cost)};
   if (is_moving_pod(cluster) && rule_entry(rule).breaks)
     return {option(Msg::opt_fence_pods, Msg::opt_fence_pods_cost),
             option(Msg::opt_one_node_volume, Msg::opt_one_node_volume_cost)};

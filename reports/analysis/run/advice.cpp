@@ -145,14 +145,16 @@ bool suggest_protocol(RunReport& report, const Environment& settings) {
   return !early.empty();
 }
 
-void suggest_for_losses(RunReport& report, bool protocol_explains) {
+void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol_explains) {
   if (report.rpo.lost + report.rpo.broken == 0) return;
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
                              report.blocks->lost == 0 && report.blocks->unaudited == 0;
   const bool is_opencloud = report.product == kOpenCloudProduct;
   const RemedyAdvice durable = advice_of("durable-uploads");
   if (drbd_kept_all)
-    report.next_steps.push_back(labelled(durable.change, durable.cost));
+    report.next_steps.push_back(cluster.has_web_service()
+                                    ? labelled(durable.change, durable.cost)
+                                    : labelled(Msg::opt_flush_first, Msg::opt_flush_first_cost));
   else
     report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
   if (!is_opencloud || report.rpo.broken == 0) return;
@@ -214,7 +216,7 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
             {Msg::next_evidence, {inner(reason.rule), inner(reason.evidence)}});
     return;
   }
-  suggest_for_losses(report, protocol);
+  suggest_for_losses(report, cluster, protocol);
   if (has_failed(report, kUndisturbed)) {
     report.next_steps.push_back(Msg::series_advice);
   } else if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {

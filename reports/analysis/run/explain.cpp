@@ -226,7 +226,8 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
       return {check.name == kSinglePod.name ? Msg::why_two_pods : Msg::why_apart,
               {inner(check.message)}};
   if (facts.baseline_ok && !*facts.baseline_ok)
-    return {Msg::why_not_well, {inner(facts.baseline_why)}};
+    return {facts.baseline_why.id == Msg::end_client_broke ? Msg::why_unknown : Msg::why_not_well,
+            {inner(facts.baseline_why)}};
   if (facts.faults.empty()) return Msg::why_no_fault;
   if (report.soak) return sentences(soak_story(report), open_questions(report));
   if (!facts.all_confirmed())
