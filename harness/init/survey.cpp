@@ -16,7 +16,7 @@ namespace {
 
 using Json = nlohmann::json;
 
-constexpr Nanos kSurveyMax = std::chrono::seconds(30);
+constexpr Nanos kSurveyMax = std::chrono::seconds(60);
 constexpr std::size_t kMaxSurveyBytes = 16U << 20U;
 
 Deadline survey_deadline(double time_scale) {

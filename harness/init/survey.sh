@@ -114,8 +114,12 @@ if has_key; then
   tell deployments api /apis/apps/v1/deployments
   tell statefulsets api /apis/apps/v1/statefulsets
   tell cronjobs api /apis/batch/v1/cronjobs
-  # Most clusters have few of these kinds, so a failure is not asked about again.
-  if_installed() { api "/apis/$1" || true; }
+  # Most clusters have few of these kinds, and each kubectl costs a small node seconds.
+  groups=$(api /apis 2>/dev/null)
+  if_installed() {
+    case $groups in *"\"${1%/*}\""*) ;; *APIGroupList*) return 0 ;; esac
+    api "/apis/$1" || true
+  }
   tell gateways if_installed gateway.networking.k8s.io/v1/gateways
   tell http-routes if_installed gateway.networking.k8s.io/v1/httproutes
   tell traefik-routes if_installed traefik.io/v1alpha1/ingressroutes
