@@ -25,6 +25,8 @@ constexpr Nanos kSilentWhenDown = seconds(3);
 // A port that answers for this long without a word of SSH: the node hangs in its shutdown or start,
 // or it is dead behind something that forwards the port.
 constexpr Nanos kHungAfter = std::chrono::minutes(2);
+constexpr Nanos kOnlyRootMax = std::chrono::minutes(3);  // scaled
+constexpr Nanos kLoginPeriod = seconds(3);
 constexpr Nanos kPollPeriod = std::chrono::milliseconds(250);
 
 // A last check before acting: the preceding queries may have taken a long time.
@@ -259,14 +261,21 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
 Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
                                const std::stop_token& stop) {
   Text instead;
+  std::optional<Deadline> refused_until;
   while (true) {
     // Only NodeWentDown has to outlast SSH's own limits; the others gain more from asking again.
     const Nanos ask =
         (std::holds_alternative<ScriptSees>(observation) ? 3 : 1) * scaled(kAskTimeout);
     const bool patient = std::holds_alternative<NodeWentDown>(observation);
     auto seen = look(observation, patient ? deadline : deadline.at_most(ask), stop);
-    if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key ||
-        seen.error().code == Errc::auth)
+    if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key)
+      return seen;
+    // While a node boots or shuts down, it lets only root in (/run/nologin).
+    const bool is_refused = seen.error().code == Errc::auth;
+    if (is_refused && !refused_until) refused_until = Deadline::after(scaled(kOnlyRootMax));
+    if (is_refused &&
+        (refused_until->expired() || std::holds_alternative<PowerIsOff>(observation) ||
+         std::holds_alternative<ServiceHolds>(observation)))
       return seen;
     // A look that the deadline cut short says less than the one before.
     if (instead.empty() || !deadline.expired() || seen.error().code != Errc::timeout)
@@ -274,7 +283,7 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
     if (deadline.expired())
       return fail_with(Errc::timeout, Text(Msg::rec_expected_that,
                                            {inner(describe(observation)), inner(instead)}));
-    if (!sleep_until(deadline.at_most(kPollPeriod), stop))
+    if (!sleep_until(deadline.at_most(is_refused ? kLoginPeriod : kPollPeriod), stop))
       return fail(Errc::cancelled, "stopped while waiting until {}",
                   describe(observation).english());
   }

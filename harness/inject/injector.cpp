@@ -51,7 +51,8 @@ Result<std::string> perform_undo(Executor& executor, const Action& action, Deadl
                                  const std::stop_token& stop) {
   while (true) {
     auto said = executor.perform(action, stop);
-    const bool away = !said && is_missed_answer(said.error());
+    // A node that is booting turns an ordinary user away.
+    const bool away = !said && (is_missed_answer(said.error()) || said.error().code == Errc::auth);
     if (!away || !std::holds_alternative<ScriptAction>(action) || undone_by.expired()) return said;
     if (!sleep_until(undone_by.at_most(kAskNodeAgain), stop)) return said;
   }

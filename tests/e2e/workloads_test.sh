@@ -11,8 +11,12 @@ unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 
 for node in prod mirror load; do
-  plant $node 'id keeper || useradd -m -p "*" keeper; chmod 644 /etc/ssh/lab_keys && echo "keeper ALL=(root) NOPASSWD: ALL" >/etc/sudoers.d/ernstfall && sync'
+  plant $node 'id keeper || useradd -m -p "*" keeper; install -D -m 644 /etc/ssh/lab_keys ~keeper/.ssh/authorized_keys && rm -f /run/nologin &&
+    echo "keeper ALL=(root) NOPASSWD: ALL" >/etc/sudoers.d/ernstfall && sync'
 done
+# As on a real machine, sshd turns ordinary users away for the first seconds of a boot.
+plant prod 'cd /etc/systemd/system && printf "[Unit]\nAfter=ssh.service\n[Service]\nType=oneshot\nExecStart=sleep 8\nExecStart=rm -f /run/nologin\n" >allow-logins.service &&
+  ln -sf ../allow-logins.service multi-user.target.wants/ && sync'
 look_max=150 plant load 'kubectl apply -f - <<END &&
 ---
 {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: index}, spec: {serviceName: index, selector: {matchLabels: {app: index}},

@@ -81,6 +81,9 @@ class SimSsh final : public Remote {
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
     if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
+    if (machine_.up && machine_.boots > 1 &&
+        steady_now() < machine_.up_at + world_.mishaps.no_login_after_boot)
+      return fail(Errc::auth, "System is booting up");
     world_.on_order(machine_, order_name(command));
     return ask_unreliably<ExecResult>(
         world_, deadline, stop,

@@ -13,7 +13,8 @@ struct Mishaps {
   std::uint32_t lost_answers = 0;
   std::uint32_t late_answers = 0;
   SteadyTime line_down_until = {};  // the harness's own
-  bool line_stalls = false;         // meanwhile, pings cannot even be sent
+  Nanos no_login_after_boot = {};
+  bool line_stalls = false;  // meanwhile, pings cannot even be sent
 };
 
 class SimWorld final : public World {

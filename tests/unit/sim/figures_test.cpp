@@ -111,6 +111,15 @@ TEST(Figures, AFailedRunbookIsNamedAndTakenBackAtOnce) {
   });
 }
 
+TEST(Undo, WaitsForABootingNodeThatLetsOnlyRootIn) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    simulation.world.mishaps.no_login_after_boot = 10s;
+    EXPECT_NE(simulation.run(simulation.scenario("kill-prod")).value().verdict, RunVerdict::dirty);
+    EXPECT_THAT(simulation.model.leftovers(), IsEmpty());
+  });
+}
+
 TEST(Observer, ADropOrStallOfItsOwnLineIsNoOutage) {
   for (const bool stalls : {false, true})
     in_simulated_time(1, [stalls] {

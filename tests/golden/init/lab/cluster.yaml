@@ -32,7 +32,7 @@ drbd: {resource: r0, nodes: [prod, mirror], mount: /srv/cloud, disk: /dev/mapper
 
 # What a person does when the Primary is gone, and to go back: proposed from what the nodes have.
 # Look it over before you run an attended scenario.
-runbook:  # not seen, so add it: where the volume is mounted, and how to start and stop the service that uses the volume, and how users are sent to mirror
+runbook:  # not seen, so add it: where the volume is mounted, and how users are sent to mirror, and how to start and stop the service that uses the volume
   steps:
     - {name: "promote mirror", on: mirror, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
   restore:
