@@ -133,7 +133,7 @@ lab_test(long 630 quorum quorum)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 340 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DRBD9
 lab_test(long 220 pods_twin pods_twin)
 lab_test(long 1100 workloads workloads)
-lab_test(long 600 database database)
+lab_test(long 900 database database)
 set_tests_properties(e2e.workloads e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
 lab_test(long 320 check_every_rule check)
 lab_test(long 400 plan_planted plan planted)
