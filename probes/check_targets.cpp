@@ -9,19 +9,13 @@ namespace {
 std::vector<std::string> what_the_service_lacks(const Scenario& scenario, const Cluster& cluster) {
   std::vector<std::string> lines;
   if (!cluster.service) return lines;
-  bool stores = scenario.writes_to_service();
   for (const ProbeSpec& spec : scenario.probes) {
     const ProbeType* type = find_probe(spec.probe);
     if (type == nullptr || type->needs_node) continue;
-    stores = stores || type->needs_login;
     if (cluster.service->has_client() && !type->works_with_client)
       lines.push_back(fmt::format("{}: {}: cluster {} has no `service.url`", spec.place, spec.probe,
                                   cluster.name));
   }
-  if (stores && !cluster.service->can_store())
-    lines.push_back(fmt::format(
-        "{}: uploads need a login, and cluster {} has no `service.user` and `service.password`",
-        scenario.source.string(), cluster.name));
   return lines;
 }
 

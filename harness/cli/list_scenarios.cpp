@@ -73,7 +73,8 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
                           bool json) {
   ERNSTFALL_TRY(const Cluster cluster, read_cluster(option));
   std::vector<Misfit> misfits;
-  ERNSTFALL_TRY(const std::vector<Scenario> fitting, load_scenarios_for(cluster, {}, &misfits));
+  ERNSTFALL_TRY(std::vector<Scenario> fitting, load_scenarios_for(cluster, {}, &misfits));
+  set_aside_without_login(cluster, fitting, misfits);
   ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
   const PriceList prices(runs, cluster);
   std::size_t width = 0;

@@ -133,4 +133,21 @@ Result<std::vector<Scenario>> load_scenarios_for(const Cluster& cluster, const f
   return scenarios;
 }
 
+void set_aside_without_login(const Cluster& cluster, std::vector<Scenario>& scenarios,
+                             std::vector<Misfit>& misfits) {
+  if (!cluster.service || cluster.service->can_store()) return;
+  std::erase_if(scenarios, [&](const Scenario& scenario) {
+    const auto logs_in = [](const ProbeSpec& spec) { return find_probe(spec.probe)->needs_login; };
+    if (!scenario.writes_to_service() && std::ranges::none_of(scenario.probes, logs_in))
+      return false;
+    misfits.push_back(
+        {scenario,
+         fail(Errc::usage,
+              "uploads need a login, and cluster {} has no `service.user` and `service.password`",
+              cluster.name)
+             .value()});
+    return true;
+  });
+}
+
 }  // namespace ernstfall

@@ -45,4 +45,9 @@ Result<std::vector<Scenario>> load_scenarios_for(const Cluster& cluster,
                                                  const std::filesystem::path& folder,
                                                  std::vector<Misfit>* misfits = nullptr);
 
+// Takes out those that upload, if the cluster file has no login. Only for lists: a run may still try,
+// since a service can be open to everybody, and ends at its baseline if it is not.
+void set_aside_without_login(const Cluster& cluster, std::vector<Scenario>& scenarios,
+                             std::vector<Misfit>& misfits);
+
 }  // namespace ernstfall

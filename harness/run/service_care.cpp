@@ -83,7 +83,7 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
 
 std::string ask_status_page(const NodeSet& nodes, const std::stop_token& stop) {
   const auto& service = nodes.cluster().service;
-  if (!service || service->url.empty()) return {};
+  if (!nodes.cluster().has_web_service()) return {};
   const auto page = await_answer(nodes, service_request(*service, "status.php"), stop);
   return page ? page->body : "";
 }
