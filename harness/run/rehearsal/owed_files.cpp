@@ -73,4 +73,10 @@ Result<Text> OwedFiles::judge(TimeNs copied_at) const {
   return Text(Msg::reh_files_there, {CountValue{files_.size()}, age(files_.back())});
 }
 
+bool OwedFiles::can_be_found(const ServiceConfig& service) const {
+  return !service.has_client() ||
+         std::filesystem::path(service.client.front()).filename() == "folder" ||
+         missing().size() < files_.size();
+}
+
 }  // namespace ernstfall

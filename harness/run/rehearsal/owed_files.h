@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "harness/cluster/cluster.h"
 #include "harness/history/history.h"
 #include "harness/lang/text.h"
 #include "harness/scenario/scenario.h"
@@ -24,6 +25,8 @@ class OwedFiles {
   const std::set<std::uint64_t>& sizes_bytes() const { return sizes_bytes_; }
   void found(const Argv& hashes) { found_.insert(hashes.begin(), hashes.end()); }
   std::vector<File> missing() const;
+  // A database keeps its values in files of its own, so finding none says nothing about the copy.
+  bool can_be_found(const ServiceConfig& service) const;
   // Errc::corrupt: the copy, taken at `copied_at`, lacks files or holds an old version of one.
   Result<Text> judge(TimeNs copied_at) const;
 

@@ -179,8 +179,7 @@ void Rehearsal::take_steps() {
   // What is not on this volume may be on another.
   if (searched && !files.missing().empty() && !run_.cluster.drbd->also.empty())
     searched = fail_with(Errc::unsupported, only_first_resource(run_.cluster));
-  // A database keeps its values in files of its own.
-  if (!run_.cluster.has_web_service() && (files.all().empty() || !files.missing().empty()))
+  if (!run_.cluster.service || !files.can_be_found(*run_.cluster.service))
     record("files", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
   else
     record("files", searched.and_then([&] { return files.judge(copied_at); }));

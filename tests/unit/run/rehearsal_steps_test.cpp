@@ -36,7 +36,7 @@ TEST(Generations, MustAgreeAndBeKnown) {
 }
 
 // File and version N were acknowledged at N ns, and the Primary was flushed at 2 ns.
-std::string copy_with(std::initializer_list<unsigned> files, unsigned version) {
+OwedFiles owed_with(std::initializer_list<unsigned> files, unsigned version) {
   History history;
   history.sources = {{0, "ledger.webdav", "ledger.webdav", "", 0, 0},
                      {1, "ledger.webdav.versions", "ledger.versions", "", 0, 0}};
@@ -51,7 +51,21 @@ std::string copy_with(std::initializer_list<unsigned> files, unsigned version) {
   for (const unsigned seq : files)
     owed.found({sha256_hex(ledger_body("", "ledger.webdav", seq, 512))});
   owed.found({sha256_hex(ledger_body("", "ledger.webdav.versions", version, 512))});
-  return outcome(owed.judge(3));
+  return owed;
+}
+
+std::string copy_with(std::initializer_list<unsigned> files, unsigned version) {
+  return outcome(owed_with(files, version).judge(3));
+}
+
+TEST(CopyOfLedger, ExcusesMissingFilesOnlyForAClientThatMayKeepNone) {
+  ServiceConfig service;
+  EXPECT_TRUE(owed_with({}, 2).can_be_found(service));
+  service.client = {"folder", "/mnt/share"};
+  EXPECT_TRUE(owed_with({}, 2).can_be_found(service));
+  service.client = {"./own"};
+  EXPECT_FALSE(owed_with({}, 2).can_be_found(service));
+  EXPECT_TRUE(owed_with({1}, 2).can_be_found(service)) << "one is a file, so the other is lost";
 }
 
 TEST(CopyOfLedger, OwesWhatWasAcknowledgedBeforeTheFlush) {
