@@ -76,10 +76,16 @@ TEST(Client, ARequestInFlightEndsWithTheEngineAndIsNoDefect) {
 }
 
 TEST(Client, TheShippedOneForAFolderStoresReadsAndClears) {
-  const testing_support::TempFolder share("/dev/shm");
+  const testing_support::TempFolder share;
+  const testing_support::TempFolder tools;
+  const std::string on_nfs =
+      R"(printf '#!/bin/sh\ntest -d "$5" && echo nfs' >"$0/stat" && chmod +x "$0/stat" && PATH=$0:$PATH exec "$@")";
   const auto ask = [&](const std::string& method, const std::string& key) {
     return engine()
-        ->perform(request_to({"probes/clients/folder", share.path()}, method, key), {})
+        ->perform(
+            request_to({"sh", "-c", on_nfs, tools.path(), "probes/clients/folder", share.path()},
+                       method, key),
+            {})
         .value();
   };
   EXPECT_EQ(ask("PUT", "run/a").status, 204);
@@ -89,6 +95,13 @@ TEST(Client, TheShippedOneForAFolderStoresReadsAndClears) {
   std::filesystem::remove(share.path());
   EXPECT_EQ(ask("GET", "run/a").curl_error, kServiceFailed)
       << "a share that is gone has lost nothing";
+}
+
+TEST(Client, TheShippedOneForAFolderRefusesWhatIsNoShare) {
+  const testing_support::TempFolder in_memory("/dev/shm");
+  const HttpRequest put = request_to({"probes/clients/folder", in_memory.path()}, "PUT");
+  EXPECT_EQ(engine()->perform(put, {}).value().curl_error, kServiceFailed);
+  EXPECT_TRUE(std::filesystem::is_empty(in_memory.path()));
 }
 
 }  // namespace
