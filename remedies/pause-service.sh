@@ -16,7 +16,12 @@ in_place() {
   if [ -n "${pods:-}" ]; then all_workloads has_ended; else ! service_units | xargs systemctl -q is-active; fi
 }
 
-can_apply() { [ -z "${pods:-}" ] || can_change_workloads; }
+can_apply() {
+  if [ -n "${pods:-}" ]; then can_change_workloads; return; fi
+  # This runs on the Primary then, which may have no key for Kubernetes.
+  [ "${workloads:-none}" = none ] ||
+    die "pods use the volume too (${workloads:-}). Stop them yourself for this step, then: ernstfall plan --set workloads=none"
+}
 
 apply() {
   if [ -n "${pods:-}" ]; then each_workload stop_pods; else service_units | xargs systemctl stop; fi

@@ -22,6 +22,7 @@ END
 each_workload() { for entry in $(list_workloads); do with_workload "$entry" "$1"; done; } # FUNCTION
 # For a condition: `set -e` does not hold in FUNCTION.
 all_workloads() { for entry in $(list_workloads); do with_workload "$entry" "$1" || return; done; } # FUNCTION
+is_first_workload() { case ${workloads:-$entry}@ in "$entry"@*) ;; *) false ;; esac; }
 is_cron_job() { [ "${workload%%/*}" = cronjob ]; }
 
 workload_exists() { kube get "$workload" >/dev/null; }

@@ -28,7 +28,7 @@ rollback_patch() { # NODE-SELECTOR TOLERATIONS
 is_stateful() { case $workload in statefulset*) ;; *) false ;; esac; }
 find_rollback() { # sets rollback
   rollback=$kept/rollback
-  [ "$entry" = "$(list_workloads | head -n 1)" ] || rollback=$rollback.$namespace.${workload%/*}.${workload#*/}
+  is_first_workload || rollback=$rollback.$namespace.${workload%/*}.${workload#*/}
 }
 
 # A patch replaces the pod, and the next step may need the service.

@@ -20,7 +20,9 @@ class StandIn : public testing_support::FakeRoot {
   StandIn(const std::string& remedy, const std::string& file, Variables set = {}) {
     set.insert({"service_address", "192.0.2.9"});
     const Step step = step_for(remedy, four_nodes(), set);
-    for (const StepScript& script : step.scripts)
+    std::vector<StepScript> scripts = step.scripts;
+    if (step.pause_service) scripts.push_back(*step.pause_service);
+    for (const StepScript& script : scripts)
       if (script.file.ends_with(file))
         write("/etc/step.sh", script.text.substr(0, script.text.rfind("main ")));
     for (const char* name : {"systemctl", "ip", "ss", "modprobe", "drbdadm", "curl", "k3s", "sync"})
@@ -163,6 +165,13 @@ TEST(RemedyScripts, ChangeEveryWorkloadByNameUnlessSomethingWouldUndoIt) {
   EXPECT_THAT(node.run("cat /etc/systemd/system/pod-mover.service"),
               HasSubstr("pod-mover a app=web,tier=x b app=db\n"));
   EXPECT_EQ(node.run("undo"), "a statefulset/web\nb statefulset/db\n");
+}
+
+TEST(RemedyScripts, DoNotStopAUnitWhilePodsWouldKeepTheVolume) {
+  const StandIn node("durable-uploads", "pause-service.sh",
+                     {{"workloads", "b:statefulset/db:1:app=db"}});
+  EXPECT_THAT(node.run("pods=; can_apply"), HasSubstr("pods use the volume too"));
+  EXPECT_EQ(node.run("pods= workloads=none; can_apply; echo ready"), "ready\n");
 }
 
 // What one round of pod-mover changes. borg gets the volume just after the nodes were listed.
