@@ -7,6 +7,7 @@
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/inject/large_upload.h"
+#include "harness/inject/refused_login.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 
@@ -25,8 +26,6 @@ constexpr Nanos kSilentWhenDown = seconds(3);
 // A port that answers for this long without a word of SSH: the node hangs in its shutdown or start,
 // or it is dead behind something that forwards the port.
 constexpr Nanos kHungAfter = std::chrono::minutes(2);
-constexpr Nanos kOnlyRootMax = std::chrono::minutes(3);  // scaled
-constexpr Nanos kLoginPeriod = seconds(3);
 constexpr Nanos kPollPeriod = std::chrono::milliseconds(250);
 
 // A last check before acting: the preceding queries may have taken a long time.
@@ -261,7 +260,7 @@ Result<std::string> Executor::system_state(const std::string& node, Deadline dea
 Result<Text> Executor::observe(const Observation& observation, Deadline deadline,
                                const std::stop_token& stop) {
   Text instead;
-  std::optional<Deadline> refused_until;
+  RefusedLogin refusal(scaled(RefusedLogin::kOnlyRootMax));
   while (true) {
     // Only NodeWentDown has to outlast SSH's own limits; the others gain more from asking again.
     const Nanos ask =
@@ -270,12 +269,9 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
     auto seen = look(observation, patient ? deadline : deadline.at_most(ask), stop);
     if (seen || seen.error().code == Errc::cancelled || seen.error().code == Errc::host_key)
       return seen;
-    // While a node boots or shuts down, it lets only root in (/run/nologin).
     const bool is_refused = seen.error().code == Errc::auth;
-    if (is_refused && !refused_until) refused_until = Deadline::after(scaled(kOnlyRootMax));
-    if (is_refused &&
-        (refused_until->expired() || std::holds_alternative<PowerIsOff>(observation) ||
-         std::holds_alternative<ServiceHolds>(observation)))
+    if (is_refused && (!refusal.may_pass() || std::holds_alternative<PowerIsOff>(observation) ||
+                       std::holds_alternative<ServiceHolds>(observation)))
       return seen;
     // A look that the deadline cut short says less than the one before.
     if (instead.empty() || !deadline.expired() || seen.error().code != Errc::timeout)
@@ -283,7 +279,7 @@ Result<Text> Executor::observe(const Observation& observation, Deadline deadline
     if (deadline.expired())
       return fail_with(Errc::timeout, Text(Msg::rec_expected_that,
                                            {inner(describe(observation)), inner(instead)}));
-    if (!sleep_until(deadline.at_most(is_refused ? kLoginPeriod : kPollPeriod), stop))
+    if (!sleep_until(deadline.at_most(is_refused ? RefusedLogin::kPeriod : kPollPeriod), stop))
       return fail(Errc::cancelled, "stopped while waiting until {}",
                   describe(observation).english());
   }

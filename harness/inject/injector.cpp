@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/history/kinds.h"
+#include "harness/inject/refused_login.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 
@@ -49,12 +50,15 @@ constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);  // scaled
 // it is back.
 Result<std::string> perform_undo(Executor& executor, const Action& action, Deadline undone_by,
                                  const std::stop_token& stop) {
+  RefusedLogin refusal(executor.scaled(RefusedLogin::kOnlyRootMax));
   while (true) {
     auto said = executor.perform(action, stop);
-    // A node that is booting turns an ordinary user away.
-    const bool away = !said && (is_missed_answer(said.error()) || said.error().code == Errc::auth);
+    if (said) return said;
+    const bool is_refused = said.error().code == Errc::auth;
+    const bool away = is_refused ? refusal.may_pass() : is_missed_answer(said.error());
     if (!away || !std::holds_alternative<ScriptAction>(action) || undone_by.expired()) return said;
-    if (!sleep_until(undone_by.at_most(kAskNodeAgain), stop)) return said;
+    if (!sleep_until(undone_by.at_most(is_refused ? RefusedLogin::kPeriod : kAskNodeAgain), stop))
+      return said;
   }
 }
 
