@@ -3,29 +3,25 @@
 
 #include <atomic>
 
+#include "harness/remote/wrapped_remote.h"
+
 namespace ernstfall {
 namespace {
 
-class SudoRemote final : public Remote {
+class SudoRemote final : public WrappedRemote {
  public:
-  SudoRemote(std::unique_ptr<Remote> remote, Sudo sudo) : remote_(std::move(remote)), sudo_(sudo) {}
+  SudoRemote(std::unique_ptr<Remote> remote, Sudo sudo)
+      : WrappedRemote(std::move(remote)), sudo_(sudo) {}
 
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
     ERNSTFALL_TRY(const RemoteCommand own, as_root(command, deadline, stop));
-    return remote_->exec(own, deadline, stop);
+    return inner().exec(own, deadline, stop);
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
     ERNSTFALL_TRY(const RemoteCommand own, as_root(command, deadline, stop));
-    return remote_->stream(own, deadline, stop);
-  }
-  std::string describe() const override { return remote_->describe(); }
-  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
-    return remote_->knock(deadline, stop);
-  }
-  Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
-    return remote_->control_path(deadline, stop);
+    return inner().stream(own, deadline, stop);
   }
 
  private:
@@ -34,7 +30,7 @@ class SudoRemote final : public Remote {
   Result<RemoteCommand> as_root(RemoteCommand command, Deadline deadline,
                                 const std::stop_token& stop) {
     if (allowed_ == Allowed::unknown) {
-      ERNSTFALL_TRY(const std::string why, why_not_root(*remote_, deadline, stop));
+      ERNSTFALL_TRY(const std::string why, why_not_root(inner(), deadline, stop));
       if (!why.empty() && sudo_ == Sudo::required) return fail(Errc::auth, "{}", why);
       allowed_ = why.empty() ? Allowed::yes : Allowed::no;
     }
@@ -42,7 +38,6 @@ class SudoRemote final : public Remote {
     return command;
   }
 
-  const std::unique_ptr<Remote> remote_;
   const Sudo sudo_;
   std::atomic<Allowed> allowed_ = Allowed::unknown;
 };

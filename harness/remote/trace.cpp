@@ -6,6 +6,7 @@
 
 #include "harness/core/files.h"
 #include "harness/core/units.h"
+#include "harness/remote/wrapped_remote.h"
 
 namespace ernstfall {
 namespace {
@@ -23,32 +24,24 @@ std::filesystem::path& trace_path() {
   return path;
 }
 
-class TracedRemote final : public Remote {
+class TracedRemote final : public WrappedRemote {
  public:
   TracedRemote(std::string node, std::unique_ptr<Remote> remote)
-      : node_(std::move(node)), remote_(std::move(remote)) {}
+      : WrappedRemote(std::move(remote)), node_(std::move(node)) {}
 
   Result<ExecResult> exec(const RemoteCommand& command, Deadline deadline,
                           const std::stop_token& stop) override {
     const auto began = steady_now();
-    auto result = remote_->exec(command, deadline, stop);
+    auto result = inner().exec(command, deadline, stop);
     write_line(command, began, result ? result->summary() : to_string(result.error()));
     return result;
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
     const auto began = steady_now();
-    auto stream = remote_->stream(command, deadline, stop);
+    auto stream = inner().stream(command, deadline, stop);
     write_line(command, began, stream ? "goes on" : to_string(stream.error()));
     return stream;
-  }
-  std::string describe() const override { return remote_->describe(); }
-  SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
-    return remote_->knock(deadline, stop);
-  }
-
-  Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
-    return remote_->control_path(deadline, stop);
   }
 
  private:
@@ -65,7 +58,6 @@ class TracedRemote final : public Remote {
   }
 
   const std::string node_;
-  const std::unique_ptr<Remote> remote_;
 };
 
 }  // namespace
