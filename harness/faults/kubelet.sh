@@ -3,7 +3,7 @@
 . ../kubernetes/kubernetes.sh
 
 # Its arguments, one a line, and its configuration files. Fails where no kubelet is set up.
-kubelet_settings() (
+read_kubelet_settings() (
   find_kubernetes
   arguments=$(grep -lsx kubelet /proc/[0-9]*/comm | while read -r comm; do tr '\0' ' ' <"${comm%/*}/cmdline"; done)
   [ -n "$kubernetes$arguments" ] || exit 1
@@ -14,8 +14,13 @@ kubelet_settings() (
   true
 )
 
-# Of several settings the most cautious one counts, whichever the kubelet prefers.
-kubelet_limit() { # space|inodes|memory TOTAL: in the unit of TOTAL; 0: there is none
+# For a script that asks for many limits.
+remember_kubelet_settings() { known_settings=$(read_kubelet_settings); }
+kubelet_settings() { if [ -z "${known_settings+set}" ]; then read_kubelet_settings; else printf %s "$known_settings"; fi; }
+
+# Of several settings the most cautious one counts, whichever the kubelet prefers. `space` is where it first acts, by deleting
+# images or evicting pods; `eviction-space` is where it evicts.
+kubelet_limit() { # space|eviction-space|inodes|memory TOTAL: in the unit of TOTAL; 0: there is none
   kubelet_settings | tr -d "\"' \r" | tr '{},' '[\n*]' | awk -v what="$1" -v total="$2" '
     function take(value,  amount) {
       amount = value + 0
@@ -23,7 +28,7 @@ kubelet_limit() { # space|inodes|memory TOTAL: in the unit of TOTAL; 0: there is
       else if (match(value, /[kKMGT]/)) amount *= (value ~ /i/ ? 1024 : 1000) ^ index("KMGT", toupper(substr(value, RSTART, 1)))
       if (amount > limit) limit = amount
     }
-    BEGIN { signal = what == "space" ? "fs[.]available" : what == "inodes" ? "fs[.]inodesFree" : "memory[.]available" }
+    BEGIN { signal = what ~ /space/ ? "fs[.]available" : what == "inodes" ? "fs[.]inodesFree" : "memory[.]available" }
     { sub(/#.*/, "") }
     /^distribution=(k3s|rke2)/ { rancher = 1 }
     /^eviction/ { hard = /^eviction(-hard|Hard)/; counts = hard || /^eviction(-soft=|Soft:)/ }
@@ -32,12 +37,12 @@ kubelet_limit() { # space|inodes|memory TOTAL: in the unit of TOTAL; 0: there is
     what == "space" && sub(/^(image-gc-high-threshold=|imageGCHighThresholdPercent:)/, "") { collects = 1; take((100 - $0) "%") }
     END {
       if (NR && what == "space" && !collects) take("15%")
-      if (NR && !has_hard) take(what == "space" ? (rancher ? "5%" : "15%") : rancher ? 0 : what == "inodes" ? "5%" : "100Mi")
+      if (NR && !has_hard) take(what ~ /space/ ? (rancher ? "5%" : "15%") : rancher ? 0 : what == "inodes" ? "5%" : "100Mi")
       printf "%.0f\n", limit
     }'
 }
 
-kubelet_limit_on() { # MOUNT space|inodes TOTAL: the same, if its pods or images lie on that file system
+kubelet_limit_on() { # MOUNT WHAT TOTAL: the same, if its pods or images lie on that file system
   if { kubelet_settings | sed -nE 's/^(root|data)-dir=//p'; printf '%s\n' /var/lib/kubelet /var/lib/containerd /var/lib/containers; } |
     while read -r path; do stat -L -c %d "$path" 2>/dev/null; done | grep -qx "$(stat -c %d "$1")"; then
     kubelet_limit "$2" "$3"

@@ -8,6 +8,7 @@
 # Levels are those of df: of the space that ordinary users may fill. What the file system reserves
 # for root stays.
 know_level() {
+  remember_kubelet_settings
   limit=$(kubelet_limit_on "$mount" space $(($(stat -f -c '%b * %S' "$mount")))) spared=0
   # With a margin for what others write meanwhile.
   [ "$4" != spare ] || [ "$limit" = 0 ] || spared=$((limit + limit / 10 + 33554432))
@@ -35,8 +36,8 @@ may_write() { [ "$1" -gt 0 ] && [ $((written + $1)) -le 268435456 ]; }
 # The lock is there before the disk is full: the undo takes it. Then in rounds, because a file
 # system needs some of the space for its own book-keeping.
 apply() {
-  begin
   know_level "$@"
+  begin
   true >>"$keep/lock"
   round=0 written=0
   while more=$(($(space_free) - leave)); [ "$more" -gt 0 ] && [ $round -lt 6 ]; do
