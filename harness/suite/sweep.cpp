@@ -1,8 +1,10 @@
-// sweep: a fixed survey, then draws.
+// sweep: a fixed survey, and draws.
 #include "harness/suite/sweep.h"
 
 #include <algorithm>
 #include <random>
+
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace sweep {
@@ -44,7 +46,8 @@ std::vector<Nanos> survey(const FaultStep& step, const std::vector<Nanos>& timeo
   return lengths;
 }
 
-// From the longest length that is known to reset nobody until a little past the first that does.
+// From the longest length that is known to reset nobody until twice the first that does: there a node
+// is already doomed, and may yet rejoin before its reset.
 std::optional<NanosRange> where_resets_begin(const std::vector<SweepTry>& tried) {
   std::optional<Nanos> first;
   for (const SweepTry& one : tried)
@@ -53,7 +56,20 @@ std::optional<NanosRange> where_resets_begin(const std::vector<SweepTry>& tried)
   Nanos harmless = *first - kBefore;
   for (const SweepTry& one : tried)
     if (one.length < *first) harmless = std::max(harmless, one.length);
-  return NanosRange{harmless, *first + std::max(kAfter, *first / 2)};
+  return NanosRange{harmless, *first + std::max(kAfter, *first)};
+}
+
+// The middle third of the widest stretch without a try, so that a few tries cover all of `near`.
+NanosRange least_tried(const NanosRange& near, std::vector<Nanos> lengths) {
+  lengths.insert(lengths.end(), {near.min, near.max});
+  for (Nanos& length : lengths) length = std::clamp(length, near.min, near.max);
+  std::ranges::sort(lengths);
+  NanosRange widest{near.min, near.min};
+  for (std::size_t i = 1; i < lengths.size(); ++i)
+    if (lengths[i] - lengths[i - 1] > widest.max - widest.min)
+      widest = {lengths[i - 1], lengths[i]};
+  const Nanos third = (widest.max - widest.min) / 3 / kTenth * kTenth;
+  return {widest.min + third, widest.max - third};
 }
 
 }  // namespace
@@ -64,12 +80,17 @@ Nanos next_length(const FaultStep& step, const std::vector<ClusterTimeout>& time
   using namespace sweep;
   const NanosRange& range = *step.sweep;
   const std::vector<Nanos> within = timeouts_within(range, timeouts);
-  const std::vector<Nanos> first = survey(step, within);
-  if (tried.size() < first.size()) return first[tried.size()];
+  std::vector<Nanos> lengths = pluck(tried, &SweepTry::length);
+  std::vector<Nanos> due = survey(step, within);
+  std::erase_if(due, [&lengths](Nanos length) { return contains(lengths, length); });
+  const auto edge = where_resets_begin(tried);
+  if (!due.empty() && (!edge || std::cmp_greater_equal(tried.size() + due.size(), step.tries)))
+    return due.front();
   std::mt19937_64 random(seed + tried.size());
   NanosRange near = range;
-  if (const auto edge = where_resets_begin(tried); edge && tried.size() % 5 != 0) {
-    near = *edge;
+  if (edge) {
+    lengths.insert(lengths.end(), due.begin(), due.end());
+    near = least_tried({std::max(edge->min, range.min), std::min(edge->max, range.max)}, lengths);
   } else if (!within.empty()) {
     const Nanos timeout = within[random() % within.size()];
     near = {timeout - kBefore, timeout + kAfter};

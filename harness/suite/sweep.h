@@ -4,7 +4,8 @@
 // a race that one try in three loses. So nothing is bisected.
 //
 //   1. survey   both ends, and a length just past each of the cluster's timeouts, shortest first
-//   2. repeat   the rest of the tries: near the timeouts, and above all where nodes begin to be reset
+//   2. repeat   the rest of the tries: near the timeouts, or where nodes begin to be reset. Those come
+//               as soon as one is, since a sweep ends when it has found a trap
 #pragma once
 
 #include <cstdint>

@@ -37,8 +37,14 @@ TEST(Sweep, TriesBothEndsAndOtherwiseNearTheTimeoutsWithinItsRange) {
 }
 
 TEST(Sweep, TriesMostOftenWhereResetsBegin) {
-  for (std::uint64_t seed = 0; seed < 50; ++seed)
-    EXPECT_GE(count_between(lengths({{"a", 6s}, {"b", 20s}}, seed, 6s), 4s, 10s), 12) << seed;
+  for (std::uint64_t seed = 0; seed < 50; ++seed) {
+    const std::vector<Nanos> all = lengths({{"a", 6s}, {"b", 20s}}, seed, 6s);
+    EXPECT_EQ(count_between(all, 4s, 13s), 17) << seed;
+    for (Nanos from = 6s; from < 11s; from += 100ms)
+      EXPECT_GE(count_between(all, from, from + 1s), 1)
+          << "every second up to twice the length: " << seed;
+    EXPECT_THAT(all, testing::IsSupersetOf(std::vector<Nanos>{2s, 20500ms, 30s}));
+  }
 }
 
 TEST(Sweep, WithoutTimeoutsItCoversTheRangeAndRepeatsForASeed) {
