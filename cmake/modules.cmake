@@ -8,6 +8,7 @@ set(ernstfall_rows
   "cli"
   "workflows"
   "reports"
+  "limits"
   "lint init twin notify remedy analysis"
   "cli_base launch inject run"
   "probes load checks"

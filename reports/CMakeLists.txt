@@ -1,6 +1,6 @@
 ernstfall_module(reports ernstfall_lang ernstfall_cluster ernstfall_history ernstfall_faults ernstfall_probes
                  ernstfall_checks ernstfall_analysis ernstfall_lint PkgConfig::pugixml PkgConfig::sqlite3
-                 ernstfall_remedy)
+                 ernstfall_remedy ernstfall_limits)
 add_subdirectory(analysis)
 
 # The chart library comes from its package, checked by hash, and is never committed. Fetched once per

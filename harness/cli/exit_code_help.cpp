@@ -19,6 +19,7 @@ void add_exit_code_help(CLI::App& app, Context& /*context*/) {
       {"history", "0 complete, 2 truncated or damaged"},
       {"init", findings},
       {"inject", "0 confirmed and undone, 2 not confirmed" + dirty},
+      {"limits", "0 room at every known limit, 1 one is tight, 2 a node was not read"},
       {"night", verdict},
       {"recheck", verdict},
       {"rehearse",

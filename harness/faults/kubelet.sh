@@ -42,9 +42,10 @@ kubelet_limit() { # space|eviction-space|inodes|memory TOTAL: in the unit of TOT
     }'
 }
 
+kubelet_folders() { kubelet_settings | sed -nE 's/^(root|data)-dir=//p' | awk 1; printf '%s\n' /var/lib/kubelet /var/lib/containerd /var/lib/containers; }
+
 kubelet_limit_on() { # MOUNT WHAT TOTAL: the same, if its pods or images lie on that file system
-  if { kubelet_settings | sed -nE 's/^(root|data)-dir=//p'; printf '%s\n' /var/lib/kubelet /var/lib/containerd /var/lib/containers; } |
-    while read -r path; do stat -L -c %d "$path" 2>/dev/null; done | grep -qx "$(stat -c %d "$1")"; then
+  if kubelet_folders | while read -r path; do stat -L -c %d "$path" 2>/dev/null; done | grep -qx "$(stat -c %d "$1")"; then
     kubelet_limit "$2" "$3"
   else
     echo 0

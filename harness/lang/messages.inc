@@ -23,6 +23,7 @@
 #include "harness/lang/night.inc"
 #include "harness/lang/accept.inc"
 #include "harness/lang/gate.inc"
+#include "harness/lang/limits.inc"
 #include "harness/lang/ladder.inc"
 #include "harness/lang/trend.inc"
 #include "harness/lang/twin.inc"

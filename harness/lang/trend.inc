@@ -1,6 +1,7 @@
 // trend: what a cluster's runs and nights say together.
 MESSAGE(tr_title, "Trend for {0}", "Verlauf von {0}")
 MESSAGE(tr_word_slower, "SLOWER", "LANGSAMER")
+MESSAGE(tr_only_searches, "This cluster has only threshold searches so far.", "Für diesen Cluster gibt es bisher nur Schwellensuchen.")
 MESSAGE(tr_nothing, "This cluster has no runs.", "Für diesen Cluster gibt es keine Läufe.")
 MESSAGE(tr_dirty, "Something may still be broken on a node since the newest run of {0}; `ernstfall heal RUN` finishes the undo.", "Seit dem neuesten Lauf von {0} kann auf einem Knoten noch etwas gestört sein; `ernstfall heal LAUF` räumt auf.")
 MESSAGE(tr_violated, "{0} of {1} {1|scenario|scenarios} {0|violates|violate} an expectation: {2}.", "{0} von {1} {1|Szenario|Szenarien} {0|verletzt|verletzen} eine Erwartung: {2}.")

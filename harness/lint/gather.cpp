@@ -18,20 +18,21 @@ double seconds_since_1970() {
   return std::chrono::duration<double>(wall_now().time_since_epoch()).count();
 }
 
-Answers ask(Remote* remote, std::string_view program, const Argv& args, Deadline deadline,
-            const std::stop_token& stop) {
+}  // namespace
+
+Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_view program,
+                     const Argv& args, Deadline deadline, const std::stop_token& stop) {
+  Remote* remote = nodes.remote(node);
   if (remote == nullptr) return Answers(Error{Errc::unreachable, "nobody can reach it", {}});
   RemoteCommand command;
   command.argv = {"sh", "-s"};
   command.argv.insert(command.argv.end(), args.begin(), args.end());
-  command.stdin_text = program;
+  command.stdin_text = with_time_scale(program, nodes.cluster().time_scale);
   command.max_output_bytes = kMaxAnswerBytes;
   const auto result = remote->exec(command, deadline, stop);
   if (!result) return Answers(result.error());
   return Answers(std::string_view(result->out));
 }
-
-}  // namespace
 
 LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
@@ -39,8 +40,7 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
   facts.cluster = cluster;
   facts.today = format_utc(wall_now()).substr(0, 10);
   const auto answers = [&](const std::string& node, std::string_view program, const Argv& args) {
-    return ask(nodes.remote(node), with_time_scale(program, cluster.time_scale), args, deadline,
-               stop);
+    return ask_sections(nodes, node, program, args, deadline, stop);
   };
   {
     const Thread drbd([&] {

@@ -3,6 +3,7 @@
 . ./sections.sh
 . ./any_drbd.sh
 . ./ha.sh
+. ./thin_pools.sh
 . ../kubernetes/kubernetes.sh
 
 ext4_errors() {
@@ -23,9 +24,6 @@ ours() {
     [ "${now%.*}" -ge "$until" ] || echo "lock $((until - ${now%.*})) $owner"
   fi
 }
-
-# From the kernel. lvs would read every disk, the replicated one too, and wait with it when DRBD holds its writes back.
-thin_pools() { $sudo dmsetup status --noflush --target thin-pool; }
 
 memory_errors() { # none where the board does not count them
   for count in /sys/devices/system/edac/mc/mc*/ue_count; do [ ! -r "$count" ] || { printf '%s ' "$count"; cat "$count"; }; done
@@ -108,7 +106,7 @@ tell reboot-required reboot_required
 [ ! -r /proc/mdstat ] || file raid /proc/mdstat
 ! command -v apt-config >/dev/null || tell automatic-reboot automatic_reboot
 ! command -v smartctl >/dev/null || tell dying-disks dying_disks
-! grep -q device-mapper /proc/devices || tell thin-pools thin_pools
+tell_thin_pools
 find_kubernetes
 if [ "$kubernetes" = kubeadm ]; then
   set -- /etc/kubernetes/pki

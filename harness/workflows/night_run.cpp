@@ -14,6 +14,7 @@
 #include "harness/run/guards.h"
 #include "harness/run/heal.h"
 #include "harness/run/run_folder.h"
+#include "harness/workflows/limits_page.h"
 #include "harness/workflows/night_tell.h"
 #include "harness/workflows/one_run.h"
 #include "harness/workflows/remembered.h"
@@ -93,6 +94,7 @@ class NightInProgress {
     faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
     tell_first();
+    look_at_limits(scenarios);
     for (std::size_t i = 0; i < turns.size(); ++i) {
       const std::size_t ran = night_.runs.size();
       ERNSTFALL_CHECK(take(turns[i]));
@@ -102,7 +104,8 @@ class NightInProgress {
     }
     settle_doubts(turns, known.nights);
     close(before);
-    if (!settings_.metrics.empty()) warn_on(write_night_metrics(settings_.metrics, night_, past_));
+    if (!settings_.metrics.empty())
+      warn_on(write_night_metrics(settings_.metrics, night_, past_, limits_));
     tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
     ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
     warn_on(write_trend(settings_.runs, cluster_.name, language_));
@@ -175,6 +178,17 @@ class NightInProgress {
           write_report(folder_.parent_path() / before_->night_id, "night", *before_, language_));
     }
     if (!night_.ended_by) tell_begin(cluster_, night_, language_, stop_);
+  }
+
+  // Before any fault, and never beside another run's: either would pass for the cluster's state.
+  void look_at_limits(const std::vector<Scenario>& scenarios) {
+    if (night_.ended_by || settings_.on_twin) return;  // a twin's disks are not the owner's
+    auto report = refresh_limits(cluster_, scenarios, settings_, stop_);
+    if (!report) return warn_on(report);
+    limits_ = std::move(report->limits);
+    for (const Limit& row : limits_)
+      if (row.is_short())
+        night_.shortages.push_back({row.node, std::string(type_of(row.resource).name), row.place});
   }
 
   void end(NotRun reason, const Text& why) {
@@ -319,6 +333,7 @@ class NightInProgress {
   NightReport night_;
   std::optional<NightReport> before_;
   std::vector<RunSummary> past_;  // those of this night, too
+  std::vector<Limit> limits_;
   NightCost spent_;
   bool faults_due_ = true;
   NightPassedOver not_run_;

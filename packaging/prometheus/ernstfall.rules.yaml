@@ -28,3 +28,8 @@ groups:
         labels: {severity: info}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.scenario }} was last proven two weeks ago"
+      - alert: ErnstfallHeadroomIsTight
+        expr: ernstfall_limit_is_tight == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }}: {{ $labels.resource }} on {{ $labels.node }} is near its limit"

@@ -35,6 +35,10 @@ ReportJson night_run_json(const NightRun& one) {
   return json;
 }
 
+ReportJson shortage_json(const NightShortage& one) {
+  return {{"node", one.node}, {"resource", one.resource}, {"place", one.place}};
+}
+
 NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs,
                         const std::string& cluster) {
   NightRun one;
@@ -93,6 +97,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"nights_for_all", night.nights_for_all},
       {"runs", json_list(night.runs, night_run_json)},
       {"doubts", std::move(doubts)},
+      {"shortages", json_list(night.shortages, shortage_json)},
       {"passed_over", std::move(passed_over)},
       {"changes", night.changes},
       {"told", night.told},
@@ -124,6 +129,9 @@ Result<NightReport> parse_night(const std::string& text,
     night.doubts.push_back({text_of(one, "scenario"),
                             static_cast<std::size_t>(number_of(one, "runs").value_or(0)),
                             text_of(one, "answer")});
+  for (const NightJson& one : objects_of(json, "shortages"))
+    night.shortages.push_back(
+        {text_of(one, "node"), text_of(one, "resource"), text_of(one, "place")});
   for (const NightJson& one : objects_of(json, "passed_over"))
     night.passed_over.push_back({text_of(one, "scenario"),
                                  not_run_named(text_of(one, "reason")).value_or(NotRun::not_begun),

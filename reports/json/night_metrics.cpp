@@ -36,13 +36,24 @@ class MetricsText {
     text_ += fmt::format("# HELP ernstfall_{0} {1}\n# TYPE ernstfall_{0} gauge\n", name, help);
   }
   void value(std::string_view label, std::string_view is, double value) {
-    const std::string more =
-        label.empty() ? std::string() : fmt::format(",{}=\"{}\"", label, label_value(is));
-    text_ += fmt::format("ernstfall_{}{{cluster=\"{}\"{}}} {}\n", name_, cluster_, more, value);
+    add(label.empty() ? std::string() : pair(label, is), value);
+  }
+  void value(const Limit& row, const std::optional<double>& value) {
+    if (value)
+      add(pair("node", row.node) + pair("resource", type_of(row.resource).name) +
+              pair("place", row.place),
+          *value);
   }
   const std::string& text() const { return text_; }
 
  private:
+  static std::string pair(std::string_view label, std::string_view is) {
+    return fmt::format(",{}=\"{}\"", label, label_value(is));
+  }
+  void add(const std::string& more, double value) {
+    text_ += fmt::format("ernstfall_{}{{cluster=\"{}\"{}}} {}\n", name_, cluster_, more, value);
+  }
+
   std::string cluster_;
   std::string name_;
   std::string text_;
@@ -64,9 +75,22 @@ void add_coverage(MetricsText& out, const std::vector<RunSummary>& past) {
   out.value({}, {}, rehearsal.differing_bytes.value_or(0));
 }
 
+void add_headroom(MetricsText& out, const std::vector<Limit>& limits) {
+  if (limits.empty()) return;
+  out.family("limit_used_ratio", "How much of a resource is used; 1 at its limit.");
+  for (const Limit& row : limits) out.value(row, row.used_share());
+  out.family("limit_left_seconds", "Time until the limit, at last week's growth.");
+  for (const Limit& row : limits)
+    if (const auto days = row.days_left()) out.value(row, *days * 86400);
+  out.family("limit_is_tight", "Whether it is tight or exceeded.");
+  for (const Limit& row : limits)
+    if (row.state() != Headroom::unknown) out.value(row, row.is_short() ? 1 : 0);
+}
+
 }  // namespace
 
-std::string render_night_metrics(const NightReport& night, const std::vector<RunSummary>& past) {
+std::string render_night_metrics(const NightReport& night, const std::vector<RunSummary>& past,
+                                 const std::vector<Limit>& limits) {
   std::map<std::string, const RunSummary*> newest;  // by scenario, of those that count
   for (const RunSummary& run : past)
     if (run.counts) newest[run.scenario] = &run;
@@ -97,16 +121,17 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
   for (const auto& [name, run] : newest)
     if (const auto ms = outage_allowed_ms(*run)) out.value("scenario", name, *ms / 1000);
   add_coverage(out, past);
+  add_headroom(out, limits);
   return out.text();
 }
 
 Status write_night_metrics(const std::filesystem::path& folder, const NightReport& night,
-                           const std::vector<RunSummary>& past) {
+                           const std::vector<RunSummary>& past, const std::vector<Limit>& limits) {
   std::error_code ec;
   if (!std::filesystem::is_directory(folder, ec))
     return fail_at(Errc::io, folder.string(), "no such folder; is the node exporter installed?");
   return write_file_atomic(folder / ("ernstfall-" + night.cluster + ".prom"),
-                           render_night_metrics(night, past));
+                           render_night_metrics(night, past, limits));
 }
 
 }  // namespace ernstfall

@@ -3,6 +3,7 @@
 
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
+#include "harness/limits/limits.h"
 #include "reports/analysis/compare/comparison.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
@@ -176,6 +177,9 @@ std::vector<Text> night_news_texts(const NightReport& night) {
     if (!run.longer_since_utc.empty())
       news.push_back({Msg::ni_longer, {run.run.scenario, UtcValue{run.longer_since_utc}}});
   }
+  for (const NightShortage& one : night.shortages)
+    news.push_back(
+        {Msg::lim_night_short, {inner(resource_text(one.resource, one.place)), one.node}});
   for (const NightDoubt& doubt : night.doubts) news.push_back(doubt_text(doubt));
   for (const SettingChange& change : night.changes) news.push_back(change_text(change));
   return news;
@@ -188,8 +192,8 @@ Text no_answer_text(const RunSummary& run) {
 }
 
 std::string night_title(const NightReport& night, Language language) {
-  return say(language,
-             {Msg::labelled, {inner(night_name(night)), inner(night_outcome_text(night.outcome))}});
+  return say(language, clauses(labelled(night_name(night), night_outcome_text(night.outcome)),
+                               night.shortages.empty() ? Text() : Msg::lim_night_title));
 }
 
 std::string night_text(const NightReport& night, Language language) {

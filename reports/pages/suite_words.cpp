@@ -17,21 +17,24 @@ Text threshold_headline(const ThresholdReport& threshold) {
   const std::string failed = result.failed ? level_at(threshold, *result.failed) : std::string();
   const std::string& vary = threshold.vary;
   switch (result.end) {
-    case SearchEnd::found:
-      return {Msg::su_found, {vary, held, failed}};
     case SearchEnd::never_broke:
       return {Msg::su_never_broke, {vary, held}};
     case SearchEnd::always_broke:
       return {Msg::su_always_broke, {vary, failed}};
+    case SearchEnd::found:
     case SearchEnd::noisy:
     case SearchEnd::incomplete:
     case SearchEnd::open:
       break;
   }
   return clauses(
-      held.empty() ? Text(Msg::su_no_level_holds, {vary})
-                   : Text(Msg::su_nothing_broke, {vary, held}),
-      failed.empty() ? Text(Msg::su_no_level_breaks) : Text(Msg::su_nothing_held, {failed}));
+      held.empty()
+          ? Text(Msg::su_no_level_holds, {vary})
+          : labelled(vary,
+                     {threshold.more_is_worse ? Msg::works_up_to : Msg::works_down_to, {held}}),
+      failed.empty()
+          ? Text(Msg::su_no_level_breaks)
+          : Text(threshold.more_is_worse ? Msg::su_fails_above : Msg::su_fails_below, {failed}));
 }
 
 Text level_count(const ThresholdLevel& level) {

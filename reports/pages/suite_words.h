@@ -8,7 +8,7 @@
 namespace ernstfall {
 
 Text suite_word(const SuiteReport& report);  // "FOUND", "NOISY", "PASS", "MIXED" ...
-// "held at 120ms, failed at 132ms", "9 of 10 runs held"
+// "works with up to 120ms; fails with 132ms or more", "9 of 10 runs held"
 Text suite_headline(const SuiteReport& report);
 // One sentence each on confirmation, noise, monotonicity and cost.
 std::vector<Text> suite_remarks(const SuiteReport& report);

@@ -28,7 +28,9 @@ std::vector<Text> rows_that(const TrendReport& trend, Has has) {
 
 Finding trend_finding(const TrendReport& trend) {
   const auto all = CountValue{trend.scenarios.size()};
-  if (trend.scenarios.empty()) return {Tone::unclear, Msg::unknown, Msg::tr_nothing};
+  if (trend.scenarios.empty())
+    return {Tone::unclear, Msg::unknown,
+            trend.thresholds.empty() ? Msg::tr_nothing : Msg::tr_only_searches};
   const auto dirty = rows_that(
       trend, [](const TrendScenario& row) { return row.runs.back().verdict == RunVerdict::dirty; });
   if (!dirty.empty()) return {Tone::alarm, Msg::verdict_dirty, {Msg::tr_dirty, {dirty}}};
@@ -258,7 +260,9 @@ Section limits(const TrendReport& trend) {
                    {Msg::ov_col_started}};
   table.caption = Msg::tr_thresholds_caption;
   for (const PastThreshold& one : trend.thresholds)
-    table.rows.push_back({one.scenario, one.vary, one.held, one.failed, UtcValue{one.started_utc}});
+    table.rows.push_back(
+        {with_note(one.scenario, one.is_finished() ? Text() : Msg::sw_not_finished), one.vary,
+         one.held, one.failed, UtcValue{one.started_utc}});
   return {Msg::tr_thresholds, {std::move(table)}};
 }
 

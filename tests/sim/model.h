@@ -59,6 +59,7 @@ struct Machine {
   std::string lock_owner = {};
   SteadyTime lock_until = {};
   SteadyTime upgrades_until = {};
+  int root_free_percent = 50;
   bool runs_backup = false;  // a neighbour's timer job
 
   bool primary = false;

@@ -150,6 +150,9 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order == "bad_moment") return says(steady_now() < machine.upgrades_until ? "dpkg\n" : "");
   if (order == "timeouts" && model.traits.fatal_drop)
     return says("token 3000ms\nconsensus 3600ms\nwatchdog 7s\n");
+  if (order == "resources")
+    return says(fmt::format("== system-mounts\n/\n== system-0\n100 {} 5 15 0 0 0\n== end\n",
+                            machine.root_free_percent));
   // `check` finds nothing out here.
   if (contains(Argv{"settings", "host", "drbd", "k8s", "timeouts", "journals"}, order))
     return says("== end\n");

@@ -54,6 +54,7 @@ void add_assess(CLI::App& app, Context& context);    // assess_command.cpp
 void add_plan(CLI::App& app, Context& context);      // plan_command.cpp
 void add_night(CLI::App& app, Context& context);     // night_command.cpp
 void add_accept(CLI::App& app, Context& context);    // accept_command.cpp
+void add_limits(CLI::App& app, Context& context);    // limits_command.cpp
 void add_gate(CLI::App& app, Context& context);      // gate_command.cpp
 void add_notify(CLI::App& app, Context& context);    // notify_command.cpp
 void add_trend(CLI::App& app, Context& context);     // trend_command.cpp

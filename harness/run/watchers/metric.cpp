@@ -1,39 +1,28 @@
 // metric: instant queries by Prometheus's HTTP API, and the streak of wrong answers.
 #include "harness/run/watchers/metric.h"
 
-#include <cmath>
 #include <nlohmann/json.hpp>
 
 #include "harness/core/text.h"
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
-#include "harness/http/url.h"
+#include "probes/prometheus.h"
 
 namespace ernstfall {
 namespace {
 
 using Json = nlohmann::json;
 
-// "value" of a series or of a scalar: [time, "text"]. NaN is no value.
-std::optional<double> value_of(const Json& pair) {
-  if (!pair.is_array() || pair.size() != 2 || !pair[1].is_string()) return std::nullopt;
-  const auto& text = pair[1].get_ref<const std::string&>();
-  const auto value = parse_number<double>(text.substr(text.starts_with('+') ? 1 : 0));
-  return value && !std::isnan(*value) ? value : std::nullopt;
-}
-
-Result<std::optional<double>> worst_of(const Json& answer, const MetricCondition& condition) {
-  const Json data = answer.value("data", Json::object());
-  const std::string type = data.is_object() ? data.value("resultType", "") : "";
-  const Json result = data.is_object() ? data.value("result", Json()) : Json();
+Result<std::optional<double>> worst_of(const Json& data, const MetricCondition& condition) {
+  const std::string type = json_text_at(data, {"resultType"});
+  const Json& result = json_at(data, {"result"});
   std::optional<double> worst;
   if (type == "scalar") {
-    worst = value_of(result);
+    worst = prometheus_value(result);
   } else if (type == "vector" && result.is_array()) {
     for (const Json& series : result) {
-      const auto value =
-          series.is_object() ? value_of(series.value("value", Json())) : std::nullopt;
+      const auto value = prometheus_value(json_at(series, {"value"}));
       if (value && (!worst || (condition.above ? *value > *worst : *value < *worst))) worst = value;
     }
   } else {
@@ -52,28 +41,10 @@ std::string limit_in_words(const MetricCondition& condition) {
 Result<std::optional<double>> ask_metric(HttpEngine& http, const PrometheusConfig& prometheus,
                                          const MetricCondition& condition,
                                          const std::stop_token& stop, Nanos longest) {
-  HttpRequest request;
-  request.url = prometheus.api_url("query?query=" + percent_encode(condition.query));
-  request.timeout = longest;
-  ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
-  if (!response.completed())
-    return fail_at(Errc::unreachable, prometheus.url, "Prometheus did not answer: {}",
-                   response.error);
-  try {
-    const Json answer = Json::parse(response.body, nullptr, false);
-    const std::string status = answer.is_object() ? answer.value("status", "") : "";
-    if (status == "success" && response.status == 200) return worst_of(answer, condition);
-    const std::string why = answer.is_object() ? answer.value("error", "") : "";
-    // 400: it cannot be parsed; 422: it cannot be carried out.
-    if (status == "error" && (response.status == 400 || response.status == 422))
-      return fail_at(Errc::usage, condition.place, "Prometheus does not take the query: {}",
-                     elide(why, 200));
-    return fail_at(Errc::unreachable, prometheus.url, "HTTP {}{}", response.status,
-                   why.empty() ? ", and no answer of a Prometheus" : ": " + elide(why, 200));
-  } catch (const Json::exception& error) {
-    return fail_at(Errc::unreachable, prometheus.url, "no answer of a Prometheus: {}",
-                   error.what());
-  }
+  auto data = ask_prometheus(http, prometheus, prometheus_query(condition.query), longest, stop);
+  if (data) return worst_of(*data, condition);
+  if (data.error().code == Errc::usage) data.error().where = condition.place;
+  return tl::unexpected(data.error());
 }
 
 Status check_metric(const World& world, const PrometheusConfig& prometheus,

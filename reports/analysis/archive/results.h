@@ -23,6 +23,8 @@ struct PastThreshold {
   std::string end;     // "found", "never-broke" ...
   std::string held;    // last level that held; empty: none
   std::string failed;  // first one that failed; empty: none
+
+  bool is_finished() const { return end != "open" && end != "incomplete"; }
 };
 
 // Scenario, cluster and start from meta.json, which even an unfinished run has.

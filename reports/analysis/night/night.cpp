@@ -148,6 +148,9 @@ std::vector<std::string> bad_news(const NightReport& night) {
   if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
   if (could_not_even_rehearse(night))
     news.push_back(std::string(kNightRehearsal) + " not-possible");
+  for (const NightShortage& one : night.shortages)  // a space would make it news of a scenario
+    news.push_back(
+        join(words_of(fmt::format("headroom {} {} {}", one.node, one.resource, one.place)), ":"));
   std::ranges::sort(news);
   return news;
 }

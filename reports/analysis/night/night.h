@@ -66,6 +66,12 @@ struct NightPassedOver {
   NotRun reason = NotRun::not_begun;
   std::string detail;  // message from a node or program; may be empty
 };
+// A resource that `limits` calls tight or exceeded.
+struct NightShortage {
+  std::string node;
+  std::string resource;
+  std::string place;
+};
 
 struct NightReport {
   int schema_version = 1;
@@ -80,6 +86,7 @@ struct NightReport {
   int nights_for_all = 1;
   std::vector<NightRun> runs;  // in run order
   std::vector<NightDoubt> doubts;
+  std::vector<NightShortage> shortages;  // bad news, though they leave `outcome` alone
   std::vector<NightPassedOver> passed_over;
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none

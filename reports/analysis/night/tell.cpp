@@ -33,6 +33,7 @@ std::optional<NightEvent> event_of(const NightReport& night) {
   // The user stopped it, and needs no notification.
   if (night.ended_by == NotRun::stopped && night.outcome == NightOutcome::inconclusive)
     return std::nullopt;
+  if (!night.shortages.empty() && night.outcome != NightOutcome::dirty) return NightEvent::bad;
   switch (night.outcome) {
     case NightOutcome::idle:
       return std::nullopt;

@@ -167,7 +167,7 @@ TEST_F(SuiteFolders, AThresholdIsFoundAndItsReportIsMadeAgainFromRawFiles) {
   const auto parsed = nlohmann::json::parse(before);
   EXPECT_EQ(parsed["threshold"]["last_held"]["level"], "22%");
   EXPECT_EQ(parsed["threshold"]["monotonic"], true);
-  EXPECT_THAT(render(report), HasSubstr("level: held at 22%, failed at 23%"));
+  EXPECT_THAT(render(report), HasSubstr("level: works with up to 22%; fails with 23% or more"));
   EXPECT_THAT(render(report, {Format::html}), AllOf(HasSubstr("id=\"curve\""), HasSubstr("uPlot")));
   mocks::keep_page("threshold.html", render(report, {Format::html}));
   for (const Language language : {Language::english, Language::german})

@@ -6,6 +6,9 @@
 #include "harness/core/lists.h"
 #include "harness/workflows/night_run.h"
 #include "harness/workflows/remembered.h"
+#include "reports/analysis/night/tell.h"
+#include "reports/json/night.h"
+#include "reports/pages/night_words.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 
@@ -74,6 +77,28 @@ TEST(SimulatedNights, ALongerOutageIsToldWithItsCauseAndAFlakyServiceIsNot) {
       for (const auto& shift : one["shifts"])
         EXPECT_THAT(shift["changes"].dump(), ::testing::HasSubstr("ping-timeout"));
     }
+  });
+}
+
+TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    NotifyConfig owner;
+    owner.on = {NotifyConfig::Event::bad};
+    NightReport before;
+    std::vector<bool> told;
+    for (const int free_percent : {50, 10, 9, 50, 10}) {
+      nights.model.mirror.root_free_percent = free_percent;
+      NightReport night =
+          parse_night(render_json(nights.night({"kill-service"}).value()), {}).value();
+      EXPECT_EQ(night.outcome, NightOutcome::good);
+      told.push_back(is_told(owner, "owner", night, &before));
+      night.told["owner"] = known_after("owner", night, &before, told.back());
+      before = night;
+    }
+    EXPECT_THAT(told, ElementsAre(false, true, false, false, true));
+    EXPECT_THAT(night_text(before, Language::english),
+                ::testing::HasSubstr("root disk / on mirror is running out"));
   });
 }
 

@@ -1,0 +1,29 @@
+// approach: invented series in which one resource runs into its limit, as input for promtool.
+#pragma once
+
+#include "harness/core/json.h"
+#include "harness/limits/exporter.h"
+
+namespace ernstfall {
+
+// It rests far from the limit, then moves at a steady speed, through the limit and beyond. What has a
+// size rests 40 % before the limit. A load or a delay rests at zero, and jumps there.
+struct Approach {
+  int rest_min;
+  int to_limit_min;
+  int after_min;
+  int evaluation_min;
+
+  int limit_at_min() const { return rest_min + to_limit_min; }
+  int end_at_min() const { return limit_at_min() + after_min; }
+};
+inline constexpr Approach kSlowApproach{24 * 60, 8 * 24 * 60, 24 * 60, 5};  // 5 % a day
+inline constexpr Approach kFastApproach{6 * 60, 40, 3 * 60, 1};             // 1 % a minute
+
+// The level that lies `share` before the limit: of the resource's size, or else of the limit itself.
+double level_before(const Limit& row, double share);
+// promtool's `input_series`, a sample a minute. What does not change keeps today's value.
+nlohmann::json approach_series(const WatchedLimit& watched, const std::vector<ExportedSeries>& all,
+                               const Approach& approach);
+
+}  // namespace ernstfall

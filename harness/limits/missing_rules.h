@@ -1,0 +1,12 @@
+// missing_rules: an alert for a limit that has none in time, and promtool's test of it.
+#pragma once
+
+#include "harness/limits/exporter.h"
+
+namespace ernstfall {
+
+// Appends to `report.rules` and `report.rules_test`.
+void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
+                      std::vector<ExportedSeries> series);
+
+}  // namespace ernstfall

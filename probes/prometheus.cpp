@@ -1,0 +1,43 @@
+// prometheus: tells a wrong query from a server that is away, or is something else.
+#include "probes/prometheus.h"
+
+#include <cmath>
+
+#include "harness/http/url.h"
+
+namespace ernstfall {
+
+Result<nlohmann::json> ask_prometheus(HttpEngine& http, const PrometheusConfig& prometheus,
+                                      const std::string& what, Nanos longest,
+                                      const std::stop_token& stop) {
+  HttpRequest request;
+  request.url = prometheus.api_url(what);
+  request.timeout = longest;
+  request.max_body_bytes = 16U << 20U;
+  ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
+  if (!response.completed())
+    return fail_at(Errc::unreachable, prometheus.url, "Prometheus did not answer: {}",
+                   response.error);
+  const auto answer = nlohmann::json::parse(response.body, nullptr, false);
+  const std::string status = json_text_at(answer, {"status"});
+  if (status == "success" && response.status == 200) return json_at(answer, {"data"});
+  const std::string why = elide(json_text_at(answer, {"error"}), 200);
+  // 400: it cannot be parsed; 422: it cannot be carried out.
+  if (status == "error" && (response.status == 400 || response.status == 422))
+    return fail(Errc::usage, "Prometheus does not take the query: {}", why);
+  return fail_at(Errc::unreachable, prometheus.url, "HTTP {}{}", response.status,
+                 why.empty() ? ", and no answer of a Prometheus" : ": " + why);
+}
+
+std::string prometheus_query(std::string_view promql) {
+  return "query?query=" + percent_encode(promql);
+}
+
+std::optional<double> prometheus_value(const nlohmann::json& pair) {
+  if (!pair.is_array() || pair.size() != 2 || !pair[1].is_string()) return std::nullopt;
+  const auto& text = pair[1].get_ref<const std::string&>();
+  const auto value = parse_number<double>(text.substr(text.starts_with('+') ? 1 : 0));
+  return value && !std::isnan(*value) ? value : std::nullopt;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,51 @@
+// limits: the limits as JSON, schema version 1; docs/reference/json.md describes the fields.
+#include "harness/limits/limits.h"
+
+#include "reports/json/parts.h"
+
+namespace ernstfall {
+namespace {
+
+ReportJson warning_json(const FirstWarning& warning) {
+  return {{"alert", or_null(warning.alert)},
+          {"before_s", only_if(!warning.alert.empty(), warning.before_s)},
+          {"in_time", warning.is_in_time()}};
+}
+
+ReportJson limit_json(const Limit& row) {
+  return {{"node", row.node},
+          {"resource", type_of(row.resource).name},
+          {"place", or_null(row.place)},
+          {"state", named(kHeadrooms, row.state()).name},
+          {"unit", type_of(row.resource).unit_name},
+          {"today", or_null(row.today)},
+          {"limit", or_null(row.limit)},
+          {"limit_is_bound", row.is_bound},
+          {"headroom", or_null(row.headroom())},
+          {"used_share", or_null(row.used_share())},
+          {"origin", named(kLimitOrigins, row.origin).name},
+          {"search", or_null(row.search)},
+          {"effect", or_null(row.effect.english())},
+          {"notes", row.notes},
+          {"command", or_null(row.command)},
+          {"peak", or_null(row.peak)},
+          {"days_left", or_null(row.days_left())},
+          {"alerts", row.alerts ? ReportJson{{"slow", warning_json(row.alerts->slow)},
+                                             {"fast", warning_json(row.alerts->fast)}}
+                                : ReportJson()}};
+}
+
+}  // namespace
+
+std::string render_json(const LimitsReport& report, const View& /*view*/) {
+  return dump_json(ReportJson{{"schema_version", 1},
+                              {"cluster", report.cluster},
+                              {"read", report.read_utc},
+                              {"limits", json_list(report.limits, limit_json)},
+                              {"unread", report.unread},
+                              {"missing", report.missing},
+                              {"rules_file", only_if(!report.rules.empty(), report.rules_file())}},
+                   2);
+}
+
+}  // namespace ernstfall

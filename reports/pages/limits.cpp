@@ -1,0 +1,156 @@
+// limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
+#include "reports/pages/limits_words.h"
+#include "reports/render.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr std::size_t kLimitsOnConsole = 5;
+constexpr std::size_t kLimitBars = 8;
+
+Text limit_name(const Limit& row) {
+  return labelled(row.node, row.name());
+}
+
+bool has_late_alert(const Limit& row) {
+  return row.alerts && !row.alerts->is_in_time();
+}
+
+template <typename Is>
+CountValue limits_that(const LimitsReport& report, Is is) {
+  return {static_cast<std::uint64_t>(std::ranges::count_if(report.limits, is))};
+}
+
+Finding limits_finding(const LimitsReport& report) {
+  const CountValue known =
+      limits_that(report, [](const Limit& row) { return row.state() != Headroom::unknown; });
+  if (known.count == 0) return {Tone::unclear, Msg::lim_word_unknown, Msg::lim_none_known};
+  const Limit& first = report.limits.front();
+  const Text meaning(Msg::lim_tightest, {inner(first.name()), first.node,
+                                         inner(with_note(used_text(first), days_left_text(first))),
+                                         known, CountValue{report.limits.size()}});
+  if (first.is_short())
+    return {Tone::bad,
+            first.state() == Headroom::tight ? Msg::lim_word_tight : Msg::lim_word_exceeded,
+            meaning};
+  if (!report.unread.empty()) return {Tone::unclear, Msg::lim_word_unknown, meaning};
+  return {Tone::good, Msg::lim_word_room, meaning};
+}
+
+Text origin_text(const Limit& row) {
+  return named(kLimitOrigins, row.origin).words;
+}
+
+Cell state_cell(const Limit& row) {
+  return {named(kHeadrooms, row.state()).words, row.is_short()                    ? Tone::bad
+                                                : row.state() == Headroom::enough ? Tone::good
+                                                                                  : Tone::unclear};
+}
+
+Text peak_text(const Limit& row) {
+  return row.peak ? Text(Msg::lim_peak, {inner(level_words(row, row.peak))}) : Text();
+}
+
+Section limits_in_brief(const LimitsReport& report, bool all) {
+  Conclusions list;
+  for (const Limit& row : report.limits) {
+    if (!all && !row.is_short() && (!row.limit || list.conclusions.size() >= kLimitsOnConsole))
+      continue;
+    Conclusion one{state_cell(row).tone, row.used_share() ? used_text(row) : Msg::unknown,
+                   limit_name(row), clauses(works_with_text(row), days_left_text(row))};
+    if (row.limit)
+      one.lines.emplace_back(Text(Msg::lim_then, {inner(origin_text(row)), inner(row.effect)}));
+    if (row.alerts)
+      one.lines.emplace_back(
+          Text(Msg::lim_alert_line,
+               {inner(with_note(warning_text(row.alerts->slow), row.alerts->slow.alert)),
+                inner(warning_text(row.alerts->fast))}));
+    one.lines.insert(one.lines.end(), row.notes.begin(), row.notes.end());
+    list.conclusions.push_back(std::move(one));
+  }
+  return {Msg::lim_headroom_used, {std::move(list)}};
+}
+
+Section limit_bars(const LimitsReport& report) {
+  Bars bars{{}, {}, 1, true};
+  for (const Limit& row : report.limits)
+    if (const auto used = row.used_share();
+        used && (row.is_short() || bars.bars.size() < kLimitBars))
+      bars.bars.push_back({limit_name(row), *used, used_text(row),
+                           clauses(works_with_text(row), days_left_text(row))});
+  return {Msg::lim_headroom_used, {std::move(bars)}};
+}
+
+Cell warning_cell(const FirstWarning& warning) {
+  return with_notes({warning_text(warning), warning.is_in_time() ? Tone::good : Tone::bad},
+                    {warning.alert});
+}
+
+Section limits_table(const LimitsReport& report) {
+  Table table{{},
+              {{Msg::lim_col_state, false, Column::verdict},
+               {Msg::lim_col_resource},
+               {Msg::lim_col_today},
+               {Msg::lim_col_limit},
+               {Msg::lim_col_headroom},
+               {Msg::lim_col_effect}}};
+  table.is_main = true;
+  for (const Limit& row : report.limits) {
+    const auto left = row.headroom();
+    table.rows.push_back(
+        {state_cell(row), limit_name(row),
+         with_notes(level_words(row, row.today), {peak_text(row)}),
+         with_notes(level_words(row, row.limit), {row.limit ? origin_text(row) : Text()}),
+         with_notes(left ? amount_text(row, std::max(0.0, *left)) : Text(), {days_left_text(row)}),
+         with_notes(with_notes(row.effect, row.notes), {row.command})});
+  }
+  return {Msg::lim_every_resource, {std::move(table)}};
+}
+
+Section alerts_section(const LimitsReport& report, const View& view) {
+  Table table{{}, {{Msg::lim_col_resource}, {Msg::lim_col_slow}, {Msg::lim_col_fast}}};
+  for (const Limit& row : report.limits)
+    if (row.alerts)
+      table.rows.push_back(
+          {limit_name(row), warning_cell(row.alerts->slow), warning_cell(row.alerts->fast)});
+  const CountValue late = limits_that(report, has_late_alert);
+  const CountValue judged{table.rows.size()};
+  Text summary;
+  if (judged.count > 0)
+    summary = late.count == 0 ? Text(Msg::lim_all_in_time, {judged})
+                              : Text(Msg::lim_some_late, {late, judged});
+  if (!report.rules.empty() && (late.count > 0 || judged.count == 0))
+    summary = sentences(summary,
+                        {Msg::lim_rules_written, {report.rules_file(), report.rules_test_file()}});
+  Section section{Msg::lim_alerts, {Paragraph{summary}}};
+  if (!view.brief()) section.parts.emplace_back(std::move(table));
+  return section;
+}
+
+Section limits_to_measure(const LimitsReport& report) {
+  Items commands;
+  for (const Limit& row : report.limits)
+    if (!row.command.empty()) commands.items.emplace_back(row.command).is_command = true;
+  return {Msg::lim_to_measure, {std::move(commands)}};
+}
+
+}  // namespace
+
+Document page_of(const LimitsReport& report, const View& view) {
+  Document page;
+  page.title = {Msg::lim_title, {report.cluster}};
+  page.about = {{{}, UtcValue{report.read_utc}}};
+  page.finding = limits_finding(report);
+  Items gaps{{}, {report.unread.begin(), report.unread.end()}};
+  gaps.items.insert(gaps.items.end(), report.missing.begin(), report.missing.end());
+  page.sections = {view.brief() ? limits_in_brief(report, view.all) : limit_bars(report),
+                   {Msg::lim_missing, {std::move(gaps)}}};
+  page.sections.push_back(alerts_section(report, view));
+  if (!view.brief()) page.sections.push_back(limits_table(report));
+  page.sections.push_back(limits_to_measure(report));
+  page.footer = Msg::lim_footer;
+  page.wide = true;
+  return page;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,136 @@
+// rows_test: from what nodes say, and what searches found, to the rows of the page.
+#include <gmock/gmock.h>
+
+#include "harness/launch/scenario_check.h"
+#include "harness/limits/read_nodes.h"
+#include "harness/limits/searches.h"
+#include "reports/json/night.h"
+#include "reports/render.h"
+#include "tests/mocks/fake_root.h"
+#include "tests/unit/remedy/remedy_testing.h"
+
+namespace ernstfall::rows_test {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+// dirac, atlas (the Primary), borg and curie; `more` replaces sections of atlas.
+LimitsReport report_with(const std::string& more = "") {
+  const std::string any =
+      "== system-mounts\n/\n== system-0\n1000 500 0 0 100 90 0\n== memory\n2000 1000 0\n== "
+      "processor\n2 0.5\n";
+  const Answers plain(any + "== disk\n10 40 dm-1\n== end\n");
+  return limits_from(
+      remedy_test::four_nodes(),
+      {plain, Answers(any + "== volume-0\n9e9 8e9 0 0 0 0 0\n" + more + "== end\n"), plain, plain});
+}
+
+Limit row_of(const LimitsReport& report, const std::string& node, Resource resource) {
+  for (const Limit& row : report.limits)
+    if (row.node == node && row.resource == resource) return row;
+  ADD_FAILURE() << node << " has no " << type_of(resource).name;
+  return {};
+}
+
+TEST(LimitRows, ADiskEndsWhereTheKubeletEvictsAndTheTightestComesFirst) {
+  EXPECT_EQ(exit_code_for(report_with()), ExitCode::pass);
+  LimitsReport report = report_with("== system-0\n1000 120 50 150 100 90 5\n");
+  put_tightest_first(report.limits);
+  EXPECT_EQ(report.limits.front().origin, LimitOrigin::kubelet);
+  EXPECT_EQ(report.limits.front().headroom(), 70);
+  EXPECT_EQ(exit_code_for(report), ExitCode::violated)
+      << "88 % of the disk, but 92 % of what may be used";
+  EXPECT_THAT(render(report), HasSubstr("TIGHT   The tightest is root disk / on atlas, at 92 %"));
+  EXPECT_THAT(
+      render_night_metrics({}, {}, report.limits),
+      HasSubstr(R"(limit_is_tight{cluster="",node="atlas",resource="root-disk",place="/"} 1)"));
+}
+
+TEST(LimitRows, APoolsMetadataAndTheFullestReplicaCount) {
+  const LimitsReport report = report_with(
+      "== thin-pools\nvg-pool-tpool: 0 9 thin-pool 1 64/64 1/768 - rw\n== capped\n100 20 "
+      "<web>\n100 95 <web>\n");
+  EXPECT_EQ(row_of(report, "atlas", Resource::thin_pool).state(), Headroom::exceeded);
+  EXPECT_EQ(row_of(report, "atlas", Resource::service_memory).headroom(), 5);
+  EXPECT_THAT(render(report, {Format::html}), AllOf(HasSubstr("&lt;web"), Not(HasSubstr("<web"))));
+}
+
+TEST(LimitRows, WhatWasNotReadIsNeverRoom) {
+  for (const char* defect : {"!! kubelet only root\n", "!! volume-0 it hangs\n",
+                             "== memory\nmuch\n", "== memory\n", "!! thin-pools no\n"})
+    EXPECT_EQ(exit_code_for(report_with(defect)), ExitCode::inconclusive) << defect;
+  EXPECT_EQ(row_of(report_with("!! kubelet only root\n"), "atlas", Resource::root_disk).state(),
+            Headroom::unknown);
+  const Answers away(Error{Errc::unreachable, "no route", {}});
+  EXPECT_THAT(render(limits_from(remedy_test::four_nodes(), {away, away, away, away})),
+              AllOf(HasSubstr("UNKNOWN"), HasSubstr("borg: no route")));
+}
+
+TEST(LimitRows, AKubeletEvictsLaterThanItDeletesImages) {
+  testing_support::FakeRoot node;
+  node.write("/var/lib/rancher/k3s/agent/any", "");
+  EXPECT_EQ(
+      node.said(
+          "harness/faults/kubelet.sh",
+          "remember_kubelet_settings; kubelet_limit eviction-space 1000; kubelet_limit space 1000"),
+      "50\n150\n");
+}
+
+// Each result is how the search ended, and the level that held.
+LimitsReport searched(const std::string& name,
+                      const std::vector<std::pair<std::string, std::string>>& results,
+                      const std::string& more = "") {
+  const Scenario scenario =
+      fit_scenario(read_scenario(name).value(), remedy_test::four_nodes()).value();
+  std::vector<PastSearch> past;
+  past.reserve(results.size());
+  for (const auto& [end, held] : results)
+    past.push_back({{"s1", "runs/s1", "", name, "", "", end, held, ""}, scenario});
+  LimitsReport report = report_with(more);
+  add_searches(report.limits, past, {scenario}, {"--cluster", "my home.yaml"});
+  return report;
+}
+
+TEST(LimitSearches, ALineReadsTheRightWayRoundAndOnlyAFinishedSearchCounts) {
+  const std::string name = "threshold-home-bandwidth";
+  EXPECT_EQ(row_of(searched(name, {}), "borg", Resource::line).command,
+            "ernstfall run threshold-home-bandwidth --cluster 'my home.yaml'");
+  EXPECT_FALSE(row_of(searched(name, {{"open", "8Mbit"}}), "borg", Resource::line).limit);
+  const LimitsReport report = searched(name, {{"found", "2Mbit"}, {"open", "8Mbit"}});
+  EXPECT_THAT(join(words_of(on_one_line(render(report, {.all = true}))), " "),
+              AllOf(HasSubstr("works with 2 Mbit/s or more; you have 20 Mbit/s"),
+                    HasSubstr("s1 is not finished"), HasSubstr("run --resume runs/s1")));
+}
+
+TEST(LimitSearches, LevelsBecomeTheRowsUnitAndOnlyOnTheirOwnNodeAndDisk) {
+  const LimitsReport memory = searched("threshold-memory-prod", {{"found", "75%"}});
+  EXPECT_EQ(row_of(memory, "atlas", Resource::memory).limit, 500);
+  EXPECT_FALSE(row_of(memory, "borg", Resource::memory).limit);
+  const LimitsReport space = searched("threshold-data-space-prod", {{"found", "4MiB"}});
+  EXPECT_EQ(row_of(space, "atlas", Resource::data_volume).limit, 4 << 20);
+  EXPECT_EQ(row_of(space, "atlas", Resource::root_disk).limit, 0);
+  EXPECT_EQ(
+      row_of(searched("threshold-replica-disk", {{"found", "1s"}}), "borg", Resource::standby_disk)
+          .headroom(),
+      996);
+}
+
+TEST(LimitSearches, TheEndOfARangeIsNoLimit) {
+  EXPECT_EQ(
+      row_of(searched("threshold-memory-prod", {{"never-broke", "40%"}}), "atlas", Resource::memory)
+          .state(),
+      Headroom::unknown);
+  EXPECT_FALSE(row_of(searched("threshold-data-space-prod", {{"always-broke", ""}}), "atlas",
+                      Resource::data_volume)
+                   .limit);
+  const std::string kubelet = "== system-0\n1000 500 50 150 100 90 5\n";
+  EXPECT_EQ(row_of(searched("threshold-root-space-prod", {{"never-broke", "1MiB"}}, kubelet),
+                   "atlas", Resource::root_disk)
+                .limit,
+            50);
+}
+
+}  // namespace
+}  // namespace ernstfall::rows_test
