@@ -1,6 +1,7 @@
 // searches: which fault measures which resource, and what its levels mean there.
 #include "harness/limits/searches.h"
 
+#include "harness/faults/shortages.h"
 #include "harness/suite/search.h"
 
 namespace ernstfall {
@@ -8,21 +9,20 @@ namespace {
 
 struct SearchedBy {
   Resource resource;
-  std::string_view fault;
-  std::string_view vary;
+  ShortageFault fault;
   double (*value)(double level, const Limit& row) = [](double level, const Limit&) {
     return level;
   };
 };
 
 constexpr std::array kSearchedBy{
-    SearchedBy{Resource::data_volume, "disk.fill", "leave"},
-    SearchedBy{Resource::root_disk, "disk.fill", "leave"},
-    SearchedBy{Resource::memory, "resource.memory", "to",
+    SearchedBy{Resource::data_volume, kSpaceShortage},
+    SearchedBy{Resource::root_disk, kSpaceShortage},
+    SearchedBy{Resource::memory, kMemoryShortage,
                [](double percent, const Limit& row) { return row.total * (1 - percent / 100); }},
-    SearchedBy{Resource::processor, "resource.cpu", "workers"},
-    SearchedBy{Resource::line, "net.throttle", "rate"},
-    SearchedBy{Resource::standby_disk, "disk.slow", "by",
+    SearchedBy{Resource::processor, kProcessorShortage},
+    SearchedBy{Resource::line, kBandwidthShortage},
+    SearchedBy{Resource::standby_disk, kDiskSpeedShortage,
                [](double ns, const Limit&) { return ns / 1e6; }}};
 
 const FaultStep& varied_step(const Scenario& search) {
@@ -37,8 +37,8 @@ const SearchedBy* measures(const Scenario& scenario, const Limit& row) {
   if (step.on != row.node || (mount != step.params.end() && mount->second.text != row.place))
     return nullptr;
   for (const SearchedBy& by : kSearchedBy)
-    if (by.resource == row.resource && by.fault == step.fault &&
-        by.vary == scenario.threshold->vary)
+    if (by.resource == row.resource && by.fault.name == step.fault &&
+        by.fault.level == scenario.threshold->vary)
       return &by;
   return nullptr;
 }

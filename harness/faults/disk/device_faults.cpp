@@ -5,6 +5,7 @@
 #include "harness/core/units.h"
 #include "harness/faults/catalog.h"
 #include "harness/faults/node_script.h"
+#include "harness/faults/shortages.h"
 
 namespace ernstfall::faults {
 namespace disk {
@@ -138,7 +139,7 @@ std::vector<FaultType> device_faults() {
        .takes = Takes::copy,
        .traits = {FaultTrait::disk_fails}},
 
-      {.name = "disk.slow",
+      {.name = kDiskSpeedShortage.name,
        .summary = "slow down a device's reads or writes",
        .params = {kDevice,
                   {"by", Kind::duration, "100ms", false, "how much longer each takes",

@@ -3,6 +3,7 @@
 
 #include "harness/faults/disk/mount.h"
 #include "harness/faults/kubelet.h"
+#include "harness/faults/shortages.h"
 
 namespace ernstfall::faults {
 namespace disk {
@@ -61,7 +62,7 @@ Result<FaultPlan> plan_read_only(const FaultRequest& fault) {
 std::vector<FaultType> file_system_faults() {
   using namespace disk;
   return {
-      {.name = "disk.fill",
+      {.name = kSpaceShortage.name,
        .summary = "fill a file system",
        .in_plain_words = "a disk is full",
        .params = {kMount,

@@ -1,5 +1,6 @@
 // shape_faults: packets that are late, lost, duplicated or damaged (shape.h).
 #include "harness/faults/net/shape.h"
+#include "harness/faults/shortages.h"
 
 namespace ernstfall::faults {
 namespace net {
@@ -228,7 +229,7 @@ std::vector<FaultType> shape_faults() {
        .undone_by = kShapeUndoneBy,
        .plan = plan_reorder},
 
-      {.name = "net.throttle",
+      {.name = kBandwidthShortage.name,
        .summary = "limit the rate of packets between a node and others",
        .params = {kFrom,
                   kPorts,

@@ -4,6 +4,7 @@
 #include "harness/faults/disk/mount.h"
 #include "harness/faults/kubelet.h"
 #include "harness/faults/node_script.h"
+#include "harness/faults/shortages.h"
 #include "harness/faults/unit/service.h"
 
 namespace ernstfall::faults {
@@ -113,7 +114,7 @@ Result<FaultPlan> plan_processes(const FaultRequest& fault) {
 std::vector<FaultType> resource_faults() {
   using namespace resource;
   return {
-      {.name = "resource.cpu",
+      {.name = kProcessorShortage.name,
        .summary = "keep a node's processors busy",
        .in_plain_words = "a node is busy",
        .params = {{"load", Kind::percent, "100%", false, "how busy each worker is",
@@ -153,7 +154,7 @@ std::vector<FaultType> resource_faults() {
        .plan = plan_io,
        .needs_own_kernel = true},
 
-      {.name = "resource.memory",
+      {.name = kMemoryShortage.name,
        .summary = "take a node's memory up to a level, or until the OOM killer kills",
        .params = {{"to", Kind::percent, "90%", false,
                    "share of MemTotal to keep in use, allowing for other processes",
