@@ -9,5 +9,6 @@ cost:
   en: A long resync takes at least twice as long, and there is no second copy meanwhile.
   de: Ein langer Abgleich dauert mindestens doppelt so lange, und so lange fehlt die zweite Kopie.
 proven_by: [reboot-mirror]
+also_changes: [kill-prod-attended]
 parts:
   - {on: [standby, primary], script: drbd.sh}
