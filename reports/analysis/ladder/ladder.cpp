@@ -38,6 +38,21 @@ std::optional<double> median_upload_ms(const std::vector<FaultFigures>& all) {
   return times[times.size() / 2];
 }
 
+// A run from before an earlier step would charge this one with what that has cost.
+std::optional<double> upload_before_step_ms(std::vector<FaultFigures> compared,
+                                            std::vector<FaultFigures> all) {
+  if (compared.empty()) return std::nullopt;
+  const auto step_of = [](const FaultFigures& one) {
+    return std::filesystem::path(one.run.folder).parent_path();
+  };
+  const auto is_older = [&, last = step_of(all.back())](const FaultFigures& one) {
+    return step_of(one) != last;
+  };
+  std::erase_if(compared, is_older);
+  std::erase_if(all, is_older);
+  return median_upload_ms(compared.empty() ? all : compared);
+}
+
 // For each scenario its harmful run, else its newest that counts, else its newest.
 std::vector<FaultFigures> one_for_each_scenario(const std::vector<AssessedRun>& runs) {
   std::vector<FaultFigures> all;
@@ -165,7 +180,7 @@ void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
     if (was != nullptr) compared.push_back(*was);
     rung.faults.push_back(change_between(was, figures));
   }
-  rung.upload_before_ms = median_upload_ms(compared);
+  rung.upload_before_ms = upload_before_step_ms(compared, earlier);
   rung.upload_ms = median_upload_ms(now);
   rung.state = state_of(rung);
 }

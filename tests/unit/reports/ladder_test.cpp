@@ -52,6 +52,18 @@ TEST(Ladder, OnlyAClearDifferenceCounts) {
   EXPECT_EQ(judged(power_cut(30), power_cut(30, 2000)).state, RungState::worse);
 }
 
+TEST(Ladder, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
+  AssessedRun first = power_cut(30, 40);
+  first.run.folder = "as-it-is/1";
+  AssessedRun durable = power_cut(30, 240);
+  durable.run.folder = "durable/1";
+  durable.run.report.scenario = "another";
+  Rung rung;
+  judge_rung(rung, {first, durable}, {power_cut(30, 240)});
+  EXPECT_EQ(rung.upload_before_ms, 240);
+  EXPECT_EQ(rung.state, RungState::nothing);
+}
+
 TEST(Ladder, HowLongTheTestHeldItsFaultIsNoGain) {
   EXPECT_EQ(judged(ended_by_test(100, 95), ended_by_test(50, 45)).state, RungState::nothing);
   EXPECT_EQ(judged(ended_by_test(50, 45), power_cut(40)).state, RungState::helps);
