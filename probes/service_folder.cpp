@@ -42,7 +42,8 @@ Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,
   question.request.headers.push_back("X-NC-Skip-Trashbin: true");  // Nextcloud, since January 2025
   // Deleting thousands of files is slow and a retry starts over, so one try gets all the time.
   ERNSTFALL_CHECK(ask_until_good(http, question, {deadline}, stop, say));
-  return purge_from_trash(http, service, run_folder(run_id), {deadline}, stop, say);
+  return purge_from_trash(http, service, split(run_folder(run_id), '/').back(), {deadline}, stop,
+                          say);
 }
 
 Status keep_service_folder(HttpEngine& http, const ServiceConfig& service,

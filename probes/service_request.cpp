@@ -1,6 +1,8 @@
 // service_request: URLs of the service, percent-encoded where a name goes into a path.
 #include "probes/service_request.h"
 
+#include <random>
+
 #include "harness/http/url.h"
 #include "probes/client_engine.h"
 
@@ -36,6 +38,13 @@ Result<HttpRequest> webdav_request(const ServiceConfig& service, std::string_vie
 
 std::string run_folder(std::string_view run_id) {
   return "ernstfall-" + std::string(run_id);
+}
+
+std::string random_piece() {
+  std::mt19937_64 random(random_bits());
+  std::string piece(1U << 20U, 0);
+  for (char& byte : piece) byte = static_cast<char>(random());
+  return piece;
 }
 
 }  // namespace ernstfall

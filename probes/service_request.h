@@ -21,4 +21,7 @@ std::string webdav_url(const ServiceConfig& service, std::string_view path);
 // Everything that a run stores at the service is in this folder of the user's files.
 std::string run_folder(std::string_view run_id);
 
+// For HttpRequest::repeat_body_to_bytes. Like a video, it cannot be compressed on its way to the standby.
+std::string random_piece();
+
 }  // namespace ernstfall

@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how much other work {primary} can take
 cause: >-
-  more and more processes compute on {primary}, 40 s each
+  more and more processes compute on {primary}
 effect: >-
   the scheduler shares the processors: answers get slower with every process, until they are too slow
 tags: [threshold, resources]
@@ -19,6 +19,7 @@ threshold:
   from: 1
   to: 64
   scale: log
+  fit: true
   resolution: 15%
   worse: more
   repeat: 3

@@ -1,12 +1,12 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
-title: how little space on the data volume is too little
+title: how little space on the data volume is too little, for videos
 cause: >-
-  the file system with the users' files on {primary} is filled until less and less is left, 30 s each
+  the file system with the users' files on {primary} is filled until less and less is left
 effect: >-
   writes go on while there is room for them; below some level they fail with 507 or 500, and nothing acknowledged is lost
 tags: [threshold, disk]
 
-baseline: 10s
+baseline: 20s
 stable: 5s
 settle_max: 10min
 resync_max: 24h
@@ -19,24 +19,24 @@ threshold:
   from: 1MiB
   to: 32MiB
   scale: log
-  resolution: 15%
+  fit: true
+  resolution: 25%
   worse: less
-  repeat: 3
+  repeat: 2
   settle: 10s
-  broken_when: {error_rate: 5%}
 
-# The rates are fixed, so that every level is asked in the same way. Each question is a new TLS connection; an
-# emulated ingress cannot take more than some 20 a second.
+household: {up_to: video}
+
+# The household's uploads judge a level. These write little, so that they do not move the limit.
 probes:
-  - {probe: webdav.write, rate: 5Hz, timeout: 2s}
-  - {probe: webdav.read, rate: 2Hz, timeout: 2s}
-  - {probe: http.get, rate: 5Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.read, rate_max: 2Hz, timeout: 2s}
+  - {probe: http.get, rate_max: 2Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.write, rate_max: 1Hz, timeout: 2s}
   - {probe: drbd.state, on: "*"}
   - {probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}
 
 load:
-  - {load: ledger.webdav, rate: 5Hz, size: 4KiB}
+  - {load: ledger.webdav, rate_max: 1Hz, size: 4KiB}
 
 expect:
-  rto_max: 60s
   lost_max: 0

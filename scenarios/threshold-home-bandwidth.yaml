@@ -1,12 +1,12 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
-title: how slow the home link may be
+title: how slow the home link may be, for videos
 cause: >-
-  what {standby} sends and receives is limited further and further, 40 s each
+  what {standby} sends and receives is limited further and further
 effect: >-
-  protocol C makes every write wait for {standby}: below some rate writes queue up and time out
+  uploads reach {standby} later and later: below some rate they have no second copy in time
 tags: [threshold, network, home]
 
-baseline: 10s
+baseline: 20s
 stable: 5s
 settle_max: 10min
 resync_max: 24h
@@ -17,26 +17,26 @@ faults:
 threshold:
   vary: rate
   from: 32kbit
-  to: 8Mbit
+  to: 100Mbit
   scale: log
-  resolution: 15%
+  fit: true
+  resolution: 25%
   worse: less
-  repeat: 3
+  repeat: 2
   settle: 10s
-  broken_when: {error_rate: 5%, latency: 1.5s}
 
-# The rates are fixed, so that every level is asked in the same way. Each question is a new TLS connection; an
-# emulated ingress cannot take more than some 20 a second.
+household: {up_to: video}
+
+# The household's uploads judge a level. These write little, so that they do not move the limit.
 probes:
-  - {probe: webdav.write, rate: 5Hz, timeout: 2s}
-  - {probe: webdav.read, rate: 2Hz, timeout: 2s}
-  - {probe: http.get, rate: 5Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.read, rate_max: 2Hz, timeout: 2s}
+  - {probe: http.get, rate_max: 2Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.write, rate_max: 1Hz, timeout: 2s}
   - {probe: drbd.state, on: "*"}
   - {probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}
 
 load:
-  - {load: ledger.webdav, rate: 5Hz, size: 4KiB}
+  - {load: ledger.webdav, rate_max: 1Hz, size: 4KiB}
 
 expect:
-  rto_max: 30s
   lost_max: 0

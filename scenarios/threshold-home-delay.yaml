@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how far away the home link may be
 cause: >-
-  packets between {standby} and {primary} take longer and longer, 40 s each
+  packets between {standby} and {primary} take longer and longer
 effect: >-
   every write waits for two ways to {standby}: above some delay it takes too long, later DRBD gives the connection up
 tags: [threshold, network, home]
@@ -19,6 +19,7 @@ threshold:
   from: 10ms
   to: 4s
   scale: log
+  fit: true
   resolution: 15%
   worse: more
   repeat: 3

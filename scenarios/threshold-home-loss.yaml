@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how many packets the home link may lose
 cause: >-
-  more and more of the packets between {standby} and {primary} are lost, 40 s each
+  more and more of the packets between {standby} and {primary} are lost
 effect: >-
   TCP sends again: writes get slower, above some share they time out and DRBD loses its connection
 tags: [threshold, network, home]
@@ -19,6 +19,7 @@ threshold:
   from: 1%
   to: 90%
   scale: log
+  fit: true
   resolution: 15%
   worse: more
   repeat: 3

@@ -1,13 +1,13 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
-title: how much of the memory of {primary} may be in use
+title: how much of the memory of {primary} may be in use, for videos
 cause: >-
-  a process takes the memory of {primary} up to a level, 40 s each;
+  a process takes the memory of {primary} up to a level;
   on a Kubernetes node this counts from the kubelet's limit, unless the cluster file allows crossing it
 effect: >-
   the page cache gives way first; near the end answers get slow, or the kernel kills somebody
 tags: [threshold, resources]
 
-baseline: 10s
+baseline: 20s
 stable: 5s
 settle_max: 10min
 resync_max: 24h
@@ -19,24 +19,24 @@ threshold:
   vary: to
   from: 70%
   to: 98%
-  resolution: 1%
+  fit: true
+  resolution: 2%
   worse: more
-  repeat: 3
+  repeat: 2
   settle: 10s
-  broken_when: {error_rate: 5%, latency: 1.5s}
 
-# The rates are fixed, so that every level is asked in the same way. Each question is a new TLS connection; an
-# emulated ingress cannot take more than some 20 a second.
+household: {up_to: video}
+
+# The household's uploads judge a level. These write little, so that they do not move the limit.
 probes:
-  - {probe: webdav.write, rate: 5Hz, timeout: 2s}
-  - {probe: webdav.read, rate: 2Hz, timeout: 2s}
-  - {probe: http.get, rate: 5Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.read, rate_max: 2Hz, timeout: 2s}
+  - {probe: http.get, rate_max: 2Hz, timeout: 2s, with: {path: "{health}"}}
+  - {probe: webdav.write, rate_max: 1Hz, timeout: 2s}
   - {probe: drbd.state, on: "*"}
   - {probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}
 
 load:
-  - {load: ledger.webdav, rate: 5Hz, size: 4KiB}
+  - {load: ledger.webdav, rate_max: 1Hz, size: 4KiB}
 
 expect:
-  rto_max: 60s
   lost_max: 0

@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how slow the disk of the replica may be
 cause: >-
-  every write to {standby}'s backing device takes longer and longer, 40 s each
+  every write to {standby}'s backing device takes longer and longer
 effect: >-
   protocol C makes every write wait for the slower of the two disks: above some latency writes take too long
 tags: [threshold, disk, drbd]
@@ -19,6 +19,7 @@ threshold:
   from: 2ms
   to: 5s
   scale: log
+  fit: true
   resolution: 15%
   worse: more
   repeat: 3

@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: how little space on the root volume of {primary} is too little
 cause: >-
-  the root file system of {primary} is filled until less and less is left, 30 s each;
+  the root file system of {primary} is filled until less and less is left;
   on a Kubernetes node this counts from the kubelet's limit, unless the cluster file allows crossing it
 effect: >-
   the service keeps its data elsewhere: users notice nothing, or only at the very end
@@ -20,6 +20,7 @@ threshold:
   from: 1MiB
   to: 128MiB
   scale: log
+  fit: true
   resolution: 20%
   worse: less
   repeat: 3

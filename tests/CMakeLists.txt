@@ -135,8 +135,10 @@ lab_test(long 340 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DR
 lab_test(long 220 pods_twin pods_twin)
 lab_test(long 1100 workloads workloads)
 lab_test(long 900 database database)
-lab_test(long 600 limits limits)
+lab_test(long 1200 limits limits)
 set_tests_properties(e2e.limits e2e.workloads e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
+lab_test(long 7000 measure measure)
+set_tests_properties(e2e.measure PROPERTIES RUN_SERIAL TRUE TIMEOUT 14400)  # it compares speeds
 lab_test(long 320 check_every_rule check)
 lab_test(long 400 plan_planted plan planted)
 lab_test(long 2700 steps steps)

@@ -1,18 +1,23 @@
-// limits_command: `ernstfall limits`: where the cluster breaks, and how far away that is. Only reads.
+// limits_command: `ernstfall limits`: where the cluster breaks, and how far away that is.
 
 #include "harness/cli/options.h"
-#include "harness/workflows/limits_page.h"
+#include "harness/workflows/limits_measure.h"
 
 namespace ernstfall::cli {
 
 void add_limits(CLI::App& app, Context& context) {
-  const auto [command, options] =
-      add_command<RunRequest>(app, context, "limits", show_limits,
-                              "show each resource's headroom, and judge your alerts (read-only)");
-  add_cluster_options(*command, options->cluster);
+  const auto [command, options] = add_command<LimitsRequest>(
+      app, context, "limits", show_limits,
+      "show each resource's headroom, and judge your alerts (read-only)");
+  add_run_options(*command, *options, "with --measure: only list what is missing, and its price");
+  CLI::Option* measure =
+      command->add_flag("--measure", options->measure,
+                        "run the searches that are missing, on a twin; the same command resumes");
   command
-      ->add_option("--runs", options->runs, "folder with past searches; the page is written there")
-      ->capture_default_str();
+      ->add_flag("--in-place", options->in_place,
+                 "measure on the cluster itself, with faults; --lab implies it")
+      ->needs(measure);
+  command->add_option("--only", options->only, "measure only these scenarios")->needs(measure);
   add_scenarios_option(*command, options->scenarios);
   command->add_flag("--all", options->output.all, "list every resource, not only the tightest");
   add_output_options(*command, options->output);

@@ -5,6 +5,7 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/suite/suite.h"
+#include "harness/workflows/run_and_print.h"
 #include "harness/workflows/suite_run.h"
 
 namespace ernstfall::cli {
@@ -15,42 +16,6 @@ struct RunArguments : RunRequest {
   std::string repeat;
   std::string resume;  // a suite folder
 };
-
-// The worse of two outcomes: 3 > 1 > 2 > 0; an error that kept a run from starting beats a pass.
-ExitCode worse(ExitCode a, ExitCode b) {
-  const auto rank = [](ExitCode code) {
-    constexpr std::array kMildest{ExitCode::pass, ExitCode::inconclusive, ExitCode::violated};
-    return std::pair(code == ExitCode::dirty, std::ranges::find(kMildest, code) - kMildest.begin());
-  };
-  return rank(a) >= rank(b) ? a : b;
-}
-
-Result<ExitCode> run_one(const RunArguments& options, const Cluster& cluster,
-                         const Scenario& scenario, const std::stop_token& stop) {
-  if (options.dry_run) {
-    const Scenario once = scenario.is_suite() ? scenario_once(scenario) : scenario;
-    ERNSTFALL_TRY(const std::string plan, plan_once(cluster, once, options, stop));
-    if (scenario.is_suite()) {
-      ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
-      fmt::print("{}; the first one:\n", cost);
-    }
-    fmt::print("{}", plan);
-    return ExitCode::pass;
-  }
-  if (scenario.is_suite()) return start_suite(cluster, scenario, options, stop);
-  ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, options, stop));
-  const RunReport& report = made.loaded.report;
-  options.output.print(report);
-  options.output.print_path(made.folder / "report.html");
-  if (made.found && !options.output.json) {
-    fmt::print("\n");
-    options.output.print(*made.found);
-  }
-  if (report.verdict == RunVerdict::dirty)
-    fmt::print(stderr, "next: {}\n",
-               as_usable_here("ernstfall heal " + shell_quote_word(made.folder.string())));
-  return exit_code_for(report.verdict);
-}
 
 Status take_repeat(const RunArguments& options, Scenario& scenario) {
   if (options.repeat.empty()) return {};
@@ -102,7 +67,7 @@ Result<ExitCode> run_all(const RunArguments& options) {
   const std::stop_token stop = stop_on_signals();
   ExitCode worst = ExitCode::pass;
   for (const Scenario& scenario : scenarios) {
-    ERNSTFALL_TRY(const ExitCode code, run_one(options, cluster, scenario, stop));
+    ERNSTFALL_TRY(const ExitCode code, run_and_print(cluster, scenario, options, stop));
     worst = worse(worst, code);
     if (stop.stop_requested() || code == ExitCode::dirty) break;
   }

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/cluster/household.h"
 #include "harness/cluster/runbook.h"
 #include "harness/cluster/year.h"
 #include "harness/config/file_format.h"
@@ -270,6 +271,7 @@ struct Cluster {
   std::optional<NightsConfig> nights;
   std::optional<YearConfig> year;
   std::optional<TwinOf> twin;
+  std::optional<Household> household;
 
   const Node* find_node(std::string_view name) const;
   const AcceptedOutcome* find_accepted(std::string_view scenario) const;

@@ -232,6 +232,8 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
             {"`check` findings to ignore for now", "none"});
   accept_key(keys, cluster.accepted);
   notify_key(keys, cluster.notify);
+  keys.mapping("household", cluster.household, household_keys,
+               {"the files that users upload, for searches and capacity", "see below"});
   year_key(keys, cluster.year);
   twin_key(keys, cluster.twin);
 }

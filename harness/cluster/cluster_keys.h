@@ -24,6 +24,7 @@ yaml::Format node_format(const Cluster& cluster);  // the name of one of its nod
 void workloads_key(yaml::Keys& keys, std::vector<Workload>& workloads);
 void service_keys(yaml::Keys& keys, ServiceConfig& service, const Cluster& cluster);
 void power_key(yaml::Keys& keys, Node& node);
+void household_keys(yaml::Keys& keys, Household& household);
 void year_key(yaml::Keys& keys, std::optional<YearConfig>& year);
 void twin_key(yaml::Keys& keys, std::optional<TwinOf>& twin);
 void accept_key(yaml::Keys& keys, std::vector<AcceptedOutcome>& accepted);

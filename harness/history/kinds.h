@@ -88,6 +88,22 @@ inline constexpr std::string_view kBoots = "run.boots";
 inline constexpr std::string_view kRehearsalStep = "rehearsal.step";
 inline constexpr std::string_view kRehearsalCost = "rehearsal.cost";  // {"node","resync_bytes"}
 
+// One upload: {"kind": file_kind_name(),"end": one of the next four,"why"}, with "stored_ns" and
+// "copied_ns" since its start, as far as it came
+inline constexpr std::string_view kHouseholdUpload = "household.upload";
+inline constexpr std::string_view kUploadCopied = "copied";
+inline constexpr std::string_view kUploadFailed = "failed";
+inline constexpr std::string_view kUploadLate = "late";
+inline constexpr std::string_view kUploadUnknown = "unknown";
+// {"uploads": false for downloads,"server","clients","bytes","took_ns","nodes": [{"node",
+// "processor_percent","memory_percent","disk_percent","link_percent","in_bits_per_s","out_bits_per_s"}]}.
+// The last step of a ramp has an "end", one of the next four, and maybe "why".
+inline constexpr std::string_view kCapacityStep = "capacity.step";
+inline constexpr std::string_view kRampFellBehind = "fell-behind";
+inline constexpr std::string_view kRampFailed = "failed";
+inline constexpr std::string_view kRampKeptUp = "kept-up";
+inline constexpr std::string_view kRampUnknown = "unknown";
+
 // source "drbd.state@NODE"; text is drbdsetup's own line for kDrbdLine
 inline constexpr std::string_view kDrbdStreamOpen = "drbd.stream-open";  // {"utils":..,"kernel":..}
 inline constexpr std::string_view kDrbdLine = "drbd.line";               // raw events2 line

@@ -40,6 +40,7 @@ struct HttpRequest {
   bool want_certificate = false;           // when it ends
   std::vector<std::string> client =
       {};  // a program that answers in place of a server; see probes/client_engine.h
+  bool discards_answer = false;  // its body is only counted, and may have any size
 
   std::uint64_t body_bytes() const {
     return repeat_body_to_bytes > 0 && !body.empty() ? repeat_body_to_bytes : body.size();
@@ -70,6 +71,7 @@ struct HttpResponse {
   std::string body;
   std::string error;  // in words, without a secret; empty when the exchange was completed
   std::vector<std::string> headers;  // of the final response, as received
+  std::uint64_t discarded_bytes = 0;
 
   bool completed() const { return curl_error == 0; }
   // First value of a header, compared without case; empty when absent.

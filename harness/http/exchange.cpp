@@ -174,6 +174,10 @@ bool HttpExchange::add_header(const std::string& header) {
 std::size_t HttpExchange::on_body(char* data, std::size_t size, std::size_t count, void* self) {
   auto& exchange = *static_cast<HttpExchange*>(self);
   const std::size_t bytes = size * count;
+  if (exchange.request_.discards_answer) {
+    exchange.response_.discarded_bytes += bytes;
+    return bytes;
+  }
   if (bytes > exchange.request_.max_body_bytes - exchange.response_.body.size()) {
     exchange.too_large_ = true;
     return bytes + 1;  // anything but `bytes` ends the transfer, also when `bytes` is 0

@@ -1,8 +1,6 @@
 // large_upload: one PUT, whose body is a small piece again and again, so that it needs no memory.
 #include "harness/inject/large_upload.h"
 
-#include <random>
-
 #include "harness/core/units.h"
 #include "probes/http_judgement.h"
 #include "probes/service_folder.h"
@@ -15,7 +13,6 @@ namespace {
 constexpr Nanos kAskMax = std::chrono::seconds(30);  // scaled, as is the next
 constexpr Nanos kRemoveMax = std::chrono::minutes(5);
 constexpr std::uint64_t kSlowestBytesPerS = 100'000;
-constexpr std::size_t kPieceBytes = 1U << 20U;
 
 std::string folder_id(const std::string& token) {
   return "upload-" + token;
@@ -42,14 +39,6 @@ Result<std::uint64_t> bytes_that_fit(const NodeSet& nodes, const UploadAction& a
   if (words.size() != 2 || !parse_number(words[0], blocks) || !parse_number(words[1], block_bytes))
     return fail_at(Errc::protocol, action.node, "the free space of {} is not known", action.volume);
   return std::min(action.bytes, blocks * block_bytes / 2);
-}
-
-// Like a video, it cannot be compressed on its way to the standby.
-std::string random_piece() {
-  std::mt19937_64 random(random_bits());
-  std::string piece(kPieceBytes, 0);
-  for (char& byte : piece) byte = static_cast<char>(random());
-  return piece;
 }
 
 }  // namespace

@@ -51,7 +51,7 @@ Headroom Limit::state() const {
   const auto used = used_share();
   if (!used) return Headroom::unknown;
   if (*used < kTightShare && days_left().value_or(kTightDays) >= kTightDays)
-    return Headroom::enough;
+    return broke_early ? Headroom::unknown : Headroom::enough;
   if (is_bound) return Headroom::unknown;
   return *used >= 1 ? Headroom::exceeded : Headroom::tight;
 }

@@ -7,6 +7,7 @@
 
 #include "harness/core/exit_code.h"
 #include "harness/lang/named.h"
+#include "probes/checks/capacity.h"
 
 namespace ernstfall {
 
@@ -66,6 +67,14 @@ struct AlertVerdict {
   bool is_in_time() const { return slow.is_in_time() && fast.is_in_time(); }
 };
 
+// What a search found for one kind of file.
+struct KindLimit {
+  FileKind kind = FileKind::small;
+  std::uint64_t file_bytes = 0;
+  double limit = 0;
+  bool is_bound = false;
+};
+
 // One resource of one node. Values are in the unit of its type.
 struct Limit {
   std::string node;
@@ -83,6 +92,10 @@ struct Limit {
   std::optional<double> peak = {};
   std::optional<double> worse_per_day = {};
   std::optional<AlertVerdict> alerts = {};
+  std::vector<KindLimit> kinds = {};
+  double kubelet_acts_at = 0;  // where it first evicts pods or deletes images
+  bool broke_early = false;    // in a search, somewhere before `limit`
+  bool is_from_twin = false;
 
   double worse_sign() const { return type_of(resource).more_is_worse ? 1 : -1; }
   std::optional<double> headroom() const;
@@ -91,6 +104,16 @@ struct Limit {
   Headroom state() const;
   bool is_short() const { return state() <= Headroom::tight; }
   Text name() const { return resource_text(type_of(resource).name, place); }
+};
+
+struct PastCapacity {
+  CapacityResult ramp;
+  std::string scenario;
+  std::string run_id;
+  bool is_after_fault = false;
+  bool is_from_twin = false;
+
+  bool carries_over() const { return !is_from_twin || ramp.is_limited_by_line(); }
 };
 
 struct LimitsReport {
@@ -102,6 +125,9 @@ struct LimitsReport {
   // A rules file for the limits without an alert in time, and its test; empty: there are none.
   std::string rules;
   std::string rules_test;
+  Nanos page_cache{};  // the longest that a node keeps a write in memory
+  std::vector<PastCapacity> capacity;
+  Argv commands;  // that measure all that is missing
 
   std::string file_stem() const { return "limits-" + cluster; }
   std::string rules_file() const { return file_stem() + ".rules.yaml"; }

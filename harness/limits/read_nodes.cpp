@@ -6,6 +6,7 @@
 #include "harness/core/parallel.h"
 #include "harness/core/units.h"
 #include "harness/lint/gather.h"
+#include "harness/run/patience.h"
 
 namespace ernstfall {
 namespace {
@@ -42,6 +43,8 @@ class NodeRows {
     for (const auto& [numbers, name] : counts("processor", 2))
       add(Resource::processor, {}, numbers[1], numbers[0]);
     add_capped();
+    report_.page_cache =
+        std::max(report_.page_cache, page_cache_time(answers_.text("writeback").value_or("")));
     const auto pools = host_facts(node_.name, answers_, {}).thin_pools;
     note_unread("thin-pools", pools);
     for (const ThinPoolFacts& pool : pools.value_or(std::vector<ThinPoolFacts>()))
@@ -96,6 +99,7 @@ class NodeRows {
   }
 
   void take_kubelet(Limit& row, double evicts) const {
+    row.kubelet_acts_at = evicts;
     if (!knows_kubelet_ && row.resource != Resource::data_volume)
       set(row, std::nullopt, LimitOrigin::unknown, {});
     else if (evicts > 0)
@@ -111,6 +115,7 @@ class NodeRows {
         set(space, 0, LimitOrigin::size,
             resource == Resource::data_volume ? Msg::lim_uploads_fail : Msg::lim_writes_fail);
         take_kubelet(space, numbers[2]);
+        space.kubelet_acts_at = std::max(numbers[2], numbers[3]);
         if (knows_kubelet_ && numbers[3] > numbers[2])
           space.notes.push_back(
               {Msg::lim_collects,

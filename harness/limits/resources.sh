@@ -68,6 +68,7 @@ for mount; do
   number=$((number + 1))
 done
 tell memory memory
+tell writeback grep -E '^[0-9]+$|,commit=' /proc/sys/vm/dirty_expire_centisecs /proc/sys/vm/dirty_writeback_centisecs /proc/mounts
 tell processor processor
 tell capped capped_services "$units" "$@"
 [ -z "$disk" ] || tell disk disk_writes "$disk"

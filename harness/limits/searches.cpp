@@ -1,8 +1,8 @@
 // searches: which fault measures which resource, and what its levels mean there.
 #include "harness/limits/searches.h"
 
+#include "harness/core/lists.h"
 #include "harness/faults/shortages.h"
-#include "harness/suite/search.h"
 
 namespace ernstfall {
 namespace {
@@ -25,77 +25,85 @@ constexpr std::array kSearchedBy{
     SearchedBy{Resource::standby_disk, kDiskSpeedShortage,
                [](double ns, const Limit&) { return ns / 1e6; }}};
 
-const FaultStep& varied_step(const Scenario& search) {
-  return search.faults.at(static_cast<std::size_t>(search.threshold.value().fault) - 1);
-}
-
-// nullptr: the scenario is no search for this row.
-const SearchedBy* measures(const Scenario& scenario, const Limit& row) {
-  if (!scenario.threshold) return nullptr;
-  const FaultStep& step = varied_step(scenario);
-  const auto mount = step.params.find("mount");
-  if (step.on != row.node || (mount != step.params.end() && mount->second.text != row.place))
-    return nullptr;
-  for (const SearchedBy& by : kSearchedBy)
-    if (by.resource == row.resource && by.fault.name == step.fault &&
-        by.fault.level == scenario.threshold->vary)
-      return &by;
-  return nullptr;
-}
-
-bool ended_as(const PastThreshold& search, SearchEnd end) {
-  return search.end == search_end_name(end);
+bool varies(const Scenario& scenario, Resource resource) {
+  const SearchedBy* by = find_by(kSearchedBy, &SearchedBy::resource, resource);
+  return scenario.threshold && by != nullptr && by->fault.name == scenario.varied_step().fault &&
+         by->fault.level == scenario.threshold->vary;
 }
 
 void take_search(Limit& row, const PastSearch& search) {
-  const auto& [result, scenario] = search;
-  const Params& params = varied_step(scenario).params;
-  const auto spare = params.find(kSpareKubeletParam);
-  // Such levels count from the kubelet's limit, so a failure lies before it, at no known value.
-  const bool is_relative =
-      row.origin == LimitOrigin::kubelet && spare != params.end() && spare->second.number != 0;
-  const bool never_broke = ended_as(result, SearchEnd::never_broke);
-  if (never_broke && row.limit) return;
+  const auto& [result, scenario, is_from_twin] = search;
+  const bool never_broke = result.ended_as(SearchEnd::never_broke);
   const auto held = parse_param(scenario.threshold.value().from.kind, result.held);
-  if (!held || is_relative) {
-    row.limit.reset();
-    row.origin = LimitOrigin::unknown;
-    row.effect = {};
+  if (!held || spares_kubelet(scenario, row)) {
+    if (never_broke) return;
+    row.broke_early = true;
     row.notes.push_back({Msg::lim_broke_early, {result.suite_id}});
     return;
   }
-  const double value = measures(scenario, row)->value(held->number, row);
-  if (row.limit && row.worse_sign() * (value - *row.limit) >= 0) return;
+  const double value =
+      find_by(kSearchedBy, &SearchedBy::resource, row.resource)->value(held->number, row);
+  if (const auto& load = scenario.household)
+    row.kinds.push_back({load->up_to, load->bytes_of(load->up_to), value, never_broke});
+  if (is_from_twin) add_once(row.notes, Text(Msg::lim_on_twin));
+  if (row.limit && ((never_broke && !row.is_bound) || row.worse_sign() * (value - *row.limit) >= 0))
+    return;
   row.limit = value;
   row.origin = LimitOrigin::search;
   row.is_bound = never_broke;
+  row.is_from_twin = is_from_twin;
   row.search = result.suite_id;
   row.effect = never_broke ? Text(Msg::lim_never_broke)
                            : Text(Msg::lim_search_failed, {UtcValue{result.started_utc}});
-  if (ended_as(result, SearchEnd::noisy)) row.notes.emplace_back(Msg::lim_noisy);
+  if (result.ended_as(SearchEnd::noisy)) add_once(row.notes, Text(Msg::lim_noisy));
 }
 
 }  // namespace
 
-void add_searches(std::vector<Limit>& limits, const std::vector<PastSearch>& past,
-                  const std::vector<Scenario>& scenarios, const Argv& options) {
-  for (Limit& row : limits) {
-    const PastSearch* newest = nullptr;
-    const PastSearch* finished = nullptr;
-    for (const PastSearch& search : past) {
-      if (measures(search.scenario, row) == nullptr) continue;
-      newest = &search;
-      if (search.result.is_finished()) finished = &search;
+bool is_search_for(const Scenario& scenario, const Limit& row) {
+  if (!varies(scenario, row.resource)) return false;
+  const FaultStep& step = scenario.varied_step();
+  const auto mount = step.params.find("mount");
+  // The data volume is the same on whichever node has it mounted today.
+  return (step.on == row.node || row.resource == Resource::data_volume) &&
+         (mount == step.params.end() || mount->second.text == row.place);
+}
+
+bool is_search_for(const PastSearch& search, const Limit& row) {
+  // A twin's nodes and mount point may have other names.
+  if (search.is_from_twin)
+    return carries_over_from_twin(row.resource) && varies(search.scenario, row.resource);
+  return is_search_for(search.scenario, row);
+}
+
+bool spares_kubelet(const Scenario& search, const Limit& row) {
+  const Params& params = search.varied_step().params;
+  const auto spare = params.find(kSpareKubeletParam);
+  return row.kubelet_acts_at > 0 && spare != params.end() && spare->second.number != 0;
+}
+
+FileKind largest_kind(const Scenario& search) {
+  return search.household ? search.household->up_to : FileKind::small;
+}
+
+bool carries_over_from_twin(Resource resource) {
+  return resource == Resource::data_volume || resource == Resource::line;
+}
+
+void add_searches(std::vector<Limit>& limits, const std::vector<PastSearch>& past) {
+  for (Limit& row : limits)
+    for (const FileKind kind : kFileKinds) {
+      const PastSearch* newest = nullptr;
+      const PastSearch* finished = nullptr;
+      for (const PastSearch& search : past) {
+        if (largest_kind(search.scenario) != kind || !is_search_for(search, row)) continue;
+        newest = &search;
+        if (search.result.is_finished()) finished = &search;
+      }
+      if (finished != nullptr) take_search(row, *finished);
+      if (newest != nullptr && newest != finished)
+        row.notes.push_back({Msg::lim_unfinished, {newest->result.suite_id}});
     }
-    if (finished != nullptr) take_search(row, *finished);
-    for (const Scenario& scenario : scenarios)
-      if (!row.limit && measures(scenario, row) != nullptr)
-        row.command = shell_quote({"ernstfall", "run", scenario.name}) + " " + shell_quote(options);
-    if (newest == nullptr || newest == finished) continue;
-    row.notes.push_back({Msg::lim_unfinished, {newest->result.suite_id}});
-    if (ended_as(newest->result, SearchEnd::open) && !newest->result.folder.empty())
-      row.command = shell_quote({"ernstfall", "run", "--resume", newest->result.folder});
-  }
 }
 
 }  // namespace ernstfall

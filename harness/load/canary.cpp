@@ -54,7 +54,7 @@ class LiveCanary final : public BlockCanary {
     for (const auto& [node, trouble] : trouble_)
       why += fmt::format("{}{}: {}", why.empty() ? "" : "; ", node, trouble);
     return fail(Errc::refused, "the block canary could not begin: {}",
-                why.empty() ? "no node answered in time" : why);
+                why.empty() ? "its file was not made in time" : why);
   }
 
   void pause() override {

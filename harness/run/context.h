@@ -9,6 +9,7 @@
 #include "harness/inject/cluster_lock.h"
 #include "harness/inject/injector.h"
 #include "harness/inject/reboot_lock.h"
+#include "harness/load/user_files.h"
 #include "harness/run/preflight.h"
 #include "harness/run/redundancy.h"
 #include "harness/run/run_folder.h"
@@ -69,11 +70,15 @@ struct RunContext {
   Redundancy redundancy = {};   // when the wait for it ended
   SteadyTime last_served = {};  // or last disturbed by us, if that was later
   bool emergency = false;
+  MountedVolume volume = {};  // only with a `household` or `capacity`
 
   ~RunContext() { progress.watch(nullptr); }
 
   std::string id() const { return folder.filename().string(); }
   bool stopped() const { return stop.stop_requested(); }
+  std::uint64_t undo_requests() const {
+    return options.undo_requests ? options.undo_requests() : 0;
+  }
   Deadline within(Nanos unscaled) const { return Deadline::after(cluster.scaled(unscaled)); }
   // Also true if no probe watches the service: there is nothing to wait for.
   bool service_stable() const;

@@ -18,19 +18,17 @@ class Hold {
   Deadline as_written() const { return after(step_.hold); }
 
   void wait(const std::stop_token& stop) {
-    const auto asked = [this] {
-      return run_.options.undo_requests ? run_.options.undo_requests() : 0;
-    };
-    const std::uint64_t before = asked();
+    const std::uint64_t before = run_.undo_requests();
     while (!end().expired() && sleep_until(end().at_most(kLookPeriod), stop)) {
       const bool has_recovered =
           as_written().expired() ? run_.service_stable()
                                  : step_.end_when_recovered && run_.board->service_recovered(
                                                                    confirmed_at_, run_.clock.now(),
                                                                    run_.scenario.stable.count());
-      if (asked() == before && !has_recovered) continue;
+      if (run_.undo_requests() == before && !has_recovered) continue;
       // A hold that has run its course does not end early.
       if (!is_longer_ && as_written().expired()) return;
+      if (has_recovered && run_.scenario.capacity) return;  // the fault stays for the ramp
       run_.event(kinds::kHoldEnded, {{"why", has_recovered ? "recovered" : "asked for"}});
       run_.progress.note(has_recovered ? "users are served again: undone now"
                                        : "undone now, as asked");
@@ -123,7 +121,12 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
               fmt::format("{} stays in effect for {}{}", step.fault,
                           step.end_when_recovered ? "up to " : "", format_duration(step.hold)));
   }
+  const Argv targets = pluck(planned.plans, &FaultPlan::node);
+  if (run.scenario.household && !apply_user_load(run, targets, hold.as_written(), stop)) return;
+  const std::uint64_t requests = run.undo_requests();
   hold.wait(stop);
+  if (run.scenario.capacity && run.undo_requests() == requests)
+    apply_user_load(run, targets, hold.as_written(), stop);
 }
 
 }  // namespace ernstfall

@@ -119,8 +119,14 @@ void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source&
 }
 
 void inject_faults(RunContext& run) {
+  if (run.scenario.has_user_load() && !prepare_user_load(run)) return;
   if (!run.scenario.touches_anything()) {
-    sleep_until(Deadline::after(run.scenario.baseline), run.stop);
+    const Deadline until = Deadline::after(run.scenario.baseline);
+    if (run.scenario.has_user_load())
+      while_guarded(run, run.stop,
+                    [&](const std::stop_token& stop) { apply_user_load(run, {}, until, stop); });
+    else
+      sleep_until(until, run.stop);
     return;
   }
   std::stop_source end;

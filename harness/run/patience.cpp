@@ -36,14 +36,6 @@ std::optional<int> number_after(const std::string& text, std::string_view name) 
   return largest;
 }
 
-// A page expires, waits for the flusher's next round, and then for the journal's next commit.
-Nanos cache_time_of(const NodeState& node) {
-  const std::string sysctls = section_of(node, "sysctls");
-  return milliseconds(10) * number_after(sysctls, "dirty_expire_centisecs").value_or(3000) +
-         milliseconds(10) * number_after(sysctls, "dirty_writeback_centisecs").value_or(500) +
-         seconds(std::max(5, number_after(section_of(node, "mounts"), ",commit").value_or(0)));
-}
-
 std::string manager_in(const ClusterState& state, const Cluster& cluster) {
   for (const auto& [name, node] : state.nodes) {
     if (!cluster.runs_drbd(name)) continue;
@@ -74,13 +66,25 @@ KubernetesWaits kubernetes_waits(const std::map<std::string, std::string>& setti
           flag("default-unreachable-toleration-seconds", seconds(300))};
 }
 
+// A page expires, waits for the flusher's next round, and then for the journal's next commit.
+Nanos page_cache_time(const std::string& settings) {
+  using namespace patience;
+  const Nanos kept =
+      milliseconds(10) * number_after(settings, "dirty_expire_centisecs").value_or(3000) +
+      milliseconds(10) * number_after(settings, "dirty_writeback_centisecs").value_or(500) +
+      seconds(std::max(5, number_after(settings, ",commit").value_or(0)));
+  return std::min(kept + kCacheMargin, kCacheMax);
+}
+
 Nanos page_cache_time(const PreflightResult& plan) {
   Nanos longest{};
   for (const PlannedStep& step : plan.faults)
     for (const FaultPlan& fault : step.plans)
       if (const auto node = plan.state.nodes.find(fault.node); node != plan.state.nodes.end())
-        longest = std::max(longest, patience::cache_time_of(node->second) + patience::kCacheMargin);
-  return std::min(longest, patience::kCacheMax);
+        longest =
+            std::max(longest, page_cache_time(patience::section_of(node->second, "sysctls") + "\n" +
+                                              patience::section_of(node->second, "mounts")));
+  return longest;
 }
 
 TakeoverWait takeover_wait(const PreflightResult& plan, const Cluster& cluster,

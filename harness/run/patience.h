@@ -11,6 +11,7 @@ namespace ernstfall {
 
 // The longest that the faults' targets keep a write in memory, with a margin.
 Nanos page_cache_time(const PreflightResult& plan);
+Nanos page_cache_time(const std::string& settings);  // of one node: its sysctls and mounts
 
 struct TakeoverWait {
   // From the fault on, if something is known to take over. Zero: nothing is.

@@ -38,6 +38,11 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
 // hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
 void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
 
+// user_load.cpp. The scenario's `household`, until `until`, or its `capacity`. False: it ended early.
+bool prepare_user_load(RunContext& run);  // before the fault
+bool apply_user_load(RunContext& run, const Argv& targets, Deadline until,
+                     const std::stop_token& stop);
+
 // settle.cpp
 // Journals the restore steps before they can become due. False: it cannot, and the run is aborted.
 bool plan_way_back(RunContext& run);

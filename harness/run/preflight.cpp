@@ -265,7 +265,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   for (const FaultStep& step : scenario.faults)
     ERNSTFALL_CHECK(plan_steps(nodes, step, result, stop));
   ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
-  if (scenario.touches_anything()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
+  if (scenario.may_disturb()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
   if (!result.faults.empty())
     ERNSTFALL_CHECK(check_no_package_manager(nodes, result.faults.front(), stop));
   if (scenario.is_series()) result.timeouts = read_timeouts(nodes, result, stop);

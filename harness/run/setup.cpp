@@ -64,7 +64,7 @@ bool tries_uploads(const RunContext& run) {
   if (!run.cluster.has_web_service())
     return run.cluster.service.has_value();  // a client has no health page
   if (run.cluster.service->user.empty()) return false;
-  return run.scenario.writes_to_service() ||
+  return run.scenario.writes_to_service() || run.scenario.has_user_load() ||
          contains(run.scenario.probes, &ProbeSpec::probe, kWebdavWrite.name) ||
          std::ranges::any_of(run.scenario.faults, [](const FaultStep& step) {
            return find_fault(step.fault)
@@ -75,11 +75,11 @@ bool tries_uploads(const RunContext& run) {
 // Only what works now is demanded afterwards.
 Status note_what_works(RunContext& run) {
   const ServiceProof works =
-      run.scenario.touches_anything()
+      run.scenario.may_disturb()
           ? prove_service(run.nodes, run.id(), {run.cluster.has_web_service(), tries_uploads(run)},
                           run.stop)
           : ServiceProof();
-  if (run.cluster.service && run.scenario.touches_anything() && !works.health && !works.uploads &&
+  if (run.cluster.service && run.scenario.may_disturb() && !works.health && !works.uploads &&
       !run.stopped())
     run.progress.warn("`service.health` fails already, so this run cannot repair the service");
   if (works.health || works.uploads)
@@ -94,7 +94,8 @@ Status note_what_works(RunContext& run) {
 }
 
 Status start_traffic(RunContext& run) {
-  if (!run.scenario.probes.empty() || !run.scenario.loads.empty() || tries_uploads(run))
+  if (!run.scenario.probes.empty() || !run.scenario.loads.empty() || run.scenario.has_user_load() ||
+      tries_uploads(run))
     ERNSTFALL_CHECK(
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,

@@ -145,6 +145,25 @@ class Fitting {
     }
   }
 
+  void user_load(Scenario& scenario) {
+    Household usual = cluster_.household.value_or(Household());
+    usual.fill_from(kUsualHousehold);
+    if (scenario.household) scenario.household->fill_from(usual);
+    if (scenario.capacity && scenario.capacity->size_bytes == 0)
+      scenario.capacity->size_bytes = usual.bytes_of(FileKind::photo);
+    if (!scenario.has_user_load() ||
+        (cluster_.has_web_service() && of_drbd<&DrbdConfig::mount>(cluster_)))
+      return;
+    if (!scenario.threshold || !scenario.threshold->fit)
+      return lacks({}, scenario.capacity ? "capacity" : "household",
+                   cluster_.has_web_service() ? kNoMount : "`service.url`");
+    // A search that is fitted was written for any cluster, so its probes judge it instead.
+    constexpr double kBadAnswersPercent = 5;
+    scenario.household.reset();
+    scenario.threshold->error_rate_percent =
+        scenario.threshold->error_rate_percent.value_or(kBadAnswersPercent);
+  }
+
   bool means_primary() const { return means_primary_; }
   Status status() const {
     if (lines_.empty()) return {};
@@ -293,6 +312,7 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
     if (cluster.service && cluster.service->timeout && probe.on.empty())
       probe.timeout = std::max(probe.timeout, *cluster.service->timeout);
   }
+  fitting.user_load(scenario);
   scenario.loads = for_each_volume(scenario.loads, cluster);
   for (LoadSpec& load : scenario.loads) {
     fitting.params(load.params, load.place);

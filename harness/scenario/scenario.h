@@ -199,7 +199,29 @@ struct Threshold {
   std::optional<double> error_rate_percent;  // more than this share of bad answers, see trial.h
   std::optional<Nanos> latency;              // p99 of good answers longer than this
   std::string place = {};                    // "file:line:col"
+  bool fit = false;                          // see harness/limits/ranges.h
 };
+inline constexpr int kFewestSearchSteps = 4;  // fewer are no search
+inline constexpr int kMostSearchSteps = 10'000;
+
+// Uploads of each kind while the fault is in effect; see harness/load/household.h.
+struct HouseholdLoad : Household {
+  FileKind up_to = FileKind::video;
+
+  std::span<const FileKind> kinds() const {
+    return {kFileKinds.data(), static_cast<std::size_t>(up_to) + 1};
+  }
+};
+inline constexpr Nanos kHouseholdPause = std::chrono::seconds(5);  // between two rounds
+
+// More and more clients, until the service falls behind; see harness/load/capacity.h.
+struct CapacityRamp {
+  std::uint64_t size_bytes = 0;  // 0: the household's photo
+  Nanos step = std::chrono::seconds(15);
+  int clients_max = 32;
+};
+inline constexpr std::uint64_t kCapacityStepMaxBytes = 1ULL << 30U;
+inline constexpr Nanos kCapacityAnswerMax = std::chrono::minutes(1);
 
 // For `resync_max` where no scenario file sets it: `inject` and `heal`.
 inline constexpr Nanos kUsualResyncMax = std::chrono::hours(24);
@@ -233,9 +255,13 @@ struct Scenario {
   Repeat repeat;
   // The varied parameter stands at its harmless end in `faults`; scenario_at() sets it.
   std::optional<Threshold> threshold;
+  std::optional<HouseholdLoad> household;
+  std::optional<CapacityRamp> capacity;
 
   bool is_attended() const { return attended.has_value(); }
   bool touches_anything() const { return soak || !faults.empty(); }
+  bool has_user_load() const { return household || capacity; }
+  bool may_disturb() const { return touches_anything() || has_user_load(); }
   // Acknowledged user writes can be lost.
   bool writes_to_service() const {
     return std::any_of(loads.begin(), loads.end(),
@@ -243,6 +269,9 @@ struct Scenario {
   }
   bool is_series() const { return faults.size() == 1 && faults.front().is_series(); }
   bool watches_resets() const { return is_series() || expect.undisturbed; }
+  std::size_t varied_index() const { return static_cast<std::size_t>(threshold.value().fault) - 1; }
+  const FaultStep& varied_step() const { return faults.at(varied_index()); }
+  FaultStep& varied_step() { return faults.at(varied_index()); }
   bool is_suite() const { return threshold || repeat.at_most > 1; }
 };
 // One run of a suite: the same scenario, to be run once; for a threshold, with the varied parameter

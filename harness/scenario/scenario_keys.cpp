@@ -306,6 +306,7 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   keys.list("probes", scenario.probes, "a probe", probe, required("what to observe"));
   const auto load = [&](Keys& inner, LoadSpec& value) { load_keys(inner, value, catalogue); };
   keys.list("load", scenario.loads, "a load", load, "what is written and read back");
+  user_load_keys(keys, scenario);
   keys.mapping("operator", scenario.attended, operator_keys,
                "a person who follows the runbook: makes the scenario attended");
   keys.mapping("expect", scenario.expect, expect_keys, "what is allowed");

@@ -31,6 +31,8 @@ Varied find_varied(yaml::Keys& scenario, const std::optional<Threshold>& thresho
 void threshold_keys(yaml::Keys& keys, Threshold& threshold, Scenario& scenario,
                     const Catalogue& catalogue);
 
+void user_load_keys(yaml::Keys& keys, Scenario& scenario);  // after the faults
+
 // series_keys.cpp
 void range_key(yaml::Keys& keys, std::string_view key, NanosRange& range, Nanos min,
                const yaml::About& about);

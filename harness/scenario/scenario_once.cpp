@@ -48,7 +48,7 @@ Scenario scenario_at(const Scenario& scenario, const ParamValue& level) {
   Scenario once = scenario_once(scenario);
   if (!scenario.threshold) return once;
   const Threshold& threshold = *scenario.threshold;
-  once.faults[static_cast<std::size_t>(threshold.fault) - 1].params[threshold.vary] = level;
+  once.faults[scenario.varied_index()].params[threshold.vary] = level;
   const std::string suffix = "-at-" + level_in_name(level.text);
   once.name =
       once.name.substr(0, kMaxScenarioName - std::min(kMaxScenarioName, suffix.size())) + suffix;

@@ -13,8 +13,6 @@ using yaml::Keys;
 using yaml::required;
 
 constexpr double kFinestRatio = 0.01;  // levels are written with three digits or more
-constexpr int kFewestSteps = 4;        // fewer are no search
-constexpr int kMostSteps = 10'000;
 
 void broken_when_keys(Keys& keys, Threshold& threshold) {
   if (keys.has("error_rate", threshold.error_rate_percent)) {
@@ -59,10 +57,10 @@ void check_range(Keys& keys, const Threshold& threshold) {
                                                    : "resolution: expected more than zero");
   const double steps = threshold.log ? std::log(high / low) / std::log1p(threshold.step)
                                      : (high - low) / threshold.step;
-  if (steps < kFewestSteps - 1e-9 || steps > kMostSteps)
+  if (steps < kFewestSearchSteps - 1e-9 || steps > kMostSearchSteps)
     keys.refuse("resolution",
                 fmt::format("resolution: the range has {:.4g} steps of it; expected {} to {}",
-                            steps, kFewestSteps, kMostSteps));
+                            steps, kFewestSearchSteps, kMostSearchSteps));
 }
 
 // What was read as text, in the unit of the parameter.
@@ -115,6 +113,10 @@ void threshold_keys(Keys& keys, Threshold& threshold, Scenario& scenario,
   keys.text("resolution", threshold.resolution, level,
             required("step size: in the parameter's unit; with `scale: log` a percentage of the "
                      "value, 1% or more. 4 to 10,000 steps"));
+  if (!keys.writing() || threshold.fit)
+    keys.boolean("fit", threshold.fit,
+                 "when the search begins, let `from` and `to` follow the node's disk, memory, "
+                 "processors or line, and lengthen `hold` to what the effect needs");
   keys.choice("scale", threshold.log, {"linear", "log"}, "or `log`");
   keys.choice("worse", threshold.more_is_worse, {"less", "more"},
               "or `less`: which end of the range is the harmful one");

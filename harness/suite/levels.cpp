@@ -92,4 +92,8 @@ Result<std::vector<ParamValue>> threshold_levels(const Threshold& threshold) {
   return levels;
 }
 
+Result<ParamValue> round_level(ParamValue::Kind kind, double value) {
+  return parse_param(kind, level_text(kind, rounded(kind, value)));
+}
+
 }  // namespace ernstfall

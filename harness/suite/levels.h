@@ -17,6 +17,9 @@ namespace ernstfall {
 // resolution apart, but for rounding. Errc::internal when a value cannot be written and read back.
 Result<std::vector<ParamValue>> threshold_levels(const Threshold& threshold);
 
+// The same value, rounded to three digits.
+Result<ParamValue> round_level(ParamValue::Kind kind, double value);
+
 // A value as parse_param() reads it: 126ms, 1.25MiB, 2.5Mbit, 7%.
 std::string level_text(ParamValue::Kind kind, double value);
 

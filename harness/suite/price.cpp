@@ -2,8 +2,10 @@
 #include "harness/suite/price.h"
 
 #include <algorithm>
+#include <bit>
 
 #include "harness/core/lists.h"
+#include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/suite/fault_reach.h"
 #include "harness/suite/shortest_run.h"
@@ -36,6 +38,29 @@ std::vector<FaultStep> steps_to_price(const Scenario& scenario) {
   return steps;
 }
 
+struct UserLoadCost {
+  Nanos time{};  // beyond the fault's hold
+  std::uint64_t bytes = 0;
+};
+
+UserLoadCost user_load_cost(const Scenario& scenario) {
+  UserLoadCost cost;
+  if (const auto& ramp = scenario.capacity) {
+    const auto steps =
+        2 * static_cast<unsigned>(std::bit_width(static_cast<unsigned>(ramp->clients_max)));
+    // Only the last step of each ramp can run into its timeout.
+    cost = {steps * 2 * ramp->step + 2 * kCapacityAnswerMax, steps * kCapacityStepMaxBytes};
+  }
+  if (const auto& load = scenario.household) {
+    const Nanos hold = scenario.faults.empty() ? scenario.baseline : scenario.faults.front().hold;
+    const auto rounds = static_cast<std::uint64_t>(hold / kHouseholdPause) + 1;
+    cost.time = load->second_copy_max;
+    for (const FileKind kind : load->kinds())
+      cost.bytes += load->bytes_of(kind) * (kind == FileKind::video ? 1 : rounds);
+  }
+  return cost;
+}
+
 class Pricing {
  public:
   Pricing(const Scenario& scenario, const Cluster& cluster, Price& price)
@@ -50,6 +75,7 @@ class Pricing {
     Nanos hold = step.hold;
     if (const auto& attended = scenario_.attended)
       hold = std::max(hold, attended->reaction + cluster_.scaled(kServedAfterRunbookMax));
+    hold += user_load_cost(scenario_).time;
     price_.faults_last += hold * step.repeat;
     add_side_effects(step, type, reach);
     const bool may_fail_writes =
@@ -127,6 +153,13 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
   for (const FaultStep& step : steps_to_price(scenario))
     if (const FaultType* type = find_fault(step.fault)) pricing.add(step, *type);
   pricing.sum_up();
+  if (scenario.has_user_load()) {
+    const UserLoadCost cost = user_load_cost(scenario);
+    price.user_load_bytes = cost.bytes;
+    price.faults_last = std::max(price.faults_last, cost.time);
+    price.side_effects.push_back(fmt::format("up to {} of test files, which slow down real users",
+                                             format_bytes(cost.bytes)));
+  }
   if (scenario.attended && !scenario.attended->restore.empty())
     price.side_effects.emplace_back("the runbook's way back cuts users off a second time");
   else if (cluster.runbook && cluster.runbook->restore_after_takeover && !price.is_rehearsal &&

@@ -39,6 +39,7 @@ struct Price {
   Nanos resync_min{};
   std::optional<Nanos> resync_max = Nanos();
   std::vector<std::string> resources;
+  std::uint64_t user_load_bytes = 0;  // at most, of a `household` or `capacity`
   bool loses_unflushed_writes = false;
   std::vector<std::string> side_effects;
   std::vector<CrashCost> crash_costs;  // what it was computed from

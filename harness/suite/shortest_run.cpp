@@ -17,7 +17,9 @@ Nanos shortest_run(const Scenario& scenario) {
   for (const FaultStep& step : scenario.faults) {
     const Nanos begin = step.at.value_or(faults);
     const FaultType* type = find_fault(step.fault);
-    const bool ends_alone = type != nullptr && type->traits.has(FaultTrait::ends_by_itself);
+    // A level is held, even by a fault that can also end by itself.
+    const bool ends_alone =
+        !scenario.threshold && type != nullptr && type->traits.has(FaultTrait::ends_by_itself);
     const Nanos hold = ends_alone || step.end_when_recovered ? Nanos{} : step.hold;
     const Nanos pause = step.is_series() ? scenario.stable : step.pause;
     const int times = times_taken(step);

@@ -172,6 +172,8 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     if (scenario.threshold && run.number > 1 &&
         !sleep_until(Deadline::after(scenario.threshold->settle), stop))
       continue;
+    if (hooks.must_pause) state.end = hooks.must_pause();
+    if (!state.end.empty()) break;
     say(step.level.empty()
             ? fmt::format("run {}", run.number)
             : fmt::format("run {}: {} {}", run.number, scenario.threshold->vary, step.level));

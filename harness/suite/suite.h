@@ -42,6 +42,8 @@ struct SuiteHooks {
   std::function<void(const std::string&)> say = {};
   // Optional. Updates the reports.
   std::function<void()> after_run = {};
+  // Optional. Says why no run may begin now; the suite then ends, and can be resumed.
+  std::function<Text()> must_pause = {};
 };
 
 // Finished runs that held or broke.

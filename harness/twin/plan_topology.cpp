@@ -25,11 +25,12 @@ void add_line(YAML::Node& topology, double rate, std::optional<double> round_tri
 }
 
 // The disk is sparse. After a crash DRBD sends its activity log again, which long use has filled.
-void add_volume(YAML::Node& topology, Topology lab, std::uint64_t bytes) {
+void add_volume(YAML::Node& topology, Topology lab, std::uint64_t bytes, bool fills_log) {
   const std::uint64_t mebibytes = std::clamp<std::uint64_t>(bytes, 96U << 20U, kMaxDisk) >> 20U;
   topology["drbd"]["size"] = fmt::format("{}MiB", mebibytes);
   lab.volume.full_activity_log = true;
-  if (lab.volume_bytes_needed() <= mebibytes << 20U) topology["volume"]["full_activity_log"] = true;
+  if (fills_log && lab.volume_bytes_needed() <= mebibytes << 20U)
+    topology["volume"]["full_activity_log"] = true;
 }
 
 }  // namespace
@@ -42,7 +43,7 @@ Result<std::string> topology_for_plan(const fs::path& model, const TwinWishes& w
     add_line(topology, wishes.line_bits_per_s, wishes.round_trip_ms);
     if (wishes.volume_bytes) {
       ERNSTFALL_TRY(const Topology lab, load_topology(model, programs_in_environment()));
-      add_volume(topology, lab, *wishes.volume_bytes);
+      add_volume(topology, lab, *wishes.volume_bytes, wishes.has_long_resyncs);
     }
   }
   std::set<std::string> packages = wishes.packages;

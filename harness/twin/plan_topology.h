@@ -14,6 +14,7 @@ struct TwinWishes {
   std::optional<double> round_trip_ms;
   std::optional<std::uint64_t> volume_bytes;
   std::set<std::string> packages;  // that the steps will install
+  bool has_long_resyncs = true;
 };
 Result<std::string> topology_for_plan(const std::filesystem::path& model, const TwinWishes& wishes);
 

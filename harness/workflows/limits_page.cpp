@@ -2,11 +2,12 @@
 #include "harness/workflows/limits_page.h"
 
 #include "harness/core/lists.h"
+#include "harness/launch/catalogue.h"
 #include "harness/launch/scenario_check.h"
-#include "harness/launch/signals.h"
 #include "harness/limits/monitoring.h"
 #include "harness/limits/read_nodes.h"
 #include "harness/limits/searches.h"
+#include "harness/twin/twin.h"
 #include "harness/workflows/remembered.h"
 #include "harness/workflows/suite_run.h"
 
@@ -14,19 +15,33 @@ namespace ernstfall {
 namespace {
 
 // A search whose folder was deleted is taken for today's scenario of that name.
-std::vector<PastSearch> past_searches(const std::vector<PastThreshold>& results,
-                                      const std::vector<Scenario>& scenarios) {
-  std::vector<PastSearch> past;
+void add_past_searches(std::vector<PastSearch>& past, const std::vector<PastThreshold>& results,
+                       const std::vector<Scenario>& scenarios, bool of_twin) {
   for (const PastThreshold& result : results)
     if (result.folder.empty()) {
-      if (const Scenario* today = find_by(scenarios, &Scenario::name, result.scenario))
-        past.push_back({result, *today});
+      if (const Scenario* today = find_by(scenarios, &Scenario::name, result.scenario)) {
+        past.push_back({result, *today, of_twin});
+        past.back().scenario.household.reset();  // which files it uploaded is not known
+      }
     } else if (auto stored = scenario_of_suite(result.folder)) {
-      past.push_back({result, std::move(*stored)});
+      past.push_back({result, std::move(*stored), of_twin});
     } else {
       warn_on(stored);
     }
-  return past;
+}
+
+// The newest run that finished its ramps replaces what is there.
+void add_past_capacity(std::vector<PastCapacity>& past, const std::vector<RunSummary>& runs,
+                       const std::string& scenario, bool of_twin) {
+  for (auto run = runs.rbegin(); run != runs.rend(); ++run) {
+    if (run->scenario != scenario || run->folder.empty()) continue;
+    const auto report = load_report(run->folder, catalogue());
+    if (!report || contains(report->capacity, &CapacityResult::verdict, Verdict::unknown)) continue;
+    std::erase_if(past, [&](const PastCapacity& one) { return one.scenario == scenario; });
+    for (const CapacityResult& ramp : report->capacity)
+      past.push_back({ramp, scenario, run->run_id, !report->faults.empty(), of_twin});
+    return;
+  }
 }
 
 Argv options_for(const Cluster& cluster, const RunRequest& request) {
@@ -38,30 +53,59 @@ Argv options_for(const Cluster& cluster, const RunRequest& request) {
 
 }  // namespace
 
+Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                                   const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(Memory memory, open_memory(request.runs));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
+  LimitsSurvey survey{read_limits(*nodes, stop), {}};
+  std::vector<PastSearch> past;
+  // The cluster's own results come last, so that they replace the twin's.
+  for (const bool of_twin : {true, false}) {
+    ERNSTFALL_TRY(const Remembered known,
+                  memory.recall(of_twin ? twin_name(cluster, kLimitsTwinEnding) : cluster.name));
+    add_past_searches(past, known.thresholds, scenarios, of_twin);
+    // A twin may have run what the cluster itself cannot.
+    Argv ramps;
+    for (const RunSummary& run : known.runs)
+      if (const Scenario* today = find_by(scenarios, &Scenario::name, run.scenario);
+          of_twin || (today != nullptr && today->capacity))
+        add_once(ramps, run.scenario);
+    for (const std::string& scenario : ramps)
+      add_past_capacity(survey.report.capacity, known.runs, scenario, of_twin);
+  }
+  add_searches(survey.report.limits, past);
+  survey.missing =
+      missing_measurements(survey.report, cluster, past, scenarios, options_for(cluster, request));
+  return survey;
+}
+
 Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                                     const RunRequest& request, const std::stop_token& stop) {
   const std::filesystem::path runs = request.runs;
-  ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
-  LimitsReport report = read_limits(*nodes, stop);
-  add_searches(report.limits, past_searches(known.thresholds, scenarios), scenarios,
-               options_for(cluster, request));
+  ERNSTFALL_TRY(LimitsSurvey survey, survey_limits(cluster, scenarios, request, stop));
+  LimitsReport report = std::move(survey.report);
   add_monitoring(report, cluster, *request.world, stop);
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   put_tightest_first(report.limits);
   ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language));
-  if (report.rules.empty()) return report;
+  if (report.rules.empty()) {
+    // After a gap in the answers, the earlier rules may still be needed.
+    std::error_code ec;
+    if (report.missing.empty() && report.unread.empty())
+      for (const std::string& file : {report.rules_file(), report.rules_test_file()})
+        std::filesystem::remove(runs / file, ec);
+    return report;
+  }
   ERNSTFALL_CHECK(write_file_atomic(runs / report.rules_file(), report.rules));
   ERNSTFALL_CHECK(write_file_atomic(runs / report.rules_test_file(), report.rules_test));
   return report;
 }
 
-Result<ExitCode> show_limits(const RunRequest& request) {
-  ERNSTFALL_TRY(const Cluster cluster, open_cluster(request.cluster));
+Result<ExitCode> print_limits(const Cluster& cluster, const RunRequest& request,
+                              const std::stop_token& stop) {
   ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
                 load_scenarios_for(cluster, request.scenarios));
-  ERNSTFALL_TRY(const LimitsReport report,
-                refresh_limits(cluster, scenarios, request, stop_on_signals()));
+  ERNSTFALL_TRY(const LimitsReport report, refresh_limits(cluster, scenarios, request, stop));
   request.output.print(report);
   request.output.print_path(std::filesystem::path(request.runs) / (report.file_stem() + ".html"));
   return exit_code_for(report);

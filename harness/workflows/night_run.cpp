@@ -187,8 +187,9 @@ class NightInProgress {
     if (!report) return warn_on(report);
     limits_ = std::move(report->limits);
     for (const Limit& row : limits_)
-      if (row.is_short())
-        night_.shortages.push_back({row.node, std::string(type_of(row.resource).name), row.place});
+      if (row.state() != Headroom::unknown)
+        (row.is_short() ? night_.shortages : night_.with_room)
+            .push_back({row.node, std::string(type_of(row.resource).name), row.place});
   }
 
   void end(NotRun reason, const Text& why) {

@@ -8,9 +8,14 @@
 #include "harness/lang/stored.h"
 #include "harness/launch/catalogue.h"
 #include "harness/launch/console_progress.h"
+#include "harness/limits/ranges.h"
+#include "harness/limits/read_nodes.h"
+#include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
 #include "harness/run/run_folder.h"
 #include "harness/suite/suite.h"
+#include "harness/suite/whole_price.h"
+#include "reports/analysis/cost/price_list.h"
 #include "reports/analysis/suite/suite_report.h"
 #include "reports/analysis/suite/trial.h"
 
@@ -79,13 +84,33 @@ Status check_may_begin(const Cluster& cluster, const fs::path& runs) {
                  shell_quote_word(owed));
 }
 
+Result<Scenario> at_size_of(const Cluster& cluster, const Scenario& scenario,
+                            const RunRequest& request, const std::stop_token& stop) {
+  if (!scenario.threshold || !scenario.threshold->fit) return scenario;
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
+  const LimitsReport today = read_limits(*nodes, stop);
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
+  for (const Text& gap : today.unread) fmt::print(stderr, "!  {}\n", gap.english());
+  return fit_search(scenario, today);
+}
+
+Result<std::string> suite_price(const Cluster& cluster, const Scenario& scenario,
+                                const RunRequest& request) {
+  ERNSTFALL_TRY(std::string text, suite_cost(scenario));
+  if (const auto& load = scenario.household)
+    text += "\nwith " + files_text(load->up_to, load->bytes_of(load->up_to)).english();
+  ERNSTFALL_TRY(const WholePrice price,
+                whole_price(scenario, PriceList(request.runs, cluster).of(scenario)));
+  return text + "\nin all: " + price.words();
+}
+
 Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenario& scenario,
                     std::uint64_t seed, const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto lock, FileLock::try_lock(folder / "lock"));
   if (!lock)
     return fail_at(Errc::refused, folder.string(), "another process is running this suite");
   ERNSTFALL_CHECK(check_may_begin(cluster, folder));
-  ERNSTFALL_TRY(const std::string cost, suite_cost(scenario));
+  ERNSTFALL_TRY(const std::string cost, suite_price(cluster, scenario, request));
   fmt::print(stderr, "{}\n{}\n", folder.string(), cost);
   RunOptions options = request.options(cluster, scenario);
   options.runs_root = folder;
@@ -101,11 +126,17 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   };
   hooks.say = [](const std::string& text) { fmt::print(stderr, "-- {}\n", text); };
   hooks.after_run = [&folder, &request] { warn_on(write_suite(folder, request.output.language)); };
+  // A search can outlast a night's window, and runs that are refused would use up its trials.
+  hooks.must_pause = [&] {
+    const Status open = threshold != nullptr ? check_window_now(cluster) : Status();
+    return open ? Text() : message_of(open.error());
+  };
   ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
   ERNSTFALL_TRY(const fs::path page,
                 write_report(folder, report.file_stem(), report, request.output.language));
-  if (state.end.id == Msg::rec_stopped_by_user)
+  if (state.end.id == Msg::rec_stopped_by_user ||
+      (state.end.id != Msg::rec_suite_complete && !hooks.must_pause().empty()))
     fmt::print(stderr, "to continue: {}\n",
                as_usable_here("ernstfall run --resume " + shell_quote_word(folder.string())));
   request.output.print(report);
@@ -115,6 +146,14 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
 
 }  // namespace
 
+Result<std::string> plan_suite(const Cluster& cluster, const Scenario& written,
+                               const RunRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const Scenario scenario, at_size_of(cluster, written, request, stop));
+  ERNSTFALL_TRY(const std::string plan, plan_once(cluster, scenario_once(scenario), request, stop));
+  ERNSTFALL_TRY(const std::string price, suite_price(cluster, scenario, request));
+  return fmt::format("{}\nthe first one:\n{}", price, plan);
+}
+
 Result<Scenario> scenario_of_suite(const fs::path& folder) {
   ERNSTFALL_TRY(Scenario scenario, load_scenario(folder / "scenario.yaml", catalogue()));
   ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
@@ -122,9 +161,10 @@ Result<Scenario> scenario_of_suite(const fs::path& folder) {
   return scenario;
 }
 
-Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
+Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& written,
                              const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_CHECK(check_may_begin(cluster, request.runs));
+  ERNSTFALL_TRY(const Scenario scenario, at_size_of(cluster, written, request, stop));
   const std::uint64_t seed = run_options(request.runs, request.dead_man, request.seed).seed;
   ERNSTFALL_TRY(const fs::path folder,
                 create_suite_folder(request.runs, cluster, scenario, seed, ERNSTFALL_VERSION));

@@ -9,8 +9,11 @@
 
 namespace ernstfall {
 
+// Its price, and the commands of its first run. Only reads the nodes.
+Result<std::string> plan_suite(const Cluster& cluster, const Scenario& written,
+                               const RunRequest& request, const std::stop_token& stop);
 // Makes a new suite folder under request.runs. Every run gets the same seed: it is one test, repeated.
-Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& scenario,
+Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& written,
                              const RunRequest& request, const std::stop_token& stop);
 // Goes on in a suite folder, with its own scenario and seed.
 Result<ExitCode> resume_suite(const std::filesystem::path& folder, const Cluster& cluster,

@@ -53,6 +53,20 @@ bool is_made_like(const std::string& lab, const std::filesystem::path& topology)
 
 }  // namespace
 
+// The least of "rtt min/avg/max/mdev = 20.1/20.4/21.0/0.3 ms".
+std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Variables& variables,
+                                               const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("standby")) return std::nullopt;
+  const std::string said =
+      exec_ok(*nodes.remote(variables.at("primary")),
+              {"ping", "-q", "-c", "5", "-i", "0.2", "-w", "3", variables.at("standby_address")},
+              Deadline::after(std::chrono::minutes(1)), stop)
+          .value_or("");
+  const std::size_t at = said.rfind("= ");
+  if (at == std::string::npos) return std::nullopt;
+  return parse_number<double>(split(said.substr(at + 2), '/').front());
+}
+
 Status print_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster cluster, open_cluster({cluster_file.string(), {}}));
   ERNSTFALL_CHECK(check_cluster(cluster));
@@ -117,6 +131,7 @@ Result<Cluster> open_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(const std::filesystem::path topology, write_twin(cluster_file));
   ERNSTFALL_TRY(Cluster twin, start_twin(twin_name(like), topology));
   twin.guards.windows = std::move(like.guards.windows);
+  twin.household = like.household;
   twin.notify = std::move(like.notify);
   twin.accepted = std::move(like.accepted);
   return twin;

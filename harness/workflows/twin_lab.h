@@ -5,7 +5,9 @@
 
 #include "harness/cluster/cluster.h"
 #include "harness/core/result.h"
+#include "harness/inject/executor.h"
 #include "harness/process/process.h"
+#include "harness/remedy/variables.h"
 
 namespace ernstfall {
 
@@ -16,6 +18,9 @@ Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced);
 
 // Starts a lab, anew if it was made from another topology, and enters its network.
 Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology);
+
+std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Variables& variables,
+                                               const std::stop_token& stop);
 
 // Reads the nodes, and prints the topology of their twin.
 Status print_twin(const std::filesystem::path& cluster_file);

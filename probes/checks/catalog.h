@@ -22,10 +22,12 @@ extern const CheckType kUndisturbed;
 extern const CheckType kRehearsal;
 extern const CheckType kBrokenFiles;
 extern const CheckType kObserver;
+extern const CheckType kHousehold;
+extern const CheckType kCapacity;
 
 inline constexpr std::array kAllChecks{
-    &kAvailability, &kRto,         &kLatency,       &kRpo,         &kStaleReads,
-    &kBlockLoss,    &kWriteOrder,  &kSinglePrimary, &kSinglePod,   &kNoSplitBrain,
-    &kConverged,    &kUndisturbed, &kRehearsal,     &kBrokenFiles, &kObserver};
+    &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
+    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged,  &kUndisturbed,
+    &kRehearsal,    &kBrokenFiles,   &kObserver,  &kHousehold,    &kCapacity};
 
 }  // namespace ernstfall

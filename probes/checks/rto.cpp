@@ -255,7 +255,12 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
   }
   result.outage_observed = true;
   result.outage = chosen->longest;
-  if (facts.undo_begin_at() && result.outage->first_bad_at > facts.undone_at().value_or(kForever)) {
+  // After a takeover, the resync can disturb users before the undo is proven.
+  const TimeNs undo_at = facts.undo_begin_at().value_or(kForever);
+  const bool had_recovered = chosen->found.outages.front().ended_by.value_or(kForever) < undo_at;
+  if (facts.undo_begin_at() &&
+      result.outage->first_bad_at >
+          (had_recovered ? undo_at : facts.undone_at().value_or(kForever))) {
     const auto at_undo = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
       return outage.first_bad_at <= *facts.undo_begin_at() &&
              outage.ended_by.value_or(kForever) > *facts.undo_begin_at();
@@ -302,6 +307,7 @@ namespace {
 
 // A soak has no single fault to count from. If it has a limit, its longest outage is judged.
 bool applies(const Cluster& cluster, const Scenario& scenario) {
+  if (scenario.has_user_load() && !scenario.touches_anything()) return false;
   return cluster.service.has_value() && (!scenario.soak || scenario.expect.rto_max);
 }
 

@@ -12,6 +12,21 @@ ReportJson warning_json(const FirstWarning& warning) {
           {"in_time", warning.is_in_time()}};
 }
 
+ReportJson kind_limit_json(const KindLimit& one) {
+  return {{"kind", file_kind_name(one.kind)},
+          {"file_bytes", one.file_bytes},
+          {"limit", one.limit},
+          {"limit_is_bound", one.is_bound}};
+}
+
+ReportJson past_capacity_json(const PastCapacity& past) {
+  ReportJson json = past.ramp;
+  json.update({{"run_id", past.run_id},
+               {"from_twin", past.is_from_twin},
+               {"carries_over", past.carries_over()}});
+  return json;
+}
+
 ReportJson limit_json(const Limit& row) {
   return {{"node", row.node},
           {"resource", type_of(row.resource).name},
@@ -25,6 +40,8 @@ ReportJson limit_json(const Limit& row) {
           {"used_share", or_null(row.used_share())},
           {"origin", named(kLimitOrigins, row.origin).name},
           {"search", or_null(row.search)},
+          {"from_twin", row.is_from_twin},
+          {"kinds", json_list(row.kinds, kind_limit_json)},
           {"effect", or_null(row.effect.english())},
           {"notes", row.notes},
           {"command", or_null(row.command)},
@@ -42,6 +59,7 @@ std::string render_json(const LimitsReport& report, const View& /*view*/) {
                               {"cluster", report.cluster},
                               {"read", report.read_utc},
                               {"limits", json_list(report.limits, limit_json)},
+                              {"capacity", json_list(report.capacity, past_capacity_json)},
                               {"unread", report.unread},
                               {"missing", report.missing},
                               {"rules_file", only_if(!report.rules.empty(), report.rules_file())}},

@@ -35,6 +35,8 @@ void to_json(ReportJson& json, const Impact& step);
 void to_json(ReportJson& json, const RunSummary& run);
 void to_json(ReportJson& json, const LeftOutRun& run);
 void to_json(ReportJson& json, const SettingChange& change);
+void to_json(ReportJson& json, const KindResult& kind);
+void to_json(ReportJson& json, const CapacityResult& ramp);
 void add_steps_json(const RunReport& report,
                     ReportJson& root);  // "steps", and "series" if it is one
 ReportJson differences_json(const std::vector<EnvironmentDifference>& differences);

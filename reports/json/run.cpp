@@ -398,6 +398,8 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   if (!report.blind.empty()) root["blind"] = json_list(report.blind, blind_json);
   if (!report.product.empty()) root["product"] = report.product;
   if (!report.rehearsals.empty()) root["rehearsals"] = json_list(report.rehearsals, rehearsal_json);
+  if (!report.household.empty()) root["household"] = report.household;
+  if (!report.capacity.empty()) root["capacity"] = report.capacity;
   if (report.accepted) root["accepted"] = acceptance_json(report.accepted);
   if (report.twin)
     root["twin"] = {{"of", report.twin->name},

@@ -1,5 +1,6 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
 #include "reports/pages/limits_words.h"
+#include "reports/pages/user_load.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -51,10 +52,33 @@ Text peak_text(const Limit& row) {
   return row.peak ? Text(Msg::lim_peak, {inner(level_words(row, row.peak))}) : Text();
 }
 
+std::vector<Text> notes_of_limit(const Limit& row) {
+  std::vector<Text> notes;
+  notes.reserve(row.kinds.size() + row.notes.size());
+  for (const KindLimit& one : row.kinds)
+    notes.push_back(labelled(files_text(one.kind, one.file_bytes),
+                             {row.worse_sign() > 0 ? Msg::works_up_to : Msg::works_down_to,
+                              {inner(level_words(row, one.limit))}}));
+  notes.insert(notes.end(), row.notes.begin(), row.notes.end());
+  return notes;
+}
+
+Section past_capacity_section(const LimitsReport& report) {
+  Items ramps;
+  for (const PastCapacity& past : report.capacity) {
+    const Text twin = past.carries_over() ? Msg::lim_on_twin : Msg::lim_only_twin;
+    Cell& cell = ramps.items.emplace_back(
+        with_note(capacity_text(past.ramp), past.is_from_twin ? twin : Text()));
+    cell.links.push_back({past.run_id + "/report.html", past.run_id});
+  }
+  return {Msg::cap_title, {std::move(ramps)}};
+}
+
 Section limits_in_brief(const LimitsReport& report, bool all) {
   Conclusions list;
   for (const Limit& row : report.limits) {
-    if (!all && !row.is_short() && (!row.limit || list.conclusions.size() >= kLimitsOnConsole))
+    if (!all && !row.is_short() && !row.broke_early &&
+        (!row.limit || list.conclusions.size() >= kLimitsOnConsole))
       continue;
     Conclusion one{state_cell(row).tone, row.used_share() ? used_text(row) : Msg::unknown,
                    limit_name(row), clauses(works_with_text(row), days_left_text(row))};
@@ -65,7 +89,7 @@ Section limits_in_brief(const LimitsReport& report, bool all) {
           Text(Msg::lim_alert_line,
                {inner(with_note(warning_text(row.alerts->slow), row.alerts->slow.alert)),
                 inner(warning_text(row.alerts->fast))}));
-    one.lines.insert(one.lines.end(), row.notes.begin(), row.notes.end());
+    for (const Text& note : notes_of_limit(row)) one.lines.emplace_back(note);
     list.conclusions.push_back(std::move(one));
   }
   return {Msg::lim_headroom_used, {std::move(list)}};
@@ -102,7 +126,7 @@ Section limits_table(const LimitsReport& report) {
          with_notes(level_words(row, row.today), {peak_text(row)}),
          with_notes(level_words(row, row.limit), {row.limit ? origin_text(row) : Text()}),
          with_notes(left ? amount_text(row, std::max(0.0, *left)) : Text(), {days_left_text(row)}),
-         with_notes(with_notes(row.effect, row.notes), {row.command})});
+         with_notes(with_notes(row.effect, notes_of_limit(row)), {row.command})});
   }
   return {Msg::lim_every_resource, {std::move(table)}};
 }
@@ -127,10 +151,13 @@ Section alerts_section(const LimitsReport& report, const View& view) {
   return section;
 }
 
-Section limits_to_measure(const LimitsReport& report) {
+Section limits_to_measure(const LimitsReport& report, bool of_each_row) {
   Items commands;
+  for (const std::string& command : report.commands)
+    commands.items.emplace_back(command).is_command = true;
   for (const Limit& row : report.limits)
-    if (!row.command.empty()) commands.items.emplace_back(row.command).is_command = true;
+    if (of_each_row && !row.command.empty())
+      commands.items.emplace_back(row.command).is_command = true;
   return {Msg::lim_to_measure, {std::move(commands)}};
 }
 
@@ -145,9 +172,10 @@ Document page_of(const LimitsReport& report, const View& view) {
   gaps.items.insert(gaps.items.end(), report.missing.begin(), report.missing.end());
   page.sections = {view.brief() ? limits_in_brief(report, view.all) : limit_bars(report),
                    {Msg::lim_missing, {std::move(gaps)}}};
+  page.sections.push_back(past_capacity_section(report));
   page.sections.push_back(alerts_section(report, view));
   if (!view.brief()) page.sections.push_back(limits_table(report));
-  page.sections.push_back(limits_to_measure(report));
+  page.sections.push_back(limits_to_measure(report, view.brief() && view.all));
   page.footer = Msg::lim_footer;
   page.wide = true;
   return page;

@@ -11,6 +11,7 @@
 #include "reports/pages/run_words.h"
 #include "reports/pages/series.h"
 #include "reports/pages/twin.h"
+#include "reports/pages/user_load.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -256,6 +257,17 @@ Document page_of(const RunReport& report, const View& view) {
   page.sections = {run_figures(report),       side_by_side(report, view),
                    explanation(report, view), series_section(report, view),
                    happened(report, view),    checks(report)};
+  if (!report.household.empty())
+    page.sections.insert(page.sections.begin() + 1, household_section(report));
+  if (!report.capacity.empty()) {
+    // Without a fault there is no recovery to show.
+    if (report.faults.empty() && report.verdict == RunVerdict::pass)
+      page.sections = {happened(report, view), checks(report)};
+    page.sections.insert(page.sections.begin(), capacity_section(report, view));
+  }
+  if (report.household.size() + report.capacity.size() > 0 &&
+      report.cluster_class == ClusterClass::unknown)
+    page.finding.meaning = page.finding.also = {};
   if (report.is_rehearsal()) {
     const int level =
         std::ranges::min(report.rehearsals, {}, &RehearsalResult::evidence_level).evidence_level;

@@ -156,6 +156,11 @@ Section measures(const SuiteReport& report) {
   return {Msg::su_numbers, {std::move(table)}};
 }
 
+Text why_or_second_copy(const SuiteRunResult& run) {
+  if (!run.why.empty() || run.household.empty()) return run.why;
+  return run.household.back().words();
+}
+
 Section runs(const SuiteReport& report) {
   Table table;
   table.columns = {{{}, false, Column::verdict},
@@ -179,7 +184,7 @@ Section runs(const SuiteReport& report) {
                           error_rate_of(*run),
                           p99_of(*run),
                           lost_of(*run),
-                          run->why,
+                          why_or_second_copy(*run),
                           page});
   }
   return {Msg::ov_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # limits_test: `limits` on the owner's cluster, held against df, the kubelet and the lab's real Prometheus.
-# usage: limits_test PROGRAM [--lab NAME --output FOLDER] [reads] [judges] [slow_fill]
+# usage: limits_test PROGRAM [--lab NAME --output FOLDER] [reads] [judges] [crossing] [slow_fill]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 need_kubernetes
@@ -48,7 +48,25 @@ END
   check "and the file still has the rules" cmp "$page.rules.yaml" "$work/installed.yaml"
 }
 
-# After `judges`, and last: the lab cannot pull the image that this deletes.
+# The lab has no registry, so a timer fetches the image again whenever the kubelet has deleted it.
+crossing() {
+  local ctr='ctr -a /run/k3s/containerd/containerd.sock -n k8s.io images' limit percent
+  plant prod "systemd-run --unit fetch-image --on-active 1 --on-unit-active 10 --timer-property AccuracySec=1 \
+    sh -c '$ctr list -q | grep lab/pod || $ctr import /var/lib/rancher/k3s/agent/images/pod.tar'"
+  { cat "$files/cluster.yaml"; echo 'guards: {cross_kubelet_limits: true}'; } >"$files/crossing.yaml"
+  check "limits" limits || return
+  limit=$(jq "$root | .limit | floor" "$page.json")
+  for percent in 120 80; do
+    sed "s/leave: 1MiB/leave: $((limit * percent / 100))B/; s/hold: 30s/hold: 45s/" "$top/scenarios/fill-root-prod.yaml" >"$work/cross.yaml"
+    check "a run leaves $percent % of the limit free, and ends clean" ends_with_a_result "$output" "$work/cross.log" \
+      "$program" run "$work/cross.yaml" --cluster "$files/crossing.yaml" --runs "$output" || return
+    check "users are cut off only below it" json_has "$output/latest/result.json" "(.verdict == \"violated\") == ($percent < 100)" .why
+  done
+  check "because the kubelet evicted the pod" on_node prod 'journalctl -u k3s-agent | grep -i "must evict"'
+  check "uploads work again" uploads
+}
+
+# After `judges`, and last: prod takes no pods for five minutes afterwards.
 slow_fill() {
   local size percent warned=
   size=$(df_of size /)
@@ -65,11 +83,11 @@ slow_fill() {
   leave 4
   fails() { ! uploads; }
   check "with 4 % left, uploads fail" eventually 120 fails
-  check "because the kubelet evicts" on_node prod 'journalctl -u k3s-agent | grep -i "must evict"'
+  check "because the kubelet evicts" on_node prod 'journalctl --since -3min -u k3s-agent | grep -i "must evict"'
   check "while the owner's rule only waits" eventually 60 fires DiskFull pending
   plant prod 'rm /fill-*'
 }
 
-[ $# -gt 0 ] || set -- reads judges slow_fill
+[ $# -gt 0 ] || set -- reads judges crossing slow_fill
 for case in "$@"; do $case; done
 finish

@@ -31,7 +31,7 @@ class SimHttp final : public HttpEngine {
     const std::size_t path = request.url.find('/', request.url.find("//") + 2);
     mocks::HttpServer::Received sent{request.method, request.url.substr(path), request.headers,
                                      request.body};
-    sent.headers.push_back("Content-Length: " + std::to_string(request.body.size()));
+    sent.headers.push_back("Content-Length: " + std::to_string(request.body_bytes()));
     if (!request.user.empty())
       sent.headers.push_back("Authorization: " +
                              mocks::basic_authorization(request.user, request.password));
@@ -46,6 +46,8 @@ class SimHttp final : public HttpEngine {
       response.status = answer->status;
       response.body = answer->body;
       response.headers = answer->headers;
+      if (request.discards_answer)
+        response.discarded_bytes = std::exchange(response.body, {}).size();
     } else {
       response.curl_error = answer ? CURLE_GOT_NOTHING : CURLE_OPERATION_TIMEDOUT;
       response.our_fault = stop.stop_requested();

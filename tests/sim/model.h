@@ -10,6 +10,7 @@
 #include <tuple>
 
 #include "harness/core/text.h"
+#include "harness/remote/remote.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/scheduler.h"
 
@@ -134,6 +135,9 @@ class Model {
   std::optional<SteadyTime> other_resource_behind_since;
   // A proxy or a defect that answers in the service's place.
   std::function<std::optional<mocks::HttpServer::Answer>(const Write&)> in_front;
+  // Answers a script in place of the shell, unless it returns nothing.
+  std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
+      own_script;
   std::vector<Outage> outages;
   std::vector<std::string> trace;
 

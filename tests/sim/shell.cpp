@@ -145,6 +145,8 @@ std::string order_name(const RemoteCommand& command) {
 ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command) {
   const std::string order = order_name(command);
   const Argv& argv = command.argv;
+  if (auto said = model.own_script ? model.own_script(machine, order, argv) : std::nullopt)
+    return *said;
   if (order == "state") return state(model, machine, argv[2]);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
   if (order == "bad_moment") return says(steady_now() < machine.upgrades_until ? "dpkg\n" : "");

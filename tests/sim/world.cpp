@@ -28,14 +28,15 @@ template <typename Value>
 Result<Value> ask_unreliably(const SimWorld& world, Deadline deadline, const std::stop_token& stop,
                              const std::function<std::optional<Value>()>& far_end) {
   const Nanos late = one_in(world.mishaps.late_answers) ? between(1s, SimWorld::kLatestAnswer) : 0s;
-  auto answer = ask_afar<Value>(world, deadline.at_most(kSshGivesUp + late), stop,
-                                [&world, far_end, late]() -> std::optional<Value> {
-                                  if (one_in(world.mishaps.lost_questions)) return std::nullopt;
-                                  std::optional<Value> value = far_end();
-                                  world.model.step();
-                                  pass(late);
-                                  return one_in(world.mishaps.lost_answers) ? std::nullopt : value;
-                                });
+  auto answer =
+      ask_afar<Value>(world, deadline.at_most(kSshGivesUp + world.mishaps.longest_command + late),
+                      stop, [&world, far_end, late]() -> std::optional<Value> {
+                        if (one_in(world.mishaps.lost_questions)) return std::nullopt;
+                        std::optional<Value> value = far_end();
+                        world.model.step();
+                        pass(late);
+                        return one_in(world.mishaps.lost_answers) ? std::nullopt : value;
+                      });
   if (answer) return std::move(*answer);
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   return fail(deadline.expired() ? Errc::timeout : Errc::unreachable, "no answer");

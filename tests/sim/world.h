@@ -15,6 +15,7 @@ struct Mishaps {
   SteadyTime line_down_until = {};  // the harness's own
   Nanos no_login_after_boot = {};
   bool line_stalls = false;  // meanwhile, pings cannot even be sent
+  Nanos longest_command{};   // for so long, a silent node may just be busy
 };
 
 class SimWorld final : public World {

@@ -8,6 +8,7 @@
 #include <map>
 #include <vector>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall::cli {
@@ -35,7 +36,7 @@ std::vector<std::string> option_names(const std::vector<const CLI::App*>& path) 
   std::vector<std::string> names;
   for (const CLI::App* app : path)
     for (const CLI::Option* option : app->get_options())
-      for (const std::string& name : option->get_lnames()) names.push_back("--" + name);
+      for (const std::string& name : option->get_lnames()) add_once(names, "--" + name);
   return names;
 }
 

@@ -28,20 +28,6 @@ Status ask_for_step(Rung& rung, const NodeSet& nodes, const std::stop_token& sto
   return {};
 }
 
-// The least of "rtt min/avg/max/mdev = 20.1/20.4/21.0/0.3 ms".
-std::optional<double> round_trip_ms(const NodeSet& nodes, const Variables& variables,
-                                    const std::stop_token& stop) {
-  if (!variables.contains("primary") || !variables.contains("standby")) return std::nullopt;
-  const std::string said =
-      exec_ok(*nodes.remote(variables.at("primary")),
-              {"ping", "-q", "-c", "5", "-i", "0.2", "-w", "3", variables.at("standby_address")},
-              Deadline::after(kCheckMax), stop)
-          .value_or("");
-  const std::size_t at = said.rfind("= ");
-  if (at == std::string::npos) return std::nullopt;
-  return parse_number<double>(split(said.substr(at + 2), '/').front());
-}
-
 std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
                                           const std::stop_token& stop) {
   if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
@@ -74,7 +60,7 @@ Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
       continue;
     ERNSTFALL_CHECK(ask_for_step(rung, *nodes, stop));
   }
-  ladder.round_trip_ms = round_trip_ms(*nodes, subject.variables, stop);
+  ladder.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
   ladder.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
   ladder.journals = ask_journals(*nodes, own_runs(cluster), stop);
   return {};

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "harness/core/result.h"
+#include "harness/suite/search.h"
 #include "reports/analysis/run/run_report.h"
 
 namespace ernstfall {
@@ -24,7 +25,10 @@ struct PastThreshold {
   std::string held;    // last level that held; empty: none
   std::string failed;  // first one that failed; empty: none
 
-  bool is_finished() const { return end != "open" && end != "incomplete"; }
+  bool ended_as(SearchEnd how) const { return end == search_end_name(how); }
+  bool is_finished() const {
+    return !ended_as(SearchEnd::open) && !ended_as(SearchEnd::incomplete);
+  }
 };
 
 // Scenario, cluster and start from meta.json, which even an unfinished run has.

@@ -126,6 +126,9 @@ std::optional<LeftOutRun> left_out(const StoredRun& run) {
 std::optional<LeftOutRun> left_out_of_assessment(const StoredRun& run) {
   const RunReport& report = run.report;
   std::optional<LeftOutRun> out = left_out(run);
+  if (!out && (!report.capacity.empty() || !report.household.empty()) &&
+      report.cluster_class != ClusterClass::unsafe)
+    return LeftOutRun{report.run_id, Msg::cap_own_overload};
   if (!out || out->why.id != Msg::lo_inconclusive) return out;
   const auto held = [](const FaultResult& fault) { return fault.outcome == FaultOutcome::held; };
   std::vector<Msg> open;

@@ -136,6 +136,11 @@ std::vector<std::string> slower_scenarios(const NightReport& night) {
   return {names.begin(), names.end()};
 }
 
+// A space would make it news of a scenario.
+std::string NightShortage::news() const {
+  return join(words_of(fmt::format("{}{} {} {}", kShortageNews, node, resource, place)), ":");
+}
+
 std::vector<std::string> bad_news(const NightReport& night) {
   std::vector<std::string> news;
   for (const std::string& scenario : slower_scenarios(night)) news.push_back(scenario + " slower");
@@ -148,9 +153,7 @@ std::vector<std::string> bad_news(const NightReport& night) {
   if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
   if (could_not_even_rehearse(night))
     news.push_back(std::string(kNightRehearsal) + " not-possible");
-  for (const NightShortage& one : night.shortages)  // a space would make it news of a scenario
-    news.push_back(
-        join(words_of(fmt::format("headroom {} {} {}", one.node, one.resource, one.place)), ":"));
+  for (const NightShortage& one : night.shortages) news.push_back(one.news());
   std::ranges::sort(news);
   return news;
 }

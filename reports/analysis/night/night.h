@@ -71,7 +71,10 @@ struct NightShortage {
   std::string node;
   std::string resource;
   std::string place;
+
+  std::string news() const;
 };
+inline constexpr std::string_view kShortageNews = "headroom:";
 
 struct NightReport {
   int schema_version = 1;
@@ -87,6 +90,7 @@ struct NightReport {
   std::vector<NightRun> runs;  // in run order
   std::vector<NightDoubt> doubts;
   std::vector<NightShortage> shortages;  // bad news, though they leave `outcome` alone
+  std::vector<NightShortage> with_room;  // seen to have enough; not stored
   std::vector<NightPassedOver> passed_over;
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none

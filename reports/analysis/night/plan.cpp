@@ -32,10 +32,10 @@ bool is_nightly(const Scenario& scenario) {
   return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
 }
 
-// A runbook fits only one cluster and a soak takes hours, so both need the tag.
+// A runbook fits only one cluster, a soak takes hours and a ramp slows everybody down, so they need the tag.
 bool takes_turns(const Scenario& scenario) {
-  return is_nightly(scenario) ||
-         (!scenario.attended && !scenario.soak && scenario.touches_anything());
+  return is_nightly(scenario) || (!scenario.attended && !scenario.soak && !scenario.capacity &&
+                                  scenario.touches_anything());
 }
 
 int nights_at(Nanos all, const std::optional<Nanos>& budget) {

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
+
 namespace ernstfall {
 namespace {
 
@@ -21,6 +23,9 @@ bool is_among(const std::vector<std::string>& all, const std::string& one) {
 // News of a scenario that did not run in this night still holds.
 bool still_holds(const std::string& news, const NightReport& night) {
   if (is_among(bad_news(night), news)) return true;
+  // So does a shortage, until that resource is seen to have room.
+  if (news.starts_with(kShortageNews))
+    return !contains(night.with_room, &NightShortage::news, news);
   const std::size_t space = news.find(' ');
   return space != std::string::npos && std::ranges::none_of(night.runs, [&](const NightRun& run) {
            return run.run.scenario == news.substr(0, space);

@@ -303,6 +303,20 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
       report.why = clauses(report.why, check.message);
 }
 
+void take_user_load(RunReport& report, const AssembleInput& input) {
+  report.household = judge_household(input.history, input.scenario);
+  report.capacity = judge_capacity({input.history, input.cluster, input.scenario});
+  if (!input.scenario.has_user_load() || report.cluster_class == ClusterClass::unsafe) return;
+  if (report.why.id == Msg::why_no_fault && !input.scenario.touches_anything()) report.why = {};
+  for (const CheckResult& check : report.checks)
+    if ((check.name == kHousehold.name || check.name == kCapacity.name) &&
+        (report.why.empty() || check.verdict == Verdict::fail))
+      report.why = sentences(Text(check.message) += ".", report.why);
+  // The overload is the run's own, so it says nothing about the cluster's class.
+  report.cluster_class = ClusterClass::unknown;
+  report.next_steps.clear();
+}
+
 Text truncation_text(const History& history) {
   if (!history.damage.empty()) return {Msg::limit_truncated_because, {history.damage}};
   if (history.unfinished) return {Msg::limit_truncated_because, {inner(Msg::rec_harness_ended)}};
@@ -385,6 +399,7 @@ RunReport assemble(const AssembleInput& input) {
   classify(report, facts);
   explain(report, facts, input.cluster, input.scenario, input.settings);
   take_rehearsals(report, input, facts, drbd);
+  take_user_load(report, input);
   if (!report.blind.empty())
     report.not_measured.insert(report.not_measured.begin(),
                                {Msg::obs_unknown, {inner(blind_text(report.blind))}});

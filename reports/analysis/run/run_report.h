@@ -15,7 +15,9 @@
 #include "harness/history/history.h"
 #include "harness/inject/journal.h"
 #include "harness/lang/text.h"
+#include "probes/checks/capacity.h"
 #include "probes/checks/check.h"
+#include "probes/checks/household.h"
 #include "probes/checks/latency.h"
 #include "probes/checks/node_time.h"
 #include "probes/checks/rehearsal.h"
@@ -364,6 +366,8 @@ struct RunReport {
   std::optional<BlockResult> blocks;  // none: no block canary was running
   std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
   std::vector<RehearsalResult> rehearsals;
+  std::vector<KindResult> household;
+  std::vector<CapacityResult> capacity;
   std::vector<CheckResult> checks;
   std::vector<PhaseSpan> phases;
   RecoverySteps recovery;

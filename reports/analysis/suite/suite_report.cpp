@@ -20,8 +20,13 @@ namespace fs = std::filesystem;
 constexpr std::size_t kMaxRunsInSuite = 2000;
 
 Text load_text(const Scenario& scenario) {
-  if (scenario.loads.empty()) return Msg::su_load_none;
+  if (scenario.loads.empty() && !scenario.household) return Msg::su_load_none;
   Text all;
+  if (const auto& household = scenario.household)
+    for (const FileKind kind : household->kinds()) {
+      if (!all.empty()) all += ", ";
+      all += files_text(kind, household->bytes_of(kind));
+    }
   for (const LoadSpec& load : scenario.loads) {
     if (!all.empty()) all += ", ";
     all += {Msg::su_load,
@@ -41,6 +46,8 @@ Text broken_text(const Scenario& scenario) {
   if (threshold.error_rate_percent)
     add({Msg::su_b_errors, {short_number(*threshold.error_rate_percent)}});
   if (threshold.latency) add({Msg::su_b_latency, {duration_value(*threshold.latency)}});
+  if (scenario.household)
+    add({Msg::hh_broken_when, {duration_value(scenario.household->second_copy_max)}});
   add(Msg::su_b_other);
   return parts;
 }
@@ -97,6 +104,7 @@ void take_run(SuiteRunResult& result, const LoadedRun& run, const Threshold* thr
   result.why = trial.why;
   result.answers = trial.answers;
   result.verdict = run.report.verdict;
+  result.household = run.report.household;
   result.versions = run.report.versions;
   result.outage_lower_ms = run.report.rto.lower_ms;
   result.outage_upper_ms = run.report.rto.upper_ms;
@@ -127,7 +135,7 @@ Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteSt
   const Threshold& threshold = *scenario.threshold;
   ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(threshold));
   ERNSTFALL_TRY(const ThresholdSearch search, search_of(state, threshold, levels));
-  const FaultStep& step = scenario.faults.at(static_cast<std::size_t>(threshold.fault) - 1);
+  const FaultStep& step = scenario.varied_step();
   ThresholdReport report;
   report.vary = threshold.vary;
   report.fault = {Msg::proof_fault, {step.fault, step.on}};

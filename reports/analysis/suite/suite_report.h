@@ -29,6 +29,7 @@ struct SuiteRunResult {
   std::optional<double> outage_lower_ms;
   std::optional<double> outage_upper_ms;
   std::optional<std::uint64_t> lost;  // acknowledged writes
+  std::vector<KindResult> household;
 
   bool counts() const { return !interrupted && outcome != TrialOutcome::unclear; }
 };

@@ -1,9 +1,13 @@
 // rows_test: from what nodes say, and what searches found, to the rows of the page.
 #include <gmock/gmock.h>
 
+#include "harness/core/lists.h"
 #include "harness/launch/scenario_check.h"
+#include "harness/limits/measurements.h"
+#include "harness/limits/ranges.h"
 #include "harness/limits/read_nodes.h"
 #include "harness/limits/searches.h"
+#include "harness/suite/whole_price.h"
 #include "reports/json/night.h"
 #include "reports/render.h"
 #include "tests/mocks/fake_root.h"
@@ -78,18 +82,23 @@ TEST(LimitRows, AKubeletEvictsLaterThanItDeletesImages) {
       "50\n150\n");
 }
 
+Scenario shipped(const std::string& name) {
+  return fit_scenario(read_scenario(name).value(), remedy_test::four_nodes()).value();
+}
+
 // Each result is how the search ended, and the level that held.
 LimitsReport searched(const std::string& name,
                       const std::vector<std::pair<std::string, std::string>>& results,
                       const std::string& more = "") {
-  const Scenario scenario =
-      fit_scenario(read_scenario(name).value(), remedy_test::four_nodes()).value();
+  const Scenario scenario = shipped(name);
   std::vector<PastSearch> past;
   past.reserve(results.size());
   for (const auto& [end, held] : results)
     past.push_back({{"s1", "runs/s1", "", name, "", "", end, held, ""}, scenario});
   LimitsReport report = report_with(more);
-  add_searches(report.limits, past, {scenario}, {"--cluster", "my home.yaml"});
+  add_searches(report.limits, past);
+  missing_measurements(report, remedy_test::four_nodes(), past, {scenario},
+                       {"--cluster", "my home.yaml"});
   return report;
 }
 
@@ -122,14 +131,74 @@ TEST(LimitSearches, TheEndOfARangeIsNoLimit) {
       row_of(searched("threshold-memory-prod", {{"never-broke", "40%"}}), "atlas", Resource::memory)
           .state(),
       Headroom::unknown);
-  EXPECT_FALSE(row_of(searched("threshold-data-space-prod", {{"always-broke", ""}}), "atlas",
-                      Resource::data_volume)
-                   .limit);
+  const auto broken_at_once = [](const std::string& volume) {
+    return row_of(searched("threshold-data-space-prod", {{"always-broke", ""}}, volume), "atlas",
+                  Resource::data_volume)
+        .state();
+  };
+  EXPECT_EQ(broken_at_once(""), Headroom::unknown);
+  EXPECT_EQ(broken_at_once("== volume-0\n9e9 1e8 0 0 0 0 0\n"), Headroom::tight);
   const std::string kubelet = "== system-0\n1000 500 50 150 100 90 5\n";
   EXPECT_EQ(row_of(searched("threshold-root-space-prod", {{"never-broke", "1MiB"}}, kubelet),
                    "atlas", Resource::root_disk)
                 .limit,
             50);
+}
+
+TEST(LimitSearches, ATwinTellsTheLineButNotTheMemory) {
+  LimitsReport report = report_with();
+  const auto on_twin = [](const std::string& name, const std::string& held) {
+    return PastSearch{{"s1", "", "", name, "", "", "found", held, ""}, shipped(name), true};
+  };
+  add_searches(report.limits, {on_twin("threshold-home-bandwidth", "15Mbit"),
+                               on_twin("threshold-home-bandwidth-photos", "400kbit"),
+                               on_twin("threshold-memory-prod", "80%")});
+  EXPECT_EQ(row_of(report, "borg", Resource::line).limit, 15e6);
+  EXPECT_FALSE(row_of(report, "atlas", Resource::memory).limit);
+  EXPECT_THAT(render(report, {.all = true}),
+              AllOf(HasSubstr("photos of 5 MB: works with 0.4 Mbit/s or more"),
+                    HasSubstr("measured on a twin")));
+}
+
+TEST(LimitSearches, EveryNodesMemoryHasACommand) {
+  EXPECT_THAT(row_of(searched("threshold-memory-prod", {}), "borg", Resource::memory).command,
+              HasSubstr("--in-place --only threshold-memory-of-borg"));
+}
+
+std::string range_of(const std::string& name, const std::string& more = "") {
+  const auto fitted = fit_search(shipped(name), report_with(more));
+  return fitted ? fitted->threshold.value().from.text + ".." + fitted->threshold.value().to.text
+                : fitted.error().what;
+}
+
+TEST(LimitRanges, FollowTheDiskTheMemoryAndTheLine) {
+  EXPECT_EQ(range_of("threshold-data-space-prod", "== volume-0\n200e9 150e9 0 0 0 0 0\n"),
+            "95.4MiB..18.6GiB");
+  EXPECT_EQ(range_of("threshold-data-space-prod", "== volume-0\n90e6 80e6 0 0 0 0 0\n"),
+            "9.54MiB..61MiB")
+      << "with a video that fits";
+  EXPECT_EQ(range_of("threshold-root-space-prod", "== system-0\n256e9 50e9 12.8e9 38.4e9 0 0 0\n"),
+            "1MiB..5.76GiB")
+      << "above the kubelet's limit";
+  EXPECT_EQ(range_of("threshold-memory-prod"), "55%..98%");
+  EXPECT_THAT(range_of("threshold-memory-prod", "== memory\n2000 100 0\n"),
+              HasSubstr("too little left"));
+  EXPECT_EQ(range_of("threshold-cpu-prod", "== processor\n8 1\n"), "1..256");
+  EXPECT_EQ(range_of("threshold-home-bandwidth"), "5Mbit..20Mbit");
+  EXPECT_EQ(range_of("threshold-home-bandwidth-photos"), "167kbit..20Mbit");
+}
+
+TEST(LimitRanges, ALevelOutlastsTheWritebackAndThePriceCountsEveryRun) {
+  const Scenario search =
+      fit_search(shipped("threshold-home-bandwidth"),
+                 report_with("== writeback\n/proc/sys/vm/dirty_expire_centisecs:16500\n"))
+          .value();
+  EXPECT_EQ(search.varied_step().hold, std::chrono::minutes(3));
+  const WholePrice price =
+      whole_price(search, price_of(search, remedy_test::four_nodes(), {}, {})).value();
+  EXPECT_EQ(price.runs, 7U);
+  EXPECT_EQ(price.outage, 7 * std::chrono::minutes(3 + 2));
+  EXPECT_GT(price.bytes, 7 * 200e6);
 }
 
 }  // namespace

@@ -87,6 +87,13 @@ TEST(Recovery, ALongWayBackDoesNotHideThatATakeoverWorked) {
   EXPECT_EQ(waited.rto.recovered_by, RecoveredBy::undo);
 }
 
+TEST(Recovery, NorDoesAResyncThatBeginsBeforeTheUndoIsProven) {
+  mocks::SyntheticRun run = takeover();
+  for (Event& event : run.history.events)
+    if (event.kind == kinds::kFaultUndone) event.at = seconds_ns(115);
+  EXPECT_EQ(with_a_way_back(run).rto.recovered_by, RecoveredBy::itself);
+}
+
 TEST(Advice, IsNeverRecoveredNotRecovered) {
   mocks::SyntheticRun run = mocks::kill_prod({.service_up_s = 1000});
   const RunReport report =

@@ -87,16 +87,21 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
     owner.on = {NotifyConfig::Event::bad};
     NightReport before;
     std::vector<bool> told;
-    for (const int free_percent : {50, 10, 9, 50, 10}) {
+    constexpr int kNotRead = -1;
+    nights.model.own_script = [](const Machine& machine, const std::string& order, const Argv&) {
+      return order == "resources" && machine.root_free_percent == kNotRead
+                 ? std::optional(ExecResult())
+                 : std::nullopt;
+    };
+    for (const int free_percent : {50, 10, kNotRead, 9, 50, 10}) {
       nights.model.mirror.root_free_percent = free_percent;
-      NightReport night =
-          parse_night(render_json(nights.night({"kill-service"}).value()), {}).value();
+      NightReport night = nights.night({"kill-service"}).value();
       EXPECT_EQ(night.outcome, NightOutcome::good);
       told.push_back(is_told(owner, "owner", night, &before));
       night.told["owner"] = known_after("owner", night, &before, told.back());
-      before = night;
+      before = parse_night(render_json(night), {}).value();
     }
-    EXPECT_THAT(told, ElementsAre(false, true, false, false, true));
+    EXPECT_THAT(told, ElementsAre(false, true, false, false, false, true));
     EXPECT_THAT(night_text(before, Language::english),
                 ::testing::HasSubstr("root disk / on mirror is running out"));
   });

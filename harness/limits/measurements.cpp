@@ -1,0 +1,113 @@
+// measurements: a search for each row and kind of file, and a ramp on the Primary and on the standby.
+#include "harness/limits/measurements.h"
+
+#include "harness/cluster/pods_runbook.h"
+#include "harness/core/lists.h"
+
+namespace ernstfall {
+namespace {
+
+std::string command_line(Argv words, const Argv& options) {
+  words.insert(words.begin(), "ernstfall");
+  words.insert(words.end(), options.begin(), options.end());
+  return shell_quote(words);
+}
+
+// The largest files first: if they never break, smaller ones need no search.
+std::vector<Scenario> searches_for(const Limit& row, const std::vector<Scenario>& scenarios) {
+  std::vector<Scenario> own;
+  std::vector<Scenario> borrowed;
+  for (const Scenario& scenario : scenarios) {
+    if (is_search_for(scenario, row)) own.push_back(scenario);
+    if (!scenario.threshold ||
+        (row.resource != Resource::memory && row.resource != Resource::processor))
+      continue;
+    Scenario moved = scenario;
+    moved.varied_step().on = row.node;
+    moved.name = fmt::format("threshold-{}-of-{}", type_of(row.resource).name, row.node);
+    moved.title = fmt::format("the limit of the {} of {}", row.name().english(), row.node);
+    moved.cause = moved.effect = {};
+    if (is_search_for(moved, row)) borrowed.push_back(std::move(moved));
+  }
+  if (own.empty() && !borrowed.empty())
+    return {*std::ranges::max_element(borrowed, {}, largest_kind)};
+  std::ranges::stable_sort(own, std::greater(), largest_kind);
+  return own;
+}
+
+std::optional<Measurement> if_missing(const Scenario& scenario, const Limit& row,
+                                      const std::vector<PastSearch>& past) {
+  Measurement wanted{scenario, carries_over_from_twin(row.resource)};
+  // A setting is a limit already, but a volume's size does not say which files still fit.
+  bool is_known =
+      row.limit && row.origin != LimitOrigin::search && row.resource != Resource::data_volume;
+  for (const PastSearch& search : past) {
+    if (!is_search_for(search, row) || largest_kind(search.scenario) < largest_kind(scenario))
+      continue;
+    const bool is_same = largest_kind(search.scenario) == largest_kind(scenario);
+    is_known = is_known || (is_same ? search.result.is_finished()
+                                    : search.result.ended_as(SearchEnd::never_broke));
+    if (is_same && !search.is_from_twin)
+      wanted.resumes = search.result.ended_as(SearchEnd::open) ? search.result.folder : "";
+  }
+  return is_known && wanted.resumes.empty() ? std::nullopt : std::optional(wanted);
+}
+
+// The usual runbook is only known to fit a lab.
+bool needs_operator(const Cluster& cluster) {
+  return has_runbook(cluster) ||
+         (cluster.disposable && !cluster.runbook.value_or(Runbook()).restore_after_takeover);
+}
+
+void add_ramps(std::vector<Measurement>& all, const LimitsReport& report, const Cluster& cluster,
+               const std::vector<Scenario>& scenarios) {
+  for (const bool after_fault : {false, true})
+    for (const Scenario& scenario : scenarios) {
+      if (!scenario.capacity || scenario.touches_anything() != after_fault ||
+          (after_fault && scenario.is_attended() != needs_operator(cluster)))
+        continue;
+      bool is_tried = false;
+      bool is_known = true;
+      for (const PastCapacity& past : report.capacity) {
+        if (past.is_after_fault != after_fault) continue;
+        is_tried = true;
+        is_known = is_known && past.carries_over();
+      }
+      if (!is_tried || !is_known) all.push_back({scenario, !is_tried});
+    }
+}
+
+}  // namespace
+
+std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluster& cluster,
+                                              const std::vector<PastSearch>& past,
+                                              const std::vector<Scenario>& scenarios,
+                                              const Argv& options) {
+  std::vector<Measurement> all;
+  for (Limit& row : report.limits) {
+    if (cluster.find_node(row.node)->is_protected) continue;
+    for (const Scenario& scenario : searches_for(row, scenarios)) {
+      const std::optional<Measurement> one = if_missing(scenario, row, past);
+      if (!one) continue;
+      all.push_back(*one);
+      if (!one->resumes.empty())
+        row.command = command_line({"run", "--resume", one->resumes}, {});
+      else if (row.command.empty())
+        row.command =
+            command_line(contains(scenarios, &Scenario::name, scenario.name)
+                             ? Argv{"run", scenario.name}
+                             : Argv{"limits", "--measure", "--in-place", "--only", scenario.name},
+                         options);
+    }
+  }
+  std::ranges::stable_partition(all, &Measurement::suits_twin);
+  add_ramps(all, report, cluster, scenarios);
+  if (contains(all, &Measurement::suits_twin, true))
+    report.commands.push_back(command_line({"limits", "--measure"}, options));
+  if (contains(all, &Measurement::suits_twin, false))
+    report.commands.push_back(
+        command_line({"limits", "--measure", "--in-place", "--dry-run"}, options));
+  return all;
+}
+
+}  // namespace ernstfall

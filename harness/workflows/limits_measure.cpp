@@ -1,0 +1,207 @@
+// limits_measure: chooses, prices and takes the measurements, in place or on a twin.
+#include "harness/workflows/limits_measure.h"
+
+#include "harness/config/yaml_decoder.h"
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/launch/scenario_check.h"
+#include "harness/launch/signals.h"
+#include "harness/limits/ranges.h"
+#include "harness/run/guards.h"
+#include "harness/suite/suite.h"
+#include "harness/suite/whole_price.h"
+#include "harness/twin/plan_topology.h"
+#include "harness/twin/twin.h"
+#include "harness/workflows/limits_page.h"
+#include "harness/workflows/run_and_print.h"
+#include "harness/workflows/suite_run.h"
+#include "harness/workflows/twin_lab.h"
+#include "lab/lab.h"
+#include "reports/analysis/cost/price_list.h"
+
+namespace ernstfall {
+namespace {
+
+bool uses_twin(const LimitsRequest& request) {
+  return !request.in_place && !request.cluster.file.empty();
+}
+
+const std::string& name_of_measurement(const Measurement& one) {
+  return one.scenario.name;
+}
+
+struct Agenda {
+  Argv names;
+  std::string text;  // with the prices
+  double volume_bytes = 0;
+};
+
+Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                         const LimitsRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const LimitsSurvey survey, survey_limits(cluster, scenarios, request, stop));
+  for (const Node& node : cluster.nodes)
+    if (!contains(survey.report.limits, &Limit::node, node.name))
+      return fail(Errc::unreachable, "{}", sentences(survey.report.unread).english());
+  const Argv missing = pluck(survey.missing, name_of_measurement);
+  for (const std::string& name : request.only)
+    if (!contains(missing, name) && !contains(scenarios, &Scenario::name, name))
+      return fail(Errc::usage, "--only {}: no such measurement is missing{}", name,
+                  yaml::suggestion(name, missing));
+  Agenda agenda;
+  if (const Limit* volume = find_by(survey.report.limits, &Limit::resource, Resource::data_volume))
+    agenda.volume_bytes = volume->total;
+  const PriceList prices(request.runs, cluster);
+  WholePrice sum;
+  Argv not_on_twin;
+  for (const Measurement& one : survey.missing) {
+    const std::string& name = one.scenario.name;
+    if (!request.only.empty() && !contains(request.only, name)) continue;
+    if (uses_twin(request) && !one.suits_twin) {
+      not_on_twin.push_back(name);
+    } else if (const auto fitted = fit_search(one.scenario, survey.report)) {
+      ERNSTFALL_TRY(const WholePrice price, whole_price(*fitted, prices.of(*fitted)));
+      sum += price;
+      agenda.names.push_back(name);
+      agenda.text += fmt::format("{}{}\n  {}\n", name,
+                                 one.resumes.empty() ? "" : " (begun already)", price.words());
+    } else {
+      agenda.text += to_string(fitted.error()) + "\n";
+    }
+  }
+  agenda.text += agenda.names.empty()
+                     ? "nothing is left to measure here\n"
+                     : fmt::format("in all, on {}{}:\n  {}\n",
+                                   uses_twin(request) ? "a twin, which spares the users of " : "",
+                                   cluster.name, sum.words());
+  if (!not_on_twin.empty())
+    agenda.text += fmt::format(
+        "a twin's memory, processors and disks are not yours, so these need --in-place:\n  {}\n",
+        join(not_on_twin, "\n  "));
+  return agenda;
+}
+
+bool can_be_resumed(const Measurement& one) {
+  if (one.resumes.empty()) return false;
+  const auto scenario = scenario_of_suite(one.resumes);
+  const auto state = read_suite(one.resumes);
+  return scenario && state &&
+         next_step(*scenario, *state, {}).value_or(SuiteStep()).scenario.has_value();
+}
+
+Result<ExitCode> print_agenda(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                              const LimitsRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const Agenda agenda, agenda_of(cluster, scenarios, request, stop));
+  if (!request.output.json) {
+    fmt::print("{}", agenda.text);
+    return ExitCode::pass;
+  }
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
+  nlohmann::json json{{"scenarios", agenda.names},
+                      {"text", agenda.text},
+                      {"volume_bytes", static_cast<std::uint64_t>(agenda.volume_bytes)}};
+  if (const auto ms =
+          round_trip_to_standby_ms(*nodes, variables_of(cluster, {}).value_or(Variables()), stop))
+    json["round_trip_ms"] = *ms;
+  fmt::print("{}\n", dump_json(json, 2));
+  return ExitCode::pass;
+}
+
+// This process will enter the twin's network, so a dry run asks the nodes.
+Result<nlohmann::json> agenda_from_child(const LimitsRequest& request) {
+  Argv argv{"limits",    "--measure",          "--dry-run", "--json",
+            "--cluster", request.cluster.file, "--runs",    request.runs};
+  if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
+  for (const std::string& name : request.only) argv.insert(argv.end(), {"--only", name});
+  ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
+  auto agenda = nlohmann::json::parse(said.out, nullptr, false);
+  if (said.ok() && agenda.is_object()) return agenda;
+  return fail(said.exit_code == static_cast<int>(ExitCode::usage) ? Errc::usage : Errc::unreachable,
+              "{}", trim(said.err));
+}
+
+Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& agenda) {
+  TwinWishes wishes{twin_name(cluster, kLimitsTwinEnding),
+                    cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
+                    agenda.value("round_trip_ms", 0.0),
+                    agenda.value("volume_bytes", 0ULL),
+                    {},
+                    false};
+  ERNSTFALL_TRY(const std::filesystem::path model, write_twin(cluster.source));
+  ERNSTFALL_TRY(const std::string text, topology_for_plan(model, wishes));
+  const std::filesystem::path file = model.parent_path() / (wishes.name + ".yaml");
+  ERNSTFALL_CHECK(write_file_atomic(file, text));
+  fmt::print(stderr, "starting the twin, lab {}\n", wishes.name);
+  ERNSTFALL_TRY(Cluster twin, start_twin(wishes.name, file));
+  twin.household = cluster.household;
+  return twin;
+}
+
+Result<ExitCode> measure_limits_on_twin(LimitsRequest request) {
+  ERNSTFALL_TRY(const Cluster cluster, read_cluster(request.cluster));
+  ERNSTFALL_TRY(const nlohmann::json agenda, agenda_from_child(request));
+  fmt::print(stderr, "{}", json_text_at(agenda, {"text"}));
+  request.only = agenda.value("scenarios", Argv());
+  request.in_place = true;
+  if (request.only.empty()) return ExitCode::pass;
+  ERNSTFALL_TRY(const Cluster twin, start_limits_twin(cluster, agenda));
+  auto ended = load_scenarios_for(twin, scenario_folder(cluster, request.scenarios))
+                   .and_then([&](const std::vector<Scenario>& scenarios) {
+                     return measure_limits(twin, scenarios, request, stop_on_signals());
+                   });
+  // `heal` needs the machines of a dirty run.
+  if (ended != ExitCode::dirty) warn_on(lab_down(twin.name, true));
+  fmt::print(stderr, "next: {}\n",
+             as_usable_here(shell_quote({"ernstfall", "limits", "--cluster", request.cluster.file,
+                                         "--runs", request.runs})));
+  return ended;
+}
+
+}  // namespace
+
+Result<ExitCode> measure_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                                const LimitsRequest& request, const std::stop_token& stop) {
+  ERNSTFALL_TRY(const Agenda agenda, agenda_of(cluster, scenarios, request, stop));
+  fmt::print(stderr, "{}", agenda.text);
+  ERNSTFALL_CHECK(check_consent(cluster, request.consent));
+  ExitCode worst = ExitCode::pass;
+  for (const std::string& name : agenda.names) {
+    if (stop.stop_requested() || worst == ExitCode::dirty) break;
+    ERNSTFALL_CHECK(check_window_now(cluster));
+    // One result can make the next search needless.
+    ERNSTFALL_TRY(const LimitsSurvey survey, survey_limits(cluster, scenarios, request, stop));
+    const Measurement* one = find_by(survey.missing, name_of_measurement, name);
+    if (one == nullptr) {
+      if (!survey.report.unread.empty()) worst = worse(worst, ExitCode::inconclusive);
+      continue;
+    }
+    const auto ended = can_be_resumed(*one) ? resume_suite(one->resumes, cluster, request, stop)
+                                            : run_and_print(cluster, one->scenario, request, stop);
+    warn_on(ended);
+    worst = worse(worst, ended ? *ended : exit_code_for(ended.error()));
+  }
+  if (stop.stop_requested() && worst != ExitCode::dirty)
+    return fail(Errc::cancelled, "stopped; the same command resumes");
+  return worst;
+}
+
+Result<ExitCode> show_limits(const LimitsRequest& request) {
+  if (request.measure && uses_twin(request) && !request.dry_run)
+    return measure_limits_on_twin(request);
+  ERNSTFALL_TRY(Cluster cluster, open_cluster(request.cluster));
+  const std::stop_token stop = stop_on_signals();
+  if (!request.measure) return print_limits(cluster, request, stop);
+  ERNSTFALL_TRY(cluster, vetted(cluster, request));
+  // A twin has a lab's runbook, and a power switch for every node.
+  if (uses_twin(request)) cluster.runbook = usual_runbook();
+  Cluster subject = cluster;
+  if (uses_twin(request))
+    for (Node& node : subject.nodes) node.power.kind = PowerConfig::Kind::lab;
+  ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
+                load_scenarios_for(subject, request.scenarios));
+  if (request.dry_run) return print_agenda(cluster, scenarios, request, stop);
+  ERNSTFALL_TRY(const ExitCode measured, measure_limits(cluster, scenarios, request, stop));
+  if (measured != ExitCode::dirty) ERNSTFALL_CHECK(print_limits(cluster, request, stop));
+  return measured;
+}
+
+}  // namespace ernstfall
