@@ -120,8 +120,10 @@ FaultFigures figures_of(const AssessedRun& run) {
   figures.is_pair = run.scenario.faults.size() > 1;
   figures.outage = report.rto.outage();
   // `rto` is that of the probe that decides; a sweep's longest outage is that of any step.
+  // A resync can stop uploads a second time, and a step's sum includes that.
   for (const Impact& step : report.impacts)
-    if (everyday_kind(run) && likely_ms(step.uploads) > likely_ms(figures.outage))
+    if ((everyday_kind(run) || !ladder_figures::is_open(figures.outage)) &&
+        likely_ms(step.uploads) > likely_ms(figures.outage))
       figures.outage = step.uploads;
   if (everyday_kind(run)) figures.outage.ended_by_test_ms.reset();
   figures.lost = std::max(report.rpo.lost, report.rpo.broken);

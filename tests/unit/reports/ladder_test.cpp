@@ -64,6 +64,12 @@ TEST(Ladder, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
   EXPECT_EQ(rung.state, RungState::nothing);
 }
 
+TEST(Ladder, SparingUploadsASecondOutageHelps) {
+  AssessedRun twice = power_cut(30);
+  twice.run.report.impacts.emplace_back().uploads = {55e3, 55e3, true};
+  EXPECT_EQ(judged(twice, power_cut(25)).state, RungState::helps);
+}
+
 TEST(Ladder, HowLongTheTestHeldItsFaultIsNoGain) {
   EXPECT_EQ(judged(ended_by_test(100, 95), ended_by_test(50, 45)).state, RungState::nothing);
   EXPECT_EQ(judged(ended_by_test(50, 45), power_cut(40)).state, RungState::helps);
