@@ -186,7 +186,7 @@ class LadderPage {
           labelled(Msg::la_upload,
                    with_note(upload_text(*rung.upload_ms),
                              {Msg::la_before, {inner(upload_text(*rung.upload_before_ms))}})),
-          tone_of_change(change_of_upload(rung.upload_before_ms, rung.upload_ms)));
+          tone_of_change(rung.upload));
     const Remedy& remedy = rung.step.remedy;
     if (!remedy.change.english.empty())
       notes.items.emplace_back(labelled(Msg::la_change, remedy.change));

@@ -10,7 +10,7 @@ namespace ernstfall {
 namespace {
 
 bool has_a_price(const Rung& rung) {
-  return change_of_upload(rung.upload_before_ms, rung.upload_ms) == Change::worse ||
+  return rung.upload == Change::worse ||
          std::ranges::any_of(rung.faults, [](const FaultChange& fault) {
            return contains(std::array{fault.outage, fault.one_copy}, Change::worse);
          });

@@ -29,19 +29,36 @@ bool is_open(const OutageValue& value) {
   return value.ended_by_test_ms || !value.upper_ms;
 }
 
-std::optional<double> median_upload_ms(const std::vector<FaultFigures>& all) {
+std::vector<double> sorted_uploads_ms(const std::vector<FaultFigures>& all) {
   std::vector<double> times;
   for (const FaultFigures& figures : all)
     if (figures.upload_ms) times.push_back(*figures.upload_ms);
-  if (times.empty()) return std::nullopt;
   std::ranges::sort(times);
-  return times[times.size() / 2];
+  return times;
+}
+
+// Upload times scatter from run to run, so even the two closest runs have to differ by a third.
+void judge_uploads(Rung& rung, const std::vector<double>& before_ms,
+                   const std::vector<double>& after_ms) {
+  const auto median = [](const std::vector<double>& ms) {
+    return ms.empty() ? std::nullopt
+                      : std::optional((ms[(ms.size() - 1) / 2] + ms[ms.size() / 2]) / 2);
+  };
+  rung.upload_before_ms = median(before_ms);
+  rung.upload_ms = median(after_ms);
+  rung.upload = Change::unknown;
+  if (before_ms.empty() || after_ms.empty()) return;
+  const bool overlap = compare(before_ms.back(), after_ms.front(), 0) !=
+                       compare(before_ms.front(), after_ms.back(), 0);
+  rung.upload =
+      overlap ? Change::same
+              : compare(median(before_ms).value(), median(after_ms).value(), kSameUploadWithinMs);
 }
 
 // A run from before an earlier step would charge this one with what that has cost.
-std::optional<double> upload_before_step_ms(std::vector<FaultFigures> compared,
-                                            std::vector<FaultFigures> all) {
-  if (compared.empty()) return std::nullopt;
+std::vector<double> uploads_before_step_ms(std::vector<FaultFigures> compared,
+                                           std::vector<FaultFigures> all) {
+  if (compared.empty()) return {};
   const auto step_of = [](const FaultFigures& one) {
     return std::filesystem::path(one.run.folder).parent_path();
   };
@@ -50,7 +67,7 @@ std::optional<double> upload_before_step_ms(std::vector<FaultFigures> compared,
   };
   std::erase_if(compared, is_older);
   std::erase_if(all, is_older);
-  return median_upload_ms(compared.empty() ? all : compared);
+  return sorted_uploads_ms(compared.empty() ? all : compared);
 }
 
 // For each scenario its harmful run, else its newest that counts, else its newest.
@@ -84,9 +101,8 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
 
 RungState state_of(const Rung& rung) {
   const auto any = [&rung](const auto& holds) { return std::ranges::any_of(rung.faults, holds); };
-  const Change upload = change_of_upload(rung.upload_before_ms, rung.upload_ms);
   const auto any_is = [&](Change wanted) {
-    return upload == wanted || any([wanted](const FaultChange& fault) {
+    return rung.upload == wanted || any([wanted](const FaultChange& fault) {
              return contains(std::array{fault.outage, fault.loss, fault.one_copy}, wanted);
            });
   };
@@ -150,11 +166,6 @@ Change change_of(const OutageValue& before, const OutageValue& after) {
                  kSameWithinMs);
 }
 
-Change change_of_upload(std::optional<double> before_ms, std::optional<double> after_ms) {
-  if (!before_ms || !after_ms) return Change::unknown;
-  return ladder_figures::compare(*before_ms, *after_ms, ladder_figures::kSameUploadWithinMs);
-}
-
 std::string_view rung_state_name(RungState state) {
   static constexpr std::array<std::string_view, 10> kNames{
       "unproven", "in-place", "left-out", "does-not-fit", "failed",
@@ -182,8 +193,7 @@ void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
     if (was != nullptr) compared.push_back(*was);
     rung.faults.push_back(change_between(was, figures));
   }
-  rung.upload_before_ms = upload_before_step_ms(compared, earlier);
-  rung.upload_ms = median_upload_ms(now);
+  judge_uploads(rung, uploads_before_step_ms(compared, earlier), sorted_uploads_ms(now));
   rung.state = state_of(rung);
 }
 

@@ -26,7 +26,6 @@ FaultFigures figures_of(const AssessedRun& run);
 enum class Change { unknown, same, better, worse };
 // Single runs scatter, so less than a third, or less than a few seconds, is the same.
 Change change_of(const OutageValue& before, const OutageValue& after);
-Change change_of_upload(std::optional<double> before_ms, std::optional<double> after_ms);
 
 struct FaultChange {
   std::optional<FaultFigures> before;  // none: the scenario did not fit the cluster then
@@ -59,6 +58,7 @@ struct Rung {
   std::vector<FaultChange> faults = {};
   std::optional<double> upload_before_ms = {};
   std::optional<double> upload_ms = {};
+  Change upload = Change::unknown;
   // From the newest run of each scenario up to here.
   std::optional<Assessment> assessment = {};
 

@@ -64,6 +64,17 @@ TEST(Ladder, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
   EXPECT_EQ(rung.state, RungState::nothing);
 }
 
+TEST(Ladder, OneRunWithSlowUploadsIsNoPrice) {
+  AssessedRun slow = power_cut(30, 500);
+  slow.run.report.scenario = "another";
+  Rung rung;
+  judge_rung(rung, {power_cut(30, 150)}, {power_cut(30, 160), slow});
+  EXPECT_EQ(rung.upload_ms, 330);
+  EXPECT_EQ(rung.upload, Change::same);
+  judge_rung(rung, {power_cut(30, 150)}, {power_cut(30, 400), slow});
+  EXPECT_EQ(rung.upload, Change::worse);
+}
+
 TEST(Ladder, SparingUploadsASecondOutageHelps) {
   AssessedRun twice = power_cut(30);
   twice.run.report.impacts.emplace_back().uploads = {55e3, 55e3, true};
