@@ -3,6 +3,7 @@
 
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
+#include "harness/limits/ranges.h"
 
 namespace ernstfall {
 namespace {
@@ -35,14 +36,31 @@ std::vector<Scenario> searches_for(const Limit& row, const std::vector<Scenario>
   return own;
 }
 
+// A file that was made smaller to fit the volume counts until a clearly larger one would fit.
+bool had_other_household(const PastSearch& search, const Scenario& scenario,
+                         const LimitsReport& today) {
+  constexpr double kClearlyLarger = 1.25;
+  const auto& then = search.scenario.household;
+  const auto& wanted = scenario.household;
+  const auto fitted = fit_search(scenario, today);
+  if (!then || !wanted || !fitted) return false;
+  const auto bytes = [kind = wanted->up_to](const Household& load) {
+    return static_cast<double>(load.bytes_of(kind));
+  };
+  return then->second_copy_max != wanted->second_copy_max || bytes(*then) > bytes(*wanted) ||
+         kClearlyLarger * bytes(*then) < bytes(fitted->household.value());
+}
+
 std::optional<Measurement> if_missing(const Scenario& scenario, const Limit& row,
+                                      const LimitsReport& today,
                                       const std::vector<PastSearch>& past) {
   Measurement wanted{scenario, carries_over_from_twin(row.resource)};
   // A setting is a limit already, but a volume's size does not say which files still fit.
   bool is_known =
       row.limit && row.origin != LimitOrigin::search && row.resource != Resource::data_volume;
   for (const PastSearch& search : past) {
-    if (!is_search_for(search, row) || largest_kind(search.scenario) < largest_kind(scenario))
+    if (!is_search_for(search, row) || largest_kind(search.scenario) < largest_kind(scenario) ||
+        had_other_household(search, scenario, today))
       continue;
     const bool is_same = largest_kind(search.scenario) == largest_kind(scenario);
     is_known = is_known || (is_same ? search.result.is_finished()
@@ -87,7 +105,7 @@ std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluste
   for (Limit& row : report.limits) {
     if (cluster.find_node(row.node)->is_protected) continue;
     for (const Scenario& scenario : searches_for(row, scenarios)) {
-      const std::optional<Measurement> one = if_missing(scenario, row, past);
+      const std::optional<Measurement> one = if_missing(scenario, row, report, past);
       if (!one) continue;
       all.push_back(*one);
       if (!one->resumes.empty())

@@ -91,19 +91,28 @@ bool carries_over_from_twin(Resource resource) {
 }
 
 void add_searches(std::vector<Limit>& limits, const std::vector<PastSearch>& past) {
-  for (Limit& row : limits)
-    for (const FileKind kind : kFileKinds) {
-      const PastSearch* newest = nullptr;
-      const PastSearch* finished = nullptr;
-      for (const PastSearch& search : past) {
-        if (largest_kind(search.scenario) != kind || !is_search_for(search, row)) continue;
-        newest = &search;
-        if (search.result.is_finished()) finished = &search;
-      }
-      if (finished != nullptr) take_search(row, *finished);
-      if (newest != nullptr && newest != finished)
-        row.notes.push_back({Msg::lim_unfinished, {newest->result.suite_id}});
+  struct Series {
+    const PastSearch* newest = nullptr;
+    const PastSearch* finished = nullptr;
+  };
+  for (Limit& row : limits) {
+    std::map<std::pair<FileKind, std::string>, Series> by_kind;
+    for (const PastSearch& search : past) {
+      if (!is_search_for(search, row)) continue;
+      // Without its folder, only the name tells a search for photos from one for videos.
+      Series& series = by_kind[{largest_kind(search.scenario),
+                                search.scenario.household ? "" : search.result.scenario}];
+      series.newest = &search;
+      if (!search.result.is_finished()) continue;
+      series.finished = &search;
+      if (search.scenario.household) by_kind.erase({FileKind::small, search.result.scenario});
     }
+    for (const auto& [kind, series] : by_kind) {
+      if (series.finished != nullptr) take_search(row, *series.finished);
+      if (series.newest != series.finished)
+        row.notes.push_back({Msg::lim_unfinished, {series.newest->result.suite_id}});
+    }
+  }
 }
 
 }  // namespace ernstfall

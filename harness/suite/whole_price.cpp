@@ -35,6 +35,8 @@ Result<WholePrice> whole_price(const Scenario& scenario, const Price& each) {
   for (const LoadSpec& load : scenario.loads)
     bytes += load.size_bytes * static_cast<std::uint64_t>(load.rate_hz * to_seconds(time.count()));
   time += each.resync_max.value_or(each.resync_min);
+  // What a ramp uploads during a fault has to cross the line again afterwards.
+  if (scenario.capacity) time += each.faults_last / 2;
   if (const auto& threshold = scenario.threshold) {
     ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(*threshold));
     runs = ThresholdSearch(levels.size(), threshold->repeat).most_trials();

@@ -33,7 +33,6 @@ const std::string& name_of_measurement(const Measurement& one) {
 struct Agenda {
   Argv names;
   std::string text;  // with the prices
-  double volume_bytes = 0;
 };
 
 Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& scenarios,
@@ -48,8 +47,6 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
       return fail(Errc::usage, "--only {}: no such measurement is missing{}", name,
                   yaml::suggestion(name, missing));
   Agenda agenda;
-  if (const Limit* volume = find_by(survey.report.limits, &Limit::resource, Resource::data_volume))
-    agenda.volume_bytes = volume->total;
   const PriceList prices(request.runs, cluster);
   WholePrice sum;
   Argv not_on_twin;
@@ -96,30 +93,26 @@ Result<ExitCode> print_agenda(const Cluster& cluster, const std::vector<Scenario
     return ExitCode::pass;
   }
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
-  nlohmann::json json{{"scenarios", agenda.names},
-                      {"text", agenda.text},
-                      {"volume_bytes", static_cast<std::uint64_t>(agenda.volume_bytes)}};
-  if (const auto ms =
-          round_trip_to_standby_ms(*nodes, variables_of(cluster, {}).value_or(Variables()), stop))
+  nlohmann::json json{{"scenarios", agenda.names}, {"text", agenda.text}};
+  const Variables variables = variables_of(cluster, {}).value_or(Variables());
+  json["volume_bytes"] = volume_bytes(*nodes, variables, stop).value_or(0);
+  if (const auto ms = round_trip_to_standby_ms(*nodes, variables, stop))
     json["round_trip_ms"] = *ms;
   fmt::print("{}\n", dump_json(json, 2));
   return ExitCode::pass;
 }
 
-// This process will enter the twin's network, so a dry run asks the nodes.
-Result<nlohmann::json> agenda_from_child(const LimitsRequest& request) {
-  Argv argv{"limits",    "--measure",          "--dry-run", "--json",
-            "--cluster", request.cluster.file, "--runs",    request.runs};
-  if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
+Result<nlohmann::json> agenda_from_child(const Cluster& cluster, const LimitsRequest& request) {
+  Argv argv = options_for(cluster, request);
+  argv.insert(argv.begin(), {"limits", "--measure"});
   for (const std::string& name : request.only) argv.insert(argv.end(), {"--only", name});
-  ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
-  auto agenda = nlohmann::json::parse(said.out, nullptr, false);
-  if (said.ok() && agenda.is_object()) return agenda;
-  return fail(said.exit_code == static_cast<int>(ExitCode::usage) ? Errc::usage : Errc::unreachable,
-              "{}", trim(said.err));
+  return ask_dry_run(argv);
 }
 
 Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& agenda) {
+  if (agenda.value("volume_bytes", 0ULL) == 0)
+    return fail(Errc::unreachable,
+                "the size of the disk below DRBD could not be read, and the twin needs it");
   TwinWishes wishes{twin_name(cluster, kLimitsTwinEnding),
                     cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
                     agenda.value("round_trip_ms", 0.0),
@@ -138,7 +131,7 @@ Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& 
 
 Result<ExitCode> measure_limits_on_twin(LimitsRequest request) {
   ERNSTFALL_TRY(const Cluster cluster, read_cluster(request.cluster));
-  ERNSTFALL_TRY(const nlohmann::json agenda, agenda_from_child(request));
+  ERNSTFALL_TRY(const nlohmann::json agenda, agenda_from_child(cluster, request));
   fmt::print(stderr, "{}", json_text_at(agenda, {"text"}));
   request.only = agenda.value("scenarios", Argv());
   request.in_place = true;
@@ -151,8 +144,7 @@ Result<ExitCode> measure_limits_on_twin(LimitsRequest request) {
   // `heal` needs the machines of a dirty run.
   if (ended != ExitCode::dirty) warn_on(lab_down(twin.name, true));
   fmt::print(stderr, "next: {}\n",
-             as_usable_here(shell_quote({"ernstfall", "limits", "--cluster", request.cluster.file,
-                                         "--runs", request.runs})));
+             as_usable_here("ernstfall limits " + shell_quote(options_for(cluster, request))));
   return ended;
 }
 
@@ -163,6 +155,10 @@ Result<ExitCode> measure_limits(const Cluster& cluster, const std::vector<Scenar
   ERNSTFALL_TRY(const Agenda agenda, agenda_of(cluster, scenarios, request, stop));
   fmt::print(stderr, "{}", agenda.text);
   ERNSTFALL_CHECK(check_consent(cluster, request.consent));
+  // A program that reads the output expects one document.
+  LimitsRequest each = request;
+  if (!request.output.view().brief())
+    each.output = {.language = request.output.language, .to = stderr};
   ExitCode worst = ExitCode::pass;
   for (const std::string& name : agenda.names) {
     if (stop.stop_requested() || worst == ExitCode::dirty) break;
@@ -174,8 +170,8 @@ Result<ExitCode> measure_limits(const Cluster& cluster, const std::vector<Scenar
       if (!survey.report.unread.empty()) worst = worse(worst, ExitCode::inconclusive);
       continue;
     }
-    const auto ended = can_be_resumed(*one) ? resume_suite(one->resumes, cluster, request, stop)
-                                            : run_and_print(cluster, one->scenario, request, stop);
+    const auto ended = can_be_resumed(*one) ? resume_suite(one->resumes, cluster, each, stop)
+                                            : run_and_print(cluster, one->scenario, each, stop);
     warn_on(ended);
     worst = worse(worst, ended ? *ended : exit_code_for(ended.error()));
   }

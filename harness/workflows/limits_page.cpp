@@ -44,14 +44,15 @@ void add_past_capacity(std::vector<PastCapacity>& past, const std::vector<RunSum
   }
 }
 
+}  // namespace
+
 Argv options_for(const Cluster& cluster, const RunRequest& request) {
   Argv options{"--cluster", request.cluster.file};
   if (request.cluster.file.empty()) options = {"--lab", cluster.name};
   if (request.runs != RunRequest().runs) options.insert(options.end(), {"--runs", request.runs});
+  if (!request.scenarios.empty()) options.insert(options.end(), {"--scenarios", request.scenarios});
   return options;
 }
-
-}  // namespace
 
 Result<LimitsSurvey> survey_limits(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                                    const RunRequest& request, const std::stop_token& stop) {

@@ -13,6 +13,7 @@ struct Output {
   bool json = false;
   std::string format = {};  // as typed; empty: the console
   bool all = false;
+  std::FILE* to = stdout;
 
   View view() const;
   void print_path(const std::filesystem::path& page) const;  // on the console only
@@ -22,7 +23,7 @@ struct Output {
     View how = view();
     how.history = history;
     const std::string text = render(report, how);
-    fmt::print("{}", how.brief() ? as_usable_here(text) : text);
+    fmt::print(to, "{}", how.brief() ? as_usable_here(text) : text);
   }
 };
 

@@ -19,7 +19,7 @@ Result<ExitCode> run_and_print(const Cluster& cluster, const Scenario& scenario,
   request.output.print(report);
   request.output.print_path(made.folder / "report.html");
   if (made.found && !request.output.json) {
-    fmt::print("\n");
+    fmt::print(request.output.to, "\n");
     request.output.print(*made.found);
   }
   if (report.verdict == RunVerdict::dirty)

@@ -6,6 +6,7 @@
 #include <cmath>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/inject/executor.h"
 #include "harness/launch/cluster_option.h"
 #include "harness/launch/signals.h"
@@ -67,6 +68,16 @@ std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Varia
   return parse_number<double>(split(said.substr(at + 2), '/').front());
 }
 
+std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
+                                          const std::stop_token& stop) {
+  if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
+  const char* ask = R"sh(blockdev --getsize64 "$(drbdadm sh-ll-dev "$0" | head -n 1)")sh";
+  return parse_number<std::uint64_t>(trim(exec_ok(*nodes.remote(variables.at("primary")),
+                                                  {"sh", "-c", ask, variables.at("resource")},
+                                                  Deadline::after(std::chrono::minutes(1)), stop)
+                                              .value_or("")));
+}
+
 Status print_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster cluster, open_cluster({cluster_file.string(), {}}));
   ERNSTFALL_CHECK(check_cluster(cluster));
@@ -90,6 +101,16 @@ Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced) {
   ProcessSpec spec;
   spec.argv = std::move(arguments);
   return run_process(spec, Deadline::after(at_most), {});
+}
+
+Result<nlohmann::json> ask_dry_run(Argv arguments) {
+  arguments.insert(arguments.end(), {"--dry-run", "--json"});
+  ERNSTFALL_TRY(const ProcessResult said,
+                run_own(arguments, std::chrono::minutes(10), Traced::yes));
+  auto answer = nlohmann::json::parse(said.out, nullptr, false);
+  if (answer.is_object()) return answer;
+  return fail(said.exit_code == static_cast<int>(ExitCode::usage) ? Errc::usage : Errc::unreachable,
+              "{}", trim(said.err));
 }
 
 Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <nlohmann/json_fwd.hpp>
 
 #include "harness/cluster/cluster.h"
 #include "harness/core/result.h"
@@ -15,12 +16,17 @@ namespace ernstfall {
 // only one.
 enum class Traced { no, yes };  // into the file of --trace
 Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced);
+// How a process that will enter a twin's network learns about the real nodes.
+Result<nlohmann::json> ask_dry_run(Argv arguments);
 
 // Starts a lab, anew if it was made from another topology, and enters its network.
 Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology);
 
 std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Variables& variables,
                                                const std::stop_token& stop);
+// Of the disk below DRBD.
+std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
+                                          const std::stop_token& stop);
 
 // Reads the nodes, and prints the topology of their twin.
 Status print_twin(const std::filesystem::path& cluster_file);

@@ -28,16 +28,6 @@ Status ask_for_step(Rung& rung, const NodeSet& nodes, const std::stop_token& sto
   return {};
 }
 
-std::optional<std::uint64_t> volume_bytes(const NodeSet& nodes, const Variables& variables,
-                                          const std::stop_token& stop) {
-  if (!variables.contains("primary") || !variables.contains("resource")) return std::nullopt;
-  const char* ask = R"sh(blockdev --getsize64 "$(drbdadm sh-ll-dev "$0" | head -n 1)")sh";
-  return parse_number<std::uint64_t>(
-      trim(exec_ok(*nodes.remote(variables.at("primary")),
-                   {"sh", "-c", ask, variables.at("resource")}, Deadline::after(kCheckMax), stop)
-               .value_or("")));
-}
-
 std::vector<RunSummary> own_runs(const Cluster& cluster) {
   const std::filesystem::path folder = RunRequest().runs;
   std::error_code ec;
@@ -66,16 +56,12 @@ Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
   return {};
 }
 
-// This process will enter the twin's network, so a dry run asks the nodes.
 Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder) {
-  Argv argv{"plan", "--dry-run", "--json", "--cluster", subject.cluster.source.string()};
-  argv.insert(argv.end(), {"--output", ""});
+  Argv argv{"plan", "--cluster", subject.cluster.source.string(), "--output", ""};
   if (!request.remedies.empty()) argv.insert(argv.end(), {"--remedies", request.remedies});
   if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
   for (const std::string& pair : request.set) argv.insert(argv.end(), {"--set", pair});
-  ERNSTFALL_TRY(const ProcessResult said, run_own(argv, std::chrono::minutes(10), Traced::yes));
-  const auto answer = nlohmann::json::parse(said.out, nullptr, false);
-  if (!answer.is_object()) return fail(Errc::unreachable, "{}", trim(said.err));
+  ERNSTFALL_TRY(const nlohmann::json answer, ask_dry_run(argv));
   if (const std::string why = json_text_at(answer, {"not_asked"}); !why.empty())
     return fail(Errc::unreachable, "{}", why);
   if (const auto& time = answer.at("round_trip_ms"); time.is_number())

@@ -160,6 +160,41 @@ TEST(LimitSearches, ATwinTellsTheLineButNotTheMemory) {
                     HasSubstr("measured on a twin")));
 }
 
+PastSearch line_search(const std::string& name, const std::string& held) {
+  return {{"s1", "", "", name, "", "", "found", held, ""}, shipped(name)};
+}
+
+TEST(LimitSearches, OneWhoseFolderIsGoneIsOnlyReplacedByItsLike) {
+  std::vector past{line_search("threshold-home-bandwidth", "15Mbit"),
+                   line_search("threshold-home-bandwidth-photos", "400kbit")};
+  for (PastSearch& search : past) search.scenario.household.reset();
+  const auto limit = [&past] {
+    LimitsReport report = report_with();
+    add_searches(report.limits, past);
+    return row_of(report, "borg", Resource::line).limit;
+  };
+  EXPECT_EQ(limit(), 15e6);
+  past.push_back(line_search("threshold-home-bandwidth", "10Mbit"));
+  EXPECT_EQ(limit(), 10e6);
+}
+
+TEST(LimitSearches, AreMissingAgainWhenTheHouseholdChangesButNotWhenTheVolumeFills) {
+  const auto is_missing = [](std::uint64_t video_bytes, int copy_minutes, double free_bytes) {
+    Scenario today = shipped("threshold-home-bandwidth");
+    today.household.value().bytes.back() = video_bytes;
+    today.household.value().second_copy_max = std::chrono::minutes(copy_minutes);
+    LimitsReport report = report_with(fmt::format("== volume-0\n200e9 {} 0 0 0 0 0\n", free_bytes));
+    return !missing_measurements(report, remedy_test::four_nodes(),
+                                 {line_search(today.name, "15Mbit")}, {today}, {})
+                .empty();
+  };
+  EXPECT_FALSE(is_missing(200'000'000, 2, 100e9));
+  EXPECT_FALSE(is_missing(200'000'000, 2, 300e6));
+  EXPECT_TRUE(is_missing(900'000'000, 2, 100e9));
+  EXPECT_TRUE(is_missing(50'000'000, 2, 100e9));
+  EXPECT_TRUE(is_missing(200'000'000, 5, 100e9));
+}
+
 TEST(LimitSearches, EveryNodesMemoryHasACommand) {
   EXPECT_THAT(row_of(searched("threshold-memory-prod", {}), "borg", Resource::memory).command,
               HasSubstr("--in-place --only threshold-memory-of-borg"));

@@ -224,5 +224,25 @@ TEST(SimulatedLimits, MeasureFindsTheRoomForEachKindAndGoesOnAfterAStop) {
   });
 }
 
+TEST(SimulatedLimits, ASearchPausesWhenTheWindowClosesAndEndsInLaterOnes) {
+  in_simulated_time(1, [] {
+    Home home("guards: {windows: [\"02:55-03:10\"]}\n");
+    const std::vector searches{home.scenario("threshold-data-space-prod")};
+    auto request = home.request<LimitsRequest>();
+    request.consent.yes = request.output.json = true;
+    std::vector<ExitCode> ends;
+    testing::internal::CaptureStdout();
+    while (ends.size() < 5 && !contains(ends, ExitCode::pass)) {
+      const Deadline next_night = Deadline::after(24h);
+      home.as_harness(
+          [&] { ends.push_back(measure_limits(home.cluster, searches, request, {}).value()); });
+      pass(next_night.remaining());
+    }
+    EXPECT_EQ(testing::internal::GetCapturedStdout(), "") << "with --json only the page goes there";
+    EXPECT_EQ(ends.front(), ExitCode::inconclusive);
+    EXPECT_EQ(ends.back(), ExitCode::pass);
+  });
+}
+
 }  // namespace
 }  // namespace ernstfall::sim::user_load_test
