@@ -18,6 +18,7 @@ struct CheckArguments {
   std::string runs = "runs";
   std::vector<std::string> rules;
   std::string purpose;
+  std::vector<std::string> to;
   std::optional<Nanos> wait;
   Output output;
 };
@@ -36,9 +37,11 @@ Status check_rule_names(const std::vector<std::string>& names) {
 
 Result<ExitCode> check(const CheckArguments& arguments) {
   ERNSTFALL_CHECK(check_rule_names(arguments.rules));
+  ERNSTFALL_TRY(const UpgradeTarget target, parse_upgrade_target(arguments.to));
   ERNSTFALL_TRY(const Cluster cluster, open_cluster(arguments.cluster));
   ERNSTFALL_CHECK(check_ignored_rules(cluster));
-  const LintChoice choice{arguments.rules, arguments.purpose == "upgrade"};
+  const LintChoice choice{arguments.rules, arguments.purpose == "upgrade" || !arguments.to.empty(),
+                          target};
   ERNSTFALL_TRY(
       LintReport report,
       check_until_fit(cluster, choice, arguments.wait.value_or(Nanos()), stop_on_signals()));
@@ -66,6 +69,8 @@ void add_check(CLI::App& app, Context& context) {
   add_cluster_options(*command, options->cluster);
   command->add_option("--for", options->purpose, "upgrade: only check whether it is safe to start")
       ->check(CLI::IsMember({"upgrade"}));
+  command->add_option("--to", options->to,
+                      "the version that you upgrade to: k3s=v1.32.5, opencloud=7.2");
   add_parsed(*command, "--wait", options->wait, parse_duration,
              "retry until all is well, for up to: 1h");
   command->add_option("--rule", options->rules, "only these rules (see `ernstfall list lint`)");

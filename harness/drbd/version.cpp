@@ -10,7 +10,7 @@ namespace ernstfall {
 
 std::optional<VersionNumbers> version_numbers(const std::string& text) {
   VersionNumbers numbers{};
-  const std::vector<std::string> parts = split(text, '.');
+  const std::vector<std::string> parts = split(text.substr(text.starts_with('v') ? 1 : 0), '.');
   if (parts.size() < 2) return std::nullopt;
   for (std::size_t i = 0; i < std::min<std::size_t>(parts.size(), numbers.size()); ++i) {
     char* end = nullptr;

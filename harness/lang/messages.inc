@@ -18,6 +18,7 @@
 #include "harness/lang/lint_k8s.inc"
 #include "harness/lang/lint_drbd.inc"
 #include "harness/lang/lint_ha.inc"
+#include "harness/lang/lint_upgrade.inc"
 #include "harness/lang/lint_report.inc"
 #include "harness/lang/lint_service.inc"
 #include "harness/lang/night.inc"

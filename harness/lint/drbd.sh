@@ -3,6 +3,7 @@
 . ./sections.sh
 . ./any_drbd.sh
 . ./kernels.sh
+. ./secure_boot.sh
 . ../drbd/secret.sh
 
 options() { said=$($sudo drbdsetup show --show-defaults "$1") && printf '%s\n' "$said" | without_secret; }
@@ -20,6 +21,7 @@ tell options options "$1"
 tell config config "$1"
 tell adjust adjust "$1"
 tell modules next_kernel
+! needs_signed_modules || tell signature module_signature
 tell astray files_astray yes
 tell boot-service boot_service
 tell managers managers

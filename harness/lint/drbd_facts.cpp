@@ -77,6 +77,7 @@ DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers an
   facts.not_applied = answers.lines("adjust").map(only_options);
   facts.kernels = answers.lines("modules").and_then(parse_kernels);
   facts.astray = answers.lines("astray");
+  facts.signature = answers.lines("signature");
   facts.boot_service = read_answer(answers, "boot-service",
                                    [](const std::string& text) { return std::string(trim(text)); });
   return facts;

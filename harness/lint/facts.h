@@ -17,6 +17,7 @@
 #include "harness/lint/answers.h"
 #include "harness/lint/k8s_facts.h"
 #include "harness/lint/service_facts.h"
+#include "harness/lint/upgrade_target.h"
 
 namespace ernstfall {
 
@@ -85,6 +86,7 @@ struct HostFacts {
   Result<std::string> kubernetes;                 // "k3s", "rke2" or "kubeadm"
   Result<std::vector<ExpiryFacts>> certificates;  // of Kubernetes
   Result<std::string> etcd_snapshot;              // age of the newest in days; "never"
+  Result<std::string> datastore_backup;           // the same, of those that the owner made
   // Of what moves the service by itself (ha.sh).
   Result<std::map<std::string, std::string>> ha_units;  // those that are enabled -> "active" ...
   Result<std::vector<std::string>> corosync;            // "crypto_hash sha256" ...
@@ -116,6 +118,7 @@ struct DrbdFacts {
   std::vector<std::string> managers;  // who else looks after it: linstor, pacemaker, drbd-reactor
   Result<std::vector<std::string>> not_applied;  // commands that would make the kernel as the file
   Result<std::vector<KernelFacts>> kernels;      // the last one starts next
+  Result<std::vector<std::string>> signature;    // of its module; see secure_boot.sh
   Result<std::vector<std::string>> astray;  // files where the volume belongs and is not mounted
   Result<std::string> boot_service;         // "enabled", "disabled" ...
 
@@ -130,6 +133,7 @@ struct LintFacts {
   std::vector<DrbdFacts> further_drbd;  // the same, for the resources of `drbd.also`
   std::vector<K8sFacts> k8s;            // of the nodes that were asked for its API
   std::optional<ServiceFacts> service;
+  UpgradeTarget target;
 
   // Where a node has mounted what lies on DRBD.
   std::set<std::string> replicated_places() const;

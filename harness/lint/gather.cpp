@@ -34,10 +34,12 @@ Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_
   return Answers(std::string_view(result->out));
 }
 
-LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop) {
+LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop,
+                       const UpgradeTarget& target) {
   const Cluster& cluster = nodes.cluster();
   LintFacts facts;
   facts.cluster = cluster;
+  facts.target = target;
   facts.today = format_utc(wall_now()).substr(0, 10);
   const auto answers = [&](const std::string& node, std::string_view program, const Argv& args) {
     return ask_sections(nodes, node, program, args, deadline, stop);
@@ -62,7 +64,9 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
     const Thread k8s([&] {
       const std::vector<std::string> names = nodes_with_api_key(cluster);
       facts.k8s = in_parallel(names, [&](const std::string& name) {
-        return k8s_facts(name, cluster, answers(name, embedded::k8s_sh, {}));
+        return k8s_facts(
+            name, cluster,
+            answers(name, embedded::k8s_sh, target.kubernetes ? Argv{"traefik"} : Argv()));
       });
     });
     const Thread service([&] {
@@ -83,7 +87,7 @@ LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
                              const std::stop_token& stop) {
   const SteadyTime begun = steady_now();
   const LintFacts facts =
-      gather_facts(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop);
+      gather_facts(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop, choice.target);
   LintReport report = lint(facts, choice);
   report.took = steady_now() - begun;
   return report;

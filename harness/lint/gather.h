@@ -16,7 +16,8 @@ Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_
 
 // Runs a separate program per family of facts, so that a slow one does not block the others.
 // Anything missing at the deadline is unknown.
-LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop);
+LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop,
+                       const UpgradeTarget& target = {});
 
 // Gathers, for seconds, and judges. "May this cluster be touched now?", for a night or an upgrade:
 //   check_cluster_now(nodes, {.for_upgrade = true}, stop).verdict() == passed

@@ -75,14 +75,17 @@ certificates() { # FOLDERS
     esac
   done
 }
-# When the newest was made: "2026-12-24 15:13:47.000000000 +0000".
+# When it was made: "2026-12-24 15:13:47.000000000 +0000".
+newest_file() {
+  files=$($sudo ls -lAtn --full-time "$1") || return 1
+  printf '%s\n' "$files" | awk '/^-/ {print $6, $7, $8; made = 1; exit} END {if (!made) print "never"}'
+}
 etcd_snapshot() {
   if [ ! -d "$kubernetes_snapshots" ]; then
     stores=$($sudo ls "$kubernetes_data/server/db") || return 1
     case $stores in *etcd*) ;; *) echo "no etcd" && return ;; esac
   fi
-  files=$($sudo ls -lAtn --full-time "$kubernetes_snapshots") || return 1
-  printf '%s\n' "$files" | awk '/^-/ {print $6, $7, $8; made = 1; exit} END {if (!made) print "never"}'
+  newest_file "$kubernetes_snapshots"
 }
 
 tell clock date +%s.%N
@@ -121,6 +124,7 @@ elif [ -n "$kubernetes_unread" ]; then
   for section in certificates etcd-snapshot; do echo "!! $section $kubernetes_unread cannot be read"; done
 fi
 [ ! -d "$kubernetes_snapshots" ] && [ ! -d "$kubernetes_data/server" ] || tell etcd-snapshot etcd_snapshot
+[ ! -d /var/backups/kubernetes ] || tell datastore-backup newest_file /var/backups/kubernetes
 tell_ha
 tell time-sync timedatectl show -p NTPSynchronized --value
 whole

@@ -204,9 +204,11 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.ha_holds = answers.lines("ha-holds");
   host.second_ingress = word("second-ingress");
   host.old_steps = answers.lines("old-steps");
-  host.etcd_snapshot = answers.text("etcd-snapshot").and_then([&](const std::string& text) {
+  const auto age = [&clock](const std::string& text) {
     return clock.and_then([&](double now) { return parse_snapshot(text, now); });
-  });
+  };
+  host.etcd_snapshot = answers.text("etcd-snapshot").and_then(age);
+  host.datastore_backup = answers.text("datastore-backup").and_then(age);
   return host;
 }
 

@@ -1,11 +1,12 @@
 #!/bin/sh
-# k8s: what the API of Kubernetes says, on a node that has a key for it.
+# k8s: what the API of Kubernetes says, on a node that has a key for it. With "traefik" as $1, also about that.
 . ./sections.sh
 . ./k8s_api.sh
+. ./traefik.sh
 
 if ! has_key; then
   # Told to be a control node, it must have one somewhere.
-  [ -z "$kubernetes_server" ] || for section in ready nodes pods deployments claims volumes budgets; do
+  [ -z "$kubernetes_server" ] || for section in ready nodes pods deployments claims volumes budgets traefik; do
     echo "!! $section there is no key for the API at $key"
   done
   whole
@@ -20,4 +21,5 @@ tell deployments api /apis/apps/v1/deployments
 tell claims api /api/v1/persistentvolumeclaims
 tell volumes api /api/v1/persistentvolumes
 tell budgets api /apis/policy/v1/poddisruptionbudgets
+[ "${1:-}" != traefik ] || tell traefik traefik_objects
 whole

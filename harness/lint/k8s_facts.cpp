@@ -5,6 +5,7 @@
 #include "harness/core/lists.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/facts.h"
+#include "harness/lint/traefik.h"
 
 namespace ernstfall {
 namespace {
@@ -222,6 +223,7 @@ K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answ
   facts.volumes = read_list<K8sVolume>(
       answers, "volumes", [&names](const Json& one) { return read_volume(one, names); });
   facts.budgets = read_list<K8sBudget>(answers, "budgets", read_budget);
+  facts.outdated_traefik = answers.lines("traefik").and_then(outdated_for_traefik_3);
   return facts;
 }
 

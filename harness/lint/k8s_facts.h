@@ -85,6 +85,7 @@ struct K8sFacts {
   Result<std::vector<K8sClaim>> claims;
   Result<std::vector<K8sVolume>> volumes;
   Result<std::vector<K8sBudget>> budgets;
+  Result<std::vector<std::string>> outdated_traefik;  // only read before an upgrade
 };
 
 }  // namespace ernstfall

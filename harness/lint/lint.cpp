@@ -91,9 +91,10 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts)
 
 std::vector<const LintRule*> lint_rules() {
   std::vector<const LintRule*> all;
-  for (const auto table : {host_rules(), host_recovery_rules(), drbd_state_rules(),
-                           drbd_option_rules(), drbd_version_rules(), ha_lint_rules(), k8s_rules(),
-                           k8s_pod_rules(), k8s_service_rules(), service_rules()})
+  for (const auto table :
+       {host_rules(), host_recovery_rules(), drbd_state_rules(), drbd_option_rules(),
+        drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(), k8s_service_rules(),
+        service_rules(), upgrade_lint_rules()})
     for (const LintRule& rule : table) all.push_back(&rule);
   return all;
 }

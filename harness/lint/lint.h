@@ -40,6 +40,7 @@ struct LintOutcome {
 struct LintChoice {
   std::vector<std::string> rules;  // by id; empty: all
   bool for_upgrade = false;        // only those that say whether the cluster may be touched now
+  UpgradeTarget target = {};
 };
 
 struct LintReport {

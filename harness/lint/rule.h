@@ -129,6 +129,7 @@ std::span<const LintRule> k8s_rules();
 std::span<const LintRule> k8s_pod_rules();
 std::span<const LintRule> k8s_service_rules();
 std::span<const LintRule> service_rules();
+std::span<const LintRule> upgrade_lint_rules();
 
 // Commands that edit and apply a DRBD option; `option` is spelled as in the file.
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option);

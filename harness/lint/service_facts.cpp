@@ -107,9 +107,13 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
   if (files_answer) facts.login_took = Nanos(files_answer->ended - files_answer->started);
   const Result<HttpResponse> status_page = status.get();
   facts.maintenance = maintenance_of(status_page, service.health);
-  if (status_page)
-    facts.product =
-        json_text_at(nlohmann::json::parse(status_page->body, nullptr, false), {"productname"});
+  if (status_page) {
+    const auto said = nlohmann::json::parse(status_page->body, nullptr, false);
+    facts.product = json_text_at(said, {"productname"});
+    // OpenCloud's "versionstring" is a constant, for old clients.
+    facts.version = json_text_at(
+        said, {facts.product == kOpenCloudProduct ? "productversion" : "versionstring"});
+  }
   const Result<HttpResponse> health_page = health.get();
   facts.health = health_page.map(status_of);
   if (health_page)

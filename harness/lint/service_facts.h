@@ -18,6 +18,7 @@ struct ServiceFacts {
   Result<int> health;            // the status of the page that says how it is
   std::string unhealthy = {};    // what that page lacks, by `service.health`; empty: nothing
   std::string product = {};      // as its status page names it
+  std::string version = {};
   Nanos login_took = {};
 };
 

@@ -22,7 +22,10 @@ rules:
   - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list]}
   - {apiGroups: [batch], resources: [cronjobs], verbs: [get, list]}
   - {apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes], verbs: [get, list]}
-  - {apiGroups: [traefik.io, traefik.containo.us], resources: [ingressroutes], verbs: [get, list]}
+  - {apiGroups: [traefik.io, traefik.containo.us], resources: [ingressroutes, ingressroutetcps], verbs: [get, list]}
+  - apiGroups: [traefik.containo.us]
+    resources: [ingressrouteudps, middlewares, middlewaretcps, serverstransports, tlsoptions, tlsstores, traefikservices]
+    verbs: [list]
   - {apiGroups: [policy], resources: [poddisruptionbudgets], verbs: [get, list]}
   - {apiGroups: [networking.k8s.io], resources: [ingresses], verbs: [get, list]}
 ---

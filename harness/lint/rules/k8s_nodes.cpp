@@ -10,7 +10,7 @@ constexpr int kCertificateDays = 30;
 
 // Major and minor: between these nodes may differ only so far.
 std::optional<VersionNumbers> k8s_minor(const K8sNode& node) {
-  auto numbers = version_numbers(node.version.substr(node.version.starts_with("v") ? 1 : 0));
+  auto numbers = version_numbers(node.version);
   if (numbers) numbers->back() = 0;
   return numbers;
 }

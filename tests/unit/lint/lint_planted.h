@@ -15,6 +15,14 @@ struct Planted {
 };
 
 inline const Planted kPlanted[] = {
+    {"upgrade.datastore-backup", "load", "host", "1970-01-01 00:10:00.000000000 +0000", "no etcd",
+     "no file of the last 24 hours in /var/backups/kubernetes"},
+    {"upgrade.datastore-backup", "load", "host", "1970-01-01 00:10:00.000000000 +0000", "never",
+     "no etcd snapshot in the last 24 hours"},
+    {"upgrade.traefik", "load", "k8s", "traefik.io/", "traefik.containo.us/",
+     "IngressRoute default/web: traefik.containo.us/v1alpha1"},
+    {"upgrade.secure-boot", "mirror", "drbd", "6.12.1 trusted", "6.12.1 unsigned",
+     "the module for 6.12.1 is not signed"},
     {"host.run-in-progress", "load", "host", "== ours\n",
      "== ours\nlock 57 20261219 on desk (pid 7)\n", "lock 57 20261219 on desk (pid 7)"},
     {"host.disk-space", "mirror", "host", "36837748      37%", "  1837748      97%",

@@ -51,6 +51,7 @@ class LintWorld {
     facts.cluster = cluster_;
     facts.today = "2026-12-19";
     facts.service = service_;
+    if (service_) facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
     for (const auto& node : cluster_.nodes) {
       for (const char* family : {"host", "drbd", "k8s"}) {
         const auto said = answers_.find({node.name, family});
@@ -78,6 +79,7 @@ class LintWorld {
     cluster_.service = config;
     service_ = ServiceFacts{config, 200, 207, 60, false, 200};
     service_->product = kOpenCloudProduct;
+    service_->version = "4.0.1";
   }
 
   Cluster cluster_;

@@ -65,6 +65,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, kubernetes),
       FACT(hosts, HostFacts, certificates),
       FACT(hosts, HostFacts, etcd_snapshot),
+      FACT(hosts, HostFacts, datastore_backup),
       FACT(hosts, HostFacts, ha_units),
       FACT(hosts, HostFacts, corosync),
       FACT(hosts, HostFacts, has_third_vote),
@@ -78,6 +79,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(drbd, DrbdFacts, config),
       FACT(drbd, DrbdFacts, not_applied),
       FACT(drbd, DrbdFacts, kernels),
+      FACT(drbd, DrbdFacts, signature),
       FACT(drbd, DrbdFacts, astray),
       FACT(drbd, DrbdFacts, boot_service),
       FACT(k8s, K8sFacts, ready),
@@ -88,6 +90,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(k8s, K8sFacts, claims),
       FACT(k8s, K8sFacts, volumes),
       FACT(k8s, K8sFacts, budgets),
+      FACT(k8s, K8sFacts, outdated_traefik),
       losable("page", &ServiceFacts::page),
       losable("login", &ServiceFacts::login),
       losable("certificate_days", &ServiceFacts::certificate_days),
@@ -114,6 +117,8 @@ LintFacts with_defect(std::string_view rule) {
   if (rule == "service.certificate") world.service().certificate_days = 3;
   if (rule == "service.plain-text") world.service().config.url = "http://cloud.example/";
   LintFacts facts = world.facts();
+  if (rule.ends_with("-path"))
+    facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();
   if (rule == "host.reachable") facts.hosts[0].answered = fail(Errc::timeout, "no answer");
   return facts;
 }

@@ -61,11 +61,12 @@ TEST(LintRules, FindInTheHealthyLabOnlyWhatIsTrue) {
 }
 
 TEST(LintRules, EachHasItsPlantedDefect) {
-  // Those are below.
-  std::set<std::string_view> planted{"host.reachable",      "drbd.quorum-of-two",
-                                     "service.answers",     "service.login",
-                                     "service.maintenance", "service.certificate",
-                                     "service.plain-text",  "service.durable-uploads"};
+  // Those are below, or in upgrade_test.cpp.
+  std::set<std::string_view> planted{"host.reachable",          "drbd.quorum-of-two",
+                                     "service.answers",         "service.login",
+                                     "service.maintenance",     "service.certificate",
+                                     "service.plain-text",      "service.durable-uploads",
+                                     "upgrade.kubernetes-path", "upgrade.service-path"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -78,7 +79,8 @@ TEST(LintRules, SayNothingGoodOfANodeThatIsAway) {
   world.lose("load", Error{Errc::unsupported, "no common cipher", {}});
   const LintReport report = lint(world.facts(), {});
   for (const LintOutcome& outcome : report.outcomes) {
-    if (outcome.rule->id.starts_with("service.")) continue;  // who is asked from here
+    if (outcome.rule->id.starts_with("service.") || outcome.rule->id == "upgrade.service-path")
+      continue;  // who is asked from here
     if (outcome.rule->id == "host.reachable")
       EXPECT_THAT(found_on(outcome, "mirror"), testing::ElementsAre("no answer within 10 s"));
     else
