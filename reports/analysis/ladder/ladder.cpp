@@ -8,6 +8,7 @@
 #include "probes/catalog.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/everyday.h"
+#include "reports/analysis/statistics.h"
 
 namespace ernstfall {
 namespace ladder_figures {
@@ -40,19 +41,14 @@ std::vector<double> sorted_uploads_ms(const std::vector<FaultFigures>& all) {
 // Upload times scatter from run to run, so even the two closest runs have to differ by a third.
 void judge_uploads(Rung& rung, const std::vector<double>& before_ms,
                    const std::vector<double>& after_ms) {
-  const auto median = [](const std::vector<double>& ms) {
-    return ms.empty() ? std::nullopt
-                      : std::optional((ms[(ms.size() - 1) / 2] + ms[ms.size() / 2]) / 2);
-  };
   rung.upload_before_ms = median(before_ms);
   rung.upload_ms = median(after_ms);
   rung.upload = Change::unknown;
-  if (before_ms.empty() || after_ms.empty()) return;
+  if (!rung.upload_before_ms || !rung.upload_ms) return;
   const bool overlap = compare(before_ms.back(), after_ms.front(), 0) !=
                        compare(before_ms.front(), after_ms.back(), 0);
-  rung.upload =
-      overlap ? Change::same
-              : compare(median(before_ms).value(), median(after_ms).value(), kSameUploadWithinMs);
+  rung.upload = overlap ? Change::same
+                        : compare(*rung.upload_before_ms, *rung.upload_ms, kSameUploadWithinMs);
 }
 
 // A run from before an earlier step would charge this one with what that has cost.
