@@ -101,6 +101,7 @@ std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluste
                                               const std::vector<PastSearch>& past,
                                               const std::vector<Scenario>& scenarios,
                                               const Argv& options) {
+  const bool suits_run = !contains(options, "--scenarios");  // `run` has no such option
   std::vector<Measurement> all;
   for (Limit& row : report.limits) {
     if (cluster.find_node(row.node)->is_protected) continue;
@@ -112,7 +113,7 @@ std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluste
         row.command = command_line({"run", "--resume", one->resumes}, {});
       else if (row.command.empty())
         row.command =
-            command_line(contains(scenarios, &Scenario::name, scenario.name)
+            command_line(suits_run && contains(scenarios, &Scenario::name, scenario.name)
                              ? Argv{"run", scenario.name}
                              : Argv{"limits", "--measure", "--in-place", "--only", scenario.name},
                          options);

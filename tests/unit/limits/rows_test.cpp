@@ -195,6 +195,15 @@ TEST(LimitSearches, AreMissingAgainWhenTheHouseholdChangesButNotWhenTheVolumeFil
   EXPECT_TRUE(is_missing(200'000'000, 5, 100e9));
 }
 
+TEST(LimitSearches, AFolderOfScenariosGoesToACommandThatTakesIt) {
+  LimitsReport report = report_with();
+  missing_measurements(report, remedy_test::four_nodes(), {}, {shipped("threshold-home-bandwidth")},
+                       {"--scenarios", "mine"});
+  EXPECT_EQ(
+      row_of(report, "borg", Resource::line).command,
+      "ernstfall limits --measure --in-place --only threshold-home-bandwidth --scenarios mine");
+}
+
 TEST(LimitSearches, EveryNodesMemoryHasACommand) {
   EXPECT_THAT(row_of(searched("threshold-memory-prod", {}), "borg", Resource::memory).command,
               HasSubstr("--in-place --only threshold-memory-of-borg"));
