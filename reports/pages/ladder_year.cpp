@@ -49,7 +49,12 @@ Text from_to(const Text& before, const Text& after) {
 }
 
 // What a step brings that is no minutes.
-Text other_gain(const Ladder& ladder, const Rung& rung) {
+Text other_gain(const Ladder& ladder, const Rung& rung, bool is_only_gain) {
+  for (const FaultChange& fault : rung.faults)
+    if (is_only_gain && fault.outage == Change::better && fault.before)
+      return labelled(fault.after.title,
+                      from_to(DurationValue{likely_ms(fault.before->outage).value_or(0)},
+                              DurationValue{likely_ms(fault.after.outage).value_or(0)}));
   for (const FaultChange& fault : rung.faults)
     if (fault.one_copy == Change::better && fault.before && fault.before->one_copy &&
         fault.after.one_copy)
@@ -72,7 +77,8 @@ Text what_changes(const Ladder& ladder, const Stage& before, const Stage& stage)
     text = clauses(text, labelled(change.after->title,
                                   from_to(minutes_text(longer_ms(change.was())),
                                           minutes_text(longer_ms(change.after->a_year())))));
-  if (changes.size() < kChangesBesideABar) text = clauses(text, other_gain(ladder, *stage.rung));
+  if (changes.size() < kChangesBesideABar)
+    text = clauses(text, other_gain(ladder, *stage.rung, text.empty()));
   return text.empty() ? Text(Msg::la_same_minutes) : text;
 }
 

@@ -111,6 +111,14 @@ TEST(Ladder, WhatWasNotMeasuredIsNoGainAndNoNothing) {
   EXPECT_EQ(judged(power_cut(30), inconclusive).state, RungState::unclear);
 }
 
+TEST(Ladder, ABarWithTheSameMinutesNamesTheOutageThatGotShorter) {
+  Ladder ladder;
+  ladder.start = assessment_testing::assess(mocks::homelab_runs());
+  ladder.rungs = {judged(power_cut(55), power_cut(23))};
+  ladder.rungs[0].assessment = ladder.start;
+  EXPECT_THAT(render(ladder, {Format::html}), HasSubstr("55.0 s → 23.0 s"));
+}
+
 TEST(Ladder, ThePageShowsThePriceBesideTheGainAndWhereTheStepsEnd) {
   Ladder ladder;
   ladder.target_ms = 60'000;
