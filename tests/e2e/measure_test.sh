@@ -27,12 +27,16 @@ refuses() { ! "$@"; }
 
 # Sets `held` and `failed` to the levels on both sides of the limit; `failed` is empty if none broke.
 search() { # SCENARIO KIND
-  local name=$1 results
+  local name=$1 results status
   [ "$2" = video ] || name=$1-photos
-  check "$name" measure "$name" || return
+  "$program" limits --lab "$lab" --runs "$output" --measure --only "$name" >"$work/$name.log" 2>&1
+  status=$?
   results=("$output"/*Z-"$name"-suite/threshold.json)
   [ -e "${results[0]}" ] || results=("$output"/*Z-"$1"-suite/threshold.json) # no video broke, so photos need no search
-  check "is finished" json_has "${results[-1]}" '.threshold | .confirmed and (.end == "found" or .end == "never-broke")' .threshold.end || return
+  # The one level right at a limit may go either way. Only then is exit code 2 right.
+  check "$name is finished" json_has "${results[-1]}" '.threshold |
+    if .end == "noisy" then (.mixed | length) == 1 and .inversions == [] and .last_held and .first_failed and '$status' <= 2
+    else .confirmed and (.end == "found" or .end == "never-broke") and '$status' <= 1 end' .threshold.end || return
   read -r held failed < <(jq -r '.threshold | [.last_held.value, .first_failed.value | values | floor] | @tsv' "${results[-1]}")
 }
 
