@@ -84,6 +84,7 @@ etcd_snapshot() {
   if [ ! -d "$kubernetes_snapshots" ]; then
     stores=$($sudo ls "$kubernetes_data/server/db") || return 1
     case $stores in *etcd*) ;; *) echo "no etcd" && return ;; esac
+    $sudo ls -d "$kubernetes_snapshots" >/dev/null 2>&1 || { echo never; return; }
   fi
   newest_file "$kubernetes_snapshots"
 }
