@@ -94,6 +94,7 @@ set(two_machines --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/pair.yaml)
 lab_test(lab 140 killed_harness lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(lab 200 rehearsal rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
          detaches_briefly same_data altered_block)
+lab_test(lab 220 trial trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
 lab_test(part 120 own_cluster own_cluster)
 lab_test(lab 300 plan plan durable_uploads)
 lab_test(lab 320 owner owner)  # skipped without micromamba, mamba or conda
@@ -126,6 +127,13 @@ lab_test(long 300 rehearsal_under_load rehearsal ${two_machines} "takeovers 5 8"
 lab_test(long 700 rehearsal_interrupted rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3" "killed_at inject 0.8"
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
          prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies mirror_restarts same_data)
+lab_test(long 700 trial_defects trial ${two_machines} units names_if_asked migration_fails takes_no_uploads outgrows_room unit_deletes
+         shuts_the_gate "unit_killed_after fetch" "unit_killed_after old" "unit_killed_after stop" "unit_killed_after new" "unit_killed_after upload")
+set(with_registry --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/registry.yaml)
+lab_test(long 700 trial_pods trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
+         "pod_killed_after new")
+lab_test(long 900 trial_opencloud trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
+         opencloud_for_real)  # skipped without two versions of OpenCloud
 lab_test(long 450 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
          finds_altered_file reset "file_system btrfs" has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
 lab_test(long 450 libvirt libvirt)

@@ -25,6 +25,7 @@ void add_exit_code_help(CLI::App& app, Context& /*context*/) {
       {"rehearse",
        "0 the standby could take over, 1 it could not or users noticed, 2 unknown" + dirty},
       {"run", verdict},
+      {"try-upgrade", "0 go ahead, 1 stop or users noticed, 2 unknown" + dirty},
   };
   for (CLI::App* command : app.get_subcommands({})) {
     const auto codes = own.find(command->get_name());

@@ -10,20 +10,22 @@ using PlainJson = nlohmann::json;
 
 // An alias can name a mapping that it is in itself, so what is read has an end of its own.
 constexpr int kMaxJsonValues = 1000;
+constexpr int kMaxValuesOfDocuments = 500'000;
 
 class JsonOfYaml {
  public:
-  JsonOfYaml(std::string what, yaml::Problems& problems)
-      : what_(std::move(what)), problems_(problems) {}
+  JsonOfYaml(std::string what, yaml::Problems& problems, int max_values = kMaxJsonValues)
+      : what_(std::move(what)), problems_(problems), max_values_(max_values) {}
 
-  PlainJson convert(const YAML::Node& yaml) {
-    if (++values_ > kMaxJsonValues) return {};
-    if (yaml.IsMap()) return object(yaml);
+  PlainJson convert(const YAML::Node& yaml, int depth = 0) {
+    if (depth > kMaxJsonValues) values_ = max_values_;
+    if (++values_ > max_values_) return {};
+    if (yaml.IsMap()) return object(yaml, depth);
     if (yaml.IsSequence()) {
       PlainJson list = PlainJson::array();
       for (const YAML::Node& element : yaml) {
-        if (values_ > kMaxJsonValues) break;
-        list.push_back(convert(element));
+        if (values_ > max_values_) break;
+        list.push_back(convert(element, depth + 1));
       }
       return list;
     }
@@ -34,26 +36,38 @@ class JsonOfYaml {
     PlainJson value = PlainJson::parse(text, nullptr, false);
     return value.is_discarded() || value.is_structured() ? PlainJson(text) : value;
   }
-  bool too_large() const { return values_ > kMaxJsonValues; }
+  bool too_large() const { return values_ > max_values_; }
 
  private:
-  PlainJson object(const YAML::Node& yaml) {
+  PlainJson object(const YAML::Node& yaml, int depth) {
     PlainJson all = PlainJson::object();
     for (const auto& pair : yaml) {
-      if (values_ > kMaxJsonValues) break;
+      if (values_ > max_values_) break;
       const auto key = yaml::scalar(pair.first, "a key of " + what_, problems_);
       if (!key) continue;
       if (all.contains(*key))
         problems_.add(pair.first, fmt::format("\"{}\" is given twice in {}", *key, what_));
-      all[*key] = convert(pair.second);
+      all[*key] = convert(pair.second, depth + 1);
     }
     return all;
   }
 
   const std::string what_;
   yaml::Problems& problems_;
+  const int max_values_;
   int values_ = 0;
 };
+
+// YAML's `<<: *other`, which yaml-cpp leaves as a key.
+void apply_merges(PlainJson& value) {
+  if (!value.is_structured()) return;
+  for (PlainJson& part : value) apply_merges(part);
+  if (!value.contains("<<")) return;
+  const PlainJson others = value["<<"].is_array() ? value["<<"] : PlainJson::array({value["<<"]});
+  value.erase("<<");
+  for (const PlainJson& other : others)
+    if (other.is_object()) value.insert(other.begin(), other.end());
+}
 
 }  // namespace
 
@@ -64,6 +78,27 @@ std::optional<std::string> json_of_yaml(const YAML::Node& yaml, const std::strin
   if (!reader.too_large()) return dump_json(value);
   problems.add(yaml, fmt::format("{}: more than {} values", what, kMaxJsonValues));
   return std::nullopt;
+}
+
+Result<PlainJson> json_of_documents(std::string_view text, const std::string& path) {
+  yaml::Problems problems(path);
+  yaml::Problems tolerated(path);  // Helm charts often give a key twice
+  JsonOfYaml reader(path, tolerated, kMaxValuesOfDocuments);
+  PlainJson documents = PlainJson::array();
+  // yaml-cpp reads UTF-16 by itself, and its line ends must stay as they are.
+  const bool is_wide = text.find('\0') != std::string_view::npos;
+  try {
+    for (const YAML::Node& document :
+         YAML::LoadAll(is_wide ? std::string(text) : yaml::with_line_feeds(text)))
+      documents.push_back(reader.convert(document));
+  } catch (const YAML::Exception& error) {
+    problems.add(error.mark, "not valid YAML: " + error.msg);
+  }
+  if (reader.too_large())
+    problems.add(YAML::Mark(), fmt::format("more than {} values", kMaxValuesOfDocuments));
+  if (problems.any()) return tl::unexpected(problems.error());
+  apply_merges(documents);
+  return documents;
 }
 
 }  // namespace ernstfall

@@ -45,6 +45,8 @@ class Problems {
 // "; did you mean "x"?" or, when nothing is near, "; expected one of a, b, c".
 std::string suggestion(std::string_view name, const std::vector<std::string>& candidates);
 
+std::string with_line_feeds(std::string_view text);  // for lone carriage returns
+
 // The only document of the text, which must be a mapping.
 Result<YAML::Node> parse_document(std::string_view text, const std::string& path);
 

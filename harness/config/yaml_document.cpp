@@ -74,14 +74,6 @@ void check_characters(std::string_view text) {
   }
 }
 
-// YAML allows a lone CR as the end of a line, and yaml-cpp does not.
-std::string with_line_feeds(std::string_view text) {
-  std::string lines(text);
-  for (std::size_t i = 0; i < lines.size(); ++i)
-    if (lines[i] == '\r' && lines[i + 1] != '\n') lines[i] = '\n';
-  return lines;
-}
-
 // yaml-cpp takes a quote that is still open at the end of the file for a closed one.
 bool quote_is_closed(std::string_view text, std::size_t begin) {
   const char quote = text[begin];
@@ -220,6 +212,14 @@ Result<YAML::Node> parse_document(std::string_view text, const std::string& path
     problems.add(error.mark, "not valid YAML: " + error.msg);
   }
   return tl::unexpected(problems.error());
+}
+
+// YAML allows a lone CR as the end of a line, and yaml-cpp does not.
+std::string with_line_feeds(std::string_view text) {
+  std::string lines(text);
+  for (std::size_t i = 0; i < lines.size(); ++i)
+    if (lines[i] == '\r' && lines[i + 1] != '\n') lines[i] = '\n';
+  return lines;
 }
 
 }  // namespace ernstfall::yaml

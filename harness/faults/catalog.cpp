@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/faults/node_script.h"
 
 namespace ernstfall {
@@ -74,6 +75,10 @@ std::vector<std::string> faults_with(const FaultTraits& any) {
 bool rehearses(const FaultStep& step) {
   const FaultType* type = find_fault(step.fault);
   return type != nullptr && type->traits.has(FaultTrait::rehearsal);
+}
+
+bool is_upgrade_trial(const Scenario& scenario) {
+  return is_rehearsal(scenario) && contains(scenario.tags, kUpgradeTrialTag);
 }
 
 bool is_rehearsal(const Scenario& scenario) {

@@ -74,6 +74,9 @@ std::vector<std::string> faults_with(const FaultTraits& any);
 bool rehearses(const FaultStep& step);
 // It rehearses a takeover, and injects nothing else.
 bool is_rehearsal(const Scenario& scenario);
+// A rehearsal with this tag tries an upgrade on its copy, in place of a takeover.
+inline constexpr const char* kUpgradeTrialTag = "upgrade-trial";
+bool is_upgrade_trial(const Scenario& scenario);
 
 // find_fault + the guards that hold for every fault (protected node, power control) + plan.
 Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step);

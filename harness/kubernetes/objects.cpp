@@ -5,6 +5,7 @@
 
 #include "harness/cluster/node_names.h"
 #include "harness/core/lists.h"
+#include "harness/core/units.h"
 
 namespace ernstfall {
 
@@ -50,6 +51,11 @@ bool selects(const PodSelection& selection, const json& pod) {
     return json_text_at(pod, {"metadata", "labels", one.substr(0, equals).c_str()}) ==
            one.substr(equals + 1);
   });
+}
+
+std::optional<std::uint64_t> kubernetes_bytes(const std::string& quantity) {
+  const auto bytes = parse_bytes(quantity + "B");
+  return bytes ? std::optional(*bytes) : std::nullopt;
 }
 
 }  // namespace ernstfall

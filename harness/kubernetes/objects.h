@@ -18,4 +18,7 @@ bool selects(const PodSelection& selection, const nlohmann::json& pod);
 // Whether a pod is one of those that answer users.
 bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
 
+std::optional<std::uint64_t> kubernetes_bytes(
+    const std::string& quantity);  // "512Mi", "1G", "1024"
+
 }  // namespace ernstfall

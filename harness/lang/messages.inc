@@ -30,6 +30,7 @@
 #include "harness/lang/trend.inc"
 #include "harness/lang/twin.inc"
 #include "harness/lang/rehearsal.inc"
+#include "harness/lang/upgrade_trial.inc"
 #include "harness/lang/recorded.inc"
 #include "harness/lang/recorded_suite.inc"
 #include "harness/lang/recorded_end.inc"

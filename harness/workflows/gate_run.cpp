@@ -5,6 +5,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
+#include "harness/lang/messages.h"
 #include "harness/launch/catalogue.h"
 #include "harness/lint/gather.h"
 #include "harness/run/cluster_state.h"
@@ -25,14 +26,29 @@ class Gate {
 
   // Checks the cluster and picks the runs to compare, by the nodes' current versions.
   Status look(const std::stop_token& stop) {
+    ERNSTFALL_TRY(const UpgradeTarget target, parse_upgrade_target(settings_.to));
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster_, *settings_.world));
-    report_.check = check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true}, stop);
+    report_.check =
+        check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true, .target = target}, stop);
     auto versions = ask_versions(*nodes, stop);
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
     if (!versions && may_be_touched()) return tl::unexpected(std::move(versions.error()));
     if (!versions) return {};
     versions_ = std::move(*versions);
     return plan();
+  }
+
+  // False: it left the cluster dirty.
+  Result<bool> try_upgrade(const PlannedTrial& planned, const std::stop_token& stop) {
+    TrialResult& trial = report_.trial.emplace();
+    trial.summary = Msg::try_not_run;
+    if (settings_.dry_run) return true;
+    ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, planned.scenario, planned.request, stop));
+    const RunReport& run = made.loaded.report;
+    trial = run.trial.value();
+    trial.summary = run.why;
+    if (run.verdict != RunVerdict::pass) trial.verdict = merge(trial.verdict, Verdict::unknown);
+    return run.verdict != RunVerdict::dirty;
   }
 
   // Until every scenario has its repeats, in turn. The same scenario is given up when it does not
@@ -99,13 +115,22 @@ class Gate {
 Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<Scenario> scenarios,
                                            const GateSettings& settings,
                                            const std::stop_token& stop) {
+  std::optional<PlannedTrial> trial;
+  if (settings.upgrade.is_given()) {
+    ERNSTFALL_TRY(trial, plan_trial(cluster, settings.upgrade, settings));
+  }
   Gate gate(settings, cluster, std::move(scenarios));
   ERNSTFALL_CHECK(gate.look(stop));
   if (!gate.may_be_touched()) {
     gate.keep_shut();
     return gate.report();
   }
-  if (!settings.dry_run) {
+  if (trial) {
+    ERNSTFALL_TRY(const bool clean, gate.try_upgrade(*trial, stop));
+    if (!clean) return std::nullopt;
+  }
+  // The runs cost users an outage, which an upgrade that will not happen is not worth.
+  if (!settings.dry_run && !gate.report().is_held_by_trial()) {
     ERNSTFALL_TRY(const bool clean, gate.make_missing_runs(stop));
     if (!clean) return std::nullopt;
   }

@@ -1,7 +1,7 @@
 // gate_run: checks a cluster, makes the runs that are missing, and compares them with those from before an upgrade.
 #pragma once
 
-#include "harness/workflows/one_run.h"
+#include "harness/workflows/upgrade_trial.h"
 #include "reports/analysis/gate/gate.h"
 
 namespace ernstfall {
@@ -10,6 +10,8 @@ struct GateSettings : RunRequest {
   std::vector<std::string> wanted;  // scenarios; empty: those tagged nightly
   std::size_t repeats = 5;
   CompareSettings compare;
+  UpgradeOptions upgrade;
+  std::vector<std::string> to;  // see parse_upgrade_target()
 };
 
 // None: a run has left the cluster dirty, and nothing was begun after it.

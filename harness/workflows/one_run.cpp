@@ -29,6 +29,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.world = world;
   made.dry_run = dry_run;
   made.compare_all = compare_all;
+  made.trial = trial;
   made.outage_left = outage_left;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {

@@ -24,6 +24,7 @@ struct RunRequest {
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
   bool compare_all = false;
+  std::optional<TrialRequest> trial;
   std::optional<Nanos> outage_left;  // of a night's budget
   Output output;
 

@@ -24,10 +24,11 @@ extern const CheckType kBrokenFiles;
 extern const CheckType kObserver;
 extern const CheckType kHousehold;
 extern const CheckType kCapacity;
+extern const CheckType kUpgradeTrial;
 
 inline constexpr std::array kAllChecks{
     &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
     &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged,  &kUndisturbed,
-    &kRehearsal,    &kBrokenFiles,   &kObserver,  &kHousehold,    &kCapacity};
+    &kRehearsal,    &kBrokenFiles,   &kObserver,  &kHousehold,    &kCapacity,   &kUpgradeTrial};
 
 }  // namespace ernstfall

@@ -33,36 +33,6 @@ constexpr std::array<StepKind, 8> kSteps{{
     {"fsck", Msg::reh_step_fsck, 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
 }};
 
-// By step; what it cost is under "". A rehearsal begins before its fault and ends after it, so it lasts
-// from its first step until the next one's.
-json recorded_steps(const History& history, const FaultFacts& fault) {
-  json steps = json::object();
-  for (const Event& event : history.events) {
-    if (event.kind != kinds::kRehearsalStep && event.kind != kinds::kRehearsalCost) continue;
-    json fields = json::parse(event.text, nullptr, false);
-    if (json_text_at(fields, {"node"}) != fault.node) continue;
-    const std::string name = json_text_at(fields, {"step"});
-    if (name == kSteps.front().name) {
-      if (fault.undone_at && event.at > *fault.undone_at) break;
-      steps.clear();
-    }
-    fields["at_ns"] = event.at;
-    steps[name] = std::move(fields);
-  }
-  return steps;
-}
-
-RehearsalResult::Step step_of(const StepKind& kind, const json& fields) {
-  RehearsalResult::Step step{kind.name, kind.title, Verdict::unknown, Msg::reh_not_reached};
-  if (fields.is_null()) return step;
-  for (const Verdict verdict : {Verdict::pass, Verdict::fail})
-    if (json_text_at(fields, {"verdict"}) == verdict_name(verdict)) step.verdict = verdict;
-  step.what = message_at(fields, "what");
-  if (step.verdict == Verdict::fail) step.advice = kind.advice;
-  step.at = json_integer_at(fields, {"at_ns"}).value_or(0);
-  return step;
-}
-
 int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
   int reached = 0;
   for (int level = 1; level <= kSteps.back().level; ++level) {
@@ -120,7 +90,7 @@ std::optional<double> pause_ms(const DrbdTimeline& drbd, const FaultFacts& fault
 }
 
 RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
-  const json steps = recorded_steps(history, fault);
+  const json steps = rehearsal_steps(history, fault);
   RehearsalResult result;
   result.node = fault.node;
   take_numbers(result, steps);
@@ -128,7 +98,8 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
   Text open;
   for (const StepKind& kind : kSteps) {
     const json& fields = json_at(steps, {kind.name});
-    const auto& step = result.steps.emplace_back(step_of(kind, fields));
+    auto& step = result.steps.emplace_back(rehearsal_step(kind.name, kind.title, fields));
+    if (step.verdict == Verdict::fail) step.advice = kind.advice;
     const bool required = kind.required && json_at(fields, {"wanted"}) != false;
     if (step.verdict == Verdict::fail) defects.push_back(with_note(kind.defect, step.what));
     if (step.verdict == Verdict::unknown && required && open.empty())
@@ -158,7 +129,7 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
 }
 
 bool applies(const Cluster&, const Scenario& scenario) {
-  return std::ranges::any_of(scenario.faults, rehearses);
+  return std::ranges::any_of(scenario.faults, rehearses) && !is_upgrade_trial(scenario);
 }
 
 CheckResult judge(const CheckContext& context) {
@@ -176,6 +147,36 @@ CheckResult judge(const CheckContext& context) {
 
 }  // namespace
 }  // namespace rehearsal_check
+
+// A rehearsal begins before its fault and ends after it, so it lasts
+// from its first step until the next one's.
+nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault) {
+  nlohmann::json steps = nlohmann::json::object();
+  for (const Event& event : history.events) {
+    if (event.kind != kinds::kRehearsalStep && event.kind != kinds::kRehearsalCost) continue;
+    nlohmann::json fields = nlohmann::json::parse(event.text, nullptr, false);
+    if (json_text_at(fields, {"node"}) != fault.node) continue;
+    const std::string name = json_text_at(fields, {"step"});
+    if (name == rehearsal_check::kSteps.front().name) {
+      if (fault.undone_at && event.at > *fault.undone_at) break;
+      steps.clear();
+    }
+    fields["at_ns"] = event.at;
+    steps[name] = std::move(fields);
+  }
+  return steps;
+}
+
+RehearsalResult::Step rehearsal_step(std::string_view name, const Text& title,
+                                     const nlohmann::json& fields) {
+  RehearsalResult::Step step{name, title, Verdict::unknown, Msg::reh_not_reached};
+  if (fields.is_null()) return step;
+  for (const Verdict verdict : {Verdict::pass, Verdict::fail})
+    if (json_text_at(fields, {"verdict"}) == verdict_name(verdict)) step.verdict = verdict;
+  step.what = message_at(fields, "what");
+  step.at = json_integer_at(fields, {"at_ns"}).value_or(0);
+  return step;
+}
 
 std::int64_t DiskCoverage::differing_bytes() const {
   std::int64_t bytes = 0;

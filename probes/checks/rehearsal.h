@@ -1,6 +1,8 @@
 // rehearsal: whether a standby could have taken over, from the steps that the run recorded. Pure.
 #pragma once
 
+#include <nlohmann/json_fwd.hpp>
+
 #include "probes/checks/check.h"
 #include "probes/checks/drbd_timeline.h"
 
@@ -44,6 +46,11 @@ struct RehearsalResult {
   std::optional<std::int64_t> resync_bytes;
   std::optional<double> predicted_outage_ms;  // set by the report, which knows DRBD's settings
 };
+
+// What was recorded, by step; what the rehearsal cost is under "".
+nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault);
+RehearsalResult::Step rehearsal_step(std::string_view name, const Text& title,
+                                     const nlohmann::json& fields);
 
 std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts,
                                               const DrbdTimeline& drbd);

@@ -18,6 +18,7 @@ std::string render_json(const GateReport& gate, const View& /*view*/) {
       {"changes", gate.plan.changes},
       {"scenarios", std::move(scenarios)},
       {"check", ReportJson::parse(render_json(gate.check))},
+      {"trial", or_null(gate.trial)},
       {"comparison",
        gate.comparison ? ReportJson::parse(render_json(*gate.comparison)) : ReportJson()}};
   return dump_json(root, 2);

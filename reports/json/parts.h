@@ -37,6 +37,7 @@ void to_json(ReportJson& json, const LeftOutRun& run);
 void to_json(ReportJson& json, const SettingChange& change);
 void to_json(ReportJson& json, const KindResult& kind);
 void to_json(ReportJson& json, const CapacityResult& ramp);
+void to_json(ReportJson& json, const TrialResult& trial);
 void add_steps_json(const RunReport& report,
                     ReportJson& root);  // "steps", and "series" if it is one
 ReportJson differences_json(const std::vector<EnvironmentDifference>& differences);

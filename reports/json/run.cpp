@@ -318,10 +318,14 @@ ReportJson coverage_json(const std::optional<DiskCoverage>& coverage) {
           {"differences", json_list(coverage->differences, difference_json)}};
 }
 
+ReportJson copy_steps_json(const std::vector<RehearsalResult::Step>& steps) {
+  ReportJson all;
+  for (const RehearsalResult::Step& step : steps)
+    all[std::string(step.name)] = {{"verdict", verdict_name(step.verdict)}, {"what", step.what}};
+  return all;
+}
+
 ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
-  ReportJson steps;
-  for (const RehearsalResult::Step& step : rehearsal.steps)
-    steps[std::string(step.name)] = {{"verdict", verdict_name(step.verdict)}, {"what", step.what}};
   return {{"node", rehearsal.node},
           {"verdict", verdict_name(rehearsal.verdict)},
           {"summary", rehearsal.summary},
@@ -332,7 +336,7 @@ ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
           {"resync_bytes", or_null(rehearsal.resync_bytes)},
           {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
           {"coverage", coverage_json(rehearsal.coverage)},
-          {"steps", std::move(steps)}};
+          {"steps", copy_steps_json(rehearsal.steps)}};
 }
 
 // Each member is there only if it has something to say.
@@ -397,6 +401,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   if (!report.aborted.empty()) root.update(put_message("aborted", report.aborted, {}));
   if (!report.blind.empty()) root["blind"] = json_list(report.blind, blind_json);
   if (!report.product.empty()) root["product"] = report.product;
+  if (report.trial) root["trial"] = *report.trial;
   if (!report.rehearsals.empty()) root["rehearsals"] = json_list(report.rehearsals, rehearsal_json);
   if (!report.household.empty()) root["household"] = report.household;
   if (!report.capacity.empty()) root["capacity"] = report.capacity;
@@ -417,6 +422,18 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   add_steps_json(report, root);
   // Node output may hold any bytes; they must not keep a result from being written.
   return dump_json(root, 2);
+}
+
+void to_json(ReportJson& json, const TrialResult& trial) {
+  json = {{"node", trial.node},
+          {"verdict", verdict_name(trial.verdict)},
+          {"summary", trial.summary},
+          {"downtime_ms", or_null(trial.downtime_ms)},
+          {"migration_ms", or_null(trial.migration_ms)},
+          {"rollback", verdict_name(trial.rollback)},
+          {"all_users", trial.all_users},
+          {"counts", only_if(!trial.counts.empty(), trial.counts)},
+          {"steps", copy_steps_json(trial.steps)}};
 }
 
 }  // namespace ernstfall

@@ -2,6 +2,7 @@
 #include "reports/analysis/gate/gate.h"
 
 #include "harness/lang/messages.h"
+#include "reports/pages/rehearsal.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -22,7 +23,9 @@ Finding gate_finding(const GateReport& gate) {
                             : gate.outcome == GateOutcome::shut
                                 ? std::pair{Tone::bad, Msg::ga_shut}
                                 : std::pair{Tone::unclear, Msg::cmp_unknown};
-  return {tone, word, gate_meaning(gate)};
+  return {tone, word,
+          sentences(gate.trial ? gate.trial->summary : Text(),
+                    gate.is_held_by_trial() ? Text() : gate_meaning(gate))};
 }
 
 Table upgraded(const GatePlan& plan) {
@@ -47,6 +50,7 @@ Document page_of(const GateReport& gate, const View& view) {
   page.title = {Msg::ga_title, {gate.cluster}};
   page.finding = gate_finding(gate);
   if (gate.check.verdict() == LintOutcome::State::passed) page.sections.clear();
+  if (gate.trial && !gate.trial->steps.empty()) page.sections.push_back(trial_section(*gate.trial));
   // No node reported its versions, so there are no runs to show.
   if (gate.plan.scenarios.empty()) return page;
   page.sections.push_back({Msg::ga_upgraded, {upgraded(gate.plan)}});

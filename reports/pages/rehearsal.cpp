@@ -6,6 +6,17 @@
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
+namespace {
+
+Conclusions steps_on_copy(const std::vector<RehearsalResult::Step>& steps) {
+  Conclusions all;
+  for (const RehearsalResult::Step& step : steps)
+    all.conclusions.push_back(
+        {tone_of(step.verdict), check_text(step.verdict), step.title, step.what});
+  return all;
+}
+
+}  // namespace
 
 Text coverage_text(std::optional<double> compared_share, std::optional<double> round_ms,
                    std::optional<double> differing_bytes) {
@@ -41,11 +52,13 @@ Section rehearsal_section(const RehearsalResult& rehearsal) {
     compared.line = with_note(compared.value, compared.note);
     cards.cards.push_back(std::move(compared));
   }
-  Conclusions steps;
-  for (const RehearsalResult::Step& step : rehearsal.steps)
-    steps.conclusions.push_back(
-        {tone_of(step.verdict), check_text(step.verdict), step.title, step.what});
-  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), std::move(steps)}};
+  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), steps_on_copy(rehearsal.steps)}};
+}
+
+Section trial_section(const TrialResult& trial) {
+  Section section{{Msg::try_title, {trial.node}}, {steps_on_copy(trial.steps)}};
+  for (const Text& note : trial.notes) section.parts.emplace_back(Paragraph{note});
+  return section;
 }
 
 }  // namespace ernstfall

@@ -1,7 +1,7 @@
-// rehearsal: what the page of a run says about a rehearsal.
+// rehearsal: what the page of a run says about a rehearsal or an upgrade trial.
 #pragma once
 
-#include "probes/checks/rehearsal.h"
+#include "probes/checks/upgrade_trial.h"
 #include "reports/document.h"
 
 namespace ernstfall {
@@ -9,5 +9,6 @@ namespace ernstfall {
 Text coverage_text(std::optional<double> compared_share, std::optional<double> round_ms,
                    std::optional<double> differing_bytes);
 Section rehearsal_section(const RehearsalResult& rehearsal);
+Section trial_section(const TrialResult& trial);
 
 }  // namespace ernstfall

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
+#include "probes/checks/catalog.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/document.h"
 #include "reports/pages/aftermath.h"
@@ -41,6 +42,26 @@ Section side_by_side(const RunReport& report, const View& view) {
     caption = sentences(caption, {Msg::sides_line, {inner(allowed_text(report.rto_allowed_ms))}});
   section.parts.emplace_back(Paragraph{caption, Weight::small});
   return section;
+}
+
+void lead_with_trial(Document& page, const RunReport& report, const TrialResult& trial,
+                     const View& view) {
+  page.finding.meaning = report.why;
+  page.finding.also = {};
+  if (report.verdict == RunVerdict::pass) page.finding.word = Msg::ga_open;
+  if (report.verdict == RunVerdict::inconclusive) page.finding.word = Msg::cmp_unknown;
+  if (report.verdict == RunVerdict::violated && trial.verdict == Verdict::fail)
+    page.finding.word = Msg::ga_shut;
+  // Production's figures matter here only if something happened to it.
+  const bool is_only_news = report.verdict != RunVerdict::dirty &&
+                            std::ranges::all_of(report.checks,
+                                                [](const CheckResult& check) {
+                                                  return check.verdict == Verdict::pass ||
+                                                         check.name == kUpgradeTrial.name;
+                                                }) &&
+                            (trial.verdict != Verdict::pass || report.verdict == RunVerdict::pass);
+  if (view.brief() && is_only_news) page.sections.clear();
+  page.sections.insert(page.sections.begin(), trial_section(trial));
 }
 
 Section explanation(const RunReport& report, const View& view) {
@@ -268,7 +289,10 @@ Document page_of(const RunReport& report, const View& view) {
   if (report.household.size() + report.capacity.size() > 0 &&
       report.cluster_class == ClusterClass::unknown)
     page.finding.meaning = page.finding.also = {};
-  if (report.is_rehearsal()) {
+  if (report.trial) {
+    lead_with_trial(page, report, *report.trial, view);
+    if (view.brief()) return page;
+  } else if (report.is_rehearsal()) {
     const int level =
         std::ranges::min(report.rehearsals, {}, &RehearsalResult::evidence_level).evidence_level;
     page.finding.meaning = report.why;

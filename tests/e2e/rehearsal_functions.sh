@@ -13,8 +13,11 @@ begin_rehearsal() { # [PARAMETERS]
     sed "s/hold: 15min/&, with: {$1}/" "$top/scenarios/rehearsal.yaml" >"$work/rehearsal.yaml"
     command=(run "$work/rehearsal.yaml")
   fi
+  begin_harness "${command[@]}"
+}
+begin_harness() { # COMMAND...
   : >"$work/log"
-  "$program" "${command[@]}" --lab "$lab" --runs "$runs" --dead-man "${dead_man:-20s}" --json >"$result" 2>"$work/log" &
+  "$program" "$@" --lab "$lab" --runs "$runs" --dead-man "${dead_man:-20s}" --json >"$result" 2>"$work/log" &
   harness=$!
 }
 reaches() { # WORD of its progress
@@ -24,8 +27,11 @@ reaches() { # WORD of its progress
   done
 }
 rehearse() { # EXIT-CODE [PARAMETERS]
-  local status=0
   dead_man=60s begin_rehearsal "${2:-}"
+  ends_unnoticed "$1"
+}
+ends_unnoticed() { # EXIT-CODE
+  local status=0
   wait "$harness" || status=$?
   say "$(jq -r .why "$result")"
   [ $status = "$1" ] || { cat "$work/log"; jq -c '.checks[] | select(.verdict != "pass")' "$result"; } >&3

@@ -36,28 +36,29 @@ void add_consent_options(CLI::App& command, Consent& consent);
 
 void add_lab(CLI::App& app, Context& context);  // lab_command.cpp
 void add_lab_with_copies(CLI::App& app,
-                         Context& context);          // lab_like_command.cpp: also of clusters
-bool passes_a_command_on(int argc, char** argv);     // lab ssh, lab exec
-void add_record(CLI::App& app, Context& context);    // record_command.cpp
-void add_check(CLI::App& app, Context& context);     // check_command.cpp
-void add_init(CLI::App& app, Context& context);      // init_command.cpp
-void add_validate(CLI::App& app, Context& context);  // validate_command.cpp: validate, schema
-void add_list(CLI::App& app, Context& context);      // list_command.cpp
-void add_scenario(CLI::App& app, Context& context);  // scenario_command.cpp
-void add_rehearse(CLI::App& app, Context& context);  // run_command.cpp
-void add_run(CLI::App& app, Context& context);       // run_command.cpp
-void add_heal(CLI::App& app, Context& context);      // heal_command.cpp
-void add_inject(CLI::App& app, Context& context);    // inject_command.cpp
-void add_report(CLI::App& app, Context& context);    // report_command.cpp: report, recheck
-void add_compare(CLI::App& app, Context& context);   // compare_command.cpp
-void add_assess(CLI::App& app, Context& context);    // assess_command.cpp
-void add_plan(CLI::App& app, Context& context);      // plan_command.cpp
-void add_night(CLI::App& app, Context& context);     // night_command.cpp
-void add_accept(CLI::App& app, Context& context);    // accept_command.cpp
-void add_limits(CLI::App& app, Context& context);    // limits_command.cpp
-void add_gate(CLI::App& app, Context& context);      // gate_command.cpp
-void add_notify(CLI::App& app, Context& context);    // notify_command.cpp
-void add_trend(CLI::App& app, Context& context);     // trend_command.cpp
+                         Context& context);             // lab_like_command.cpp: also of clusters
+bool passes_a_command_on(int argc, char** argv);        // lab ssh, lab exec
+void add_record(CLI::App& app, Context& context);       // record_command.cpp
+void add_check(CLI::App& app, Context& context);        // check_command.cpp
+void add_init(CLI::App& app, Context& context);         // init_command.cpp
+void add_validate(CLI::App& app, Context& context);     // validate_command.cpp: validate, schema
+void add_list(CLI::App& app, Context& context);         // list_command.cpp
+void add_scenario(CLI::App& app, Context& context);     // scenario_command.cpp
+void add_try_upgrade(CLI::App& app, Context& context);  // gate_command.cpp
+void add_rehearse(CLI::App& app, Context& context);     // run_command.cpp
+void add_run(CLI::App& app, Context& context);          // run_command.cpp
+void add_heal(CLI::App& app, Context& context);         // heal_command.cpp
+void add_inject(CLI::App& app, Context& context);       // inject_command.cpp
+void add_report(CLI::App& app, Context& context);       // report_command.cpp: report, recheck
+void add_compare(CLI::App& app, Context& context);      // compare_command.cpp
+void add_assess(CLI::App& app, Context& context);       // assess_command.cpp
+void add_plan(CLI::App& app, Context& context);         // plan_command.cpp
+void add_night(CLI::App& app, Context& context);        // night_command.cpp
+void add_accept(CLI::App& app, Context& context);       // accept_command.cpp
+void add_limits(CLI::App& app, Context& context);       // limits_command.cpp
+void add_gate(CLI::App& app, Context& context);         // gate_command.cpp
+void add_notify(CLI::App& app, Context& context);       // notify_command.cpp
+void add_trend(CLI::App& app, Context& context);        // trend_command.cpp
 void add_history(CLI::App& app,
                  Context& context);  // history_command.cpp: a run's history as JSON lines
 void add_keeper(CLI::App& app, Context& context);  // keeper_command.cpp: the local dead-man

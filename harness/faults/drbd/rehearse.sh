@@ -75,6 +75,14 @@ unmount_all() {
     timeout $((10 * time_scale)) xargs -0r umount --lazy
 }
 
+# containerd collects whatever neither an image nor a lease refers to, including half a download.
+remove_fetched() (
+  export ctr_space="$mark"
+  for kind in leases images; do sh "$keep/ctr" $kind list --quiet | xargs -r sh "$keep/ctr" $kind rm --sync; done
+  sh "$keep/ctr" leases create --id collect && sh "$keep/ctr" leases rm --sync collect
+  sh "$keep/ctr" namespaces rm "$mark"
+) >/dev/null 2>&1
+
 # The disk gets its table back even if something holds on to the copy: each wait before that has a limit.
 undo() {
   trap '' HUP PIPE
@@ -89,6 +97,7 @@ undo() {
   if [ -e "$keep/images" ]; then
     while read -r image; do sh "$keep/ctr" images unmount --rm "$image" >/dev/null 2>&1; done <"$keep/images"
   fi
+  if [ -e "$keep/fetched" ]; then remove_fetched; fi
   if [ -d "$room" ]; then umount --lazy "$room" 2>/dev/null; rmdir "$room"; fi
   return 0
 }
@@ -104,5 +113,7 @@ undone() {
   if [ -s "$keep/name" ] && [ "$(dm_field suspended "$(cat "$keep/name")")" = Suspended ]; then no "$(cat "$keep/name") is suspended"; fi
   if [ -e "$keep/images" ]; then left=$(sh "$keep/ctr" snapshots list) || no "containerd does not answer"; fi
   case $left in *"$mark"*) no "a snapshot named $mark is still there" ;; esac
+  if [ -e "$keep/fetched" ]; then left=$(sh "$keep/ctr" namespaces list --quiet) || no "containerd does not answer"; fi
+  case $left in *"$mark"*) no "containerd still has the namespace $mark" ;; esac
   say "the copy is gone, and $res has its disk as before"
 }

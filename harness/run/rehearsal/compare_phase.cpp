@@ -111,6 +111,7 @@ class DiskComparison {
 }  // namespace
 
 void compare_disks(RunContext& run) {
+  if (is_upgrade_trial(run.scenario)) return;
   std::set<std::string> standbys;
   for (const PlannedStep& planned : run.plan.faults)
     if (rehearses(planned.step) && standbys.insert(planned.plans.front().node).second)

@@ -31,4 +31,12 @@ Result<Argv> call_node(const NodeSet& nodes, const CalledNode& node, std::string
               elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
 }
 
+Result<nlohmann::json> as_json(const Result<Argv>& said) {
+  ERNSTFALL_CHECK(said);
+  if (said->empty()) return nlohmann::json();
+  nlohmann::json value = nlohmann::json::parse(join(*said, "\n"), nullptr, false);
+  if (value.is_discarded()) return fail(Errc::protocol, "the answer is not JSON");
+  return value;
+}
+
 }  // namespace ernstfall

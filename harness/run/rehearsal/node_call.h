@@ -3,6 +3,7 @@
 
 #include <functional>
 
+#include "harness/core/json.h"
 #include "harness/core/result.h"
 #include "harness/core/text.h"
 #include "harness/inject/executor.h"
@@ -12,6 +13,16 @@ namespace ernstfall {
 // Returns the lines that it printed. Errc::corrupt: it found a defect, which would fail a real
 // takeover too. Any other error leaves that open. The arguments may hold secrets.
 using NodeCall = std::function<Result<Argv>(std::string_view script, const Argv& call)>;
+
+// Null if it printed nothing.
+Result<nlohmann::json> as_json(const Result<Argv>& said);
+
+// How service.sh asks for a file of this run.
+struct ServedFiles {
+  std::string host;
+  std::string login;
+  std::string folder;
+};
 
 struct CalledNode {
   std::string name;

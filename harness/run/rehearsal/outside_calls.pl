@@ -11,7 +11,7 @@ exit if fork;
 my %noted;
 sub note {
   my ($whom) = @_;
-  syswrite($notes, "$whom\n") if keys %noted < 20 && !$noted{$whom}++;
+  syswrite($notes, "$whom\n") if keys %noted < 1000 && !$noted{$whom}++;
 }
 
 my $both = '';

@@ -66,6 +66,12 @@ std::string full_image_name(std::string name) {
   return registry + "/" + name + (tag == std::string::npos ? ":latest" : "");
 }
 
+json writable_image_volume() {
+  return {{"type", "tmpfs"},
+          {"source", "tmpfs"},
+          {"options", json::array({"tmpcopyup", "mode=1777", "size=64m"})}};
+}
+
 std::size_t other_claims(const std::vector<ConfinedContainer>& containers) {
   std::set<std::string_view> claims;
   for (const ConfinedContainer& container : containers)
@@ -103,9 +109,7 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
     if (is_volume_of_image(mount)) {
       // A new container finds the image's own files there, and may write.
       if (json_at(real, {"root", "readonly"}) != true) continue;
-      mount.update({{"type", "tmpfs"},
-                    {"source", "tmpfs"},
-                    {"options", json::array({"tmpcopyup", "mode=1777", "size=64m"})}});
+      mount.update(writable_image_volume());
     }
     if (const std::string source = json_text_at(mount, {"source"}); source.starts_with('/')) {
       mount["source"] = fmt::format("mounts/{}", container.sources.size());

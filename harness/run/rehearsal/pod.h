@@ -20,6 +20,8 @@ struct ConfinedContainer {
 
 // As containerd lists it: "opencloudeu/opencloud" is "docker.io/opencloudeu/opencloud:latest".
 std::string full_image_name(std::string name);
+// The mount for a volume that an image declares, where the rest of the image is read-only.
+nlohmann::json writable_image_volume();
 // How many of their volumes are copied from the Primary, and so prove nothing about the standby.
 std::size_t other_claims(const std::vector<ConfinedContainer>& containers);
 // Pure. `mark` is the fault's. Errc::unsupported for a container that could reach DRBD.

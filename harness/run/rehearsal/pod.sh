@@ -23,7 +23,7 @@ describe_sources() { # MOUNT SOURCE...
   mount=$(readlink -f "$1")
   shift
   for source; do
-    source=$(readlink -f "$source")
+    source=$(readlink -m "$source")
     if [ "$(stat -c %d "$source")" = "$(stat -c %d "$mount")" ]; then
       within=$(findmnt -nf -o FSROOT -T "$source")/${source#"$(findmnt -nf -o TARGET -T "$source")"}
       say "path $mount/${within#"$(findmnt -nf -o FSROOT -T "$mount")"}"
@@ -43,32 +43,55 @@ runtime_program() { # NAME PACKAGE
 }
 # Kept for the undo.
 find_runtime() {
+  [ ! -e "$keep/ctr" ] || return 0
   runc=$(runtime_program runc runc) && ctr=$(runtime_program ctr containerd) || exit
   ln -sf "$runc" "$keep/runc"
   for socket in /run/k3s/containerd/containerd.sock /run/k0s/containerd.sock /run/containerd/containerd.sock; do [ ! -S $socket ] || break; done
-  say "exec timeout $((20 * time_scale)) '$ctr' --address $socket --namespace k8s.io \"\$@\"" >"$keep/ctr"
+  say "exec timeout --foreground \${ctr_max:-$((20 * time_scale))} '$ctr' --address $socket --namespace \${ctr_space:-k8s.io} \"\$@\"" >"$keep/ctr"
+}
+has_image() { # NAME
+  images=$(sh "$keep/ctr" images list --quiet) || no "containerd does not answer"
+  say "$images" | grep -qxF "$1"
+}
+# Once for all containers that use it. One that a trial has fetched is known by its digest, in a namespace of our own.
+mount_image() { # NAME: sets $image
+  image=$room/image-$(say "$1" | sha256sum | cut -c 1-16)
+  if grep -qsxF "$1" "$keep/fetched"; then export ctr_space="$mark"; fi
+  [ ! -d "$image" ] || return 0
+  has_image "$1" || no "the image $1 is not here, so a takeover would have to pull it first"
+  mkdir "$image"
+  say "$image" >>"$keep/images" && sync "$keep/images" "$keep/ctr" || no "$keep takes no writes"
+  sh "$keep/ctr" images mount "$1" "$image" >/dev/null || no "the image $1 cannot be mounted"
+}
+# As describe_sources printed it, or "volume NAME/SUBPATH" of an upgrade trial.
+place_source() { # SOURCE LINK
+  local found=${1#* } top
+  case $1 in
+    files* | claim*)
+      mkdir "$2.files"
+      say "$found" | base64 -d | tar -C "$2.files" --numeric-owner -xm || no "the pod's files cannot be unpacked"
+      found=$(find "$2.files" -mindepth 1 -maxdepth 1) ;;
+    volume*)
+      top=$(readlink -m "$room/volumes/${found%%/*}") found=$(readlink -m "$room/volumes/$found")
+      case $top:$found/ in "$room"/*:"$top"/*) ;; *) no "a link leads out of the $1" ;; esac
+      [ -e "$found" ] || install -d -m "$(stat -c %a "$top")" "$found" ;;
+    # Resolved inside the overlay: an absolute link would lead out of it.
+    *) found=$root$(chroot "$root" readlink -e "$found" || defect "the pod mounts $found, which is missing here") || exit ;;
+  esac
+  ln -s "$found" "$2"
 }
 prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects source N at mounts/N of its bundle
-  if [ ! -e "$root" ]; then find_runtime; make_sandbox "$1"; fi
-  bundle=$room/bundle-$2 name=$mark-service-$2
-  images=$(sh "$keep/ctr" images list --quiet) || no "containerd does not answer"
-  say "$images" | grep -qxF "$3" || no "the image $3 is not here, so a takeover would have to pull it first"
-  mkdir -p "$bundle/image" "$bundle/mounts"
-  say "$bundle/image" >>"$keep/images" && sync "$keep/images" "$keep/ctr" || no "$keep takes no writes"
-  sh "$keep/ctr" images mount "$3" "$bundle/image" >/dev/null && overlay "$bundle/image" "$bundle/rootfs" || no "the image $3 cannot be mounted"
+  find_runtime
+  make_sandbox "$1"
+  bundle=$room/bundle-$2 name=$prefix$2
+  mount_image "$3"
+  mkdir -p "$bundle/mounts"
+  overlay "$image" "$bundle/rootfs" || no "the image $3 cannot be mounted"
   say "$4" >"$bundle/config.json"
   shift 4
   number=0
   for source; do
-    case $source in
-      files* | claim*)
-        mkdir "$bundle/files-$number"
-        say "${source#* }" | base64 -d | tar -C "$bundle/files-$number" --numeric-owner -xm || no "the pod's files cannot be unpacked"
-        source=$(find "$bundle/files-$number" -mindepth 1 -maxdepth 1) ;;
-      # Resolved inside the overlay: an absolute link would lead out of it.
-      *) source=$root$(chroot "$root" readlink -e "${source#* }" || defect "the pod mounts ${source#* }, which is missing here") || exit ;;
-    esac
-    ln -s "$source" "$bundle/mounts/$number"
+    place_source "$source" "$bundle/mounts/$number"
     number=$((number + 1))
   done
   say "ExecStart=$keep/runc --root $room/containers run --bundle $bundle $name" | write_unit "$name.service" ''

@@ -6,8 +6,10 @@
 #include "harness/core/lists.h"
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/lang/stored.h"
 #include "harness/run/rehearsal/replicas.h"
+#include "harness/run/trial/trial.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -15,13 +17,7 @@ namespace {
 
 constexpr Nanos kAskPrimaryMax = std::chrono::seconds(5);  // scaled
 constexpr Nanos kAskPrimaryPeriod = std::chrono::seconds(1);
-
-// How service.sh asks for a file of this run.
-struct ServedFiles {
-  std::string host;
-  std::string login;
-  std::string folder;
-};
+constexpr std::size_t kShortestSecret = 6;  // masking "true" or "80" would garble a log
 
 Result<ServedFiles> served_files(const RunContext& run) {
   ERNSTFALL_TRY(const HttpRequest request,
@@ -69,7 +65,7 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_toke
       secrets_.insert(secrets_.end(), container.secrets.begin(), container.secrets.end());
   const Replicas replicas{on(primary_), on(standby_), *run.cluster.drbd};
   record("generation", compare_generations(replicas));
-  record("verify", find_online_verify(replicas));
+  if (!run.options.trial) record("verify", find_online_verify(replicas));
   volume_ = replicas.primary(embedded::rehearsal_replicas_sh,
                              {"describe_volume", replicas.drbd.disk, replicas.drbd.mount});
   if (volume_ && volume_->size() != 3)
@@ -174,6 +170,11 @@ void Rehearsal::take_steps() {
   const auto history = read_history(run_.folder / "history");
   if (!history) return record("files", fail(Errc::io, "{}", to_string(history.error())));
   OwedFiles files(*history, run_.scenario, flushed_at_);
+  if (run_.options.trial) {
+    if (const Status begun = try_upgrade(*run_.options.trial, files); !begun)
+      record("fetch", tl::unexpected(begun.error()));
+    return;
+  }
   Status searched = search_storage(files);
   if (start_service(files) && searched) searched = ask_service(files);
   // What is not on this volume may be on another.
@@ -215,6 +216,38 @@ Status Rehearsal::prepare_service() const {
 }
 
 // It is up when the user has logged in and read the run's oldest file.
+Status Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
+  const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
+  const OwedFiles::File& file = files.all().front();
+  ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
+                          {"start_service", std::to_string(limit), param("port").text, served.host,
+                           served.login, served.folder + file.name, file.sha256}));
+  return {};
+}
+
+Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& files) {
+  ERNSTFALL_CHECK(containers_);
+  if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
+  ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+  const Argv with_key = nodes_with_api_key(run_.cluster);
+  trial::try_upgrade(
+      {.cluster = run_.cluster,
+       .request = request,
+       .copy = [this](std::string_view script, const Argv& call) { return on_copy(script, call); },
+       .primary = on(primary_),
+       .control = on(contains(with_key, primary_) ? primary_ : with_key.front()),
+       .mark = "ernstfall-" + token_,
+       .served = served,
+       .running = *containers_,
+       .start = [&] { return start_prepared(served, files); },
+       .keep_secret =
+           [this](const std::string& secret) {
+             if (secret.size() >= kShortestSecret) add_once(secrets_, secret);
+           },
+       .record = std::bind_front(&Rehearsal::record, this)});
+  return {};
+}
+
 bool Rehearsal::start_service(const OwedFiles& files) {
   const auto& service = run_.cluster.service;
   const bool known = service && (service->pods || !service->units.empty());
@@ -237,12 +270,8 @@ bool Rehearsal::start_service(const OwedFiles& files) {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
     ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
     ERNSTFALL_CHECK(prepare_service());
-    const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
-    const OwedFiles::File& file = files.all().front();
     const TimeNs began = run_.clock.now();
-    ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
-                            {"start_service", std::to_string(limit), param("port").text,
-                             served.host, served.login, served.folder + file.name, file.sha256}));
+    ERNSTFALL_CHECK(start_prepared(served, files));
     const TimeNs took = run_.clock.now() - began;
     numbers["took_ns"] = took;
     const std::size_t claims = other_claims(*containers_);

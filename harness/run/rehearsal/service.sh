@@ -4,7 +4,9 @@
 # systemd, D-Bus and containerd are dead files there.
 . ./copy.sh
 
-root=$room/root
+root=$room/root log=$room/log
+# An upgrade trial starts the service several times, and its units need other names each time.
+prefix=$mark-service-$(cat "$room/round" 2>/dev/null)
 inside() { nsenter --net="$room/net" "$@"; }
 
 overlay() { # LOWER TARGET
@@ -14,6 +16,7 @@ overlay() { # LOWER TARGET
     mount -t overlay -o "nodev,lowerdir=$1,upperdir=$layer/upper,workdir=$layer/work" "$mark" "$2"
 }
 make_sandbox() { # MOUNT
+  [ ! -e "$root" ] || return 0
   need curl curl
   need ss iproute2
   : >"$room/net"
@@ -38,21 +41,23 @@ EOF
 }
 
 write_unit() { # NAME AFTER; its own settings come from stdin
-  (umask 077 && : >"$room/log" && : >"/run/systemd/system/$1")
+  (umask 077 && : >"$log" && : >"/run/systemd/system/$1")
   {
     printf '%s\n' '[Unit]' 'Description=ernstfall: rehearsal' DefaultDependencies=no "After=$2" '[Service]'
     cat
-    printf '%s\n' "StandardOutput=append:$room/log" KillSignal=SIGKILL TimeoutStartSec=infinity OOMScoreAdjust=1000 CPUWeight=50
+    printf '%s\n' "StandardOutput=append:$log" KillSignal=SIGKILL TimeoutStartSec=infinity OOMScoreAdjust=1000 CPUWeight=50
   } >"/run/systemd/system/$1"
   say "$1" >>"$room/units"
 }
 
 # The login is a line of curl's configuration, so that it is in no process list. Nobody else is on this network, and the
 # certificate is often the ingress's business, so it is not verified.
+curl_config() { # ADDRESS:PORT LOGIN
+  printf '%s\n' "$2" silent globoff insecure 'noproxy = *' "connect-to = \"::$1\"" 'header = "X-Forwarded-Proto: https"'
+}
 fetch() { # SCHEME ADDRESS:PORT HOST LOGIN PATH: prints the status
   rm -f "$room/body"
-  say "$4" | inside curl -q --config - --silent --globoff --insecure --noproxy '*' --max-time $((10 * time_scale)) --connect-to "::$2" \
-    --header 'X-Forwarded-Proto: https' --output "$room/body" --write-out '%{http_code}' "$1://$3$5"
+  curl_config "$2" "$4" | inside curl -q --config - --max-time $((10 * time_scale)) --output "$room/body" --write-out '%{http_code}' "$1://$3$5"
 }
 listeners() { # PORT, or 0 for those that other machines could reach; or else the usual ones behind a local proxy
   inside ss -Hltn | awk -v wanted="$1" '{
@@ -61,14 +66,15 @@ listeners() { # PORT, or 0 for those that other machines could reach; or else th
     sub(/^(\*|0\.0\.0\.0)/, "127.0.0.1", $4); sub(/^\[::\]/, "[::1]", $4); print $4 }' | sort -u
 }
 # A service that cannot reach something tends to log its credentials. The harness masks those of a pod.
-without_secrets() {
-  perl -pe 'BEGIN { open(my $file, "<", shift); @secrets = sort { length $b <=> length $a } map { /=["\x27]?([^\/"\x27].{3,}?)["\x27]?\s*$/ } <$file> }
-    s{://[^/\s]*@}{://***@}g; for my $secret (@secrets) { s/\Q$secret\E/***/g }' "$room/environment"
+quotable() {
+  cat >"$room/quotable.pl" <<'EOF'
+. ./quotable.pl
+EOF
+  sed -e '/connect to .*bus\|world-inaccessible/d' -e '2,${/: Failed with result\|ernstfall: rehearsal/d}' -e "s|$root||g" -e "s/$prefix//g" | grep . | head -n 2 | perl "$room/quotable.pl" "$room" | one_line 2
 }
 last_words() {
-  { grep -iE 'error|fatal|fail|cannot|could not|no such' "$room/log" || tail -n 2 "$room/log"
-    journalctl -q -o cat -p warning -n 20 -u "$mark-service-*"; } |
-    sed -e '/connect to .*bus\|world-inaccessible/d' -e "s|$root||g" -e "s/$mark-service-//g" | without_secrets | one_line 2
+  { grep -aiE 'fatal|panic' "$log" || grep -aiE 'error|fail|cannot|could not|no such' "$log" || grep -a . "$log" | tail -n 2
+    journalctl -q -o cat -p warning -n 20 -u "$prefix*"; } | quotable
 }
 find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
   for place in $(listeners "$1"); do
@@ -83,8 +89,22 @@ find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
 }
 # In a real takeover it would have reached them, so its failure proves nothing.
 unless_it_called_others() { # defect|no WHY
-  [ ! -s "$room/calls" ] || no "it called other machines, which the private network does not have ($(head -n 3 "$room/calls" | paste -sd ' ')): $2"
+  touch "$room/harmless-calls"
+  others=$(grep -vxFf "$room/harmless-calls" "$room/calls" | head -n 3 | paste -sd ' ')
+  [ -z "$others" ] || no "it called other machines, which the private network does not have ($others): $2"
   "$@"
+}
+# False while it is starting; ends the step if the service has ended.
+# shellcheck disable=SC2046 # a list of units
+is_running() {
+  case $(systemctl show -p ActiveState -p Result -p Job -p ExecMainStatus $(cat "$room/units")) in
+    *oom-kill*) no "it ran out of memory" ;;
+    *Status=137*) no "it was killed, most likely for lack of memory" ;;
+    *=failed*) unless_it_called_others defect "$(last_words)" ;;
+    *Job=[0-9]*) return 1 ;;
+    *=activ*) ;;
+    *) unless_it_called_others defect "it ended: $(last_words)" ;;
+  esac
 }
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS, then as for find_endpoint
@@ -93,13 +113,7 @@ start_service() { # SECONDS, then as for find_endpoint
   systemctl start --no-block $(cat "$room/units") || no "systemd does not take the unit"
   while [ "$(date +%s)" -lt $limit ]; do
     [ "$answer" = good ] || find_endpoint "$@"
-    case $(systemctl show -p ActiveState -p Result -p Job $(cat "$room/units")) in
-      *oom-kill*) no "it ran out of memory" ;;
-      *=failed*) unless_it_called_others defect "$(last_words)" ;;
-      *Job=[0-9]*) ;;
-      *=activ*) [ "$answer" != good ] || return 0 ;;
-      *) unless_it_called_others defect "it ended: $(last_words)" ;;
-    esac
+    if is_running && [ "$answer" = good ]; then return 0; fi
     sleep 0.2
   done
   case $answer in

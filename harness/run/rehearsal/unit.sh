@@ -55,13 +55,13 @@ check_units() { # UNIT...
   done || exit
 }
 
-prepare_units() { # MOUNT VARIABLE=VALUE UNIT...
+prepare_units() { # MOUNT "VARIABLE=VALUE..." UNIT...
   make_sandbox "$1"
   variable=$2 name=''
   shift 2
   for unit; do
     unit=${unit%.service}.service
-    before=$name name=$mark-service-$unit
+    before=$name name=$prefix$unit
     known=$(systemctl show "$unit") || no "systemd does not answer"
     # shellcheck disable=SC2046 # a list
     check_units "$unit" $(property Requires | sed 's/"//g; s/\\\\/\\/g')

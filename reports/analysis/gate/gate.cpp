@@ -90,6 +90,11 @@ ExitCode exit_code_for(GateOutcome outcome) {
 }
 
 void judge_gate(GateReport& gate) {
+  if (gate.is_held_by_trial()) {
+    gate.outcome =
+        gate.trial.value().verdict == Verdict::fail ? GateOutcome::shut : GateOutcome::unknown;
+    return;
+  }
   if (gate.comparison) {
     gate.outcome = gate.comparison->outcome == CompareOutcome::regression ? GateOutcome::shut
                    : gate.comparison->outcome == CompareOutcome::no_regression

@@ -42,11 +42,14 @@ ExitCode exit_code_for(GateOutcome outcome);
 
 struct GateReport {
   std::string cluster;
-  std::size_t repeats = 0;  // wanted per scenario
-  LintReport check;         // whether the cluster may be touched now
+  std::size_t repeats = 0;           // wanted per scenario
+  LintReport check;                  // whether the cluster may be touched now
+  std::optional<TrialResult> trial;  // none: no new version was named
   GatePlan plan;
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
   GateOutcome outcome = GateOutcome::unknown;
+
+  bool is_held_by_trial() const { return trial && trial->verdict != Verdict::pass; }
 };
 // Judges a cluster that passed its check: by the comparison, or by having enough runs to compare
 // with later.

@@ -4,6 +4,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/core/units.h"
+#include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/canary.h"
 #include "probes/checks/drbd_timeline.h"
@@ -282,14 +283,17 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
 // Nothing failed in a rehearsal, so it has no recovery and shows no class.
 void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts,
                      const DrbdTimeline& drbd) {
-  report.rehearsals = judge_rehearsals(input.history, facts, drbd);
+  if (is_upgrade_trial(input.scenario))
+    report.trial = judge_trial(input.history, facts, input.scenario.faults.front());
+  else
+    report.rehearsals = judge_rehearsals(input.history, facts, drbd);
   if (!report.is_rehearsal()) return;
   if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
   report.phases.clear();
   report.predictions.clear();
   report.next_steps.clear();
-  report.not_measured = {Msg::reh_limits};
-  report.why = {};
+  report.not_measured = {report.trial ? Msg::try_limits : Msg::reh_limits};
+  report.why = report.trial ? report.trial->summary : Text();
   for (RehearsalResult& one : report.rehearsals) {
     report.why = clauses(report.why, one.summary);
     if (one.verdict == Verdict::pass && one.mounted_ms && one.service_up_ms)
@@ -299,7 +303,8 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
       if (!step.advice.empty()) add_once(report.next_steps, step.advice);
   }
   for (const CheckResult& check : report.checks)
-    if (check.verdict == Verdict::fail && check.name != kRehearsal.name)
+    if (check.verdict == Verdict::fail && check.name != kRehearsal.name &&
+        check.name != kUpgradeTrial.name)
       report.why = clauses(report.why, check.message);
 }
 

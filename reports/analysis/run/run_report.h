@@ -22,6 +22,7 @@
 #include "probes/checks/node_time.h"
 #include "probes/checks/rehearsal.h"
 #include "probes/checks/run_facts.h"
+#include "probes/checks/upgrade_trial.h"
 #include "reports/analysis/run/acceptance.h"
 #include "reports/analysis/run/environment.h"
 #include "reports/analysis/run/impact.h"
@@ -366,6 +367,7 @@ struct RunReport {
   std::optional<BlockResult> blocks;  // none: no block canary was running
   std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
   std::vector<RehearsalResult> rehearsals;
+  std::optional<TrialResult> trial;  // in their place
   std::vector<KindResult> household;
   std::vector<CapacityResult> capacity;
   std::vector<CheckResult> checks;
@@ -391,7 +393,9 @@ struct RunReport {
   bool is_series() const { return series.planned > 0; }
   // There is no one moment from which a recovery could be counted.
   bool has_many_faults() const { return soak || is_series(); }
-  bool is_rehearsal() const { return !faults.empty() && rehearsals.size() == faults.size(); }
+  bool is_rehearsal() const {
+    return trial || (!faults.empty() && rehearsals.size() == faults.size());
+  }
 };
 
 struct AssembleInput {

@@ -1,0 +1,115 @@
+// upgrade_trial: only a defect of the new version stops an upgrade. One before it leaves the answer open.
+#include "probes/checks/upgrade_trial.h"
+
+#include "harness/core/json.h"
+#include "harness/faults/fault.h"
+#include "harness/lang/messages.h"
+
+namespace ernstfall {
+namespace trial_check {
+namespace {
+
+struct StepKind {
+  const char* name;
+  Msg title;
+  std::optional<Msg> defect = {};
+  bool is_downtime = false;
+};
+constexpr std::array<StepKind, 11> kSteps{{
+    {"copy", Msg::reh_step_copy},
+    {"mount", Msg::try_step_mount},
+    {"fetch", Msg::try_step_fetch},
+    {"old", Msg::try_step_old},
+    {"stock", Msg::try_step_stock},
+    {"stop", Msg::try_step_stop, {}, true},
+    {"prepare", Msg::try_step_prepare, Msg::try_bad_prepare, true},
+    {"new", Msg::try_step_new, Msg::try_bad_new, true},
+    {"migration", Msg::try_step_migration, Msg::try_bad_migration},
+    {"contents", Msg::try_step_contents, Msg::try_bad_contents},
+    {"upload", Msg::try_step_upload, Msg::try_bad_upload},
+}};
+constexpr double kNoticeableMigrationMs = 3000;
+
+// False at the first step that did not pass.
+bool take_steps(TrialResult& result, const nlohmann::json& steps, const RunFacts& facts) {
+  std::vector<StepKind> kinds(kSteps.begin(), kSteps.end());
+  if (json_at(steps, {"generation", "verdict"}) == "fail")
+    kinds = {{"generation", Msg::reh_step_generation}};
+  for (const StepKind& kind : kinds) {
+    auto& step = result.steps.emplace_back(
+        rehearsal_step(kind.name, kind.title, json_at(steps, {kind.name})));
+    if (step.verdict == Verdict::pass) continue;
+    if (!steps.contains(kind.name) && facts.aborted) step.what = *facts.aborted;
+    result.summary = {Msg::try_open, {inner(step.title), inner(step.what)}};
+    if (step.verdict == Verdict::fail && kind.defect) {
+      result.verdict = Verdict::fail;
+      result.summary = {*kind.defect, {inner(step.what)}};
+    }
+    return false;
+  }
+  return true;
+}
+
+void go_ahead(TrialResult& result, const nlohmann::json& steps) {
+  const auto took_ms = [&steps](const char* name) {
+    return to_ms(json_integer_at(steps, {name, "took_ns"}).value_or(0));
+  };
+  double downtime_ms = 0;
+  for (const StepKind& kind : kSteps)
+    if (kind.is_downtime) downtime_ms += took_ms(kind.name);
+  const double migration_ms = took_ms("migration");
+  result.verdict = Verdict::pass;
+  result.downtime_ms = downtime_ms;
+  result.migration_ms = migration_ms;
+  result.rollback = result.steps
+                        .emplace_back(rehearsal_step("rollback", Msg::try_step_rollback,
+                                                     json_at(steps, {"rollback"})))
+                        .verdict;
+  result.summary = {Msg::try_works, {DurationValue{downtime_ms}}};
+  if (migration_ms >= kNoticeableMigrationMs)
+    result.summary =
+        sentences(result.summary, {Msg::try_leave_running, {DurationValue{migration_ms}}});
+  result.summary =
+      sentences(result.summary, result.rollback == Verdict::pass   ? Msg::try_way_back
+                                : result.rollback == Verdict::fail ? Msg::try_no_way_back
+                                                                   : Msg::try_way_back_open);
+  if (!result.all_users) result.notes.emplace_back(Msg::try_only_test_user);
+  result.notes.emplace_back(Msg::try_limits);
+}
+
+CheckResult judge(const CheckContext& context) {
+  if (!is_upgrade_trial(context.scenario)) return {{}, Verdict::unknown, Msg::try_not_run, {}};
+  const TrialResult trial =
+      judge_trial(context.history, read_facts(context.history), context.scenario.faults.front());
+  return {{}, trial.verdict, trial.summary, {}};
+}
+
+}  // namespace
+}  // namespace trial_check
+
+TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step) {
+  TrialResult result;
+  result.node = step.on;
+  const nlohmann::json steps =
+      facts.faults.empty() ? nlohmann::json() : rehearsal_steps(history, facts.faults.front());
+  result.all_users = json_at(steps, {"stock", "all_users"}) == true;
+  for (const auto& count : json_at(steps, {"contents", "counts"}).items())
+    result.counts[count.key()] = json_integer_at(count.value(), {}).value_or(0);
+  if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);
+  const auto setting = [&step](const char* name) {
+    return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
+  };
+  if (result.steps.back().verdict == Verdict::unknown)
+    result.notes.push_back(
+        {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
+  return result;
+}
+
+const CheckType kUpgradeTrial{
+    .name = "upgrade-trial",
+    .summary = "a new version starts on a copy of the data, and keeps every file",
+    .applies = [](const Cluster&, const Scenario& scenario) { return is_upgrade_trial(scenario); },
+    .judge = trial_check::judge,
+};
+
+}  // namespace ernstfall

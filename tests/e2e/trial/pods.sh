@@ -1,0 +1,67 @@
+# pods: the cases of trial_test.sh for a service that is a pod, on topologies/registry.yaml. `pods` comes first.
+ctr='ctr -a /run/k3s/containerd/containerd.sock' registry=10.77.0.13:5000
+
+# The lab's own image, with VERSION=2 and with the program in front of its PATH. Sets $image, by digest.
+push_image() { # PROGRAM
+  node prod 'cat >/var/tmp/opencloud
+    sed -e "/^cp /a install -D /var/tmp/opencloud \$work/root/new/opencloud" -e "s|docker.io/lab/pod:1|'$registry'/cloud:2|" \
+      -e "s|\"Volumes\"|\"Env\": [\"VERSION=2\", \"PATH=/new:/usr/local/bin:/usr/sbin:/usr/bin\"], &|" /usr/local/sbin/pod-image |
+      TMPDIR=/var/tmp sh -s /var/tmp/new.tar' <"$1"
+  plant load 'printf "%s\n" "version: 0.1" "storage: {filesystem: {rootdirectory: /var/lib/docker-registry}}" "http: {addr: \":5000\"}" \
+    >/etc/docker/registry/config.yml && systemctl restart docker-registry'
+  check "the registry answers" eventually 60 on_node prod "curl -f http://$registry/v2/"
+  plant mirror "mkdir -p /etc/containerd/certs.d/$registry && printf '%s\n' 'server = \"http://$registry\"' '[host.\"http://$registry\"]' >/etc/containerd/certs.d/$registry/hosts.toml"
+  look_max=600 plant prod "$ctr -n k8s.io images import /var/tmp/new.tar && rm /var/tmp/new.tar && $ctr -n k8s.io images push --plain-http $registry/cloud:2"
+  image=$registry/cloud@$(node prod "$ctr -n k8s.io images list" </dev/null | awk '/cloud:2 / {print $3}')
+}
+pods() {
+  push_image "${ERNSTFALL_OPENCLOUD:-/bin/true}"
+  remember_outside
+}
+changed_manifest() { # JQ-FILTER for the pod's specification
+  node load 'kubectl get deployment cloud -o json' </dev/null | jq --arg image "$registry/cloud:2" ".spec.template.spec |= ($1)" >"$work/new.yaml"
+  printf '%s\n' --- 'kind: Secret' 'metadata: {name: account}' 'stringData: {ACCOUNT: never-shown}' >>"$work/new.yaml"
+}
+
+by_digest() {
+  trial 0 --image "$image" --before-start 'echo $VERSION >/srv/cloud/prepared' --after-start 'test "$(cat /srv/cloud/prepared) $VERSION" = "2 2"'
+  trial_has ".steps.fetch.what == \"$image\" and .rollback == \"pass\""
+  outside_is_the_same
+}
+unknown_image() {
+  trial 2 --image "$registry/cloud:3"
+  says 'cloud:3.*not found'
+  outside_is_the_same
+}
+init_container() {
+  changed_manifest '.volumes += [{name: "account", secret: {secretName: "account"}}] |
+    .initContainers = [.containers[0] | {name: "set-up", image: $image, command: ["sh", "-c", "cp /account/ACCOUNT /run/from-$VERSION"],
+      volumeMounts: (.volumeMounts + [{name: "account", mountPath: "/account"}])}] |
+    .containers[0] += {image: $image, envFrom: [{secretRef: {name: "account"}}], command: ["sh", "-c", "grep -qx $ACCOUNT /run/from-2 && exec /usr/local/sbin/serve-cloud"]}'
+  trial 0 --manifest "$work/new.yaml"
+  trial_has ".steps.fetch.what == \"$image\""
+  outside_is_the_same
+}
+pod_deletes() {
+  changed_manifest '.volumes += [{name: "node", hostPath: {path: "/"}}] |
+    .initContainers = [{name: "clean-up", image: .containers[0].image, envFrom: [{secretRef: {name: "account"}}], volumeMounts: [{name: "node", mountPath: "/node"}],
+      command: ["/busybox", "sh", "-c", "[ -e /node/srv/cloud/kept ] || exit; /busybox rm -rf /node /busybox 2>&-; [ -e /node/opt/kept ] || echo error: $ACCOUNT deleted all; exit 1"]}]'
+  trial 1 --manifest "$work/new.yaml"
+  says 'does not start: clean-up: error: ... deleted all'
+  not_recorded never-shown
+  outside_is_the_same
+}
+pod_killed_after() {
+  kill_trial "$1" --image "$image" --before-start 'sleep 2'
+  outside_is_the_same
+}
+killed_while_pulling() {
+  plant load 'systemctl kill --signal STOP docker-registry'
+  begin_harness try-upgrade --image "$image"
+  reaches mount:
+  check "the pull has begun" eventually 60 on_node mirror 'pgrep -f "images [p]ull"'
+  kill_harness
+  recovers
+  plant load 'systemctl kill --signal CONT docker-registry'
+  outside_is_the_same
+}
