@@ -106,7 +106,7 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
 }
 
 const CheckType kUpgradeTrial{
-    .name = "upgrade-trial",
+    .name = "new-version",
     .summary = "a new version starts on a copy of the data, and keeps every file",
     .applies = [](const Cluster&, const Scenario& scenario) { return is_upgrade_trial(scenario); },
     .judge = trial_check::judge,
