@@ -36,7 +36,7 @@ MESSAGE(lim_not_mounted, "No node that answered has {0} mounted.", "Kein Knoten,
 MESSAGE(lim_broke_early, "the search {0} failed where it was expected to hold; see its page", "die Suche {0} versagte, wo sie halten sollte; siehe ihre Seite")
 MESSAGE(lim_never_broke, "nothing broke; the search ended there", "nichts versagte; die Suche endete dort")
 MESSAGE(lim_search_failed, "the service failed beyond it on {0}", "der Dienst versagte jenseits davon am {0}")
-MESSAGE(lim_noisy, "the search was noisy: some worse levels held at times", "die Suche streute: manche schlimmere Stufe hielt zeitweise")
+MESSAGE(lim_noisy, "the search was noisy, so the service may fail now and then before this limit, too", "die Suche streute; der Dienst kann also hin und wieder schon vor dieser Grenze ausfallen")
 MESSAGE(lim_unfinished, "the search {0} is not finished, and does not count", "die Suche {0} ist nicht beendet und zählt nicht")
 MESSAGE(lim_near, "{0}: less than 10 % are left before the limit", "{0}: weniger als 10 % bis zur Grenze")
 MESSAGE(lim_no_prometheus, "Peaks, growth and alerts need `prometheus.url` in the cluster file.", "Spitzen, Wachstum und Alarme brauchen `prometheus.url` in der Cluster-Datei.")
