@@ -29,6 +29,15 @@ LevelRange space_range(const Scenario& search, const Limit& row, double free_byt
   return {std::max(kLeastSpaceBytes, file_bytes / 2), std::min(ample, 0.8 * (free_bytes - spared))};
 }
 
+// A limit near today's rate needs levels on both sides, and a home line is faster in one direction.
+LevelRange line_range(const Scenario& search, double today, double file_bytes) {
+  constexpr double kFasterDirection = 2.5;
+  const double needed =
+      search.household ? 8 * file_bytes / to_seconds(search.household->second_copy_max.count()) : 0;
+  return {std::min(std::max(search.threshold.value().from.number, needed / 2), today / 4),
+          std::clamp(4 * needed, today, kFasterDirection * today)};
+}
+
 LevelRange range_for(const Scenario& search, const Limit& row, double today) {
   const Threshold& threshold = search.threshold.value();
   LevelRange range{threshold.from.number, threshold.to.number};
@@ -42,13 +51,7 @@ LevelRange range_for(const Scenario& search, const Limit& row, double today) {
     range.from = std::ceil(100 * (row.total - today) / counted) + 5;
   }
   if (row.resource == Resource::processor) range.to = kWorkersPerProcessor * row.total;
-  if (row.resource == Resource::line) {
-    if (search.household)
-      range.from =
-          std::max(range.from, 8 * file_bytes / to_seconds(load.second_copy_max.count()) / 2);
-    range = {std::min(range.from, today / 4), today};
-  }
-  return range;
+  return row.resource == Resource::line ? line_range(search, today, file_bytes) : range;
 }
 
 // A file must never be what fills the volume.

@@ -228,7 +228,7 @@ TEST(LimitRanges, FollowTheDiskTheMemoryAndTheLine) {
   EXPECT_THAT(range_of("threshold-memory-prod", "== memory\n2000 100 0\n"),
               HasSubstr("too little left"));
   EXPECT_EQ(range_of("threshold-cpu-prod", "== processor\n8 1\n"), "1..256");
-  EXPECT_EQ(range_of("threshold-home-bandwidth"), "5Mbit..20Mbit");
+  EXPECT_EQ(range_of("threshold-home-bandwidth"), "5Mbit..50Mbit") << "a video needs 13 of the 20";
   EXPECT_EQ(range_of("threshold-home-bandwidth-photos"), "167kbit..20Mbit");
 }
 
@@ -240,9 +240,9 @@ TEST(LimitRanges, ALevelOutlastsTheWritebackAndThePriceCountsEveryRun) {
   EXPECT_EQ(search.varied_step().hold, std::chrono::minutes(3));
   const WholePrice price =
       whole_price(search, price_of(search, remedy_test::four_nodes(), {}, {})).value();
-  EXPECT_EQ(price.runs, 7U);
-  EXPECT_EQ(price.outage, 7 * std::chrono::minutes(3 + 2));
-  EXPECT_GT(price.bytes, 7 * 200e6);
+  EXPECT_EQ(price.runs, 8U);
+  EXPECT_EQ(price.outage, 8 * std::chrono::minutes(3 + 2));
+  EXPECT_GT(price.bytes, 8 * 200e6);
 }
 
 }  // namespace
