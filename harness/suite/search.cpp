@@ -79,8 +79,11 @@ bool ThresholdSearch::usable(std::size_t level) const {
 
 ThresholdSearch::Bounds ThresholdSearch::bounds() const {
   Bounds bounds;
-  for (std::size_t i = 0; i < counts_.size() && counts_[i].broke == 0; ++i)
-    if (counts_[i].held > 0) bounds.held = i;
+  for (std::size_t i = 0; i < counts_.size() && counts_[i].broke == 0; ++i) {
+    // Beside a level that went both ways, a few good runs may have been luck.
+    const bool is_doubtful = i + 1 < counts_.size() && counts_[i + 1].mixed();
+    if (counts_[i].held > 0 && !is_doubtful) bounds.held = i;
+  }
   for (std::size_t i = counts_.size(); i-- > 0 && counts_[i].held == 0;)
     if (counts_[i].broke > 0) bounds.failed = i;
   return bounds;

@@ -157,6 +157,19 @@ TEST(Search, OneFailureOfAHeldLevelMovesTheBound) {
   EXPECT_EQ(result.failed, 9U);
 }
 
+TEST(Search, DoesNotVouchForTheNeighbourOfALevelThatWentBothWays) {
+  ThresholdSearch search(12, 2);
+  for (const auto& [level, outcome] :
+       {std::pair{0U, kHeld}, {11U, kBroke}, {4U, kHeld}, {7U, kBroke}, {5U, kBroke}, {4U, kHeld}})
+    search.record(level, outcome);
+  EXPECT_EQ(search.result().held, 4U);
+  search.record(5, kHeld);
+  EXPECT_EQ(search.result().held, 0U);
+  ASSERT_EQ(search.next(), 2U) << "the last run looks for a level that it can vouch for";
+  search.record(2, kHeld);
+  EXPECT_EQ(search.result().held, 2U);
+}
+
 TEST(Search, ALevelThatCannotBeTriedIsGoneAround) {
   const SearchResult result = run_search(65, 3, [](std::size_t level) {
                                 return level == 32 ? TrialOutcome::unclear : breaks_from(40)(level);
