@@ -155,6 +155,8 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     ERNSTFALL_CHECK(log_lost_runs(folder, log, state));
     say(fmt::format("goes on after {} runs", state.runs.size()));
   }
+  for (std::size_t i = 0; i < std::min(state.runs.size(), hooks.judged_again.size()); ++i)
+    state.runs[i].outcome = hooks.judged_again[i];
   state.end = {};
   while (state.end.empty()) {
     if (stop.stop_requested()) {

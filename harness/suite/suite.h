@@ -44,6 +44,8 @@ struct SuiteHooks {
   std::function<void()> after_run = {};
   // Optional. Says why no run may begin now; the suite then ends, and can be resumed.
   std::function<Text()> must_pause = {};
+  // Optional. The outcomes of the earlier runs as the report judges them today, in the log's order.
+  std::vector<TrialOutcome> judged_again = {};
 };
 
 // Finished runs that held or broke.

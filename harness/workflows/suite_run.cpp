@@ -131,6 +131,9 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
     const Status open = threshold != nullptr ? check_window_now(cluster) : Status();
     return open ? Text() : message_of(open.error());
   };
+  // Otherwise a resumed search would choose its levels by other outcomes than its report shows.
+  if (const auto earlier = load_suite(folder, catalogue()); earlier && threshold != nullptr)
+    for (const SuiteRunResult& run : earlier->runs) hooks.judged_again.push_back(run.outcome);
   ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
   ERNSTFALL_TRY(const fs::path page,

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
@@ -35,6 +36,16 @@ Text why_violated(const RunReport& report) {
   for (const CheckResult& check : report.checks)
     if (check.verdict == Verdict::fail) return labelled(check.name, check.message);
   return report.why;
+}
+
+// A node that a level overwhelms misses the heartbeat and undoes the fault by itself. What failed
+// under the shortened fault would have failed under the whole one.
+bool broke_before_dead_man(const RunReport& report) {
+  return report.aborted.id == Msg::rec_may_have_ended && !was_blind_in_fault(report) &&
+         report.verdict == RunVerdict::inconclusive &&
+         std::ranges::all_of(report.faults,
+                             [](const FaultResult& one) { return one.confirmed_at.has_value(); }) &&
+         contains(report.checks, &CheckResult::verdict, Verdict::fail);
 }
 
 // Beyond what the threshold allows; held: within its limits.
@@ -92,7 +103,9 @@ Trial judge_trial(const RunReport& report, const History& history, const Thresho
   Trial trial;
   trial.answers = answers_during_fault(report, history);
   const bool by_user = report.aborted.id == Msg::rec_stopped_by_user;
-  if (report.verdict == RunVerdict::violated && !by_user && !report.history_truncated) {
+  const bool has_failed = report.verdict == RunVerdict::violated ||
+                          (threshold != nullptr && broke_before_dead_man(report));
+  if (has_failed && !by_user && !report.history_truncated) {
     trial.outcome = TrialOutcome::broke;
     trial.why = why_violated(report);
     return trial;

@@ -3,6 +3,8 @@
 
 #include <gtest/gtest.h>
 
+#include "harness/lang/messages.h"
+
 namespace ernstfall {
 namespace {
 
@@ -76,6 +78,27 @@ TEST(AnswersDuringFault, LatencyIsThatOfTheReport) {
     probe.during.answers = 2;
   }
   EXPECT_EQ(judge_trial(report, a_minute(), &threshold).outcome, TrialOutcome::unclear);
+}
+
+TEST(Trial, ALevelThatFailedBeforeTheNodeUndidItHasBroken) {
+  RunReport report = with_fault();
+  report.aborted = {Msg::rec_may_have_ended, {std::string("prod: the timer is not active")}};
+  report.checks = {{"household", Verdict::fail, "HTTP 504", {}}};
+  const Threshold threshold;
+  const auto outcome = [&threshold](const RunReport& run) {
+    return judge_trial(run, a_minute(), &threshold).outcome;
+  };
+  EXPECT_EQ(outcome(report), TrialOutcome::broke);
+
+  RunReport passed = report;
+  passed.checks[0].verdict = Verdict::pass;
+  EXPECT_EQ(outcome(passed), TrialOutcome::unclear) << "the whole fault might have broken it";
+  RunReport blind = report;
+  blind.checks.push_back({"observer", Verdict::unknown, "its own line was down", {}});
+  EXPECT_EQ(outcome(blind), TrialOutcome::unclear);
+  RunReport unconfirmed = report;
+  unconfirmed.faults[0].confirmed_at.reset();
+  EXPECT_EQ(outcome(unconfirmed), TrialOutcome::unclear);
 }
 
 TEST(AnswersDuringFault, AFaultThatIsNotKnownToHaveEndedHasNone) {

@@ -220,6 +220,21 @@ TEST_F(Suite, AThresholdStoppedAfterEachRunComesToTheSame) {
   EXPECT_EQ(sessions, runs_made_);
 }
 
+TEST_F(Suite, AResumedSearchGoesByHowItsRunsAreJudgedToday) {
+  begin(kThreshold);
+  answer_ = [this](SuiteRun& run) {
+    run.outcome = runs_made_ == 1 ? TrialOutcome::held : TrialOutcome::unclear;
+    if (runs_made_ >= 2) stop_.request_stop();
+  };
+  go();
+  ASSERT_EQ(level(), 1e9);
+  stop_ = std::stop_source();
+  hooks_.judged_again = {TrialOutcome::held, TrialOutcome::broke};
+  go();
+  EXPECT_EQ(runs_made_, 3);
+  EXPECT_LT(level(), 1e9) << "it bisects, instead of trying the unclear level again";
+}
+
 TEST_F(Suite, AThresholdWhoseRunsCannotBeginEnds) {
   begin(kThreshold);
   answer_ = [](SuiteRun& run) { run.folder.clear(); };
