@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/core/json.h"
+#include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
 #include "probes/checks/check.h"
 #include "reports/analysis/archive/folders.h"
@@ -69,10 +70,23 @@ std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
   return std::nullopt;
 }
 
+// Whatever the scenario is called: a node lost its power, and then one was promoted.
+bool promoted_after_power_cut(const Json& result) {
+  const auto cuts_power = [](const Json& fault) {
+    const FaultType* type = find_fault(text_of(fault, "fault"));
+    return type != nullptr && type->node_fate == NodeFate::off;
+  };
+  const auto promotes = [](const Json& phase) {
+    return text_of(phase, "until") == step::kPromoted.name;
+  };
+  return std::ranges::any_of(objects_of(result, "faults"), cuts_power) &&
+         std::ranges::any_of(objects_of(result, "phases"), promotes);
+}
+
 std::optional<double> takeover_ms_in_result(const Json& result, const RunSummary& run) {
   const bool by_operator = run.recovered_by == RecoveredBy::operator_steps;
   const bool taken_over = by_operator || run.recovered_by == RecoveredBy::itself;
-  if (!run.scenario.starts_with("kill-prod") || !run.counts || !taken_over || !run.outage.observed)
+  if (!run.counts || !taken_over || !run.outage.observed || !promoted_after_power_cut(result))
     return std::nullopt;
   if (!by_operator || !run.outage.upper_ms) return run.outage.upper_ms;
   // Until DRBD has noticed, an automatic takeover would have had to wait too.

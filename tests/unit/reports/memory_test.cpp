@@ -287,12 +287,18 @@ TEST_F(RunsFolder, TheTrendPutsATakeoverBesideThePredictionBeforeIt) {
   const char* rehearsal = R"({"scenario": "rehearsal", "rto": {"outage_observed": false},
     "checks": [{"name": "rehearsal", "verdict": "pass"}],
     "rehearsals": [{"predicted_outage_ms": 29000}, {"predicted_outage_ms": 9000}]})";
-  write_with("a", 1, R"({"rto": {"recovered_by": "itself"}})");
+  write_with("a", 1, R"({"scenario": "renamed", "rto": {"recovered_by": "itself"},
+    "faults": [{"fault": "node.power-off"}], "phases": [{"until": "promoted"}]})");
   write_with("b", 2, rehearsal);
   write_with("c", 3, R"({"rto": {"recovered_by": "operator"}, "phases": [
-    {"until": "noticed by DRBD", "end_ms": 5000}, {"until": "operator begins", "end_ms": 15000}]})");
-  write_with("d", 4, R"({"rto": {"recovered_by": "undo"}})");
+    {"until": "noticed by DRBD", "end_ms": 5000}, {"until": "operator begins", "end_ms": 15000},
+    {"until": "promoted"}], "faults": [{"fault": "node.power-off"}]})");
+  write_with("d", 4, R"({"rto": {"recovered_by": "undo"},
+    "faults": [{"fault": "node.power-off"}], "phases": [{"until": "promoted"}]})");
   write_with("e", 5, rehearsal);
+  // The standby lost its power, and nobody had to be promoted.
+  write_with("f", 6,
+             R"({"rto": {"recovered_by": "itself"}, "faults": [{"fault": "node.power-off"}]})");
   const TrendReport trend = trend_of("home", recall().runs, {}, {}, "2026-11-20T00:00:00Z");
   ASSERT_THAT(trend.rehearsals, SizeIs(2));
   EXPECT_EQ(trend.rehearsals[0].rehearsal->could_take_over, true);
@@ -301,7 +307,7 @@ TEST_F(RunsFolder, TheTrendPutsATakeoverBesideThePredictionBeforeIt) {
   EXPECT_EQ(trend.takeovers[0].predicted_utc, "2026-11-12T02:00:00.000Z");
   EXPECT_EQ(trend.takeovers[1].predicted_ms, std::nullopt);
   ASSERT_THAT(trend.months, SizeIs(1));
-  EXPECT_EQ(trend.months[0].outage_ms, 3 * 41'000);
+  EXPECT_EQ(trend.months[0].outage_ms, 4 * 41'000);
   EXPECT_THAT(render(trend, {Format::html}), HasSubstr("29.0"));
 }
 
