@@ -4,9 +4,9 @@
 int main(int argc, char** argv) {
   using namespace ernstfall::cli;
   return run_program(argc, argv,
-                     {add_init,     add_check,           add_limits,  add_rehearse,      add_run,
-                      add_heal,     add_inject,          add_report,  add_compare,       add_assess,
-                      add_plan,     add_night,           add_accept,  add_try_upgrade,   add_gate,
-                      add_trend,    add_notify,          add_history, add_validate,      add_list,
-                      add_scenario, add_lab_with_copies, add_keeper,  add_exit_code_help});
+                     {add_init,    add_check,           add_list,    add_scenario,    add_validate,
+                      add_notify,  add_rehearse,        add_limits,  add_try_upgrade, add_plan,
+                      add_run,     add_assess,          add_night,   add_gate,        add_inject,
+                      add_heal,    add_report,          add_compare, add_trend,       add_accept,
+                      add_history, add_lab_with_copies, add_keeper,  add_command_help});
 }

@@ -18,7 +18,7 @@ _ernstfall() {
     COMPREPLY=($(compgen -W "$(_parse_help "$program" "$command --help")" -- "$cur"))
   elif [[ -z $command || ( $command == lab && $prev == lab ) ]]; then
     COMPREPLY=($(compgen -W "$("$program" $command --help |
-      sed -n '/^Subcommands:/,/^$/s/^  \([a-z][a-z-]*\).*/\1/p')" -- "$cur"))
+      sed -n '/^\(Subcommands\|Commands .*\):$/I,/^$/s/^  \([a-z][a-z-]*\).*/\1/p')" -- "$cur"))
   elif [[ $command == inject && $prev == inject ]]; then
     COMPREPLY=($(compgen -W "$("$program" list faults | sed -n 's/^\([a-z][^ ]*\).*/\1/p')" -- "$cur"))
   else

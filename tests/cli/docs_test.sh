@@ -52,7 +52,7 @@ read_help() { # SUBCOMMAND...
   local command="ernstfall${*:+ $*}" help name
   help=$("$program" "$@" --help)
   flags_of[$command]=$(matches -oE '^ {1,8}(-[a-z], *)?--[^ ]+' <<<"$help" | matches -oE -- '--[a-z-]+' | tr '\n' ' ')
-  subcommands_of[$command]=$(sed -n '/^Subcommands:/I,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<<"$help")
+  subcommands_of[$command]=$(sed -n '/^\(Subcommands\|Commands .*\):$/I,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<<"$help")
   for name in ${subcommands_of[$command]}; do read_help "$@" "$name"; done
 }
 

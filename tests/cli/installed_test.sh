@@ -21,7 +21,7 @@ if command -v help2man >/dev/null; then
   pages=$(cd "$prefix/share/man/man1" && ls)
   while read -r command _; do
     grep -qx "ernstfall-$command.1.gz" <<<"$pages" || wrong "there is no manual page of $command"
-  done < <("$program" --help | sed -n '/^Subcommands:/,/^$/s/^  \([a-z]\)/\1/p')
+  done < <("$program" --help | sed -n '/^\(Subcommands\|Commands .*\):$/I,/^$/s/^  \([a-z]\)/\1/p')
   zgrep -q '^ernstfall-lab-up ' "$prefix/share/man/man1/ernstfall-lab-up.1.gz" || wrong "lab up has no manual page under its own name"
   ! zgrep -q "$build" "$prefix"/share/man/man1/* || wrong "a manual page names this machine's folders"
 fi

@@ -63,6 +63,6 @@ void add_history(CLI::App& app,
                  Context& context);  // history_command.cpp: a run's history as JSON lines
 void add_keeper(CLI::App& app, Context& context);  // keeper_command.cpp: the local dead-man
 
-void add_exit_code_help(CLI::App& app, Context& context);  // after all commands
+void add_command_help(CLI::App& app, Context& context);  // after all commands
 
 }  // namespace ernstfall::cli
