@@ -33,6 +33,7 @@ struct View {
   bool all = false;                   // on the console: also list the rules that passed
   std::filesystem::path folder = {};  // links are relative to it; empty: unchanged
   const History* history = nullptr;   // a run's samples, for its timeline
+  bool one_screen = false;            // on the console: only a run's answer
 
   // The console shows the answers and leaves the evidence to the pages.
   bool brief() const { return format == Format::console; }
@@ -63,7 +64,7 @@ std::string render_json(const SuiteReport& report, const View& view = {});
 std::string render_json(const TrendReport& trend, const View& view = {});
 
 std::string render_junit(const RunReport& report);
-// In Markdown. `taken`: the folders of steps in place, which get only their way back.
+// In Markdown. `taken`: the folders of steps in place, which get only their rollback.
 std::string render_instructions(const Ladder& ladder, Language language,
                                 const std::vector<std::string>& taken = {});
 std::string render_rubric_page();  // docs/reference/rubric.md

@@ -46,6 +46,7 @@ void add_try_upgrade(CLI::App& app, Context& context) {
                                  "try a new version on a copy of the data, without an outage");
   add_upgrade_options(*command, options->upgrade);
   add_run_options(*command, *options, "read the nodes and print the plan, but change nothing");
+  add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);
 }

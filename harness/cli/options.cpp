@@ -13,6 +13,11 @@ void add_json_option(CLI::App& command, bool& json) {
   command.add_flag("--json", json, "print one JSON document");
 }
 
+void add_verbose_option(CLI::App& command, Output& output) {
+  command.add_flag("--verbose", output.verbose,
+                   "also print the timeline, every check and every suggestion");
+}
+
 void add_output_options(CLI::App& command, Output& output) {
   add_language_option(command, output.language);
   add_json_option(command, output.json);

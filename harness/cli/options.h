@@ -44,6 +44,7 @@ CLI::Option* add_parsed(CLI::App& command, const std::string& name, Value& value
 
 void add_language_option(CLI::App& command, Language& language);
 void add_json_option(CLI::App& command, bool& json);
+void add_verbose_option(CLI::App& command, Output& output);
 void add_output_options(CLI::App& command, Output& output);  // --lang, --json, --format
 // The cluster, consent, --runs, --dead-man and --dry-run, which means something else each time.
 void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run_help);

@@ -96,7 +96,7 @@ Result<ExitCode> recheck(const RecheckArguments& arguments) {
                                   {"result", nlohmann::json::parse(render_json(now))}};
     fmt::print("{}\n", dump_json(document, 2));
   } else {
-    Output().print(now);
+    Output{.verbose = true}.print(now);
     fmt::print("\n{}\n", differences.empty()
                              ? "recomputed from the history: the same as the stored result"
                              : "recomputed from the history, these differ:");
@@ -118,6 +118,7 @@ void add_report(CLI::App& app, Context& context) {
   command
       ->add_option("--format", options->output.format, "print this format instead of writing files")
       ->check(CLI::IsMember({"console", "json", "md", "html", "junit"}));
+  add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   command->add_option("--output", options->folder,
                       "folder for an overview (default: the folder of runs; if several, overview)");

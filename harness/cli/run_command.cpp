@@ -88,6 +88,7 @@ void add_run(CLI::App& app, Context& context) {
                       "runs per scenario: 10, or 5..20 to stop as soon as the result is clear");
   command->add_option("--resume", options->resume,
                       "continue a stopped suite (repeats or threshold)");
+  add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);
 }
@@ -101,6 +102,7 @@ void add_rehearse(CLI::App& app, Context& context) {
   command->add_flag(
       "--compare-all", options->compare_all,
       "compare every block in use on both disks; only `guards.windows` ends it early");
+  add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);
 }

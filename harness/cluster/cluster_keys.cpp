@@ -24,7 +24,7 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
               "always"});
   keys.duration(
       "outage_max", guards.outage_max, Nanos(0),
-      {"a fault that awaits a takeover is undone after this time, or after its own `hold`",
+      {"a fault that awaits a failover is undone after this time, or after its own `hold`",
        "no limit"});
   if (!keys.writing() || guards.cross_kubelet_limits)
     keys.boolean(

@@ -41,7 +41,7 @@ MESSAGE(opt_link_cost, "only helps if it shares no line, router or provider with
 MESSAGE(opt_protocol, "protocol C on every DRBD connection", "Protokoll C auf jeder DRBD-Verbindung")
 MESSAGE(opt_protocol_cost, "every write waits for the slower of two disks and the link", "jeder Schreibvorgang wartet auf den langsameren der beiden Datenträger und die Verbindung")
 MESSAGE(opt_fence_pods, "fence a node that Kubernetes cannot reach before its pods start elsewhere", "einen für Kubernetes unerreichbaren Knoten abschalten (Fencing), bevor seine Pods anderswo starten")
-MESSAGE(opt_fence_pods_cost, "each takeover waits for fencing, which needs a power control that works no matter which node fails", "jede Übernahme wartet auf das Fencing; die Stromsteuerung muss funktionieren, gleich welcher Knoten ausfällt")
+MESSAGE(opt_fence_pods_cost, "each failover waits for fencing, which needs a power control that works no matter which node fails", "jede Übernahme wartet auf das Fencing; die Stromsteuerung muss funktionieren, gleich welcher Knoten ausfällt")
 MESSAGE(opt_one_node_volume, "a volume that only one node at a time can write to (ReadWriteOnce with a driver that attaches it)", "ein Volume, auf das immer nur ein Knoten schreiben kann (ReadWriteOnce mit einem Treiber, der es anhängt)")
 MESSAGE(opt_one_node_volume_cost, "without fencing the new pod waits for minutes, until Kubernetes detaches the volume by force", "ohne Fencing wartet der neue Pod Minuten, bis Kubernetes das Volume zwangsweise abhängt")
 MESSAGE(opt_move_sooner, "have Kubernetes move the pod sooner: node-monitor-grace-period, and tolerationSeconds for not-ready and unreachable", "den Pod früher umziehen lassen: node-monitor-grace-period sowie tolerationSeconds von not-ready und unreachable")

@@ -16,7 +16,7 @@ MESSAGE(rec_guard_split_brain, "split_brain: DRBD says {0}", "split_brain: DRBD 
 MESSAGE(rec_guard_down, "service_down_for: no service probe was answered for {0}", "service_down_for: {0} lang wurde keine Dienst-Probe beantwortet")
 MESSAGE(rec_guard_errors, "service_error_rate: {0} of the answers of the last {1} were bad", "service_error_rate: {0} der Antworten der letzten {1} waren schlecht")
 MESSAGE(rec_no_schedule, "the soak has no schedule: {0}", "der Dauerlauf hat keinen Ablaufplan: {0}")
-MESSAGE(rec_no_way_back, "the runbook's way back cannot be journalled, so it was not begun: {0}", "der Rückweg des Runbooks lässt sich nicht festhalten und wurde daher nicht begonnen: {0}")
+MESSAGE(rec_no_way_back, "the failback cannot be journalled, so it was not begun: {0}", "der Rückweg des Runbooks lässt sich nicht festhalten und wurde daher nicht begonnen: {0}")
 MESSAGE(rec_not_seen, "the fault was not seen to take effect: {0}", "die Wirkung der Störung wurde nicht beobachtet: {0}")
 MESSAGE(rec_may_have_ended, "the fault may have ended early: {0}", "die Störung hat möglicherweise vorzeitig geendet: {0}")
 MESSAGE(rec_other_target, "another target of the same step could not be prepared", "ein anderes Ziel desselben Schritts ließ sich nicht vorbereiten")

@@ -1,4 +1,4 @@
-// recorded_end: what a run stores about its end: resyncs, the way back, repairs. See recorded.inc.
+// recorded_end: what a run stores about its end: resyncs, the failback, repairs. See recorded.inc.
 MESSAGE(end_resync, "the resync of {0} is at {1}", "der Abgleich von {0} steht bei {1}")
 MESSAGE(end_resync_left, "{0} % of {1}, about {2} left", "{0} % von {1}, noch etwa {2}")
 MESSAGE(end_resync_share, "{0} % of {1}", "{0} % von {1}")
@@ -9,7 +9,7 @@ MESSAGE(end_not_observed, "DRBD could not be read there", "DRBD ließ sich dort 
 MESSAGE(end_no_takeover, "the runbook was not begun: {0}", "das Runbook wurde nicht begonnen: {0}")
 MESSAGE(end_no_way_back, "it was not begun without redundancy: {0}", "er wurde ohne Redundanz nicht begonnen: {0}")
 MESSAGE(end_way_back_waits, "the service stays where the runbook moved it until every copy is UpToDate", "der Dienst bleibt, wohin das Runbook ihn verlegt hat, bis jede Kopie UpToDate ist")
-MESSAGE(end_not_compared, "the nodes are compared after the way back", "die Knoten werden nach dem Rückweg verglichen")
+MESSAGE(end_not_compared, "the nodes are compared after the failback", "die Knoten werden nach dem Rückweg verglichen")
 MESSAGE(end_before_resync, "the run had to end before the resync did", "der Lauf musste vor dem Abgleich enden")
 MESSAGE(end_no_primary, "no single node is known to be Primary", "kein einzelner Knoten ist nachweislich Primary")
 MESSAGE(end_not_mounted, "{0} is not mounted on {1}", "{0} ist auf {1} nicht eingehängt")

@@ -114,7 +114,7 @@ Status close_faults(const std::filesystem::path& run, HealReport& report) {
     if (entry.clean) continue;
     if (entry.stage != UndoEntry::Stage::fault) {
       left.push_back(entry.stage == UndoEntry::Stage::restore
-                         ? "the way back of its runbook"
+                         ? "its failback"
                          : "that the cluster is as it was before it");
       continue;
     }

@@ -64,13 +64,13 @@ class Aftercare {
 
   bool go_back() {
     if (state_.open(UndoEntry::Stage::restore) == nullptr) return true;
-    healer_.say("taking the runbook's way back");
+    healer_.say("running the failback");
     const Status back =
         take_way_back(healer_.nodes, folder_, journal_, cluster_.scaled(kServiceBackMax),
                       step_report(""), healer_.stop);
     care_.allow_another_repair();
     cared_ = false;
-    if (!back) healer_.problem("the runbook's way back: " + to_string(back.error()));
+    if (!back) healer_.problem("the failback: " + to_string(back.error()));
     return back && healer_.wait_for_redundancy().trouble.empty();
   }
 

@@ -52,7 +52,7 @@ class Hold {
     if (longest <= step_.hold || (!is_longer_ && run_.service_stable())) return as_written();
     if (!std::exchange(is_longer_, true))
       run_.progress.note(
-          fmt::format("waiting for the takeover, for up to {} in all", format_duration(longest)));
+          fmt::format("waiting for the failover, for up to {} in all", format_duration(longest)));
     return after(longest);
   }
 

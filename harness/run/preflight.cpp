@@ -313,7 +313,7 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
       const FaultStep& step = planned.step;
       text += fmt::format(
           "{} on {}, held for {}{}{}{}: {}\n", plan.fault, plan.node, format_duration(step.hold),
-          step.await_takeover ? " or until a takeover" : "",
+          step.await_takeover ? " or until a failover" : "",
           step.at ? ", at " + format_duration(*step.at) : "",
           step.repeat > 1
               ? fmt::format(", {} times with {} between", step.repeat, format_duration(step.pause))

@@ -44,7 +44,7 @@ class Settling {
   }
 
  private:
-  // The way back cuts users off once more, which belongs inside the cluster's window.
+  // The failback cuts users off once more, which belongs inside the cluster's window.
   bool may_wait_longer() {
     is_long_ = true;
     return !must_end_ && !run_.stopped() && check_window_now(run_.cluster);
@@ -81,7 +81,7 @@ class Settling {
       return true;
     const Text trouble = run_.care->ensure_served(Deadline::after({}), {});
     if (trouble.empty()) run_.last_served = steady_now();
-    // After a runbook that failed halfway, its way back may still cure this.
+    // After a runbook that failed halfway, its failback may still cure this.
     else if (!run_.runbook_begun || !replicas_are_done())
       declare_emergency(run_, trouble);
     return trouble.empty();
@@ -106,7 +106,7 @@ class Settling {
       // Without a line of our own, nobody knows that users wait.
       if (run_.board->sees_no_node() && !deadline.expired()) run_.last_served = steady_now();
       ease_load(stable);
-      // A takeover that failed halfway has left a mess, which only the way back clears.
+      // A takeover that failed halfway has left a mess, which only the failback clears.
       if (run_.runbook_failed && !stable && replicas_are_done() && brief.expired()) break;
       const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
@@ -146,7 +146,7 @@ bool plan_way_back(RunContext& run) {
   UndoEntry undo;
   undo.id = kRunbookUndoId;
   undo.stage = UndoEntry::Stage::restore;
-  undo.what = "the runbook's way back";
+  undo.what = "the failback";
   undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
   const Status planned = run.injector->plan_undo(undo);
   if (!planned) run.abort(Text(Msg::rec_no_way_back, {inner(message_of(planned.error()))}));
@@ -173,7 +173,7 @@ void restore(RunContext& run) {
     run.progress.warn(Text(Msg::end_way_back_waits).english());
     return;
   }
-  run.phase("restore", "the runbook's way back");
+  run.phase("restore", "the failback");
   // Never resumed: writes would only interfere with the rollback.
   run.traffic->pause_canary();
   if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
@@ -183,7 +183,7 @@ void restore(RunContext& run) {
                                     run.step_report(kinds::kOperatorRestore), {});
   run.care->allow_another_repair();
   if (!back) {
-    run.progress.warn("the way back did not end: " + to_string(back.error()));
+    run.progress.warn("the failback did not end: " + to_string(back.error()));
     // Its first steps stopped the service, which nothing starts again by itself.
     run.last_served -= run.care->grace();
     return;

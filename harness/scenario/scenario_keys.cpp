@@ -34,7 +34,7 @@ void fault_keys(Keys& keys, FaultStep& step, const Catalogue& catalogue,
   if (!keys.writing() || step.await_takeover)
     keys.boolean("await_takeover", step.await_takeover,
                  "if something is set up to take over, hold beyond `hold` until users are served "
-                 "or the takeover is well overdue");
+                 "or the failover is well overdue");
   if (!keys.writing() || step.may_lose_quorum)
     keys.boolean("may_lose_quorum", step.may_lose_quorum,
                  "lift the guard `last-quorum`; only on a cluster that is `disposable`");

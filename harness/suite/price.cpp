@@ -161,7 +161,7 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
                                              format_bytes(cost.bytes)));
   }
   if (scenario.attended && !scenario.attended->restore.empty())
-    price.side_effects.emplace_back("the runbook's way back cuts users off a second time");
+    price.side_effects.emplace_back("the failback cuts users off a second time");
   else if (cluster.runbook && cluster.runbook->restore_after_takeover && !price.is_rehearsal &&
            scenario.touches_anything())
     price.side_effects.emplace_back(

@@ -11,7 +11,11 @@ View Output::view() const {
                         : format == "md"         ? Format::markdown
                         : format == "html"       ? Format::html
                                                  : Format::console;
-  return {chosen, language, colour_on_stdout(), all};
+  return {.format = chosen,
+          .language = language,
+          .colour = colour_on_stdout(),
+          .all = all,
+          .one_screen = chosen == Format::console && format.empty() && !verbose};
 }
 
 void Output::print_path(const std::filesystem::path& page) const {

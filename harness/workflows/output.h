@@ -13,6 +13,7 @@ struct Output {
   bool json = false;
   std::string format = {};  // as typed; empty: the console
   bool all = false;
+  bool verbose = false;
   std::FILE* to = stdout;
 
   View view() const;
@@ -22,8 +23,7 @@ struct Output {
   void print(const Report& report, const History* history = nullptr) const {
     View how = view();
     how.history = history;
-    const std::string text = render(report, how);
-    fmt::print(to, "{}", how.brief() ? as_usable_here(text) : text);
+    fmt::print(to, "{}", render(report, how));
   }
 };
 

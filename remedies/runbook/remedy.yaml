@@ -1,6 +1,6 @@
 order: 40
 what:
-  en: A runbook for the takeover
+  en: A runbook for the failover
   de: Ein Runbook für die Übernahme
 change:
   en: write a runbook that promotes the standby, and rehearse it as an attended scenario, which can reach data-ha

@@ -2,6 +2,7 @@
 
 #include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
@@ -384,7 +385,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
       {"power", std::move(power)},
       {"evidence_level", report.evidence_level},
       {"why", report.why},
-      {"next_steps", report.next_steps},
+      {"next_steps", steps_in_one_list(report)},
       {"fault", report.faults.empty() ? ReportJson() : fault_json(report.faults.front())},
       {"faults", json_list(report.faults, fault_json)},
       {"rto", rto_json(report)},

@@ -29,7 +29,7 @@ Text coverage_text(std::optional<double> compared_share, std::optional<double> r
           {plain_number(static_cast<std::uint64_t>(100 * *compared_share))}};
 }
 
-Section rehearsal_section(const RehearsalResult& rehearsal) {
+Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
   const auto time = [](const std::optional<double>& ms) {
     return !ms ? Text(Msg::unknown) : *ms > 0 ? Text(DurationValue{*ms}) : Text(Msg::no);
   };
@@ -52,7 +52,10 @@ Section rehearsal_section(const RehearsalResult& rehearsal) {
     compared.line = with_note(compared.value, compared.note);
     cards.cards.push_back(std::move(compared));
   }
-  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), steps_on_copy(rehearsal.steps)}};
+  Conclusions steps = steps_on_copy(rehearsal.steps);
+  if (view.one_screen)
+    std::erase_if(steps.conclusions, [](const Conclusion& one) { return one.tone == Tone::good; });
+  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), std::move(steps)}};
 }
 
 Section trial_section(const TrialResult& trial) {

@@ -2,13 +2,13 @@
 #pragma once
 
 #include "probes/checks/upgrade_trial.h"
-#include "reports/document.h"
+#include "reports/render.h"
 
 namespace ernstfall {
 
 Text coverage_text(std::optional<double> compared_share, std::optional<double> round_ms,
                    std::optional<double> differing_bytes);
-Section rehearsal_section(const RehearsalResult& rehearsal);
+Section rehearsal_section(const RehearsalResult& rehearsal, const View& view);
 Section trial_section(const TrialResult& trial);
 
 }  // namespace ernstfall

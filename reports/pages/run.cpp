@@ -7,6 +7,7 @@
 #include "reports/document.h"
 #include "reports/pages/aftermath.h"
 #include "reports/pages/rehearsal.h"
+#include "reports/pages/run_advice.h"
 #include "reports/pages/run_cards.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
@@ -70,10 +71,9 @@ Section explanation(const RunReport& report, const View& view) {
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
   add_aftermath(report, section);
-  if (report.rates && (report.rates->lowered() || !report.rates->known))
+  if (!view.one_screen && report.rates && (report.rates->lowered() || !report.rates->known))
     section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
-  section.parts.emplace_back(
-      Items{Msg::h_next, {report.next_steps.begin(), report.next_steps.end()}, true});
+  add_advice(report, view, section);
   if (!report.effect.empty() && !view.brief())
     section.parts.emplace_back(Paragraph{{Msg::expected_by, {report.effect}}, Weight::small});
   return section;
@@ -141,6 +141,7 @@ Table event_table(const RunReport& report) {
 }
 
 Section happened(const RunReport& report, const View& view) {
+  if (view.one_screen) return {};
   std::vector<Part> parts;
   if (view.format == Format::html && view.history != nullptr)
     parts.emplace_back(
@@ -172,16 +173,28 @@ Section faults(const RunReport& report) {
   return {Msg::h_faults, {std::move(table)}};
 }
 
-Section checks(const RunReport& report) {
+// Whether the figures and the explanation leave nothing to add about this check.
+bool is_told(const RunReport& report, const CheckResult& check) {
+  if (check.verdict == Verdict::pass) return true;
+  const std::string why = report.why.english();
+  if (why.find(check.message.english()) != std::string::npos) return true;
+  const auto& lower_ms = report.rto.lower_ms;
+  const bool took_too_long =
+      lower_ms && report.rto_allowed_ms && *lower_ms > *report.rto_allowed_ms;
+  return took_too_long && (check.name == kRto.name || check.name == kAvailability.name);
+}
+
+Section checks(const RunReport& report, const View& view) {
   Conclusions all;
   for (const CheckResult& check : report.checks) {
+    if (view.one_screen && is_told(report, check)) continue;
     Table evidence{{}, {{{}, true}, {}, {}}};
     for (const Evidence& item : check.evidence)
       evidence.rows.push_back({seconds_text(item.at, 3), item.source, item.text});
     all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
                                check.message, std::move(evidence)});
   }
-  return {Msg::h_checks, {std::move(all)}};
+  return {view.one_screen ? Msg::h_also_found : Msg::h_checks, {std::move(all)}};
 }
 
 Section class_section(const RunReport& report) {
@@ -263,6 +276,24 @@ Section about(const RunReport& report) {
   return {Msg::h_run, {std::move(facts)}};
 }
 
+Text verdict_meaning(const RunReport& report) {
+  Text meaning = report.verdict == RunVerdict::pass       ? Msg::run_means_pass
+                 : report.verdict == RunVerdict::violated ? Msg::run_means_violated
+                 : report.verdict == RunVerdict::dirty    ? Msg::run_means_dirty
+                                                          : Msg::run_means_inconclusive;
+  if (report.cluster_class == ClusterClass::unknown) return meaning;
+  return sentences(meaning,
+                   {Msg::run_means_class,
+                    {class_word(report.cluster_class), inner(class_text(report.cluster_class))}});
+}
+
+// The verdict is explained in place, so that the screen needs no manual.
+void finish_screen(Document& page, const RunReport& report) {
+  page.finding.also = {};
+  page.finding.meaning = report.is_rehearsal() ? report.why : verdict_meaning(report);
+  if (report.is_rehearsal()) page.sections.push_back({{}, {Paragraph{Msg::reh_limits}}});
+}
+
 }  // namespace
 
 Document page_of(const RunReport& report, const View& view) {
@@ -275,15 +306,15 @@ Document page_of(const RunReport& report, const View& view) {
                   verdict_text(report.verdict),
                   class_text(report.cluster_class),
                   {Msg::rr_class, {class_word(report.cluster_class)}}};
-  page.sections = {run_figures(report),       side_by_side(report, view),
+  page.sections = {run_figures(report, view), side_by_side(report, view),
                    explanation(report, view), series_section(report, view),
-                   happened(report, view),    checks(report)};
+                   happened(report, view),    checks(report, view)};
   if (!report.household.empty())
     page.sections.insert(page.sections.begin() + 1, household_section(report));
   if (!report.capacity.empty()) {
     // Without a fault there is no recovery to show.
     if (report.faults.empty() && report.verdict == RunVerdict::pass)
-      page.sections = {happened(report, view), checks(report)};
+      page.sections = {happened(report, view), checks(report, view)};
     page.sections.insert(page.sections.begin(), capacity_section(report, view));
   }
   if (report.household.size() + report.capacity.size() > 0 &&
@@ -299,7 +330,11 @@ Document page_of(const RunReport& report, const View& view) {
     page.finding.also = {Msg::reh_level, {std::to_string(level)}};
   }
   std::ranges::transform(report.rehearsals, std::inserter(page.sections, page.sections.begin()),
-                         rehearsal_section);
+                         [&view](const auto& one) { return rehearsal_section(one, view); });
+  if (view.one_screen) {
+    finish_screen(page, report);
+    return page;
+  }
   if (view.brief()) {
     if (report.is_rehearsal())
       page.sections.insert(page.sections.begin(), {{}, {Paragraph{report.why}}});

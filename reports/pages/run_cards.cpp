@@ -30,14 +30,14 @@ Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
 }
 
 // A card has no room for the whole sentence in large letters.
-void show_bound(const OutageValue& time, Cards::Card& card) {
-  if (!time.ended_by_test_ms) return;
-  card.line = time;
+void show_bound(const OutageValue& time, const View& view, Cards::Card& card) {
+  if (!time.ended_by_test_ms || *time.ended_by_test_ms <= 0) return;
   card.value = {Msg::card_more_than, {DurationValue{*time.ended_by_test_ms}}};
+  card.line = view.one_screen ? with_note(card.value, Msg::card_until_test_end) : Text(time);
   card.note = {Msg::card_ended_by_test, {time.after_test()}};
 }
 
-Cards::Card outage_card(const RunReport& report) {
+Cards::Card outage_card(const RunReport& report, const View& view) {
   const RtoResult& rto = report.rto;
   Cards::Card card{Msg::rr_cut_off, rto.outage()};
   card.limit = allowed(report.rto_allowed_ms);
@@ -51,7 +51,7 @@ Cards::Card outage_card(const RunReport& report) {
     card.line = with_note(card.value, assumed);
     card.note = clauses(card.note, assumed);
   }
-  show_bound(rto.outage(), card);
+  show_bound(rto.outage(), view, card);
   return card;
 }
 
@@ -82,7 +82,7 @@ Cards::Card loss_card(const RunReport& report) {
     card.value = CountValue{rpo.lost};
     card.unit = {Msg::card_of, {CountValue{rpo.acknowledged}}};
   }
-  card.line = with_note(loss_text(rpo), report.evidence_level);
+  card.line = loss_text(rpo);
   card.limit = {Msg::rr_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
   card.note = report.evidence_level == "E5" ? Msg::card_read_back : Msg::card_not_read;
@@ -106,7 +106,7 @@ Cards::Card blocks_card(const RunReport& report) {
     card.value = CountValue{blocks.lost};
     card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
   }
-  card.line = with_note(loss_text(blocks), "E5");
+  card.line = loss_text(blocks);
   card.limit = Msg::rr_below;
   card.tone = tone_of_checks(
       report, [](const std::string& name) { return invariant_of(name) == Invariant::data; });
@@ -120,7 +120,7 @@ Cards::Card blocks_card(const RunReport& report) {
   return card;
 }
 
-Cards::Card redundancy_card(const RunReport& report) {
+Cards::Card redundancy_card(const RunReport& report, const View& view) {
   Cards::Card card{Msg::rr_redundancy, redundancy_text(report)};
   card.line = card.value;
   if (const auto& restored = report.rto.redundancy_ms; restored && restored->upper > 0)
@@ -133,7 +133,7 @@ Cards::Card redundancy_card(const RunReport& report) {
     card.limit = {Msg::rr_predicted,
                   {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;
-  if (report.rto.redundancy_ms) show_bound(time_value(*report.rto.redundancy_ms), card);
+  if (report.rto.redundancy_ms) show_bound(time_value(*report.rto.redundancy_ms), view, card);
   card.tone =
       tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
   return card;
@@ -154,14 +154,17 @@ Cards::Card alarm_card(const AlarmResult& alarm) {
 
 }  // namespace
 
-Section run_figures(const RunReport& report) {
-  Cards cards{{outage_card(report)}};
+Section run_figures(const RunReport& report, const View& view) {
+  Cards cards{{outage_card(report, view)}};
   if (report.rto.way_back) cards.cards.push_back(way_back_card(*report.rto.way_back));
   for (const ProbeLatency* latency : latencies_to_name(report))
     cards.cards.push_back(latency_card(report, *latency));
   cards.cards.push_back(loss_card(report));
-  if (report.blocks) cards.cards.push_back(blocks_card(report));
-  cards.cards.push_back(redundancy_card(report));
+  if (report.blocks)
+    if (Cards::Card card = blocks_card(report);
+        !view.one_screen || card.tone != Tone::good || report.rpo.acknowledged == 0)
+      cards.cards.push_back(std::move(card));
+  cards.cards.push_back(redundancy_card(report, view));
   if (report.alarm) cards.cards.push_back(alarm_card(*report.alarm));
   return {{}, {std::move(cards)}};
 }

@@ -2,10 +2,10 @@
 #pragma once
 
 #include "reports/analysis/run/run_report.h"
-#include "reports/document.h"
+#include "reports/render.h"
 
 namespace ernstfall {
 
-Section run_figures(const RunReport& report);
+Section run_figures(const RunReport& report, const View& view);
 
 }  // namespace ernstfall

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/installed.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/document.h"
@@ -143,7 +144,8 @@ class DocumentConsole {
   std::string operator()(const Picture&) const { return {}; }
 
  private:
-  std::string word(const Text& text) const { return say(l_, text); }
+  // Before the layout, because the program's path changes the length of a line.
+  std::string word(const Text& text) const { return as_usable_here(say(l_, text)); }
 
   // Colours the first `part` in `text`. Comes after the layout, because escape codes have no width.
   std::string paint(std::string text, const Text& part, Tone tone = Tone::none) const {

@@ -270,7 +270,7 @@ std::vector<FaultType> drbd_faults() {
        .traits = {FaultTrait::quorum_lost, FaultTrait::stands_alone}},
 
       {.name = "drbd.rehearse",
-       .summary = "try a takeover on a copy of a standby's data, without an outage",
+       .summary = "try a failover on a copy of a standby's data, without an outage",
        .params = {{"room", Kind::bytes, "1GiB", false,
                    "memory for changes to the copy and for what users overwrite meanwhile",
                    between("4KiB", "64GiB")},

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/core/text.h"
 #include "harness/drbd/managers.h"
 #include "harness/drbd/options.h"
 #include "harness/lang/messages.h"
@@ -77,9 +78,11 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
     report.next_steps.push_back(advice_of("drbd-reactor").change);
     return;
   }
-  if (quorum == Quorum::unsupported)
+  if (quorum == Quorum::unsupported) {
     for (const char* remedy : {"third-vote", "automatic-promotion"})
       report.next_steps.push_back(advice_of(remedy).change);
+    report.other_way_at = report.next_steps.size();
+  }
   report.next_steps.push_back(quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()));
   const Node* const away = cluster.find_node(victim_of(report));
   const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
@@ -163,6 +166,20 @@ void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol
   report.next_steps.push_back(Msg::next_resume_uploads);
 }
 
+// Only the first obstacle is named, because it causes the later ones.
+Text way_to_a_verdict(const RunReport& report, const RunFacts& facts) {
+  if (!facts.baseline_ok.value_or(true)) return Msg::next_get_healthy;
+  if (was_blind_in_fault(report)) return Msg::next_see_better;
+  for (const FaultResult& fault : report.faults)
+    if (fault.outcome == FaultOutcome::not_seen)
+      return {Msg::next_try_fault, {fault.fault, fault.node}};
+  std::vector<std::string> open;
+  for (const CheckResult& check : report.checks)
+    if (check.verdict == Verdict::unknown) open.push_back(check.name);
+  if (open.empty() || facts.aborted || report.history_truncated) return Msg::next_run_whole;
+  return {Msg::next_feed_checks, {join(open, ", ")}};
+}
+
 }  // namespace
 
 Text victim_text(const RunReport& report) {
@@ -195,6 +212,19 @@ const OperatorFacts* failed_runbook_step(const RunFacts& facts) {
   return step == facts.operator_steps.end() ? nullptr : &*step;
 }
 
+Text other_way_title(const RunReport& report) {
+  if (!report.other_way_at) return {};
+  return {Msg::h_instead,
+          {plain_number(*report.other_way_at - 1), plain_number(*report.other_way_at)}};
+}
+
+std::vector<Text> steps_in_one_list(const RunReport& report) {
+  std::vector<Text> steps = report.next_steps;
+  if (const auto at = report.other_way_at)
+    steps.at(*at) = labelled(other_way_title(report), steps.at(*at));
+  return steps;
+}
+
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Environment& settings) {
   if (has_failed(report, kSinglePod)) {
@@ -206,6 +236,10 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
     report.next_steps.push_back(Msg::next_stop);
     if (!suggest_protocol(report, settings) || promoted_twice(report))
       report.next_steps.push_back(Msg::next_find_promoter);
+    return;
+  }
+  if (report.verdict == RunVerdict::inconclusive) {
+    report.next_steps.push_back(way_to_a_verdict(report, facts));
     return;
   }
   const bool protocol = suggest_protocol(report, settings);

@@ -292,6 +292,7 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
   report.phases.clear();
   report.predictions.clear();
   report.next_steps.clear();
+  report.other_way_at.reset();
   report.not_measured = {report.trial ? Msg::try_limits : Msg::reh_limits};
   report.why = report.trial ? report.trial->summary : Text();
   for (RehearsalResult& one : report.rehearsals) {
@@ -320,6 +321,7 @@ void take_user_load(RunReport& report, const AssembleInput& input) {
   // The overload is the run's own, so it says nothing about the cluster's class.
   report.cluster_class = ClusterClass::unknown;
   report.next_steps.clear();
+  report.other_way_at.reset();
 }
 
 Text truncation_text(const History& history) {

@@ -346,6 +346,8 @@ struct RunReport {
   std::vector<ClassReason> class_reasons;
   Text why;                      // one or two plain sentences
   std::vector<Text> next_steps;  // what would close the gap
+  // If set: the two of next_steps from here on are an alternative to the two before them.
+  std::optional<std::size_t> other_way_at;
 
   // None: the cluster file accepts nothing for this scenario, or the run passed.
   std::optional<Acceptance> accepted;

@@ -91,8 +91,9 @@ TEST(Assemble, RedundancyLiesBetweenDrbdsLineAndOurLook) {
   EXPECT_NEAR(report.rto.redundancy_ms->upper, 111'420, 1);
   EXPECT_GT(report.rto.redundancy_ms->lower, 97'000);  // mirror was Connected again, and not whole
   EXPECT_LE(report.rto.redundancy_ms->lower, 111'220);
-  EXPECT_THAT(render(report), testing::ContainsRegex(
-                                  "redundancy restored +at least 1 min [0-9.]+ s .* back 49.3 s"));
+  EXPECT_THAT(
+      render(report),
+      testing::ContainsRegex("redundancy restored +at least 1 min [0-9.]+ s .* back\\s+49.3 s"));
 }
 
 // A node that is still there is not replaced by promoting another one.

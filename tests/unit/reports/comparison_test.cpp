@@ -53,7 +53,7 @@ TEST(Compare, AnOutageThatTheTestEndedIsABound) {
   EXPECT_EQ(outcome(8e3, 4e3, 45e3, 4e3), CompareOutcome::no_regression) << "only the hold differs";
   EXPECT_EQ(outcome(45e3, 4e3, 45e3, 7e3), CompareOutcome::regression)
       << "the hold must not hide it";
-  EXPECT_EQ(outcome(0, 20e3, 45e3, 4e3), CompareOutcome::regression) << "no takeover any more";
+  EXPECT_EQ(outcome(0, 20e3, 45e3, 4e3), CompareOutcome::regression) << "no failover any more";
   EXPECT_NE(outcome(45e3, 4e3, 0, 70e3), CompareOutcome::regression)
       << "70 s may be less than the bound hid";
 }

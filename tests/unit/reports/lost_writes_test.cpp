@@ -106,7 +106,7 @@ TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {
   EXPECT_THAT(report.why, HasSubstr("DRBD did not lose them: all 150 blocks"));
   EXPECT_THAT(report.next_steps, ::testing::Contains(HasSubstr("make the service flush")));
   EXPECT_THAT(report.not_measured, Not(::testing::Contains(HasSubstr("block canary"))));
-  EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150, order intact (E5)"));
+  EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150, order intact"));
   EXPECT_THAT(render(report, {Format::markdown}),
               HasSubstr("acknowledged blocks lost: **0 of 150**"));
   EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}),

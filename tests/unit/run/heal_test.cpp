@@ -127,7 +127,7 @@ TEST_F(HealTest, TheRunbooksWayBackComesAfterTheFault) {
   UndoEntry restore;
   restore.id = 1000;
   restore.stage = UndoEntry::Stage::restore;
-  restore.what = "the runbook's way back";
+  restore.what = "the failback";
   restore.undo = {RemoteAction{"demote", "mirror", {"drbdadm", "secondary", "r0"}}};
   journal("undo-planned", undo_to_json(restore));
   bool prod_was_on = false;
@@ -333,10 +333,9 @@ TEST_F(HealClusterTest, AWayBackAndAResidueStayOpenAndAreNamed) {
   }
   const auto report = heal_all();
   ASSERT_TRUE(report) << to_string(report.error());
-  EXPECT_THAT(report->problems,
-              ElementsAre(::testing::AllOf(HasSubstr("the way back of its runbook"),
-                                           HasSubstr("as it was before it"),
-                                           HasSubstr("ernstfall heal " + old_run().string()))));
+  EXPECT_THAT(report->problems, ElementsAre(::testing::AllOf(
+                                    HasSubstr("its failback"), HasSubstr("as it was before it"),
+                                    HasSubstr("ernstfall heal " + old_run().string()))));
   const JournalState state = *read_journal(old_run());
   EXPECT_TRUE(state.undos[0].clean);
   EXPECT_FALSE(state.undos[1].clean);

@@ -52,7 +52,7 @@ TEST(FitScenario, SaysTheClustersOwnNames) {
   EXPECT_EQ(scenario->probes[0].params.at("path").text, "/health");
   EXPECT_FALSE(scenario->probes[0].params.contains("json")) << "only what the cluster file says";
   EXPECT_EQ(scenario->loads[0].params.at("path").text, "/srv/my-files");
-  EXPECT_EQ(scenario->primary, "borg") << "or a run would hit the wrong node after a takeover";
+  EXPECT_EQ(scenario->primary, "borg") << "or a run would hit the wrong node after a failover";
   // Once more changes nothing: a suite keeps its scenario as it ran.
   EXPECT_EQ(dump_scenario(*fit_scenario(*scenario, cluster_of())), dump_scenario(*scenario));
 }

@@ -1,0 +1,11 @@
+// run_advice: the part of a run's page that says what to do next.
+#pragma once
+
+#include "reports/analysis/run/run_report.h"
+#include "reports/render.h"
+
+namespace ernstfall {
+
+void add_advice(const RunReport& report, const View& view, Section& section);
+
+}  // namespace ernstfall

@@ -1,0 +1,94 @@
+// one_screen_test: the console's short answer, and the advice that it starts with.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/core/text.h"
+#include "harness/lang/messages.h"
+#include "reports/render.h"
+#include "reports/writers/text_width.h"
+#include "tests/unit/reports/report_testing.h"
+
+namespace ernstfall::one_screen_test {
+namespace {
+
+using report_testing::assembled;
+using testing::AllOf;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::Not;
+
+std::string on_one_line(std::string text) {
+  std::ranges::replace(text, '\n', ' ');
+  return join(words_of(text), " ");
+}
+
+std::string screen_of(const RunReport& report) {
+  return on_one_line(render(report, {.one_screen = true}));
+}
+
+TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
+  const RunReport report = assembled(mocks::kill_prod());
+  EXPECT_THAT(screen_of(report),
+              AllOf(HasSubstr("VIOLATED The cluster missed a limit"),
+                    HasSubstr("BACKUP-LIKE: the second copy did not shorten"),
+                    HasSubstr("≥ 1 min 02.0 s (until the test ended it)"),
+                    HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
+                    Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
+  const std::vector<std::string> lines = split(render(report, {.one_screen = true}), '\n');
+  EXPECT_LE(lines.size(), 28U);
+  for (const std::string& line : lines) EXPECT_LE(display_width(line), 80U) << line;
+}
+
+TEST(OneScreen, NeverHidesACheckThatNothingElseTellsOf) {
+  RunReport report = assembled(mocks::kill_prod());
+  report.checks.push_back({"converged", Verdict::fail, "mirror is Inconsistent", {}});
+  report.checks.push_back({"stale-reads", Verdict::unknown, "nothing was read", {}});
+  EXPECT_THAT(screen_of(report),
+              AllOf(HasSubstr("mirror is Inconsistent"), HasSubstr("nothing was read")));
+}
+
+TEST(OneScreen, KeepsTheAlarmOfADirtyRun) {
+  EXPECT_THAT(screen_of(assembled(mocks::kill_prod(), true)),
+              AllOf(HasSubstr("DIRTY"), HasSubstr("not proven undone")));
+}
+
+TEST(Advice, AnAlternativeIsNoFurtherStep) {
+  EXPECT_THAT(on_one_line(render(assembled(mocks::kill_prod()))),
+              AllOf(HasSubstr("3. have Pacemaker"),
+                    HasSubstr("Or, instead of steps 2 and 3: 1. move to DRBD 9"),
+                    HasSubstr("2. then have drbd-reactor"), Not(HasSubstr(" 4. "))));
+}
+
+TEST(Advice, AnInconclusiveRunOnlySaysHowToGetAConclusiveOne) {
+  mocks::SyntheticRun unconfirmed = mocks::kill_prod();
+  report_testing::drop_events(unconfirmed, kinds::kFaultConfirmed);
+  EXPECT_THAT(assembled(unconfirmed).next_steps,
+              ElementsAre(HasSubstr("why node.power-off has no effect on prod")));
+
+  mocks::SyntheticRun unwell = mocks::kill_prod();
+  for (Event& event : unwell.history.events)
+    if (event.kind == kinds::kBaseline) event.text = R"({"ok":false,"why":"12 bad answers"})";
+  EXPECT_THAT(assembled(unwell).next_steps, ElementsAre(HasSubstr("ernstfall check")));
+
+  mocks::SyntheticRun close = mocks::kill_prod({.attended = true});
+  const RtoResult rto = assembled(close).rto;
+  close.scenario.expect.rto_max =
+      Nanos(static_cast<TimeNs>((rto.lower_ms.value() + rto.upper_ms.value()) / 2 * 1e6));
+  EXPECT_THAT(assembled(close).next_steps, ElementsAre(HasSubstr("rto cannot be judged")));
+}
+
+TEST(Figures, AreNotBrokenAtTheEndOfALine) {
+  EXPECT_EQ(wrap("back 4.3 s ± 0.4 s later", 15, 0), "back\n4.3 s ± 0.4 s\nlater\n");
+  EXPECT_EQ(wrap("after 1 min 02.0 s", 13, 0), "after\n1 min 02.0 s\n");
+  EXPECT_EQ(wrap("it has 12 MiB.", 10, 0), "it has\n12 MiB.\n");
+  EXPECT_EQ(wrap("it has 12 seats", 10, 0), "it has 12\nseats\n");
+}
+
+TEST(Figures, HaveNoBoundOfZero) {
+  OutageValue time{1000, 2000, true};
+  time.ended_by_test_ms = 0;
+  EXPECT_EQ(Text(time).english(), "1.5 s ± 0.5 s");
+}
+
+}  // namespace
+}  // namespace ernstfall::one_screen_test
