@@ -96,6 +96,12 @@ Status log_lost_runs(const fs::path& folder, SuiteLog& log, SuiteState& state) {
 
 }  // namespace
 
+SuiteState with_outcomes(SuiteState state, const std::vector<TrialOutcome>& outcomes) {
+  for (std::size_t i = 0; i < std::min(state.runs.size(), outcomes.size()); ++i)
+    state.runs[i].outcome = outcomes[i];
+  return state;
+}
+
 int counted_runs(const SuiteState& state) {
   return static_cast<int>(std::ranges::count_if(state.runs, [](const SuiteRun& run) {
     return run.ended && !run.interrupted && run.outcome != TrialOutcome::unclear;
@@ -155,8 +161,7 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     ERNSTFALL_CHECK(log_lost_runs(folder, log, state));
     say(fmt::format("goes on after {} runs", state.runs.size()));
   }
-  for (std::size_t i = 0; i < std::min(state.runs.size(), hooks.judged_again.size()); ++i)
-    state.runs[i].outcome = hooks.judged_again[i];
+  state = with_outcomes(std::move(state), hooks.judged_again);
   state.end = {};
   while (state.end.empty()) {
     if (stop.stop_requested()) {

@@ -48,6 +48,8 @@ struct SuiteHooks {
   std::vector<TrialOutcome> judged_again = {};
 };
 
+// The log with other outcomes for its first runs.
+SuiteState with_outcomes(SuiteState state, const std::vector<TrialOutcome>& outcomes);
 // Finished runs that held or broke.
 int counted_runs(const SuiteState& state);
 // Replays the logged trials over `levels`, from threshold_levels(). Errc::usage if a trial used

@@ -8,7 +8,6 @@
 #include "harness/launch/signals.h"
 #include "harness/limits/ranges.h"
 #include "harness/run/guards.h"
-#include "harness/suite/suite.h"
 #include "harness/suite/whole_price.h"
 #include "harness/twin/plan_topology.h"
 #include "harness/twin/twin.h"
@@ -75,14 +74,6 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
         "a twin's memory, processors and disks are not yours, so these need --in-place:\n  {}\n",
         join(not_on_twin, "\n  "));
   return agenda;
-}
-
-bool can_be_resumed(const Measurement& one) {
-  if (one.resumes.empty()) return false;
-  const auto scenario = scenario_of_suite(one.resumes);
-  const auto state = read_suite(one.resumes);
-  return scenario && state &&
-         next_step(*scenario, *state, {}).value_or(SuiteStep()).scenario.has_value();
 }
 
 Result<ExitCode> print_agenda(const Cluster& cluster, const std::vector<Scenario>& scenarios,
@@ -170,8 +161,9 @@ Result<ExitCode> measure_limits(const Cluster& cluster, const std::vector<Scenar
       if (!survey.report.unread.empty()) worst = worse(worst, ExitCode::inconclusive);
       continue;
     }
-    const auto ended = can_be_resumed(*one) ? resume_suite(one->resumes, cluster, each, stop)
-                                            : run_and_print(cluster, one->scenario, each, stop);
+    const auto ended = !one->resumes.empty() && has_trials_left(one->resumes)
+                           ? resume_suite(one->resumes, cluster, each, stop)
+                           : run_and_print(cluster, one->scenario, each, stop);
     warn_on(ended);
     worst = worse(worst, ended ? *ended : exit_code_for(ended.error()));
   }

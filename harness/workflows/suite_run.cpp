@@ -4,6 +4,7 @@
 #include <fmt/core.h>
 
 #include "harness/core/installed.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/stored.h"
 #include "harness/launch/catalogue.h"
@@ -104,6 +105,12 @@ Result<std::string> suite_price(const Cluster& cluster, const Scenario& scenario
   return text + "\nin all: " + price.words();
 }
 
+// A resumed search must choose its levels by the outcomes that its report shows.
+std::vector<TrialOutcome> outcomes_as_reported(const fs::path& folder) {
+  const auto report = load_suite(folder, catalogue());
+  return report ? pluck(report->runs, &SuiteRunResult::outcome) : std::vector<TrialOutcome>();
+}
+
 Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenario& scenario,
                     std::uint64_t seed, const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto lock, FileLock::try_lock(folder / "lock"));
@@ -131,9 +138,7 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
     const Status open = threshold != nullptr ? check_window_now(cluster) : Status();
     return open ? Text() : message_of(open.error());
   };
-  // Otherwise a resumed search would choose its levels by other outcomes than its report shows.
-  if (const auto earlier = load_suite(folder, catalogue()); earlier && threshold != nullptr)
-    for (const SuiteRunResult& run : earlier->runs) hooks.judged_again.push_back(run.outcome);
+  if (threshold != nullptr) hooks.judged_again = outcomes_as_reported(folder);
   ERNSTFALL_TRY(const SuiteState state, run_suite(folder, scenario, hooks, stop));
   ERNSTFALL_TRY(const SuiteReport report, load_suite(folder, catalogue()));
   ERNSTFALL_TRY(const fs::path page,
@@ -162,6 +167,14 @@ Result<Scenario> scenario_of_suite(const fs::path& folder) {
   ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
   if (!state.scenario.empty()) scenario.name = state.scenario;
   return scenario;
+}
+
+bool has_trials_left(const fs::path& folder) {
+  const auto scenario = scenario_of_suite(folder);
+  const auto state = read_suite(folder);
+  if (!scenario || !state) return false;
+  const auto step = next_step(*scenario, with_outcomes(*state, outcomes_as_reported(folder)), {});
+  return step && step->scenario;
 }
 
 Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& written,

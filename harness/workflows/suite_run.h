@@ -19,6 +19,8 @@ Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& written,
 Result<ExitCode> resume_suite(const std::filesystem::path& folder, const Cluster& cluster,
                               const RunRequest& request, const std::stop_token& stop);
 
+// Whether resuming the search in this folder would make another run.
+bool has_trials_left(const std::filesystem::path& folder);
 // The scenario as the suite folder keeps it, with its own name.
 Result<Scenario> scenario_of_suite(const std::filesystem::path& folder);
 

@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
 #include "harness/suite/levels.h"
@@ -125,12 +126,6 @@ void take_folder(SuiteRunResult& result, const SuiteRun& logged, const Result<Lo
   if (logged.ended) result.why = logged.why;
 }
 
-// The log with recomputed outcomes, from which the search is replayed.
-SuiteState recomputed(SuiteState state, const std::vector<SuiteRunResult>& runs) {
-  for (std::size_t i = 0; i < state.runs.size(); ++i) state.runs[i].outcome = runs[i].outcome;
-  return state;
-}
-
 Result<ThresholdReport> threshold_report(const Scenario& scenario, const SuiteState& state) {
   const Threshold& threshold = *scenario.threshold;
   ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(threshold));
@@ -227,7 +222,10 @@ Result<SuiteReport> load_suite(const fs::path& folder, const Catalogue& catalogu
   }
   count(report);
   if (scenario.threshold) {
-    ERNSTFALL_TRY(report.threshold, threshold_report(scenario, recomputed(state, report.runs)));
+    ERNSTFALL_TRY(
+        report.threshold,
+        threshold_report(scenario,
+                         with_outcomes(state, pluck(report.runs, &SuiteRunResult::outcome))));
     return report;
   }
   std::vector<const RunReport*> pointers;
