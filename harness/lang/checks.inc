@@ -82,7 +82,7 @@ MESSAGE(rpo_stuck, "{0} of {1} acknowledged writes are stuck in processing: neit
 MESSAGE(rpo_and_stuck, "{0}; {1} more stuck in processing (425)", "{0}; in der Verarbeitung hängen geblieben (425): {1}")
 MESSAGE(rpo_and_unread, "{0}; {1} more never read back", "{0}; nie zurückgelesen: {1}")
 MESSAGE(found_lost, "lost", "verloren")
-MESSAGE(rpo_ledger_young, "the ledger was no older, so the loss may reach further back", "ältere gab es nicht; der Verlust kann also weiter zurückreichen")
+MESSAGE(rpo_ledger_young, "the test had written nothing earlier, so the loss may reach further back", "ältere gab es nicht; der Verlust kann also weiter zurückreichen")
 MESSAGE(bf_count, "{0} {1}", "{0} {1}")
 MESSAGE(bf_found, "{0} of {1} acknowledged files {0|is|are} still listed but of no use: {2}", "{0} von {1} bestätigten Dateien {0|ist|sind} noch aufgeführt, aber unbrauchbar: {2}")
 MESSAGE(bf_kept, "kept as evidence in the folder {0}", "als Beleg im Ordner {0} aufbewahrt")

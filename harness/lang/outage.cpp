@@ -34,10 +34,9 @@ std::string outage_in(Language language, const OutageValue& outage) {
     return *outage.upper_ms > 0
                ? say(language, {Msg::outage_none_seen, {DurationValue{*outage.upper_ms}}})
                : say(language, Msg::outage_none);
-  // "At least 0 ms" would say nothing.
-  if (const auto& ended_ms = outage.ended_by_test_ms; ended_ms && *ended_ms > 0)
-    return say(language,
-               {Msg::outage_ended_by_test, {DurationValue{*ended_ms}, outage.after_test()}});
+  if (outage.has_bound())
+    return say(language, {Msg::outage_ended_by_test,
+                          {DurationValue{*outage.ended_by_test_ms}, outage.after_test()}});
   return figure_in(language, interval(*outage.lower_ms, *outage.upper_ms));
 }
 

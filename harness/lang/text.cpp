@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <ostream>
 
 #include "harness/lang/messages.h"
@@ -21,6 +22,24 @@ bool Text::empty() const {
   if (values.empty()) return true;
   const auto* verbatim = std::get_if<std::string>(&values.front());
   return verbatim != nullptr && verbatim->empty();
+}
+
+std::vector<Text> Text::parts() const {
+  std::vector<Text> all;
+  for (const TextValue& value : values)
+    if (const auto* texts = std::get_if<std::vector<Text>>(&value))
+      all.insert(all.end(), texts->begin(), texts->end());
+  return all;
+}
+
+bool Text::has(Msg message) const {
+  return id == message ||
+         std::ranges::any_of(parts(), [message](const Text& part) { return part.has(message); });
+}
+
+bool Text::quotes(const Text& other) const {
+  return (id == other.id && *this == other) ||
+         std::ranges::any_of(parts(), [&other](const Text& part) { return part.quotes(other); });
 }
 
 std::string Text::english() const {

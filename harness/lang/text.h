@@ -32,6 +32,8 @@ struct OutageValue {
   // It lasted this long until the test ended it, so without the test it would have lasted longer.
   std::optional<double> ended_by_test_ms = {};
 
+  // "At least 0 ms" would say nothing.
+  bool has_bound() const { return ended_by_test_ms.value_or(0) > 0; }
   OutageValue after_test() const;  // the part after that, which is the cluster's own
 };
 struct CountValue {
@@ -80,6 +82,9 @@ struct Text {
       : values{TextValue(std::move(value))} {}  // NOLINT
 
   bool empty() const;
+  std::vector<Text> parts() const;  // the Texts directly inside it
+  bool has(Msg message) const;      // at any depth
+  bool quotes(const Text& other) const;
   std::string english() const;
   explicit operator std::string() const { return english(); }
   // Right behind it, without anything between the two.

@@ -61,13 +61,18 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
                                                          check.name == kUpgradeTrial.name;
                                                 }) &&
                             (trial.verdict != Verdict::pass || report.verdict == RunVerdict::pass);
-  if (view.brief() && is_only_news) page.sections.clear();
+  if (view.one_screen && is_only_news) page.sections.clear();
   page.sections.insert(page.sections.begin(), trial_section(trial));
 }
 
 Section explanation(const RunReport& report, const View& view) {
   Section section;
-  if (!report.is_rehearsal()) section = {Msg::h_why, {Paragraph{report.why, Weight::lead}}};
+  if (!report.is_rehearsal()) {
+    section.title = Msg::h_why;
+    const bool has_two = report.why.id == Msg::why_outage_and_data;
+    for (const Text& story : has_two ? report.why.parts() : std::vector{report.why})
+      section.parts.emplace_back(Paragraph{story, Weight::lead});
+  }
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
   add_aftermath(report, section);
@@ -175,13 +180,11 @@ Section faults(const RunReport& report) {
 
 // Whether the figures and the explanation leave nothing to add about this check.
 bool is_told(const RunReport& report, const CheckResult& check) {
-  if (check.verdict == Verdict::pass) return true;
-  const std::string why = report.why.english();
-  if (why.find(check.message.english()) != std::string::npos) return true;
-  const auto& lower_ms = report.rto.lower_ms;
-  const bool took_too_long =
-      lower_ms && report.rto_allowed_ms && *lower_ms > *report.rto_allowed_ms;
-  return took_too_long && (check.name == kRto.name || check.name == kAvailability.name);
+  if (check.verdict == Verdict::pass || report.why.quotes(check.message)) return true;
+  if (check.verdict != Verdict::fail || !report.rto.exceeds(report.rto_allowed_ms)) return false;
+  // The figure is of one kind of request, and another kind may never have come back.
+  const bool stays_down_unseen = report.rto.upper_ms && check.message.has(Msg::av_gap_open);
+  return check.name == kRto.name || (check.name == kAvailability.name && !stays_down_unseen);
 }
 
 Section checks(const RunReport& report, const View& view) {
@@ -302,6 +305,8 @@ Document page_of(const RunReport& report, const View& view) {
   page.about = {{{},
                  {Msg::rr_seed,
                   {report.cluster, UtcValue{report.started_utc}, std::to_string(report.seed)}}}};
+  if (view.one_screen)
+    page.about = {{{}, {Msg::run_where_and_when, {report.cluster, UtcValue{report.started_utc}}}}};
   page.finding = {tone_of(report.verdict),
                   verdict_text(report.verdict),
                   class_text(report.cluster_class),

@@ -9,6 +9,7 @@ namespace ernstfall {
 namespace {
 
 Text allowed(const std::optional<double>& allowed_ms) {
+  if (allowed_ms == 0) return {Msg::rr_allowed, {CountValue{0}}};
   return allowed_ms ? Text(Msg::rr_allowed, {DurationValue{*allowed_ms}}) : Text();
 }
 
@@ -16,7 +17,7 @@ Text allowed(const std::optional<double>& allowed_ms) {
 Tone within(const RtoResult& rto, const std::optional<double>& allowed_ms) {
   if (!allowed_ms) return Tone::none;
   if (!rto.lower_ms) return Tone::unclear;
-  if (*rto.lower_ms > *allowed_ms) return Tone::bad;
+  if (rto.exceeds(allowed_ms)) return Tone::bad;
   return rto.upper_ms && *rto.upper_ms <= *allowed_ms ? Tone::good : Tone::unclear;
 }
 
@@ -31,7 +32,7 @@ Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
 
 // A card has no room for the whole sentence in large letters.
 void show_bound(const OutageValue& time, const View& view, Cards::Card& card) {
-  if (!time.ended_by_test_ms || *time.ended_by_test_ms <= 0) return;
+  if (!time.has_bound()) return;
   card.value = {Msg::card_more_than, {DurationValue{*time.ended_by_test_ms}}};
   card.line = view.one_screen ? with_note(card.value, Msg::card_until_test_end) : Text(time);
   card.note = {Msg::card_ended_by_test, {time.after_test()}};

@@ -2,6 +2,7 @@
 #include "reports/analysis/run/advice.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "harness/core/text.h"
 #include "harness/drbd/managers.h"
@@ -78,17 +79,19 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
     report.next_steps.push_back(advice_of("drbd-reactor").change);
     return;
   }
-  if (quorum == Quorum::unsupported) {
-    for (const char* remedy : {"third-vote", "automatic-promotion"})
-      report.next_steps.push_back(advice_of(remedy).change);
-    report.other_way_at = report.next_steps.size();
-  }
-  report.next_steps.push_back(quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()));
   const Node* const away = cluster.find_node(victim_of(report));
   const bool no_power = away != nullptr && away->power.kind == PowerConfig::Kind::none;
-  report.next_steps.push_back(
+  std::vector<Text> steps{
+      quorum_advice(quorum, survivor, victim, cluster.drbd->nodes.size()),
       with_note({Msg::next_promoter, {inner(advice_of("drbd-reactor").change), victim}},
-                no_power ? Text(Msg::next_no_power) : Text()));
+                no_power ? Text(Msg::next_no_power) : Text())};
+  if (quorum == Quorum::unsupported) {
+    report.alternative.steps = std::exchange(
+        steps, {advice_of("third-vote").change, advice_of("automatic-promotion").change});
+    report.alternative.first = report.next_steps.size() + 1;
+    report.alternative.last = report.next_steps.size() + steps.size();
+  }
+  report.next_steps.insert(report.next_steps.end(), steps.begin(), steps.end());
 }
 
 // If reads fail too, the service is not just waiting for a replica.
@@ -148,6 +151,10 @@ bool suggest_protocol(RunReport& report, const Environment& settings) {
   return !early.empty();
 }
 
+Text with_cost(const Text& change, const Text& cost) {
+  return {Msg::next_with_cost, {inner(change), inner(cost)}};
+}
+
 void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol_explains) {
   if (report.rpo.lost + report.rpo.broken == 0) return;
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
@@ -156,8 +163,8 @@ void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol
   const RemedyAdvice durable = advice_of("durable-uploads");
   if (drbd_kept_all)
     report.next_steps.push_back(cluster.has_web_service()
-                                    ? labelled(durable.change, durable.cost)
-                                    : labelled(Msg::opt_flush_first, Msg::opt_flush_first_cost));
+                                    ? with_cost(durable.change, durable.cost)
+                                    : with_cost(Msg::opt_flush_first, Msg::opt_flush_first_cost));
   else
     report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
   if (!is_opencloud || report.rpo.broken == 0) return;
@@ -172,7 +179,8 @@ Text way_to_a_verdict(const RunReport& report, const RunFacts& facts) {
   if (was_blind_in_fault(report)) return Msg::next_see_better;
   for (const FaultResult& fault : report.faults)
     if (fault.outcome == FaultOutcome::not_seen)
-      return {Msg::next_try_fault, {fault.fault, fault.node}};
+      return fault.confirmed_at ? Text(Msg::next_fault_ended, {fault.fault, fault.node})
+                                : Text(Msg::next_try_fault, {fault.fault, fault.node});
   std::vector<std::string> open;
   for (const CheckResult& check : report.checks)
     if (check.verdict == Verdict::unknown) open.push_back(check.name);
@@ -212,17 +220,24 @@ const OperatorFacts* failed_runbook_step(const RunFacts& facts) {
   return step == facts.operator_steps.end() ? nullptr : &*step;
 }
 
-Text other_way_title(const RunReport& report) {
-  if (!report.other_way_at) return {};
-  return {Msg::h_instead,
-          {plain_number(*report.other_way_at - 1), plain_number(*report.other_way_at)}};
+Text title_of(const Alternative& alternative) {
+  return {Msg::h_instead, {plain_number(alternative.first), plain_number(alternative.last)}};
 }
 
 std::vector<Text> steps_in_one_list(const RunReport& report) {
   std::vector<Text> steps = report.next_steps;
-  if (const auto at = report.other_way_at)
-    steps.at(*at) = labelled(other_way_title(report), steps.at(*at));
+  const Alternative& other = report.alternative;
+  if (other.steps.empty()) return steps;
+  const auto first = steps.insert(steps.begin() + static_cast<std::ptrdiff_t>(other.last),
+                                  other.steps.begin(), other.steps.end());
+  *first = labelled(title_of(other), *first);
   return steps;
+}
+
+void drop_advice(RunReport& report) {
+  report.next_steps.clear();
+  report.alternative = {};
+  report.steps_seek_verdict = false;
 }
 
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
@@ -240,8 +255,10 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   }
   if (report.verdict == RunVerdict::inconclusive) {
     report.next_steps.push_back(way_to_a_verdict(report, facts));
+    report.steps_seek_verdict = true;
     return;
   }
+  if (report.faults.empty()) return;
   const bool protocol = suggest_protocol(report, settings);
   if (report.cluster_class == ClusterClass::unknown) {
     for (const ClassReason& reason : report.class_reasons)

@@ -15,10 +15,10 @@ bool promotion_helps(const RunReport& report, const Cluster& cluster);
 
 // The first step of the takeover that failed; nullptr: none did.
 const OperatorFacts* failed_runbook_step(const RunFacts& facts);
-// The words that introduce the alternative at other_way_at, if there is one.
-Text other_way_title(const RunReport& report);
+Text title_of(const Alternative& alternative);
 // next_steps for a flat list, in which the alternative has to say that it is one.
 std::vector<Text> steps_in_one_list(const RunReport& report);
+void drop_advice(RunReport& report);
 // Fills next_steps.
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Environment& settings);

@@ -14,6 +14,7 @@
 #include "probes/checks/samples.h"
 #include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/recovery/timeline.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/classify.h"
 #include "reports/analysis/run/first_alarm.h"
 #include "reports/analysis/run/past_ingress.h"
@@ -291,8 +292,7 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
   if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
   report.phases.clear();
   report.predictions.clear();
-  report.next_steps.clear();
-  report.other_way_at.reset();
+  drop_advice(report);
   report.not_measured = {report.trial ? Msg::try_limits : Msg::reh_limits};
   report.why = report.trial ? report.trial->summary : Text();
   for (RehearsalResult& one : report.rehearsals) {
@@ -320,8 +320,7 @@ void take_user_load(RunReport& report, const AssembleInput& input) {
       report.why = sentences(Text(check.message) += ".", report.why);
   // The overload is the run's own, so it says nothing about the cluster's class.
   report.cluster_class = ClusterClass::unknown;
-  report.next_steps.clear();
-  report.other_way_at.reset();
+  if (!report.steps_seek_verdict) drop_advice(report);
 }
 
 Text truncation_text(const History& history) {

@@ -234,15 +234,17 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
     return report.faults.front().problem.empty()
                ? Text(Msg::why_not_seen)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
-  Text text =
+  const Text outage =
       sentences(disturbance_story(report),
                 report.is_series() ? series_story(report) : recovery_story(report, facts, cluster));
+  Text data;
   for (const CheckResult& check : report.checks)
     if ((check.name == kBrokenFiles.name && report.rpo.broken > 0) ||
         (report.rpo.lost > 0 ? check.name == kRpo.name
                              : check.name == kStaleReads.name && !check.evidence.empty()))
-      text = sentences(text, {Msg::why_lost, {inner(check.message)}});
-  return sentences(sentences(text, blocks_story(report)), open_questions(report));
+      data = sentences(data, {Msg::why_lost, {inner(check.message)}});
+  data = sentences({data, blocks_story(report), open_questions(report)});
+  return data.empty() ? outage : Text(Msg::why_outage_and_data, {inner(outage), inner(data)});
 }
 
 void state_limits(RunReport& report, const RunFacts& facts, const Cluster& cluster,

@@ -75,6 +75,9 @@ struct RtoResult {
   std::optional<double> reaction_ms;    // it includes the operator's, which the scenario assumes
   std::optional<OutageValue> way_back;  // the runbook's; none: it was not taken
 
+  bool exceeds(const std::optional<double>& limit_ms) const {
+    return limit_ms && lower_ms > limit_ms;
+  }
   OutageValue outage() const { return {lower_ms, upper_ms, outage_observed, ended_by_test_ms}; }
 };
 
@@ -323,6 +326,13 @@ struct AlarmResult {
   std::string problem;             // why it is not known; empty: it is
 };
 
+// Another way to what some of a report's next steps achieve.
+struct Alternative {
+  std::size_t first = 0;  // the steps that it replaces, counted from 1
+  std::size_t last = 0;
+  std::vector<Text> steps = {};
+};
+
 struct RunReport {
   int schema_version = 1;
   std::string run_id;
@@ -346,8 +356,8 @@ struct RunReport {
   std::vector<ClassReason> class_reasons;
   Text why;                      // one or two plain sentences
   std::vector<Text> next_steps;  // what would close the gap
-  // If set: the two of next_steps from here on are an alternative to the two before them.
-  std::optional<std::size_t> other_way_at;
+  Alternative alternative;
+  bool steps_seek_verdict = false;  // they lead to a conclusive run, not to a better cluster
 
   // None: the cluster file accepts nothing for this scenario, or the run passed.
   std::optional<Acceptance> accepted;

@@ -2,8 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/unit/reports/report_testing.h"
@@ -16,11 +18,6 @@ using testing::AllOf;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
-
-std::string on_one_line(std::string text) {
-  std::ranges::replace(text, '\n', ' ');
-  return join(words_of(text), " ");
-}
 
 std::string screen_of(const RunReport& report) {
   return on_one_line(render(report, {.one_screen = true}));
@@ -45,6 +42,13 @@ TEST(OneScreen, NeverHidesACheckThatNothingElseTellsOf) {
   report.checks.push_back({"stale-reads", Verdict::unknown, "nothing was read", {}});
   EXPECT_THAT(screen_of(report),
               AllOf(HasSubstr("mirror is Inconsistent"), HasSubstr("nothing was read")));
+}
+
+TEST(OneScreen, ShowsAKindOfRequestThatNeverCameBack) {
+  RunReport report = assembled(mocks::kill_prod());
+  find_by(report.checks, &CheckResult::name, "availability")->message +=
+      Text(Msg::av_gap_open, {std::string("webdav.read"), DurationValue{90'000}});
+  EXPECT_THAT(screen_of(report), HasSubstr("webdav.read"));
 }
 
 TEST(OneScreen, KeepsTheAlarmOfADirtyRun) {
@@ -75,6 +79,21 @@ TEST(Advice, AnInconclusiveRunOnlySaysHowToGetAConclusiveOne) {
   close.scenario.expect.rto_max =
       Nanos(static_cast<TimeNs>((rto.lower_ms.value() + rto.upper_ms.value()) / 2 * 1e6));
   EXPECT_THAT(assembled(close).next_steps, ElementsAre(HasSubstr("rto cannot be judged")));
+}
+
+TEST(Advice, AFaultThatEndedEarlyDidHaveAnEffect) {
+  RunReport report = assembled(mocks::kill_prod());
+  drop_advice(report);
+  report.verdict = RunVerdict::inconclusive;
+  report.faults.front().outcome = FaultOutcome::not_seen;
+  suggest(report, {}, {}, {});
+  EXPECT_THAT(screen_of(report), HasSubstr("To get a conclusive run: look in the log of prod"));
+
+  drop_advice(report);
+  report.cluster_class = ClusterClass::unsafe;
+  suggest(report, {}, {}, {});
+  EXPECT_THAT(screen_of(report),
+              AllOf(HasSubstr("compare the two copies"), Not(HasSubstr("To get a"))));
 }
 
 TEST(Figures, AreNotBrokenAtTheEndOfALine) {
