@@ -30,19 +30,22 @@ std::string without_other_steps(std::string_view program, const std::string& cal
 
 }  // namespace
 
-std::string node_script(const NodeProgram& program, const std::string& calls) {
+std::string node_script(const NodeProgram& program, const std::string& calls,
+                        const std::string& step) {
   // In a function: it is read as a whole before it runs, and nothing in it can read the rest of the
   // script as its input.
-  return fmt::format("main() {{\n{}{}{}\n}}\nmain \"$@\" </dev/null\n",
-                     without_other_steps(program.text, calls),
-                     program.survives_reboot ? "keep=/var/lib/ernstfall/$token\n" : "", calls);
+  return fmt::format(
+      "main() {{\n: step {}\n{}{}{}\n}}\nmain \"$@\" </dev/null\n",
+      shell_quote_word(step.empty() ? calls.substr(0, calls.find_first_of(" \n")) : step),
+      without_other_steps(program.text, calls),
+      program.survives_reboot ? "keep=/var/lib/ernstfall/$token\n" : "", calls);
 }
 
 FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Argv args,
                        std::string intended, std::string effect) {
   const std::string& node = target.node.name;
-  const auto does = [&](std::string name, const std::string& calls) {
-    return ScriptAction{std::move(name), node, target.token, node_script(program, calls), args};
+  const auto does = [&](const std::string& name, const std::string& calls) {
+    return ScriptAction{name, node, target.token, node_script(program, calls, name), args};
   };
   const auto sees = [&](std::string what, const std::string& calls) {
     return ScriptSees{std::move(what), node, target.token, node_script(program, calls), args};

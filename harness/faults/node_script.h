@@ -25,6 +25,8 @@ ScriptSees own_kernel(const FaultTarget& target);
 
 // A script that defines the program's functions and runs `calls`; it includes only the steps it
 // calls. Its text is fixed: only the arguments vary, and the first is the token.
-std::string node_script(const NodeProgram& program, const std::string& calls);
+// `step` names it in traces; by default that is the first function called.
+std::string node_script(const NodeProgram& program, const std::string& calls,
+                        const std::string& step = {});
 
 }  // namespace ernstfall

@@ -30,25 +30,27 @@ std::string write_line(std::string_view name, const std::string& text) {
                      shell_quote_word(text), name, name);
 }
 
-std::string script_for(const NodeDeadMan& dead_man, const std::string& calls) {
-  return node_script({embedded::dead_man_sh, dead_man.survives_reboot}, calls);
+std::string script_for(const NodeDeadMan& dead_man, const std::string& step,
+                       const std::string& calls) {
+  return node_script({embedded::dead_man_sh, dead_man.survives_reboot}, calls, step);
 }
 
 Files files_of(const NodeDeadMan& dead_man, double time_scale) {
   return {script_file(with_time_scale(dead_man.undo, time_scale), dead_man.token, dead_man.args),
           script_file(with_time_scale(dead_man.undone, time_scale), dead_man.token, dead_man.args),
-          script_file(script_for(dead_man, "fire"), dead_man.token, {})};
+          script_file(script_for(dead_man, "fire", "fire"), dead_man.token, {})};
 }
 
 }  // namespace
 
-Status NodeDeadMen::ask(const NodeDeadMan& dead_man, const std::string& calls, Argv args,
-                        Deadline deadline, const std::stop_token& stop) {
+Status NodeDeadMen::ask(const NodeDeadMan& dead_man, const std::string& step,
+                        const std::string& calls, Argv args, Deadline deadline,
+                        const std::stop_token& stop) {
   Remote* remote = nodes_.remote(dead_man.node);
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", dead_man.node);
   args.insert(args.begin(), dead_man.token);
   ERNSTFALL_TRY(const ExecResult result,
-                exec_script(*remote, script_for(dead_man, calls), args, deadline, stop));
+                exec_script(*remote, script_for(dead_man, step, calls), args, deadline, stop));
   if (result.ok()) return {};
   return fail_at(Errc::refused, dead_man.node, "dead-man: {}", result.summary());
 }
@@ -61,7 +63,7 @@ Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop
                             write_line("undone", files.undone) + write_line("fire", files.fire) +
                             "arm \"$1\" \"$2\"\nprove \"$3\" \"$4\" \"$5\"";
   const auto seconds = std::chrono::duration_cast<std::chrono::seconds>(fires_after_).count();
-  ERNSTFALL_CHECK(ask(dead_man, calls,
+  ERNSTFALL_CHECK(ask(dead_man, "arm", calls,
                       {std::to_string(seconds), dead_man.survives_reboot ? "yes" : "no",
                        sha256_hex(files.undo), sha256_hex(files.undone), sha256_hex(files.fire)},
                       deadline, stop));
@@ -84,7 +86,7 @@ Status NodeDeadMen::prove(const std::string& token, const std::stop_token& stop)
   const NodeDeadMan& dead_man = armed->dead_man;
   if (!armed->lost.empty()) return fail_at(Errc::refused, dead_man.node, "{}", armed->lost);
   const Files files = files_of(dead_man, nodes_.cluster().time_scale);
-  return ask(dead_man, "prove \"$@\"",
+  return ask(dead_man, "prove", "prove \"$@\"",
              {sha256_hex(files.undo), sha256_hex(files.undone), sha256_hex(files.fire)},
              Deadline::after(nodes_.cluster().scaled(kArmAskMax)), stop);
 }
@@ -105,7 +107,8 @@ void NodeDeadMen::heartbeat(const std::stop_token& stop) {
         if (armed.lost.empty()) all.push_back(armed.dead_man);
     }
     in_parallel(all, [&](const NodeDeadMan& dead_man) {
-      const auto status = ask(dead_man, "extend", {}, Deadline::after(fires_after_ / 2), stop);
+      const auto status =
+          ask(dead_man, "extend", "extend", {}, Deadline::after(fires_after_ / 2), stop);
       if (status || status.error().code != Errc::refused) return;
       const std::lock_guard lock(mutex_);
       if (const auto it = armed_.find(dead_man.token); it != armed_.end())

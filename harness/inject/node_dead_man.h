@@ -42,8 +42,8 @@ class NodeDeadMen {
     NodeDeadMan dead_man;
     std::string lost;  // why it is not armed any more
   };
-  Status ask(const NodeDeadMan& dead_man, const std::string& calls, Argv args, Deadline deadline,
-             const std::stop_token& stop);
+  Status ask(const NodeDeadMan& dead_man, const std::string& step, const std::string& calls,
+             Argv args, Deadline deadline, const std::stop_token& stop);
   void heartbeat(const std::stop_token& stop);
 
   NodeSet& nodes_;

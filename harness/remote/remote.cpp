@@ -8,6 +8,7 @@
 #include <cmath>
 #include <cstdlib>
 
+#include "harness/core/text.h"
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh_key_file.h"
 #include "harness/remote/sudo.h"
@@ -105,6 +106,15 @@ bool is_missed_answer(const Error& error) {
 std::string with_time_scale(std::string_view script, double time_scale) {
   if (time_scale <= 1) return std::string(script);
   return fmt::format("time_scale={:.0f}\n{}", std::ceil(time_scale), script);
+}
+
+std::string RemoteCommand::name() const {
+  constexpr std::size_t kHeadBytes = 256;
+  Argv names;
+  for (const std::string& line : split(stdin_text.substr(0, kHeadBytes), '\n'))
+    if (starts_with_any(line, {": step ", ": script "}))
+      names.push_back(words_of(line).back());
+  return join(names, " ");
 }
 
 Result<ExecResult> exec_script(Remote& remote, std::string_view script, const Argv& args,

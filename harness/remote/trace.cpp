@@ -50,6 +50,7 @@ class TracedRemote final : public WrappedRemote {
     std::string line =
         fmt::format("{} {} {} {}: {}", format_utc(wall_now()), node_, format_duration(took), end,
                     elide(shell_quote(command.argv), kMaxCommandBytes));
+    if (const std::string name = command.name(); !name.empty()) line += "  # " + name;
     for (char& c : line)
       if (c == '\n') c = ' ';
     line += '\n';

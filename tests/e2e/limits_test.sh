@@ -26,7 +26,7 @@ uploads() {
 
 reads() {
   check "limits" limits || return
-  check "sends one script to each node, and nothing else" test "$(grep -c ': sh -s ' "$work/trace") $(wc -l <"$work/trace")" = '4 4'
+  check "sends one script to each node, and nothing else" test "$(grep -c ': sh -s .*# resources$' "$work/trace") $(wc -l <"$work/trace")" = '4 4'
   check "the root disk's limit is the kubelet's 5 %" json_has "$page.json" "$root | .origin == \"kubelet\" and (.limit * 20 - $(df_of size /) | fabs) < 20" "$root"
   check "the volume has what df says" json_has "$page.json" \
     ".limits[] | select(.resource == \"data-volume\") | .node == \"prod\" and .today == $(df_of avail /srv/cloud)"

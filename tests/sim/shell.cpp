@@ -130,16 +130,7 @@ ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
 }  // namespace
 
 std::string order_name(const RemoteCommand& command) {
-  std::string_view text = command.stdin_text;
-  if (text.empty()) return join(command.argv, " ");
-  // Each script begins with "# NAME: what it does".
-  const std::size_t name = text.find("# ") + 2;
-  std::string program(text.substr(name, text.find_first_of(": ", name) - name));
-  constexpr std::string_view kAfterSteps = "\n}\nmain \"$@\" </dev/null\n";  // node_script()
-  if (!text.ends_with(kAfterSteps) || program == "cluster_lock") return program;
-  text.remove_suffix(kAfterSteps.size());
-  const std::string step = words_of(std::string(text.substr(text.rfind('\n') + 1))).front();
-  return (text.ends_with("\"$5\"") ? "arm" : step) + " " + program;
+  return command.stdin_text.empty() ? join(command.argv, " ") : command.name();
 }
 
 ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command) {
