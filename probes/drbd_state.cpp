@@ -13,7 +13,6 @@ namespace ernstfall {
 namespace drbd_state {
 namespace {
 
-using Json = nlohmann::json;
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 

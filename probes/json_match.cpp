@@ -11,8 +11,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr std::size_t kMaxValueBytes = 60;  // of a value that is quoted in a message
 
 std::string quoted(const Json& value) {

@@ -15,7 +15,6 @@ namespace ernstfall::cli {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::ordered_json;
 
 struct HistoryOptions {
   std::string run = "runs/latest";
@@ -65,20 +64,20 @@ std::vector<Line> select(const History& history, const HistoryOptions& options) 
   return lines;
 }
 
-Json header_json(const History& history) {
+OrderedJson header_json(const History& history) {
   return {{"record", "header"},
           {"run_id", history.header.run_id},
           {"wall_base_unix_ns", history.header.wall_base_unix_ns},
           {"format_version", history.header.format_version}};
 }
 
-Json source_json(const Source& source) {
+OrderedJson source_json(const Source& source) {
   return {
       {"record", "source"},  {"name", source.name},           {"kind", source.kind},
       {"node", source.node}, {"period_ns", source.period_ns}, {"timeout_ns", source.timeout_ns}};
 }
 
-Json line_json(const History& history, const Line& line) {
+OrderedJson line_json(const History& history, const Line& line) {
   switch (line.kind) {
     case Line::Kind::sample: {
       const Sample& s = history.samples[line.index];
@@ -110,7 +109,7 @@ Json line_json(const History& history, const Line& line) {
 }
 
 // A disk that is full must not look like a short history.
-Status write_line(const Json& json) {
+Status write_line(const OrderedJson& json) {
   const std::string text = dump_json(json) + "\n";
   if (std::fwrite(text.data(), 1, text.size(), stdout) != text.size())
     return tl::unexpected(errno_error("standard output", "cannot write"));

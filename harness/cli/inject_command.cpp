@@ -16,18 +16,16 @@
 namespace ernstfall::cli {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 struct InjectArguments : RunRequest {
   FaultOptions fault{.fault = {}, .on = {}, .with = {}, .hold = "10s"};
 };
 
 Result<Scenario> scenario_of(const InjectArguments& options) {
-  ERNSTFALL_TRY(const Json fault, fault_of(options.fault));
-  const Json scenario{{"title", options.fault.fault + " on " + options.fault.on},
-                      {"faults", Json::array({fault})},
-                      {"resync_max", duration_literal(kUsualResyncMax)},
-                      {"probes", Json::array()}};
+  ERNSTFALL_TRY(const OrderedJson fault, fault_of(options.fault));
+  const OrderedJson scenario{{"title", options.fault.fault + " on " + options.fault.on},
+                             {"faults", OrderedJson::array({fault})},
+                             {"resync_max", duration_literal(kUsualResyncMax)},
+                             {"probes", OrderedJson::array()}};
   return parse_scenario(scenario.dump(), "inject-" + options.fault.fault + ".yaml", catalogue());
 }
 
@@ -46,10 +44,10 @@ Result<Outcome> outcome_of(const std::filesystem::path& folder) {
 }
 
 void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
-  Json faults = Json::array();
+  OrderedJson faults = OrderedJson::array();
   for (const FaultFacts& fault : outcome.facts.faults) {
     const auto ms = [&](std::optional<TimeNs> at) {
-      return at && fault.intended_at ? Json(to_ms(*at - *fault.intended_at)) : Json();
+      return at && fault.intended_at ? OrderedJson(to_ms(*at - *fault.intended_at)) : OrderedJson();
     };
     faults.push_back({{"fault", fault.fault},
                       {"node", fault.node},
@@ -63,20 +61,20 @@ void print_json(const Outcome& outcome, const std::filesystem::path& folder) {
                       {"confirmed_after_ms", ms(fault.confirmed_at)},
                       {"problem", fault.problem.english()}});
   }
-  Json skews = Json::array();
+  OrderedJson skews = OrderedJson::array();
   for (const StartSkew& skew : start_skews(outcome.facts))
     skews.push_back({{"step", skew.step},
                      {"nodes", skew.nodes},
                      {"skew_ms", to_ms(skew.skew_ns)},
                      {"uncertainty_ms", to_ms(skew.uncertainty_ns)},
                      {"by_nodes_clocks", skew.by_nodes}});
-  const Json all{{"schema_version", 1},
-                 {"run", folder.string()},
-                 {"aborted", outcome.facts.aborted.value_or("").english()},
-                 {"faults", faults},
-                 {"start_skew", skews},
-                 {"repairs", pluck(outcome.facts.aftermath.repairs, &OperatorFacts::step)},
-                 {"residue", outcome.residue}};
+  const OrderedJson all{{"schema_version", 1},
+                        {"run", folder.string()},
+                        {"aborted", outcome.facts.aborted.value_or("").english()},
+                        {"faults", faults},
+                        {"start_skew", skews},
+                        {"repairs", pluck(outcome.facts.aftermath.repairs, &OperatorFacts::step)},
+                        {"residue", outcome.residue}};
   fmt::print("{}\n", dump_json(all, 2));
 }
 

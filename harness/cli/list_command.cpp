@@ -4,11 +4,11 @@
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <memory>
-#include <nlohmann/json.hpp>
 
 #include "harness/cli/base/command.h"
 #include "harness/cli/faults_page.h"
 #include "harness/cli/list_scenarios.h"
+#include "harness/core/json.h"
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/launch/cluster_option.h"
@@ -20,8 +20,6 @@
 namespace ernstfall::cli {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
 struct ListOptions {
   std::string what;
   ClusterOption cluster;  // the cluster that scenarios must fit
@@ -30,19 +28,20 @@ struct ListOptions {
   bool markdown = false;  // the reference page of the faults, or of the rules
 };
 
-Json params_json(const CatalogueEntry& entry) {
-  Json params = Json::array();
+OrderedJson params_json(const CatalogueEntry& entry) {
+  OrderedJson params = OrderedJson::array();
   for (const ParamSpec& spec : entry.params)
     params.push_back({{"name", spec.name},
                       {"kind", param_kind_title(spec.kind)},
                       {"required", spec.required},
-                      {"default", spec.required ? Json() : Json(spec.default_text)},
+                      {"default", spec.required ? OrderedJson() : OrderedJson(spec.default_text)},
                       {"help", spec.help}});
   return params;
 }
 
-Json entry_json(const CatalogueEntry& entry) {
-  Json json{{"name", entry.name}, {"summary", entry.summary}, {"params", params_json(entry)}};
+OrderedJson entry_json(const CatalogueEntry& entry) {
+  OrderedJson json{
+      {"name", entry.name}, {"summary", entry.summary}, {"params", params_json(entry)}};
   if (const FaultType* fault = find_fault(entry.name)) {
     json["precondition"] = fault->precondition;
     json["confirmed_by"] = fault->confirmed_by;
@@ -78,7 +77,7 @@ void print_entries(const std::vector<CatalogueEntry>& entries) {
 }
 
 void list_rules(bool json) {
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   for (const RuleEntry& rule : assessment_rules()) {
     const std::string title = say(Language::english, rule.title);
     const std::string how = say(Language::english, rule.how);
@@ -92,11 +91,11 @@ void list_rules(bool json) {
       fmt::print("{:<15} {} ({})\n{:<15}   {}\n", rule.id, title, cluster_class_name(rule.needed),
                  "", how);
   }
-  if (json) fmt::print("{}\n", Json{{"schema_version", 1}, {"rules", all}}.dump(2));
+  if (json) fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"rules", all}}.dump(2));
 }
 
 void list_lint(bool json) {
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   for (const LintRule* rule : lint_rules()) {
     const std::string title = say(Language::english, rule->title);
     const std::string why = say(Language::english, rule->explanation());
@@ -110,7 +109,7 @@ void list_lint(bool json) {
     else
       fmt::print("{:<24} {:<8} {}\n", rule->id, lint_severity_name(rule->severity), title);
   }
-  if (json) fmt::print("{}\n", Json{{"schema_version", 1}, {"lint", all}}.dump(2));
+  if (json) fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"lint", all}}.dump(2));
 }
 
 void list(const ListOptions& options, Context& context) {
@@ -135,9 +134,9 @@ void list(const ListOptions& options, Context& context) {
                         : options.what == "checks" ? catalogue().checks
                                                    : catalogue().loads;
   if (!options.json) return print_entries(entries);
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   for (const CatalogueEntry& entry : entries) all.push_back(entry_json(entry));
-  fmt::print("{}\n", Json{{"schema_version", 1}, {options.what, all}}.dump(2));
+  fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {options.what, all}}.dump(2));
 }
 
 }  // namespace

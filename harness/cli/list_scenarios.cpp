@@ -4,8 +4,8 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/units.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/workflows/remembered.h"
@@ -15,10 +15,8 @@
 namespace ernstfall::cli {
 namespace {
 
-using Json = nlohmann::ordered_json;
-
-Json scenario_json(const Scenario& scenario) {
-  Json faults = Json::array();
+OrderedJson scenario_json(const Scenario& scenario) {
+  OrderedJson faults = OrderedJson::array();
   for (const FaultStep& step : scenario.faults) faults.push_back(step.fault + " on " + step.on);
   return {{"name", scenario.name},
           {"file", scenario.source.string()},
@@ -30,8 +28,8 @@ Json scenario_json(const Scenario& scenario) {
           {"faults", faults}};
 }
 
-void print_json(const Json& scenarios) {
-  fmt::print("{}\n", Json{{"schema_version", 1}, {"scenarios", scenarios}}.dump(2));
+void print_json(const OrderedJson& scenarios) {
+  fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"scenarios", scenarios}}.dump(2));
 }
 
 constexpr const char* kCostColumns = "{:<{}}  {:>11}  {:>10}  {:>18}  {:>10}  {}\n";
@@ -54,7 +52,7 @@ void print_cost(const Scenario& scenario, const NightTurn& turn, const Price& pr
 }  // namespace
 
 Status list_scenarios(bool json, Context& context) {
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   for (const std::filesystem::path& file : scenario_files()) {
     const auto scenario = load_scenario(file, catalogue());
     if (!scenario)
@@ -80,7 +78,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   std::size_t width = 0;
   for (const Scenario& scenario : fitting) width = std::max(width, scenario.name.size());
   for (const Misfit& misfit : misfits) width = std::max(width, misfit.scenario.name.size());
-  Json all = Json::array();
+  OrderedJson all = OrderedJson::array();
   if (!json) {
     fmt::print("{} of {} scenarios fit {}\n", fitting.size(), fitting.size() + misfits.size(),
                cluster.name);

@@ -20,7 +20,7 @@ void accepted_keys(Keys& keys, AcceptedOutcome& accepted) {
   if (!accepted.rto_max && !accepted.lost_max && !accepted.redundancy_max)
     keys.refuse("an accepted outcome needs a limit: rto_max, lost_max or redundancy_max");
   if (keys.describing())
-    keys.schema(yaml::Json::parse(R"({"anyOf": [{"required": ["rto_max"]},
+    keys.schema(OrderedJson::parse(R"({"anyOf": [{"required": ["rto_max"]},
       {"required": ["lost_max"]}, {"required": ["redundancy_max"]}]})"));
 }
 

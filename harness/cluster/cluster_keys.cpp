@@ -208,7 +208,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
     runbook_keys(inner, value, steps);
     restore_after_takeover_key(inner, value);
     inner.schema(
-        yaml::Json::parse(R"({"anyOf": [{"required": ["steps"]}, {"required": ["repair"]}]})"));
+        OrderedJson::parse(R"({"anyOf": [{"required": ["steps"]}, {"required": ["repair"]}]})"));
     if (inner.writing() && value.repair.empty()) return;
     inner.list("repair", value.repair, "an operator step", runbook_step_keys,
                {"steps that a run may take if users are not served after its undo, such as a "

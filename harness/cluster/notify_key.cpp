@@ -178,7 +178,7 @@ void notify_key(Keys& keys, std::vector<NotifyConfig>& notify) {
   const About about{"where to report each night's outcome", "none"};
   if (keys.writing()) return;  // no run folder needs it, and URLs may be secrets
   if (keys.describing()) {
-    yaml::Json kinds = yaml::Json::array();
+    OrderedJson kinds = OrderedJson::array();
     for (const NotifyKindEntry& entry : notify_kinds()) {
       NotifyConfig described;
       described.kind = static_cast<NotifyKind>(kinds.size());

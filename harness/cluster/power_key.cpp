@@ -102,7 +102,7 @@ void keys_of_kind(Keys& keys, PowerConfig& power) {
 void power_key(Keys& keys, Node& node) {
   const About about{"how its power is switched", "`kind: none`"};
   if (keys.describing()) {
-    yaml::Json kinds = yaml::Json::array();
+    OrderedJson kinds = OrderedJson::array();
     for (const auto& [name, help] : kPowerKinds) {
       PowerConfig power;
       power.kind = static_cast<PowerKind>(kinds.size());

@@ -5,7 +5,6 @@
 namespace ernstfall {
 
 using yaml::About;
-using yaml::Json;
 using yaml::Keys;
 using yaml::required;
 
@@ -15,9 +14,10 @@ void target_key(Keys& keys, std::string& on, std::string& place, const char* wha
                        : std::string();
   };
   if (keys.given("on")) about.is_required = true;  // and not empty
-  keys.text("on", on,
-            {Json::parse(R"({"type": "string", "minLength": 1, "not": {"const": "*"}})"), problem},
-            about);
+  keys.text(
+      "on", on,
+      {OrderedJson::parse(R"({"type": "string", "minLength": 1, "not": {"const": "*"}})"), problem},
+      about);
   keys.place(place, "on");
 }
 

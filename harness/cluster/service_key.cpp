@@ -14,7 +14,7 @@ void health_keys(Keys& keys, HealthRequest& health) {
             "page to request");
   if (keys.reading() && !keys.given("json")) health.json = "{}";
   const auto parse = [&health](const std::string& text) -> Status {
-    if (!yaml::Json::parse(text, nullptr, false).is_object())
+    if (!OrderedJson::parse(text, nullptr, false).is_object())
       return fail(Errc::usage, "\"{}\" is not a JSON object; expected one as in {{key: value}}",
                   elide(text, 80));
     health.json = text;
@@ -80,7 +80,8 @@ void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
                   "a program of your own with its arguments",
                   "none"});
   keys.refuse_empty("client", "client: expected a program and its arguments");
-  keys.schema(yaml::Json::parse(R"({"oneOf": [{"required": ["url"]}, {"required": ["client"]}]})"));
+  keys.schema(
+      OrderedJson::parse(R"({"oneOf": [{"required": ["url"]}, {"required": ["client"]}]})"));
   if (service.has_client())
     for (const char* key : {"url", "resolve", "ca", "files", "direct", "health"})
       keys.refuse(key, fmt::format("{}: only for a web service, and not beside \"client\"", key));

@@ -6,8 +6,6 @@
 namespace ernstfall {
 namespace {
 
-using PlainJson = nlohmann::json;
-
 // An alias can name a mapping that it is in itself, so what is read has an end of its own.
 constexpr int kMaxJsonValues = 1000;
 constexpr int kMaxValuesOfDocuments = 500'000;
@@ -17,12 +15,12 @@ class JsonOfYaml {
   JsonOfYaml(std::string what, yaml::Problems& problems, int max_values = kMaxJsonValues)
       : what_(std::move(what)), problems_(problems), max_values_(max_values) {}
 
-  PlainJson convert(const YAML::Node& yaml, int depth = 0) {
+  Json convert(const YAML::Node& yaml, int depth = 0) {
     if (depth > kMaxJsonValues) values_ = max_values_;
     if (++values_ > max_values_) return {};
     if (yaml.IsMap()) return object(yaml, depth);
     if (yaml.IsSequence()) {
-      PlainJson list = PlainJson::array();
+      Json list = Json::array();
       for (const YAML::Node& element : yaml) {
         if (values_ > max_values_) break;
         list.push_back(convert(element, depth + 1));
@@ -33,14 +31,14 @@ class JsonOfYaml {
     const std::string& text = yaml.Scalar();
     if (yaml.Tag() == "!") return text;  // in quotes
     // true, false, null and numbers; any other plain word is text.
-    PlainJson value = PlainJson::parse(text, nullptr, false);
-    return value.is_discarded() || value.is_structured() ? PlainJson(text) : value;
+    Json value = Json::parse(text, nullptr, false);
+    return value.is_discarded() || value.is_structured() ? Json(text) : value;
   }
   bool too_large() const { return values_ > max_values_; }
 
  private:
-  PlainJson object(const YAML::Node& yaml, int depth) {
-    PlainJson all = PlainJson::object();
+  Json object(const YAML::Node& yaml, int depth) {
+    Json all = Json::object();
     for (const auto& pair : yaml) {
       if (values_ > max_values_) break;
       const auto key = yaml::scalar(pair.first, "a key of " + what_, problems_);
@@ -59,13 +57,13 @@ class JsonOfYaml {
 };
 
 // YAML's `<<: *other`, which yaml-cpp leaves as a key.
-void apply_merges(PlainJson& value) {
+void apply_merges(Json& value) {
   if (!value.is_structured()) return;
-  for (PlainJson& part : value) apply_merges(part);
+  for (Json& part : value) apply_merges(part);
   if (!value.contains("<<")) return;
-  const PlainJson others = value["<<"].is_array() ? value["<<"] : PlainJson::array({value["<<"]});
+  const Json others = value["<<"].is_array() ? value["<<"] : Json::array({value["<<"]});
   value.erase("<<");
-  for (const PlainJson& other : others)
+  for (const Json& other : others)
     if (other.is_object()) value.insert(other.begin(), other.end());
 }
 
@@ -74,17 +72,17 @@ void apply_merges(PlainJson& value) {
 std::optional<std::string> json_of_yaml(const YAML::Node& yaml, const std::string& what,
                                         yaml::Problems& problems) {
   JsonOfYaml reader(what, problems);
-  const PlainJson value = reader.convert(yaml);
+  const Json value = reader.convert(yaml);
   if (!reader.too_large()) return dump_json(value);
   problems.add(yaml, fmt::format("{}: more than {} values", what, kMaxJsonValues));
   return std::nullopt;
 }
 
-Result<PlainJson> json_of_documents(std::string_view text, const std::string& path) {
+Result<Json> json_of_documents(std::string_view text, const std::string& path) {
   yaml::Problems problems(path);
   yaml::Problems tolerated(path);  // Helm charts often give a key twice
   JsonOfYaml reader(path, tolerated, kMaxValuesOfDocuments);
-  PlainJson documents = PlainJson::array();
+  Json documents = Json::array();
   // yaml-cpp reads UTF-16 by itself, and its line ends must stay as they are.
   const bool is_wide = text.find('\0') != std::string_view::npos;
   try {

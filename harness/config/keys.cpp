@@ -67,10 +67,10 @@ Status set_within(T& value, const Result<T>& parsed, T min, T max, const std::st
 
 }  // namespace
 
-Json text_like(const std::string& pattern) {
+OrderedJson text_like(const std::string& pattern) {
   return {{"type", "string"}, {"pattern", pattern}};
 }
-Json quantity(const std::string& units) {
+OrderedJson quantity(const std::string& units) {
   return text_like("^[0-9]+(\\.[0-9]+)? *(" + units + ")$");
 }
 Format free_text() {
@@ -92,7 +92,7 @@ Format plain_name() {
       " is not a name; expected letters, digits, \".\", \"_\" and \"-\", at most 63 of them");
 }
 
-void Keys::value(std::string_view key, const std::string& written, const Json& schema,
+void Keys::value(std::string_view key, const std::string& written, const OrderedJson& schema,
                  const Parse& parse, const About& about, bool quoted) {
   if (writing() && !written.empty()) write(key, written, quoted);
   if (describing()) describe(key, about, written, schema);
@@ -142,7 +142,7 @@ void Keys::words(std::string_view key, std::vector<std::string>& values, const F
     *out_ << YAML::EndSeq;
   }
   if (describing()) {
-    Json list{{"type", "array"}, {"items", format.schema}};
+    OrderedJson list{{"type", "array"}, {"items", format.schema}};
     if (about.is_required) list["minItems"] = 1;
     describe(key, about, {}, std::move(list));
   }

@@ -19,10 +19,9 @@
 
 #include "harness/config/file_format.h"
 #include "harness/config/yaml_decoder.h"
+#include "harness/core/json_fwd.h"
 
 namespace ernstfall::yaml {
-
-using Json = nlohmann::ordered_json;
 
 // What people are told about a key, in editors and on the reference page.
 struct About {
@@ -39,7 +38,7 @@ inline About required(const char* help) {
 
 // What a text must look like.
 struct Format {
-  Json schema;  // for editors
+  OrderedJson schema;  // for editors
   // What is wrong with a text in a file; empty: nothing.
   std::function<std::string(std::string_view key, const std::string& text)> problem = {};
 };
@@ -50,8 +49,8 @@ Format like(const std::string& pattern, const std::string& complaint);
 Format plain_name();  // may become part of a path
 
 // Of a text in JSON Schema: by a regular expression, or a number with its unit.
-Json text_like(const std::string& pattern);
-Json quantity(const std::string& units);
+OrderedJson text_like(const std::string& pattern);
+OrderedJson quantity(const std::string& units);
 inline constexpr const char* kDurationUnits =
     "ns|us|ms|s|min|h|sec|seconds?|mins|minutes?|hours?|milliseconds?";
 inline constexpr const char* kByteUnits = "B|KiB|MiB|GiB|kB|MB|GB";
@@ -110,7 +109,7 @@ class Keys {
     return known;
   }
   // A value with a syntax of its own; `written` is how the present one is written.
-  void value(std::string_view key, const std::string& written, const Json& schema,
+  void value(std::string_view key, const std::string& written, const OrderedJson& schema,
              const Parse& parse, const About& about, bool quoted = true);
 
   // A mapping, a list of mappings, and names with a mapping each. `visit(Keys&, T&)` names the keys
@@ -167,11 +166,12 @@ class Keys {
   void write(std::string_view key, const std::string& value, bool quoted = true);
   void enter(std::string_view key, const About& about, const Visit& visit,
              const std::string& what = {});  // a mapping; `what` names it in messages
-  void describe(std::string_view key, const About& about, const std::string& value, Json schema);
-  Json object(const std::string& heading, const Visit& visit);  // its schema; and its table
+  void describe(std::string_view key, const About& about, const std::string& value,
+                OrderedJson schema);
+  OrderedJson object(const std::string& heading, const Visit& visit);  // its schema; and its table
   // More for the schema of this mapping, or of a key, than follows from its kind.
-  void schema(const Json& more) { schema_.update(more); }
-  void schema(std::string_view key, const Json& more);
+  void schema(const OrderedJson& more) { schema_.update(more); }
+  void schema(std::string_view key, const OrderedJson& more);
 
  private:
   struct Entry {
@@ -203,7 +203,7 @@ class Keys {
   std::function<void()> begin_;  // writes the begin of this mapping, before its first key
 
   std::vector<KeyTable>* tables_ = nullptr;
-  Json schema_;
+  OrderedJson schema_;
   std::string rows_;
 };
 

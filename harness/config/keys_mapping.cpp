@@ -33,8 +33,9 @@ Keys::Keys(YAML::Emitter& out) : out_(&out) {}
 
 Keys::Keys(std::vector<KeyTable>& tables)
     : tables_(&tables),
-      schema_{{"type", "object"}, {"properties", Json::object()}, {"additionalProperties", false}} {
-}
+      schema_{{"type", "object"},
+              {"properties", OrderedJson::object()},
+              {"additionalProperties", false}} {}
 
 YAML::Node Keys::yaml(std::string_view key, bool is_required) {
   known_.emplace(key);
@@ -119,7 +120,7 @@ void Keys::each(std::string_view key, std::size_t size, const char* what, const 
     *out_ << YAML::EndSeq;
   }
   if (describing()) {
-    Json items = object(std::string(key), [&](Keys& keys) { visit(keys, size); });
+    OrderedJson items = object(std::string(key), [&](Keys& keys) { visit(keys, size); });
     if (!alone.empty()) items = {{"anyOf", {items["properties"][std::string(alone)], items}}};
     describe(key, about, {}, {{"type", "array"}, {"items", std::move(items)}});
   }
@@ -129,7 +130,7 @@ void Keys::each_named(std::string_view key, const std::vector<std::string>& name
                       const About& about, const Format& format,
                       const std::function<void(Keys&, std::size_t, const std::string&)>& visit) {
   if (describing()) {
-    Json item = object(std::string(key), [&](Keys& keys) { visit(keys, 0, {}); });
+    OrderedJson item = object(std::string(key), [&](Keys& keys) { visit(keys, 0, {}); });
     return describe(key, about, {},
                     {{"type", "object"},
                      {"propertyNames", format.schema},
@@ -187,12 +188,12 @@ void Keys::place(std::string& place, std::string_view key) {
   if (given(key)) place = problems_->place(yaml(key));
 }
 
-void Keys::schema(std::string_view key, const Json& more) {
+void Keys::schema(std::string_view key, const OrderedJson& more) {
   if (describing()) schema_["properties"][std::string(key)].update(more);
 }
 
 void Keys::describe(std::string_view key, const About& about, const std::string& value,
-                    Json schema) {
+                    OrderedJson schema) {
   std::string otherwise = about.otherwise;
   if (otherwise.empty()) otherwise = value.empty() ? "none" : "`" + value + "`";
   rows_ += fmt::format("| `{}` | {} | {} |\n", key, about.is_required ? "required" : otherwise,
@@ -207,7 +208,7 @@ void Keys::describe(std::string_view key, const About& about, const std::string&
   schema_["properties"][std::string(key)] = std::move(schema);
 }
 
-Json Keys::object(const std::string& heading, const Visit& visit) {
+OrderedJson Keys::object(const std::string& heading, const Visit& visit) {
   const std::size_t at = tables_->size();
   tables_->push_back({heading, {}});  // before those of the mappings in it
   Keys inner(*tables_);
@@ -299,9 +300,9 @@ std::string write_keys(const Keys::Visit& visit) {
 FileFormat describe_file(const std::string& kind, const std::string& help,
                          const Keys::Visit& visit) {
   std::vector<KeyTable> tables;
-  Json schema{{"$schema", "https://json-schema.org/draft/2020-12/schema"},
-              {"title", "Ernstfall " + kind},
-              {"description", help}};
+  OrderedJson schema{{"$schema", "https://json-schema.org/draft/2020-12/schema"},
+                     {"title", "Ernstfall " + kind},
+                     {"description", help}};
   std::string heading = kind;
   heading.front() = static_cast<char>(std::toupper(heading.front()));
   schema.update(Keys(tables).object(heading, visit));

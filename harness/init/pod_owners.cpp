@@ -1,11 +1,11 @@
 // pod_owners: by owner references, Argo CD's list of resources, and Flux's labels.
 #include "harness/init/pod_owners.h"
 
+#include "harness/core/json.h"
+
 namespace ernstfall {
 namespace pod_owners {
 namespace {
-
-using Json = nlohmann::json;
 
 struct Reference {
   std::string kind;  // in lower case; empty: there is none

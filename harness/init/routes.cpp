@@ -1,14 +1,13 @@
 // routes: from an Ingress, a Gateway's HTTPRoute or Traefik's IngressRoute to a Service and its pods.
 #include "harness/init/routes.h"
 
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace routes {
 namespace {
-
-using Json = nlohmann::json;
 
 // Whatever its scheme and port, and with one slash at the end.
 std::string host_and_path(const std::string& url) {
@@ -119,10 +118,10 @@ struct Routes {
 
 std::vector<Route> read_routes(const ApiLists& api) {
   routes::Routes found{api};
-  for (const routes::Json& one : api.items("ingresses")) found.add_ingress(one);
-  for (const routes::Json& one : api.items("http-routes")) found.add_http_route(one);
+  for (const Json& one : api.items("ingresses")) found.add_ingress(one);
+  for (const Json& one : api.items("http-routes")) found.add_http_route(one);
   for (const char* section : {"traefik-routes", "traefik-2-routes"})
-    for (const routes::Json& one : api.items(section)) found.add_traefik_route(one);
+    for (const Json& one : api.items(section)) found.add_traefik_route(one);
   return found.all;
 }
 

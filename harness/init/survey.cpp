@@ -14,8 +14,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr Nanos kSurveyMax = std::chrono::seconds(60);
 constexpr std::size_t kMaxSurveyBytes = 16U << 20U;
 

@@ -11,8 +11,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr const char* kNetcupToken = "/realms/scp/protocol/openid-connect/token";
 constexpr const char* kNetcupApi = "/scp-core/api/v1";
 // Access tokens are renewed this long before they expire.

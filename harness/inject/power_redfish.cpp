@@ -7,8 +7,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr const char* kRedfishSystems = "/redfish/v1/Systems";
 constexpr std::size_t kMaxNamedSystems = 16;
 

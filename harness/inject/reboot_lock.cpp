@@ -17,7 +17,7 @@ constexpr Nanos kRebootLockPutOff = std::chrono::minutes(5);
 constexpr Nanos kAskKuredMax = std::chrono::seconds(15);  // scaled
 constexpr int kWriteAttempts = 5;  // the object's status changes whenever a node comes or goes
 
-std::optional<std::string> flag_of(const json& container, std::string_view flag) {
+std::optional<std::string> container_flag(const json& container, std::string_view flag) {
   for (const char* words : {"command", "args"})
     for (const json& word : json_at(container, {words}))
       if (word.is_string() && word.get<std::string>().starts_with(flag))
@@ -46,8 +46,8 @@ std::optional<Kured> find_kured(const json& daemon_sets, const std::string& now_
       Kured kured{json_text_at(set, {"metadata", "namespace"}),
                   json_text_at(set, {"metadata", "name"}),
                   json_text_at(set, {"metadata", "resourceVersion"})};
-      if (const auto own = flag_of(container, "--lock-annotation=")) kured.annotation = *own;
-      if (const auto places = flag_of(container, "--concurrency="))
+      if (const auto own = container_flag(container, "--lock-annotation=")) kured.annotation = *own;
+      if (const auto places = container_flag(container, "--concurrency="))
         kured.places = std::max<std::size_t>(1, std::strtoul(places->c_str(), nullptr, 10));
       const std::string text =
           json_text_at(set, {"metadata", "annotations", kured.annotation.c_str()});

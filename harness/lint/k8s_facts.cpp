@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <array>
 
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/facts.h"
@@ -9,8 +10,6 @@
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 std::string name_of(const Json& object) {
   const std::string space = json_text_at(object, {"metadata", "namespace"});

@@ -5,17 +5,15 @@
 #include <cmath>
 #include <limits>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <optional>
 
+#include "harness/core/json.h"
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/load/group_sync.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 constexpr Nanos kReadTick = std::chrono::milliseconds(100);
 constexpr std::size_t kMaxWhyBytes = 200;

@@ -11,7 +11,6 @@
 namespace ernstfall {
 namespace {
 
-using NotifyJson = nlohmann::ordered_json;
 using NotifyEvent = NotifyConfig::Event;
 using Kind = NotifyConfig::Kind;
 
@@ -198,9 +197,9 @@ class CallOf {
 
   NotifyCall gotify() const {
     HttpRequest request = api_request(
-        "/message", dump_json<NotifyJson>({{"title", notice_.title},
-                                           {"message", notice_.text},
-                                           {"priority", 2 * urgency_of(notice_.event)}}));
+        "/message", dump_json<OrderedJson>({{"title", notice_.title},
+                                            {"message", notice_.text},
+                                            {"priority", 2 * urgency_of(notice_.event)}}));
     request.headers = {"Content-Type: application/json"};
     if (!secret_.empty() && !secret_in_url()) request.headers.push_back("X-Gotify-Key: " + secret_);
     return call(std::move(request));
@@ -237,7 +236,7 @@ class CallOf {
   // One alert for each severity, so that a good night can end both.
   NotifyCall alertmanager() const {
     const auto alert = [this](const char* severity, std::chrono::system_clock::time_point ends) {
-      return NotifyJson{
+      return OrderedJson{
           {"labels",
            {{"alertname", "ErnstfallNight"}, {"cluster", notice_.cluster}, {"severity", severity}}},
           {"annotations", {{"summary", notice_.title}, {"description", notice_.text}}},
@@ -249,15 +248,15 @@ class CallOf {
     const bool dirty = notice_.event == NotifyEvent::dirty;
     const bool bad = dirty || notice_.event == NotifyEvent::bad;
     return post_json("/api/v2/alerts",
-                     NotifyJson::array({alert("critical", dirty ? lasts : now_),
-                                        alert("warning", bad && !dirty ? lasts : now_)}));
+                     OrderedJson::array({alert("critical", dirty ? lasts : now_),
+                                         alert("warning", bad && !dirty ? lasts : now_)}));
   }
 
   // It ends by itself, whatever becomes of us.
   NotifyCall silence() const {
     auto match = notify_.match;
     if (match.empty()) match["instance"] = instances();
-    NotifyJson matchers = NotifyJson::array();
+    OrderedJson matchers = OrderedJson::array();
     for (const auto& [label, value] : match)
       matchers.push_back({{"name", label}, {"value", value}, {"isRegex", true}, {"isEqual", true}});
     return post_json(
@@ -290,8 +289,8 @@ class CallOf {
                       {"text", notice_.title + "\n" + notice_.text}});
   }
 
-  NotifyCall post_json(const std::string& path, const NotifyJson& body) const {
-    HttpRequest request = api_request(path, dump_json<NotifyJson>(body));
+  NotifyCall post_json(const std::string& path, const OrderedJson& body) const {
+    HttpRequest request = api_request(path, dump_json<OrderedJson>(body));
     request.headers = {"Content-Type: application/json"};
     if (!secret_.empty() && !secret_in_url())
       request.headers.push_back("Authorization: Bearer " + secret_);

@@ -5,7 +5,6 @@
 namespace ernstfall {
 namespace {
 
-using yaml::Json;
 using yaml::Keys;
 
 void read_param(Keys& with, const ParamSpec& spec, Params& params) {
@@ -73,20 +72,20 @@ void param_keys(Keys& keys, const CatalogueEntry* entry, Params& params,
 void entry_schema(Keys& keys, const std::string& key, const std::vector<CatalogueEntry>& entries,
                   bool always_on) {
   if (!keys.describing()) return;
-  Json rules = Json::array();
+  OrderedJson rules = OrderedJson::array();
   for (const CatalogueEntry& entry : entries) {
-    const Json with = keys.object({}, [&entry](Keys& params) {
+    const OrderedJson with = keys.object({}, [&entry](Keys& params) {
       for (const ParamSpec& spec : entry.params) {
         yaml::About about(std::string(spec.help).c_str());
         about.is_required = spec.required;
         params.describe(spec.name, about, std::string(spec.default_text), param_schema(spec.kind));
       }
     });
-    Json then{{"properties", {{"with", with}}}};
+    OrderedJson then{{"properties", {{"with", with}}}};
     if (!always_on && !entry.needs_node) then["properties"]["on"] = false;
     if (with.contains("required")) then["required"].push_back("with");
     if (!always_on && entry.needs_node) then["required"].push_back("on");
-    const Json name{{"const", std::string(entry.name)}};
+    const OrderedJson name{{"const", std::string(entry.name)}};
     rules.push_back({{"if", {{"properties", {{key, name}}}}}, {"then", std::move(then)}});
   }
   keys.schema({{"allOf", std::move(rules)}});

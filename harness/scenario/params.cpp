@@ -9,8 +9,6 @@
 namespace ernstfall {
 namespace {
 
-using yaml::Json;
-
 Result<double> parse_whole_number(std::string_view text) {
   std::int64_t parsed = 0;
   const bool octal_looking = text.size() > 1 && text.front() == '0';
@@ -37,7 +35,7 @@ Result<double> parse_size(std::string_view text) {
 }
 
 Result<double> parse_object(std::string_view text) {
-  if (Json::parse(text, nullptr, false).is_object()) return 0;
+  if (OrderedJson::parse(text, nullptr, false).is_object()) return 0;
   return fail(Errc::usage, "\"{}\" is not a JSON object; expected one as in {{key: value}}", text);
 }
 
@@ -73,7 +71,7 @@ std::string_view param_kind_title(ParamValue::Kind kind) {
   return kind_of(kind).name;
 }
 
-Json param_schema(ParamValue::Kind kind) {
+OrderedJson param_schema(ParamValue::Kind kind) {
   const ParamKind& of = kind_of(kind);
   if (of.units != nullptr) return yaml::quantity(of.units);
   if (of.type == nullptr) return yaml::free_text().schema;

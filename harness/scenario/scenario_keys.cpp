@@ -12,7 +12,6 @@ namespace {
 
 using yaml::About;
 using yaml::Format;
-using yaml::Json;
 using yaml::Keys;
 using yaml::required;
 
@@ -206,7 +205,8 @@ void metric_keys(Keys& keys, MetricCondition& metric) {
   if (!keys.writing() || !metric.above) limit_key("below", "stop below this value");
   keys.duration("for", metric.lasts, Nanos(0), required("how long the condition must hold"));
   if (keys.describing())
-    keys.schema(Json::parse(R"({"oneOf": [{"required": ["above"]}, {"required": ["below"]}]})"));
+    keys.schema(
+        OrderedJson::parse(R"({"oneOf": [{"required": ["above"]}, {"required": ["below"]}]})"));
 }
 
 void stop_keys(Keys& keys, StopConditions& stop) {
@@ -230,7 +230,7 @@ void repeat_key(Keys& keys, Scenario& scenario) {
     ERNSTFALL_TRY(repeat, parse_repeat(text));
     return {};
   };
-  const Json number{{"type", "integer"}, {"minimum", 1}, {"maximum", kMaxSuiteRuns}};
+  const OrderedJson number{{"type", "integer"}, {"minimum", 1}, {"maximum", kMaxSuiteRuns}};
   keys.value("repeat", fmt::format("{}..{}", repeat.at_least, repeat.at_most),
              {{"anyOf", {number, yaml::text_like("^ *[0-9]+ *(\\.\\. *[0-9]+ *)?$")}}}, parse,
              {"number of runs that count: `10`, or `5..20` to stop once the answer is clear; up to "
@@ -315,7 +315,7 @@ void scenario_keys(Keys& keys, Scenario& scenario, const Catalogue& catalogue) {
   keys.distinct_words("checks", scenario.checks, entry_format(catalogue.checks, "check"),
                       {"names (`ernstfall list checks`)", "all that apply"});
   if (keys.describing())
-    keys.schema(Json::parse(R"({
+    keys.schema(OrderedJson::parse(R"({
       "oneOf": [{"required": ["faults"]}, {"required": ["soak"]}],
       "if": {"required": ["threshold"]},
       "then": {"required": ["faults"],

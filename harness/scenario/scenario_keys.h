@@ -6,7 +6,7 @@
 
 namespace ernstfall {
 
-yaml::Json param_schema(ParamValue::Kind kind);
+OrderedJson param_schema(ParamValue::Kind kind);
 // For a catalogue list. `kind` names the entry type: "fault".
 yaml::Format entry_format(const std::vector<CatalogueEntry>& entries, const std::string& kind);
 const CatalogueEntry* find_entry(const std::vector<CatalogueEntry>& entries,

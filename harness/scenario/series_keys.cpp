@@ -58,7 +58,7 @@ void hold_keys(Keys& keys, FaultStep& step) {
       keys.refuse(key, fmt::format("{}: not beside \"sweep\" or \"for_each\"", key));
   if (keys.describing())
     keys.schema(
-        yaml::Json::parse(R"({"oneOf": [{"required": ["hold"]}, {"required": ["sweep"]}]})"));
+        OrderedJson::parse(R"({"oneOf": [{"required": ["hold"]}, {"required": ["sweep"]}]})"));
 }
 
 void check_series(Keys& keys, const Scenario& scenario, const Catalogue& catalogue) {

@@ -3,9 +3,9 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
@@ -13,8 +13,6 @@
 
 namespace ernstfall {
 namespace {
-
-using CanaryJson = nlohmann::json;
 
 // Fewer acknowledgements than this before the fault say nothing about what a fault destroys.
 constexpr std::uint64_t kMinCanaryBlocks = 20;
@@ -48,7 +46,7 @@ struct Written {
 using Blocks = std::map<std::uint64_t, Written>;
 
 bool take_look(const Event& event, std::map<std::int64_t, Look>& looks, CanaryMeasurement& result) {
-  const CanaryJson json = CanaryJson::parse(event.text, nullptr, false);
+  const Json json = Json::parse(event.text, nullptr, false);
   if (!json.is_object()) return false;
   try {
     Look& look = looks[json.at("round").get<std::int64_t>()];
@@ -58,14 +56,14 @@ bool take_look(const Event& event, std::map<std::int64_t, Look>& looks, CanaryMe
     StretchRuns file;
     file.stretch = json.at("stretch").get<int>();
     file.saw = json.value("saw", "");
-    for (const CanaryJson& run : json.at("runs")) {
+    for (const Json& run : json.at("runs")) {
       StretchRuns::Run taken{run.at(0).get<std::string>(), run.at(1).get<std::uint64_t>(),
                              run.at(2).get<std::uint64_t>()};
       if (taken.from > taken.to || taken.to > kMaxCanarySeq) return false;
       file.runs.push_back(std::move(taken));
     }
     look.files.push_back(std::move(file));
-  } catch (const CanaryJson::exception&) {
+  } catch (const Json::exception&) {
     return false;
   }
   return true;
@@ -134,7 +132,7 @@ void add_canary(const History& history, const RunFacts& facts, SourceId source,
     if (event.source != source) continue;
     if (event.kind == kinds::kCanaryBegin) ++result.stretches;
     if (event.kind == kinds::kCanaryUnread) {
-      const CanaryJson json = CanaryJson::parse(event.text, nullptr, false);
+      const Json json = Json::parse(event.text, nullptr, false);
       result.unread_why = json.is_object() ? json.value("why", "") : "";
     }
     if (event.kind == kinds::kCanaryAudit && !take_look(event, looks, result))

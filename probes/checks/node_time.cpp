@@ -12,8 +12,6 @@
 namespace ernstfall {
 namespace {
 
-using ClockJson = nlohmann::json;
-
 constexpr std::int64_t kMicro = 1000;
 
 // The first and the last stamp of a dump.
@@ -70,7 +68,7 @@ std::vector<JournalLine> journal_lines(const History& history) {
   std::vector<JournalLine> lines;
   for (const Event& event : history.events) {
     if (event.kind != kinds::kJournalLine || event.source >= history.sources.size()) continue;
-    const ClockJson json = ClockJson::parse(event.text, nullptr, false);
+    const Json json = Json::parse(event.text, nullptr, false);
     if (!json.is_object()) continue;
     JournalLine line;
     line.node = history.sources[event.source].node;
@@ -81,7 +79,7 @@ std::vector<JournalLine> journal_lines(const History& history) {
     line.id = json_text_at(json, {"id"});
     line.unit = json_text_at(json, {"unit"});
     line.message = json_text_at(json, {"message"});
-    line.kernel = json.value("kernel", ClockJson(false)) == true;
+    line.kernel = json.value("kernel", Json(false)) == true;
     lines.push_back(std::move(line));
   }
   return lines;
@@ -101,7 +99,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
     const std::string& node = history.sources[event.source].node;
     if (event.kind == kinds::kClockAnswer || event.kind == kinds::kClockOffset ||
         event.kind == kinds::kClockSilent) {
-      const ClockJson json = ClockJson::parse(event.text, nullptr, false);
+      const Json json = Json::parse(event.text, nullptr, false);
       if (!json.is_object()) continue;
       const std::string about = json_text_at(json, {"node"});
       const auto asked = json_integer_at(json, {"asked_ns"});
@@ -127,7 +125,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
       wall_[node].add(asked, event.at, stamps->first - wall_base_ns_, kMicro);
       wall_[node].add(std::nullopt, event.at, stamps->second - wall_base_ns_, kMicro);
     } else if (event.kind == kinds::kJournalLine) {
-      const ClockJson json = ClockJson::parse(event.text, nullptr, false);
+      const Json json = Json::parse(event.text, nullptr, false);
       if (const auto at = json.is_object() ? json_integer_at(json, {"realtime_us"}) : std::nullopt)
         wall_[node].add(std::nullopt, event.at, *at * kMicro - wall_base_ns_, kMicro);
     }

@@ -3,15 +3,13 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 #include <utility>
 
+#include "harness/core/json.h"
 #include "harness/history/kinds.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 // How long the API may take to report a stored change.
 constexpr TimeNs kToldWithin = kNsPerSecond;

@@ -3,15 +3,13 @@
 
 #include <algorithm>
 #include <map>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 // Reads one node's events in order of arrival.
 class NodeFolder {

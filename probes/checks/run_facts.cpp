@@ -12,8 +12,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 // Older runs did not record a fault's traits; those come from the catalogue.
 void take_nature(FaultFacts& fault, const Json& json) {
   if (const auto fate = node_fate_from(json_text_at(json, {"node_fate"}))) fault.node_fate = *fate;

@@ -8,36 +8,36 @@
 namespace ernstfall {
 namespace {
 
-ReportJson outage_json(const OutageValue& outage) {
+OrderedJson outage_json(const OutageValue& outage) {
   return {{"lower_ms", or_null(outage.lower_ms)},
           {"upper_ms", or_null(outage.upper_ms)},
           {"outage_observed", outage.observed},
           {"ended_by_test_ms", or_null(outage.ended_by_test_ms)}};
 }
 
-ReportJson run_ref_json(const RunRef& run) {
+OrderedJson run_ref_json(const RunRef& run) {
   return {{"run_id", run.run_id}, {"scenario", run.scenario}, {"folder", run.folder}};
 }
 
-ReportJson need_json(const NeedResult& result) {
+OrderedJson need_json(const NeedResult& result) {
   const bool alone = result.outcome != NeedOutcome::untested;
   return {{"id", result.need.id()},
           {"title", result.need.title()},
           {"pair", result.need.is_pair()},
           {"outcome", need_outcome_name(result.outcome)},
           {"attended_outcome", need_outcome_name(result.attended)},
-          {"shortest", alone ? outage_json(result.best) : ReportJson()},
-          {"longest", alone ? outage_json(result.worst) : ReportJson()},
+          {"shortest", alone ? outage_json(result.best) : OrderedJson()},
+          {"longest", alone ? outage_json(result.worst) : OrderedJson()},
           {"attended_longest",
-           result.with_operator ? outage_json(*result.with_operator) : ReportJson()},
+           result.with_operator ? outage_json(*result.with_operator) : OrderedJson()},
           {"acknowledged", result.acknowledged},
           {"lost", result.lost},
-          {"invariants_held", result.runs.empty() ? ReportJson() : ReportJson(result.safe)},
+          {"invariants_held", result.runs.empty() ? OrderedJson() : OrderedJson(result.safe)},
           {"runs", json_list(result.runs, run_ref_json)},
           {"left_out", result.left_out}};
 }
 
-ReportJson everyday_json(const EverydayResult& result) {
+OrderedJson everyday_json(const EverydayResult& result) {
   const EverydayEntry& entry = everyday_entry(result.kind);
   const bool tested = !result.runs.empty();
   return {{"id", entry.id},
@@ -52,7 +52,7 @@ ReportJson everyday_json(const EverydayResult& result) {
           {"runs", json_list(result.runs, run_ref_json)}};
 }
 
-ReportJson year_part_json(const YearPart& part) {
+OrderedJson year_part_json(const YearPart& part) {
   static constexpr std::array<std::string_view, 3> kSources{"assumed", "stated", "journal"};
   static constexpr std::array<std::string_view, 3> kNeeds{"nobody", "person", "repair"};
   const bool known = part.each.has_value();
@@ -70,16 +70,16 @@ ReportJson year_part_json(const YearPart& part) {
           {"lost", part.lost}};
 }
 
-ReportJson rule_json(const RuleResult& result, const Assessment& assessment) {
+OrderedJson rule_json(const RuleResult& result, const Assessment& assessment) {
   const RuleEntry& entry = rule_entry(result.rule);
-  ReportJson evidence = ReportJson::array();
+  OrderedJson evidence = OrderedJson::array();
   for (const Statement& statement : result.statements)
     evidence.push_back(
         {{"state", rule_state_name(statement.state)},
-         {"fault",
-          statement.need ? ReportJson(assessment.needs[*statement.need].need.id()) : ReportJson()},
+         {"fault", statement.need ? OrderedJson(assessment.needs[*statement.need].need.id())
+                                  : OrderedJson()},
          {"text", statement.text},
-         {"run", statement.run ? run_ref_json(*statement.run) : ReportJson()}});
+         {"run", statement.run ? run_ref_json(*statement.run) : OrderedJson()}});
   return {{"id", entry.id},
           {"title", Text(entry.title)},
           {"needed_for", cluster_class_name(entry.needed)},
@@ -89,10 +89,10 @@ ReportJson rule_json(const RuleResult& result, const Assessment& assessment) {
           {"evidence", std::move(evidence)}};
 }
 
-ReportJson next_json(const NextClass& next) {
-  ReportJson gaps = ReportJson::array();
+OrderedJson next_json(const NextClass& next) {
+  OrderedJson gaps = OrderedJson::array();
   for (const Gap& gap : next.gaps) {
-    ReportJson options = ReportJson::array();
+    OrderedJson options = OrderedJson::array();
     for (const GapOption& option : gap.options)
       options.push_back({{"what", option.what}, {"price", option.trade_off}});
     gaps.push_back({{"rule", rule_entry(gap.rule).id},
@@ -106,7 +106,7 @@ ReportJson next_json(const NextClass& next) {
 
 }  // namespace
 
-ReportJson year_json(const Year& year) {
+OrderedJson year_json(const Year& year) {
   return {{"downloads_min", year.sum().downloads_ms / kMsPerMinute},
           {"uploads_min", year.sum().uploads_ms / kMsPerMinute},
           {"unmeasured", year.unmeasured()},
@@ -117,33 +117,33 @@ ReportJson year_json(const Year& year) {
 }
 
 std::string render_json(const Assessment& assessment, const View& /*view*/) {
-  ReportJson rules = ReportJson::array();
+  OrderedJson rules = OrderedJson::array();
   for (const RuleResult& rule : assessment.rules) rules.push_back(rule_json(rule, assessment));
-  ReportJson points = ReportJson::array();
+  OrderedJson points = OrderedJson::array();
   for (const SinglePoint& point : assessment.single_points)
     points.push_back({{"component", point.component},
                       {"fault", assessment.needs[point.need].need.id()},
                       {"text", point.why},
                       {"operator_helps", point.operator_helps},
                       {"run", run_ref_json(point.run)}});
-  const ReportJson root{{"schema_version", assessment.schema_version},
-                        {"cluster", assessment.cluster},
-                        {"class", cluster_class_name(assessment.cluster_class)},
-                        {"at_most", cluster_class_name(assessment.at_most)},
-                        {"why", sentences(assessment.why)},
-                        {"target_ms", or_null(assessment.settings.target_ms)},
-                        {"from", assessment.from_utc},
-                        {"to", assessment.to_utc},
-                        {"counted", assessment.counted},
-                        {"rules", std::move(rules)},
-                        {"faults", json_list(assessment.needs, need_json)},
-                        {"everyday", json_list(assessment.everyday, everyday_json)},
-                        {"year", year_json(assessment.year)},
-                        {"single_points_of_failure", std::move(points)},
-                        {"next", json_list(assessment.next, next_json)},
-                        {"left_out", assessment.left_out},
-                        {"other_runs", json_list(assessment.other_runs, run_ref_json)},
-                        {"differences", differences_json(assessment.differences)}};
+  const OrderedJson root{{"schema_version", assessment.schema_version},
+                         {"cluster", assessment.cluster},
+                         {"class", cluster_class_name(assessment.cluster_class)},
+                         {"at_most", cluster_class_name(assessment.at_most)},
+                         {"why", sentences(assessment.why)},
+                         {"target_ms", or_null(assessment.settings.target_ms)},
+                         {"from", assessment.from_utc},
+                         {"to", assessment.to_utc},
+                         {"counted", assessment.counted},
+                         {"rules", std::move(rules)},
+                         {"faults", json_list(assessment.needs, need_json)},
+                         {"everyday", json_list(assessment.everyday, everyday_json)},
+                         {"year", year_json(assessment.year)},
+                         {"single_points_of_failure", std::move(points)},
+                         {"next", json_list(assessment.next, next_json)},
+                         {"left_out", assessment.left_out},
+                         {"other_runs", json_list(assessment.other_runs, run_ref_json)},
+                         {"differences", differences_json(assessment.differences)}};
   return dump_json(root, 2);
 }
 

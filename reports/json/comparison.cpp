@@ -6,8 +6,8 @@
 namespace ernstfall {
 namespace {
 
-ReportJson measure_json(const Measure& measure) {
-  ReportJson shift(nullptr);
+OrderedJson measure_json(const Measure& measure) {
+  OrderedJson shift(nullptr);
   if (measure.shift)
     shift = {{"estimate", measure.shift->estimate},
              {"lower", measure.shift->lower},
@@ -33,13 +33,13 @@ ReportJson measure_json(const Measure& measure) {
           {"note", measure.note}};
 }
 
-ReportJson threshold_json(const std::optional<ThresholdShift>& shift) {
+OrderedJson threshold_json(const std::optional<ThresholdShift>& shift) {
   if (!shift) return nullptr;
   const auto side = [](const ThresholdSide& one) {
-    if (one.suite_id.empty()) return ReportJson();
-    return ReportJson{{"suite", one.suite_id},          {"end", one.ended},
-                      {"last_held", or_null(one.held)}, {"first_failed", or_null(one.failed)},
-                      {"confirmed", one.confirmed},     {"trials", one.trials}};
+    if (one.suite_id.empty()) return OrderedJson();
+    return OrderedJson{{"suite", one.suite_id},          {"end", one.ended},
+                       {"last_held", or_null(one.held)}, {"first_failed", or_null(one.failed)},
+                       {"confirmed", one.confirmed},     {"trials", one.trials}};
   };
   return {{"vary", shift->vary},
           {"fault", shift->fault},
@@ -51,8 +51,8 @@ ReportJson threshold_json(const std::optional<ThresholdShift>& shift) {
           {"note", shift->note}};
 }
 
-ReportJson scenario_json(const ScenarioComparison& comparison) {
-  ReportJson environment = ReportJson::array();
+OrderedJson scenario_json(const ScenarioComparison& comparison) {
+  OrderedJson environment = OrderedJson::array();
   for (const EnvironmentDifference& difference : comparison.environment)
     environment.push_back({{"key", difference.key},
                            {"base", difference.base},
@@ -74,7 +74,7 @@ ReportJson scenario_json(const ScenarioComparison& comparison) {
           {"threshold", threshold_json(comparison.threshold)}};
 }
 
-ReportJson tolerance_json(const Tolerance& tolerance) {
+OrderedJson tolerance_json(const Tolerance& tolerance) {
   return {{"percent", tolerance.percent}, {"at_least_ms", tolerance.at_least_ms}};
 }
 
@@ -82,17 +82,17 @@ ReportJson tolerance_json(const Tolerance& tolerance) {
 
 std::string render_json(const ComparisonReport& report, const View& /*view*/) {
   const CompareSettings& settings = report.settings;
-  const ReportJson root{{"schema_version", report.schema_version},
-                        {"outcome", compare_outcome_name(report.outcome)},
-                        {"base", report.base},
-                        {"candidate", report.candidate},
-                        {"settings",
-                         {{"tolerance", tolerance_json(settings.tolerance)},
-                          {"rule_out", tolerance_json(settings.ruled_out())},
-                          {"lost_tolerance", settings.lost_tolerance},
-                          {"accept_scenario_changes", settings.accept_scenario_changes},
-                          {"false_alarms", settings.false_alarms}}},
-                        {"scenarios", json_list(report.scenarios, scenario_json)}};
+  const OrderedJson root{{"schema_version", report.schema_version},
+                         {"outcome", compare_outcome_name(report.outcome)},
+                         {"base", report.base},
+                         {"candidate", report.candidate},
+                         {"settings",
+                          {{"tolerance", tolerance_json(settings.tolerance)},
+                           {"rule_out", tolerance_json(settings.ruled_out())},
+                           {"lost_tolerance", settings.lost_tolerance},
+                           {"accept_scenario_changes", settings.accept_scenario_changes},
+                           {"false_alarms", settings.false_alarms}}},
+                         {"scenarios", json_list(report.scenarios, scenario_json)}};
   return dump_json(root, 2);
 }
 

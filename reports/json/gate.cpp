@@ -6,21 +6,21 @@
 namespace ernstfall {
 
 std::string render_json(const GateReport& gate, const View& /*view*/) {
-  ReportJson scenarios = ReportJson::array();
+  OrderedJson scenarios = OrderedJson::array();
   for (const GateScenario& scenario : gate.plan.scenarios)
     scenarios.push_back(
         {{"scenario", scenario.name}, {"before", scenario.before}, {"now", scenario.now}});
-  const ReportJson root{
+  const OrderedJson root{
       {"schema_version", 1},
       {"cluster", gate.cluster},
       {"outcome", gate_outcome_name(gate.outcome)},
       {"repeats", gate.repeats},
       {"changes", gate.plan.changes},
       {"scenarios", std::move(scenarios)},
-      {"check", ReportJson::parse(render_json(gate.check))},
+      {"check", OrderedJson::parse(render_json(gate.check))},
       {"trial", or_null(gate.trial)},
       {"comparison",
-       gate.comparison ? ReportJson::parse(render_json(*gate.comparison)) : ReportJson()}};
+       gate.comparison ? OrderedJson::parse(render_json(*gate.comparison)) : OrderedJson()}};
   return dump_json(root, 2);
 }
 

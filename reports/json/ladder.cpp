@@ -14,7 +14,7 @@ std::string_view name_of(Change change) {
   return kNames.at(static_cast<std::size_t>(change));
 }
 
-ReportJson of_figures(const FaultFigures& figures) {
+OrderedJson of_figures(const FaultFigures& figures) {
   return {{"folder", figures.run.folder},
           {"counts", figures.counts},
           {"harmful", figures.is_harmful},
@@ -25,68 +25,69 @@ ReportJson of_figures(const FaultFigures& figures) {
           {"upload_ms", or_null(figures.upload_ms)}};
 }
 
-ReportJson of_fault(const FaultChange& fault) {
+OrderedJson of_fault(const FaultChange& fault) {
   return {{"scenario", fault.after.run.scenario},
-          {"before", fault.before ? of_figures(*fault.before) : ReportJson()},
+          {"before", fault.before ? of_figures(*fault.before) : OrderedJson()},
           {"after", of_figures(fault.after)},
           {"outage", name_of(fault.outage)},
           {"loss", name_of(fault.loss)},
           {"one_copy", name_of(fault.one_copy)}};
 }
 
-ReportJson of_rung(const Rung& rung) {
+OrderedJson of_rung(const Rung& rung) {
   const Remedy& remedy = rung.step.remedy;
-  return {{"remedy", remedy.name},
-          {"title", remedy.title.english},
-          {"state", rung_state_name(rung.state)},
-          {"detail", or_null(rung.detail)},
-          {"outdated", rung.is_outdated},
-          {"needs", remedy.needs},
-          {"lacks", rung.step.lacks},
-          {"excluded_by", rung.step.excluded_by},
-          {"unset", rung.step.unset},
-          {"cost", remedy.cost.english},
-          {"unproven", or_null(remedy.unproven.english)},
-          {"files", only_if(rung.is_recommended(), "files/" + rung.folder)},
-          {"class", rung.assessment ? ReportJson(cluster_class_name(rung.assessment->cluster_class))
-                                    : ReportJson()},
-          {"year", rung.assessment ? year_json(rung.assessment->year) : ReportJson()},
-          {"upload_before_ms", or_null(rung.upload_before_ms)},
-          {"upload_ms", or_null(rung.upload_ms)},
-          {"faults", json_list(rung.faults, of_fault)}};
+  return {
+      {"remedy", remedy.name},
+      {"title", remedy.title.english},
+      {"state", rung_state_name(rung.state)},
+      {"detail", or_null(rung.detail)},
+      {"outdated", rung.is_outdated},
+      {"needs", remedy.needs},
+      {"lacks", rung.step.lacks},
+      {"excluded_by", rung.step.excluded_by},
+      {"unset", rung.step.unset},
+      {"cost", remedy.cost.english},
+      {"unproven", or_null(remedy.unproven.english)},
+      {"files", only_if(rung.is_recommended(), "files/" + rung.folder)},
+      {"class", rung.assessment ? OrderedJson(cluster_class_name(rung.assessment->cluster_class))
+                                : OrderedJson()},
+      {"year", rung.assessment ? year_json(rung.assessment->year) : OrderedJson()},
+      {"upload_before_ms", or_null(rung.upload_before_ms)},
+      {"upload_ms", or_null(rung.upload_ms)},
+      {"faults", json_list(rung.faults, of_fault)}};
 }
 
-ReportJson of_count(const JournalCount& count) {
+OrderedJson of_count(const JournalCount& count) {
   return {{"event", year_event(count.event).key},
           {"node", count.node},
           {"count", count.count},
           {"days", count.days}};
 }
 
-ReportJson of_best(const std::optional<Stage>& best) {
+OrderedJson of_best(const std::optional<Stage>& best) {
   if (!best) return {};
   return best->rung == nullptr ? "as-it-is" : best->rung->step.remedy.name;
 }
 
-ReportJson of_assessment(const std::optional<Assessment>& assessment) {
-  return assessment ? ReportJson::parse(render_json(*assessment)) : ReportJson();
+OrderedJson of_assessment(const std::optional<Assessment>& assessment) {
+  return assessment ? OrderedJson::parse(render_json(*assessment)) : OrderedJson();
 }
 
 }  // namespace
 }  // namespace ladder_json
 
 std::string render_json(const Ladder& ladder, const View& /*view*/) {
-  const ReportJson root{{"schema_version", 1},
-                        {"cluster", ladder.cluster},
-                        {"not_asked", or_null(ladder.not_asked)},
-                        {"target_ms", ladder.target_ms},
-                        {"round_trip_ms", or_null(ladder.round_trip_ms)},
-                        {"volume_bytes", or_null(ladder.volume_bytes)},
-                        {"journals", json_list(ladder.journals, ladder_json::of_count)},
-                        {"best_step", ladder_json::of_best(best_stage(ladder))},
-                        {"steps", json_list(ladder.rungs, ladder_json::of_rung)},
-                        {"start", ladder_json::of_assessment(ladder.start)},
-                        {"end", ladder_json::of_assessment(ladder.end)}};
+  const OrderedJson root{{"schema_version", 1},
+                         {"cluster", ladder.cluster},
+                         {"not_asked", or_null(ladder.not_asked)},
+                         {"target_ms", ladder.target_ms},
+                         {"round_trip_ms", or_null(ladder.round_trip_ms)},
+                         {"volume_bytes", or_null(ladder.volume_bytes)},
+                         {"journals", json_list(ladder.journals, ladder_json::of_count)},
+                         {"best_step", ladder_json::of_best(best_stage(ladder))},
+                         {"steps", json_list(ladder.rungs, ladder_json::of_rung)},
+                         {"start", ladder_json::of_assessment(ladder.start)},
+                         {"end", ladder_json::of_assessment(ladder.end)}};
   return dump_json(root, 2);
 }
 

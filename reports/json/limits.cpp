@@ -6,28 +6,28 @@
 namespace ernstfall {
 namespace {
 
-ReportJson warning_json(const FirstWarning& warning) {
+OrderedJson warning_json(const FirstWarning& warning) {
   return {{"alert", or_null(warning.alert)},
           {"before_s", only_if(!warning.alert.empty(), warning.before_s)},
           {"in_time", warning.is_in_time()}};
 }
 
-ReportJson kind_limit_json(const KindLimit& one) {
+OrderedJson kind_limit_json(const KindLimit& one) {
   return {{"kind", file_kind_name(one.kind)},
           {"file_bytes", one.file_bytes},
           {"limit", one.limit},
           {"limit_is_bound", one.is_bound}};
 }
 
-ReportJson past_capacity_json(const PastCapacity& past) {
-  ReportJson json = past.ramp;
+OrderedJson past_capacity_json(const PastCapacity& past) {
+  OrderedJson json = past.ramp;
   json.update({{"run_id", past.run_id},
                {"from_twin", past.is_from_twin},
                {"carries_over", past.carries_over()}});
   return json;
 }
 
-ReportJson limit_json(const Limit& row) {
+OrderedJson limit_json(const Limit& row) {
   return {{"node", row.node},
           {"resource", type_of(row.resource).name},
           {"place", or_null(row.place)},
@@ -47,22 +47,22 @@ ReportJson limit_json(const Limit& row) {
           {"command", or_null(row.command)},
           {"peak", or_null(row.peak)},
           {"days_left", or_null(row.days_left())},
-          {"alerts", row.alerts ? ReportJson{{"slow", warning_json(row.alerts->slow)},
-                                             {"fast", warning_json(row.alerts->fast)}}
-                                : ReportJson()}};
+          {"alerts", row.alerts ? OrderedJson{{"slow", warning_json(row.alerts->slow)},
+                                              {"fast", warning_json(row.alerts->fast)}}
+                                : OrderedJson()}};
 }
 
 }  // namespace
 
 std::string render_json(const LimitsReport& report, const View& /*view*/) {
-  return dump_json(ReportJson{{"schema_version", 1},
-                              {"cluster", report.cluster},
-                              {"read", report.read_utc},
-                              {"limits", json_list(report.limits, limit_json)},
-                              {"capacity", json_list(report.capacity, past_capacity_json)},
-                              {"unread", report.unread},
-                              {"missing", report.missing},
-                              {"rules_file", only_if(!report.rules.empty(), report.rules_file())}},
+  return dump_json(OrderedJson{{"schema_version", 1},
+                               {"cluster", report.cluster},
+                               {"read", report.read_utc},
+                               {"limits", json_list(report.limits, limit_json)},
+                               {"capacity", json_list(report.capacity, past_capacity_json)},
+                               {"unread", report.unread},
+                               {"missing", report.missing},
+                               {"rules_file", only_if(!report.rules.empty(), report.rules_file())}},
                    2);
 }
 

@@ -7,10 +7,10 @@
 namespace ernstfall {
 namespace {
 
-ReportJson json_places(const std::vector<LintPlace>& places, const char* what) {
-  ReportJson all = ReportJson::array();
+OrderedJson json_places(const std::vector<LintPlace>& places, const char* what) {
+  OrderedJson all = OrderedJson::array();
   for (const LintPlace& place : places) {
-    ReportJson one{{"node", or_null(place.node)}, {what, place.what}};
+    OrderedJson one{{"node", or_null(place.node)}, {what, place.what}};
     if (!place.command.empty()) one["command"] = place.command;
     all.push_back(std::move(one));
   }
@@ -20,15 +20,15 @@ ReportJson json_places(const std::vector<LintPlace>& places, const char* what) {
 }  // namespace
 
 std::string render_json(const LintReport& report, const View& /*view*/) {
-  ReportJson rules = ReportJson::array();
+  OrderedJson rules = OrderedJson::array();
   for (const LintOutcome& outcome : report.outcomes) {
     const LintRule& rule = *outcome.rule;
-    ReportJson one{{"rule", rule.id},
-                   {"severity", lint_severity_name(rule.severity)},
-                   {"state", lint_state_name(outcome.state)},
-                   {"title", say(Language::english, rule.title)},
-                   {"why", say(Language::english, outcome.explanation())},
-                   {"source", rule.source}};
+    OrderedJson one{{"rule", rule.id},
+                    {"severity", lint_severity_name(rule.severity)},
+                    {"state", lint_state_name(outcome.state)},
+                    {"title", say(Language::english, rule.title)},
+                    {"why", say(Language::english, outcome.explanation())},
+                    {"source", rule.source}};
     if (!outcome.found.empty()) one["found"] = json_places(outcome.found, "what");
     if (!outcome.unknown.empty()) one["unknown"] = json_places(outcome.unknown, "why");
     for (const auto& [place, by] : outcome.ignored)
@@ -43,13 +43,13 @@ std::string render_json(const LintReport& report, const View& /*view*/) {
                          {"run", cost->folder}};
     rules.push_back(std::move(one));
   }
-  const ReportJson document{{"schema_version", 1},
-                            {"cluster", report.cluster},
-                            {"for_upgrade", report.for_upgrade},
-                            {"verdict", lint_state_name(report.verdict())},
-                            {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
-                            {"nodes", report.nodes},
-                            {"rules", rules}};
+  const OrderedJson document{{"schema_version", 1},
+                             {"cluster", report.cluster},
+                             {"for_upgrade", report.for_upgrade},
+                             {"verdict", lint_state_name(report.verdict())},
+                             {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
+                             {"nodes", report.nodes},
+                             {"rules", rules}};
   return dump_json(document, 2);
 }
 

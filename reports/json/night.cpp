@@ -2,25 +2,22 @@
 #include "reports/json/night.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/lang/stored.h"
-#include "reports/analysis/run/stored.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
 
-using NightJson = nlohmann::json;
-
-OutageValue night_outage_from(const NightJson& json) {
+OutageValue night_outage_from(const Json& json) {
   return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed"),
           number_of(json, "ended_by_test")};
 }
 
-ReportJson night_run_json(const NightRun& one) {
+OrderedJson night_run_json(const NightRun& one) {
   const RunSummary& run = one.run;
-  ReportJson json = run;
+  OrderedJson json = run;
   json.update({{"scenario", run.scenario},
                {"duration_s", run.duration_s},
                {"why", run.why},
@@ -35,11 +32,11 @@ ReportJson night_run_json(const NightRun& one) {
   return json;
 }
 
-ReportJson shortage_json(const NightShortage& one) {
+OrderedJson shortage_json(const NightShortage& one) {
   return {{"node", one.node}, {"resource", one.resource}, {"place", one.place}};
 }
 
-NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs,
+NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
                         const std::string& cluster) {
   NightRun one;
   RunSummary& run = one.run;
@@ -55,12 +52,12 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
   run.not_judged = texts_of(json, "not_judged");
   run.aborted = message_at(json, "aborted");
   run.way_back_ms = number_of(json, "way_back_ms");
-  run.outage = night_outage_from(json.value("outage_ms", NightJson::object()));
+  run.outage = night_outage_from(json.value("outage_ms", Json::object()));
   run.outage_allowed_ms = number_of(json, "outage_allowed_ms");
   run.latency_before_ms = number_of(json, "latency_before_ms");
   run.latency_during_ms = number_of(json, "latency_during_ms");
   run.lost = static_cast<std::uint64_t>(std::max(0.0, number_of(json, "lost").value_or(0)));
-  run.accepted = acceptance_from(json.value("accepted", NightJson()), run.scenario);
+  run.accepted = acceptance_from(json.value("accepted", Json()), run.scenario);
   run.rehearsal = past_rehearsal_from(json_at(json, {"rehearsal"}));
   one.news = value_named(kNightNews, text_of(json, "news")).value_or(one.news);
   one.since_utc = text_of(json, "since");
@@ -74,22 +71,22 @@ NightRun night_run_from(const NightJson& json, const std::filesystem::path& runs
 }  // namespace
 
 std::string render_json(const NightReport& night, const View& /*view*/) {
-  ReportJson passed_over = ReportJson::array();
+  OrderedJson passed_over = OrderedJson::array();
   for (const NightPassedOver& one : night.passed_over)
     passed_over.push_back(
         {{"scenario", one.scenario}, {"reason", not_run_name(one.reason)}, {"detail", one.detail}});
-  ReportJson doubts = ReportJson::array();
+  OrderedJson doubts = OrderedJson::array();
   for (const NightDoubt& doubt : night.doubts)
     doubts.push_back(
         {{"scenario", doubt.scenario}, {"runs", doubt.runs}, {"answer", doubt.answer}});
-  ReportJson root{
+  OrderedJson root{
       {"schema_version", night.schema_version},
       {"night_id", night.night_id},
       {"cluster", night.cluster},
       {"outcome", night_outcome_name(night.outcome)},
       {"started", night.started_utc},
       {"ended", or_null(night.ended_utc)},
-      {"ended_by", night.ended_by ? ReportJson(not_run_name(*night.ended_by)) : ReportJson()},
+      {"ended_by", night.ended_by ? OrderedJson(not_run_name(*night.ended_by)) : OrderedJson()},
       {"why", night.why},
       {"night_before", night.night_before},
       {"night_before_cut", night.night_before_cut},
@@ -108,7 +105,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
 
 Result<NightReport> parse_night(const std::string& text,
                                 const std::filesystem::path& night_folder) {
-  const NightJson json = NightJson::parse(text, nullptr, false);
+  const Json json = Json::parse(text, nullptr, false);
   if (!json.is_object())
     return fail_at(Errc::corrupt, (night_folder / kNightFile).string(), "not a JSON object");
   NightReport night;
@@ -123,20 +120,20 @@ Result<NightReport> parse_night(const std::string& text,
   night.night_before_cut = flag_of(json, "night_before_cut");
   night.finished = texts_of(json, "finished");
   night.nights_for_all = static_cast<int>(number_of(json, "nights_for_all").value_or(1));
-  for (const NightJson& run : objects_of(json, "runs"))
+  for (const Json& run : objects_of(json, "runs"))
     night.runs.push_back(night_run_from(run, night_folder.parent_path(), night.cluster));
-  for (const NightJson& one : objects_of(json, "doubts"))
+  for (const Json& one : objects_of(json, "doubts"))
     night.doubts.push_back({text_of(one, "scenario"),
                             static_cast<std::size_t>(number_of(one, "runs").value_or(0)),
                             text_of(one, "answer")});
-  for (const NightJson& one : objects_of(json, "shortages"))
+  for (const Json& one : objects_of(json, "shortages"))
     night.shortages.push_back(
         {text_of(one, "node"), text_of(one, "resource"), text_of(one, "place")});
-  for (const NightJson& one : objects_of(json, "passed_over"))
+  for (const Json& one : objects_of(json, "passed_over"))
     night.passed_over.push_back({text_of(one, "scenario"),
                                  not_run_named(text_of(one, "reason")).value_or(NotRun::not_begun),
                                  text_of(one, "detail")});
-  for (const NightJson& one : objects_of(json, "changes"))
+  for (const Json& one : objects_of(json, "changes"))
     night.changes.push_back({text_of(one, "what"), text_of(one, "before"), text_of(one, "now")});
   if (const auto told = json.find("told"); told != json.end() && told->is_object())
     for (const auto& [who, news] : told->items()) night.told[who] = texts_of(*told, who.c_str());

@@ -8,17 +8,17 @@
 namespace ernstfall {
 namespace {
 
-ReportJson changes_json(const std::vector<EnvironmentDifference>& differences) {
-  ReportJson list = ReportJson::array();
+OrderedJson changes_json(const std::vector<EnvironmentDifference>& differences) {
+  OrderedJson list = OrderedJson::array();
   for (const EnvironmentDifference& difference : differences)
     list.push_back(
         {{"key", difference.key}, {"before", difference.base}, {"now", difference.candidate}});
   return list;
 }
 
-ReportJson run_of_overview(const RunSummary& run, const std::filesystem::path& where) {
+OrderedJson run_of_overview(const RunSummary& run, const std::filesystem::path& where) {
   const bool written = run.acknowledged > 0;
-  ReportJson json = run;
+  OrderedJson json = run;
   json.update({{"folder", relative_link(run.folder, where)},
                {"why_not", only_if(!run.counts, run.why_not)},
                {"acknowledged", only_if(written, run.acknowledged)},
@@ -30,10 +30,10 @@ ReportJson run_of_overview(const RunSummary& run, const std::filesystem::path& w
   return json;
 }
 
-ReportJson check_of_overview(const OverviewCheck& check, const OverviewScenario& row) {
-  ReportJson findings = ReportJson::array();
+OrderedJson check_of_overview(const OverviewCheck& check, const OverviewScenario& row) {
+  OrderedJson findings = OrderedJson::array();
   for (const OverviewFinding& finding : check.findings) {
-    ReportJson evidence = ReportJson::array();
+    OrderedJson evidence = OrderedJson::array();
     for (const Evidence& item : finding.evidence)
       evidence.push_back(
           {{"at_s", to_seconds(item.at)}, {"source", item.source}, {"text", item.text}});
@@ -49,23 +49,23 @@ ReportJson check_of_overview(const OverviewCheck& check, const OverviewScenario&
           {"findings", std::move(findings)}};
 }
 
-ReportJson faults_of_overview(const OverviewScenario& row) {
-  ReportJson faults = ReportJson::array();
+OrderedJson faults_of_overview(const OverviewScenario& row) {
+  OrderedJson faults = OrderedJson::array();
   for (const OverviewFault& fault : row.faults)
     faults.push_back({{"fault", fault.fault}, {"nodes", fault.nodes}});
   return faults;
 }
 
-ReportJson row_json(const OverviewScenario& row, const std::filesystem::path& where) {
-  ReportJson runs = ReportJson::array();
+OrderedJson row_json(const OverviewScenario& row, const std::filesystem::path& where) {
+  OrderedJson runs = OrderedJson::array();
   for (const RunSummary& run : row.runs) runs.push_back(run_of_overview(run, where));
-  ReportJson phases = ReportJson::array();
+  OrderedJson phases = OrderedJson::array();
   for (const OverviewMeasure& phase : row.phases) {
-    ReportJson json = phase.values;
+    OrderedJson json = phase.values;
     json["name"] = phase.name;
     phases.push_back(std::move(json));
   }
-  ReportJson checks = ReportJson::array();
+  OrderedJson checks = OrderedJson::array();
   for (const OverviewCheck& check : row.checks) checks.push_back(check_of_overview(check, row));
   const bool written = row.loss_known > 0;
   return {{"scenario", row.scenario},
@@ -108,8 +108,8 @@ ReportJson row_json(const OverviewScenario& row, const std::filesystem::path& wh
           {"runs", std::move(runs)}};
 }
 
-ReportJson cluster_of_overview(const OverviewCluster& cluster) {
-  ReportJson versions = ReportJson::array();
+OrderedJson cluster_of_overview(const OverviewCluster& cluster) {
+  OrderedJson versions = OrderedJson::array();
   for (const OverviewVersion& version : cluster.versions)
     versions.push_back(
         {{"program", version.program}, {"version", version.value}, {"nodes", version.nodes}});
@@ -126,27 +126,28 @@ ReportJson cluster_of_overview(const OverviewCluster& cluster) {
 
 std::string render_json(const Overview& overview, const View& view) {
   const std::filesystem::path& where = view.folder;
-  ReportJson rows = ReportJson::array();
+  OrderedJson rows = OrderedJson::array();
   for (const OverviewScenario& row : overview.scenarios) rows.push_back(row_json(row, where));
-  ReportJson out = ReportJson::array();
+  OrderedJson out = OrderedJson::array();
   for (const OverviewLeftOut& run : overview.left_out)
     out.push_back({{"run_id", run.run_id}, {"scenario", or_null(run.scenario)}, {"why", run.why}});
-  ReportJson suites = ReportJson::array();
+  OrderedJson suites = OrderedJson::array();
   for (const OverviewSuite& suite : overview.suites)
-    suites.push_back({{"folder", relative_link(suite.folder, where)},
-                      {"page", suite.page.empty() ? ReportJson()
-                                                  : ReportJson(relative_link(suite.page, where))}});
-  const ReportJson root{{"schema_version", overview.schema_version},
-                        {"outcome", run_verdict_name(overview.outcome)},
-                        {"from", or_null(overview.from_utc)},
-                        {"to", or_null(overview.to_utc)},
-                        {"runs", overview.runs},
-                        {"counted", overview.counted},
-                        {"mixed", mixed_runs(overview)},
-                        {"clusters", json_list(overview.clusters, cluster_of_overview)},
-                        {"scenarios", std::move(rows)},
-                        {"left_out", std::move(out)},
-                        {"suites", std::move(suites)}};
+    suites.push_back(
+        {{"folder", relative_link(suite.folder, where)},
+         {"page",
+          suite.page.empty() ? OrderedJson() : OrderedJson(relative_link(suite.page, where))}});
+  const OrderedJson root{{"schema_version", overview.schema_version},
+                         {"outcome", run_verdict_name(overview.outcome)},
+                         {"from", or_null(overview.from_utc)},
+                         {"to", or_null(overview.to_utc)},
+                         {"runs", overview.runs},
+                         {"counted", overview.counted},
+                         {"mixed", mixed_runs(overview)},
+                         {"clusters", json_list(overview.clusters, cluster_of_overview)},
+                         {"scenarios", std::move(rows)},
+                         {"left_out", std::move(out)},
+                         {"suites", std::move(suites)}};
   return dump_json(root, 2);
 }
 

@@ -5,20 +5,20 @@
 
 namespace ernstfall {
 
-ReportJson or_null(const std::string& text) {
+OrderedJson or_null(const std::string& text) {
   return only_if(!text.empty(), text);
 }
 
-ReportJson only_if(bool known, ReportJson value) {
-  return known ? std::move(value) : ReportJson();
+OrderedJson only_if(bool known, OrderedJson value) {
+  return known ? std::move(value) : OrderedJson();
 }
 
-void to_json(ReportJson& json, const Bounds& bounds) {
+void to_json(OrderedJson& json, const Bounds& bounds) {
   json = {{"lower", bounds.lower}, {"upper", bounds.upper}};
   if (bounds.ended_by_test) json["ended_by_test"] = *bounds.ended_by_test;
 }
 
-void to_json(ReportJson& json, const SampleSummary& summary) {
+void to_json(OrderedJson& json, const SampleSummary& summary) {
   json = {{"n", summary.n},
           {"missing", summary.missing},
           {"min", or_null(summary.min)},
@@ -26,14 +26,14 @@ void to_json(ReportJson& json, const SampleSummary& summary) {
           {"max", or_null(summary.max)}};
 }
 
-void to_json(ReportJson& json, const OutageValue& outage) {
+void to_json(OrderedJson& json, const OutageValue& outage) {
   json = {{"lower", or_null(outage.lower_ms)},
           {"upper", or_null(outage.upper_ms)},
           {"observed", outage.observed}};
   if (outage.ended_by_test_ms) json["ended_by_test"] = *outage.ended_by_test_ms;
 }
 
-void to_json(ReportJson& json, const Impact& step) {
+void to_json(OrderedJson& json, const Impact& step) {
   json = {{"fault", step.fault},
           {"node", step.node},
           {"unit", or_null(step.unit)},
@@ -46,7 +46,7 @@ void to_json(ReportJson& json, const Impact& step) {
           {"taken_over_by", or_null(step.taken_over_by)}};
 }
 
-void to_json(ReportJson& json, const RunSummary& run) {
+void to_json(OrderedJson& json, const RunSummary& run) {
   json = {{"run_id", run.run_id},
           {"started", or_null(run.started_utc)},
           {"verdict", only_if(run.readable, run_verdict_name(run.verdict))},
@@ -61,27 +61,27 @@ void to_json(ReportJson& json, const RunSummary& run) {
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
 }
 
-void to_json(ReportJson& json, const LeftOutRun& run) {
+void to_json(OrderedJson& json, const LeftOutRun& run) {
   json = {{"run_id", run.run_id}, {"why", run.why}, {"may_hide", run.may_hide}};
 }
 
-void to_json(ReportJson& json, const SettingChange& change) {
+void to_json(OrderedJson& json, const SettingChange& change) {
   json = {{"what", change.what}, {"before", change.before}, {"now", change.now}};
 }
 
-void add_steps_json(const RunReport& report, ReportJson& root) {
+void add_steps_json(const RunReport& report, OrderedJson& root) {
   root["steps"] = report.impacts;
   if (!report.is_series()) return;
   const auto of_timeout = [](const SeriesFacts::Timeout& timeout) {
-    return ReportJson{{"name", timeout.name}, {"ms", timeout.ms}};
+    return OrderedJson{{"name", timeout.name}, {"ms", timeout.ms}};
   };
   root["series"] = {{"planned_steps", report.series.planned},
                     {"timeouts", json_list(report.series.timeouts, of_timeout)},
                     {"ended_because", or_null(report.series.ended_because.english())}};
 }
 
-ReportJson differences_json(const std::vector<EnvironmentDifference>& differences) {
-  ReportJson list = ReportJson::array();
+OrderedJson differences_json(const std::vector<EnvironmentDifference>& differences) {
+  OrderedJson list = OrderedJson::array();
   for (const EnvironmentDifference& difference : differences)
     list.push_back({{"key", difference.key}, {"values", difference.base}});
   return list;

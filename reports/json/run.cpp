@@ -8,11 +8,11 @@
 namespace ernstfall {
 namespace {
 
-ReportJson at_ms(const std::optional<TimeNs>& at) {
-  return at ? ReportJson(to_ms(*at)) : ReportJson();
+OrderedJson at_ms(const std::optional<TimeNs>& at) {
+  return at ? OrderedJson(to_ms(*at)) : OrderedJson();
 }
 
-ReportJson fault_json(const FaultResult& fault) {
+OrderedJson fault_json(const FaultResult& fault) {
   return {{"fault", fault.fault},
           {"node", fault.node},
           {"intended", fault.intended.english()},
@@ -26,19 +26,19 @@ ReportJson fault_json(const FaultResult& fault) {
           {"problem", fault.problem.english()}};
 }
 
-ReportJson past_ingress_json(const std::optional<PastIngress>& answers) {
+OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
   if (!answers) return nullptr;
   return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
 }
 
-ReportJson way_back_json(const std::optional<OutageValue>& outage) {
+OrderedJson way_back_json(const std::optional<OutageValue>& outage) {
   if (!outage) return nullptr;
   return {{"lower_ms", or_null(outage->lower_ms)},
           {"upper_ms", or_null(outage->upper_ms)},
           {"outage_observed", outage->observed}};
 }
 
-ReportJson blind_json(const BlindStretch& stretch) {
+OrderedJson blind_json(const BlindStretch& stretch) {
   return {{"from_ms", to_ms(stretch.from)},
           {"until_ms", to_ms(stretch.until)},
           {"silent_nodes", stretch.silent_nodes},
@@ -46,7 +46,7 @@ ReportJson blind_json(const BlindStretch& stretch) {
           {"client_defect", or_null(stretch.client_defect)}};
 }
 
-ReportJson rto_json(const RunReport& report) {
+OrderedJson rto_json(const RunReport& report) {
   const RtoResult& rto = report.rto;
   return {
       {"probe", rto.probe},
@@ -70,7 +70,7 @@ ReportJson rto_json(const RunReport& report) {
       {"way_back", way_back_json(rto.way_back)}};
 }
 
-ReportJson rpo_json(const RunReport& report) {
+OrderedJson rpo_json(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   return {{"acknowledged", rpo.acknowledged},
           {"lost", rpo.lost},
@@ -85,7 +85,7 @@ ReportJson rpo_json(const RunReport& report) {
           {"kept_in", or_null(rpo.kept_in)}};
 }
 
-ReportJson blocks_json(const RunReport& report) {
+OrderedJson blocks_json(const RunReport& report) {
   if (!report.blocks) return nullptr;
   const BlockResult& blocks = *report.blocks;
   return {{"acknowledged", blocks.acknowledged},
@@ -98,9 +98,9 @@ ReportJson blocks_json(const RunReport& report) {
           {"longest_write_ms", blocks.longest_write_ms}};
 }
 
-ReportJson latency_part_json(const Latency& latency) {
+OrderedJson latency_part_json(const Latency& latency) {
   const auto value = [](const std::optional<Latency::Value>& of, double Latency::Value::*member) {
-    return of ? ReportJson((*of).*member) : ReportJson();
+    return of ? OrderedJson((*of).*member) : OrderedJson();
   };
   return {{"p50_ms", value(latency.p50, &Latency::Value::ms)},
           {"p99_ms", value(latency.p99, &Latency::Value::ms)},
@@ -110,21 +110,21 @@ ReportJson latency_part_json(const Latency& latency) {
           {"problem", latency.problem}};
 }
 
-ReportJson latency_json(const RunReport& report) {
+OrderedJson latency_json(const RunReport& report) {
   if (report.latencies.empty()) return nullptr;
-  ReportJson probes = ReportJson::array();
+  OrderedJson probes = OrderedJson::array();
   for (const ProbeLatency& probe : report.latencies)
     probes.push_back({{"probe", probe.probe},
                       {"before", latency_part_json(probe.before)},
                       {"during", latency_part_json(probe.during)},
                       {"after", latency_part_json(probe.after)}});
-  ReportJson latency = probes.front();
+  OrderedJson latency = probes.front();
   latency["allowed_ms"] = or_null(report.latency_allowed_ms);
   latency["probes"] = std::move(probes);
   return latency;
 }
 
-ReportJson alarm_json(const RunReport& report) {
+OrderedJson alarm_json(const RunReport& report) {
   if (!report.alarm) return nullptr;
   const AlarmResult& alarm = *report.alarm;
   return {{"after_lower_ms", or_null(lower_of(alarm.after_ms))},
@@ -133,8 +133,8 @@ ReportJson alarm_json(const RunReport& report) {
           {"problem", alarm.problem}};
 }
 
-ReportJson check_json(const CheckResult& check) {
-  ReportJson evidence = ReportJson::array();
+OrderedJson check_json(const CheckResult& check) {
+  OrderedJson evidence = OrderedJson::array();
   for (const Evidence& item : check.evidence)
     evidence.push_back({{"at_ms", to_ms(item.at)}, {"source", item.source}, {"text", item.text}});
   return {{"name", check.name},
@@ -143,7 +143,7 @@ ReportJson check_json(const CheckResult& check) {
           {"evidence", std::move(evidence)}};
 }
 
-ReportJson sibling_json(const RunSummary& sibling) {
+OrderedJson sibling_json(const RunSummary& sibling) {
   return {{"scenario", sibling.scenario},
           {"run_id", sibling.run_id},
           {"verdict", run_verdict_name(sibling.verdict)},
@@ -156,20 +156,20 @@ ReportJson sibling_json(const RunSummary& sibling) {
           {"ended_by_test_ms", or_null(sibling.outage.ended_by_test_ms)}};
 }
 
-ReportJson names_of(const std::vector<const StepType*>& steps) {
-  ReportJson names = ReportJson::array();
+OrderedJson names_of(const std::vector<const StepType*>& steps) {
+  OrderedJson names = OrderedJson::array();
   for (const StepType* step : steps) names.push_back(step->name);
   return names;
 }
 
-ReportJson recovery_json(const RecoverySteps& recovery) {
-  ReportJson boundaries = ReportJson::array();
+OrderedJson recovery_json(const RecoverySteps& recovery) {
+  OrderedJson boundaries = OrderedJson::array();
   for (const Boundary& boundary : recovery.boundaries)
     boundaries.push_back(
         {{"name", boundary.step->name},
          {"at_ms", at_ms(boundary.at)},
-         {"lower_ms", boundary.at ? ReportJson(to_ms(boundary.lower)) : ReportJson()},
-         {"upper_ms", boundary.at ? ReportJson(to_ms(boundary.upper)) : ReportJson()},
+         {"lower_ms", boundary.at ? OrderedJson(to_ms(boundary.lower)) : OrderedJson()},
+         {"upper_ms", boundary.at ? OrderedJson(to_ms(boundary.upper)) : OrderedJson()},
          {"proof", boundary.proof},
          {"gap", boundary.gap},
          {"unordered_with", names_of(boundary.unordered_with)}});
@@ -179,10 +179,10 @@ ReportJson recovery_json(const RecoverySteps& recovery) {
           {"or_largest", names_of(recovery.or_largest)}};
 }
 
-ReportJson predictions_json(const RunReport& report) {
-  ReportJson predictions = ReportJson::array();
+OrderedJson predictions_json(const RunReport& report) {
+  OrderedJson predictions = OrderedJson::array();
   for (const Prediction& prediction : report.predictions) {
-    ReportJson inputs = ReportJson::array();
+    OrderedJson inputs = OrderedJson::array();
     for (const Prediction::Input& input : prediction.inputs)
       inputs.push_back({{"name", input.name}, {"value", input.value}, {"from", input.from}});
     predictions.push_back({{"name", prediction.name},
@@ -200,16 +200,16 @@ ReportJson predictions_json(const RunReport& report) {
   return predictions;
 }
 
-ReportJson clocks_json(const RunReport& report) {
-  ReportJson clocks = ReportJson::array();
+OrderedJson clocks_json(const RunReport& report) {
+  OrderedJson clocks = OrderedJson::array();
   for (const NodeClockSummary& clock : report.clocks) {
-    ReportJson steps = ReportJson::array();
+    OrderedJson steps = OrderedJson::array();
     for (const ClockStep& step : clock.steps)
       steps.push_back({{"from_ms", to_ms(step.from)},
                        {"until_ms", to_ms(step.until)},
                        {"by_lower_ms", to_ms(step.by.lower_ns)},
                        {"by_upper_ms", to_ms(step.by.upper_ns)}});
-    ReportJson rates = ReportJson::array();
+    OrderedJson rates = OrderedJson::array();
     for (const ClockRate& rate : clock.rates)
       rates.push_back({{"from_ms", to_ms(rate.from)},
                        {"until_ms", to_ms(rate.until)},
@@ -222,33 +222,33 @@ ReportJson clocks_json(const RunReport& report) {
          {"round_trips", clock.round_trips},
          {"one_way", clock.one_way},
          {"silent", clock.silent},
-         {"offset_ms", offset ? ReportJson(to_ms(offset->middle_ns())) : ReportJson()},
-         {"uncertainty_ms", offset ? ReportJson(to_ms(offset->uncertainty_ns())) : ReportJson()},
-         {"at_ms", offset ? ReportJson(to_ms(clock.offset_at)) : ReportJson()},
+         {"offset_ms", offset ? OrderedJson(to_ms(offset->middle_ns())) : OrderedJson()},
+         {"uncertainty_ms", offset ? OrderedJson(to_ms(offset->uncertainty_ns())) : OrderedJson()},
+         {"at_ms", offset ? OrderedJson(to_ms(clock.offset_at)) : OrderedJson()},
          {"uncertainty_max_ms",
-          offset ? ReportJson(to_ms(clock.uncertainty_max_ns)) : ReportJson()},
-         {"drift_lower_ppm", drift ? ReportJson(drift->lower_ppm) : ReportJson()},
-         {"drift_upper_ppm", drift ? ReportJson(drift->upper_ppm) : ReportJson()},
+          offset ? OrderedJson(to_ms(clock.uncertainty_max_ns)) : OrderedJson()},
+         {"drift_lower_ppm", drift ? OrderedJson(drift->lower_ppm) : OrderedJson()},
+         {"drift_upper_ppm", drift ? OrderedJson(drift->upper_ppm) : OrderedJson()},
          {"rates", std::move(rates)},
          {"steps", std::move(steps)}});
   }
   return clocks;
 }
 
-ReportJson rates_json_of(const RunReport& report) {
+OrderedJson rates_json_of(const RunReport& report) {
   if (!report.rates) return nullptr;
-  ReportJson sources = ReportJson::array();
+  OrderedJson sources = OrderedJson::array();
   for (const RateFacts::Rate& rate : report.rates->rates)
     sources.push_back({{"name", rate.source},
                        {"rate_hz", rate.rate_hz},
                        {"wanted_hz", rate.wanted_hz},
                        {"fixed", rate.fixed}});
-  ReportJson limit = nullptr;
+  OrderedJson limit = nullptr;
   if (const auto& seen = report.rates->limit)
     limit = {{"name", seen->source},
              {"trouble", seen->late ? "late" : "failing"},
-             {"took_ms", seen->late ? ReportJson(to_ms(seen->took_ns)) : ReportJson()},
-             {"alone_ms", seen->late ? ReportJson(to_ms(seen->alone_ns)) : ReportJson()},
+             {"took_ms", seen->late ? OrderedJson(to_ms(seen->took_ns)) : OrderedJson()},
+             {"alone_ms", seen->late ? OrderedJson(to_ms(seen->alone_ns)) : OrderedJson()},
              {"said", seen->said}};
   return {{"known", report.rates->known},
           {"lowered", report.rates->lowered()},
@@ -256,13 +256,13 @@ ReportJson rates_json_of(const RunReport& report) {
           {"limit", std::move(limit)}};
 }
 
-ReportJson lists_json(const RunReport& report) {
-  ReportJson reasons = ReportJson::array();
+OrderedJson lists_json(const RunReport& report) {
+  OrderedJson reasons = OrderedJson::array();
   for (const ClassReason& reason : report.class_reasons)
     reasons.push_back({{"rule", reason.rule},
-                       {"holds", reason.known ? ReportJson(reason.holds) : ReportJson()},
+                       {"holds", reason.known ? OrderedJson(reason.holds) : OrderedJson()},
                        {"evidence", reason.evidence}});
-  ReportJson phases = ReportJson::array();
+  OrderedJson phases = OrderedJson::array();
   for (const PhaseSpan& phase : report.phases)
     phases.push_back({{"until", phase.until->name},
                       {"begin_ms", to_ms(phase.begin)},
@@ -273,7 +273,7 @@ ReportJson lists_json(const RunReport& report) {
                       {"governed_by", phase.governed_by},
                       {"beside", phase.beside},
                       {"proof", phase.proof}});
-  ReportJson probes = ReportJson::array();
+  OrderedJson probes = OrderedJson::array();
   for (const ProbeSummary& probe : report.probes)
     probes.push_back({{"name", probe.name},
                       {"node", probe.node},
@@ -285,7 +285,7 @@ ReportJson lists_json(const RunReport& report) {
                       {"p50_ms", probe.p50_ms},
                       {"p99_ms", probe.p99_ms},
                       {"max_ms", probe.max_ms}});
-  ReportJson skews = ReportJson::array();
+  OrderedJson skews = OrderedJson::array();
   for (const StartSkew& skew : report.start_skews)
     skews.push_back({{"step", skew.step},
                      {"fault", skew.fault},
@@ -303,13 +303,13 @@ ReportJson lists_json(const RunReport& report) {
           {"rates", rates_json_of(report)}};
 }
 
-ReportJson difference_json(const DiskCoverage::Difference& difference) {
+OrderedJson difference_json(const DiskCoverage::Difference& difference) {
   return {{"offset_bytes", difference.offset_bytes},
           {"bytes", difference.bytes},
-          {"file", difference.file.empty() ? ReportJson() : ReportJson(difference.file)}};
+          {"file", difference.file.empty() ? OrderedJson() : OrderedJson(difference.file)}};
 }
 
-ReportJson coverage_json(const std::optional<DiskCoverage>& coverage) {
+OrderedJson coverage_json(const std::optional<DiskCoverage>& coverage) {
   if (!coverage) return nullptr;
   return {{"compared_bytes", coverage->compared_bytes},
           {"used_bytes", coverage->used_bytes},
@@ -319,14 +319,14 @@ ReportJson coverage_json(const std::optional<DiskCoverage>& coverage) {
           {"differences", json_list(coverage->differences, difference_json)}};
 }
 
-ReportJson copy_steps_json(const std::vector<RehearsalResult::Step>& steps) {
-  ReportJson all;
+OrderedJson copy_steps_json(const std::vector<RehearsalResult::Step>& steps) {
+  OrderedJson all;
   for (const RehearsalResult::Step& step : steps)
     all[std::string(step.name)] = {{"verdict", verdict_name(step.verdict)}, {"what", step.what}};
   return all;
 }
 
-ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
+OrderedJson rehearsal_json(const RehearsalResult& rehearsal) {
   return {{"node", rehearsal.node},
           {"verdict", verdict_name(rehearsal.verdict)},
           {"summary", rehearsal.summary},
@@ -341,10 +341,10 @@ ReportJson rehearsal_json(const RehearsalResult& rehearsal) {
 }
 
 // Each member is there only if it has something to say.
-void add_aftermath_json(const RunReport& report, ReportJson& root) {
+void add_aftermath_json(const RunReport& report, OrderedJson& root) {
   const Aftermath& aftermath = report.aftermath;
   if (!aftermath.price_json.empty())
-    root["price"] = ReportJson::parse(aftermath.price_json, nullptr, false);
+    root["price"] = OrderedJson::parse(aftermath.price_json, nullptr, false);
   if (aftermath.resync_bytes > 0)
     root["resync"] = {{"bytes", aftermath.resync_bytes},
                       {"took_ms", to_ms(aftermath.resync_took_ns)}};
@@ -367,9 +367,9 @@ void add_aftermath_json(const RunReport& report, ReportJson& root) {
 }  // namespace
 
 std::string render_json(const RunReport& report, const View& /*view*/) {
-  ReportJson power = ReportJson::object();
+  OrderedJson power = OrderedJson::object();
   for (const NodePower& node : report.power) power[node.node] = node.kind;
-  ReportJson root{
+  OrderedJson root{
       {"schema_version", report.schema_version},
       {"verdict", run_verdict_name(report.verdict)},
       {"class", cluster_class_name(report.cluster_class)},
@@ -386,7 +386,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
       {"evidence_level", report.evidence_level},
       {"why", report.why},
       {"next_steps", steps_in_one_list(report)},
-      {"fault", report.faults.empty() ? ReportJson() : fault_json(report.faults.front())},
+      {"fault", report.faults.empty() ? OrderedJson() : fault_json(report.faults.front())},
       {"faults", json_list(report.faults, fault_json)},
       {"rto", rto_json(report)},
       {"latency", latency_json(report)},
@@ -395,7 +395,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
       {"alarm", alarm_json(report)},
       {"checks", json_list(report.checks, check_json)}};
   root.update(lists_json(report));
-  root["sibling"] = report.sibling ? sibling_json(*report.sibling) : ReportJson();
+  root["sibling"] = report.sibling ? sibling_json(*report.sibling) : OrderedJson();
   root["not_measured"] = report.not_measured;
   root["history_truncated"] = report.history_truncated;
   root["aborted"] = report.aborted.english();
@@ -411,7 +411,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
     root["twin"] = {{"of", report.twin->name},
                     {"versions", report.twin->versions},
                     {"lacks", report.twin->lacks}};
-  ReportJson refusing = ReportJson::array();
+  OrderedJson refusing = OrderedJson::array();
   for (const StorageTrouble::Volume& volume : report.storage.refusing)
     refusing.push_back({{"node", volume.node},
                         {"volume", volume.what},
@@ -425,7 +425,7 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   return dump_json(root, 2);
 }
 
-void to_json(ReportJson& json, const TrialResult& trial) {
+void to_json(OrderedJson& json, const TrialResult& trial) {
   json = {{"node", trial.node},
           {"verdict", verdict_name(trial.verdict)},
           {"summary", trial.summary},

@@ -5,17 +5,17 @@
 namespace ernstfall {
 namespace {
 
-ReportJson run_json(const SuiteRunResult& run) {
-  ReportJson json{{"number", run.number}, {"run", run.run_id}};
+OrderedJson run_json(const SuiteRunResult& run) {
+  OrderedJson json{{"number", run.number}, {"run", run.run_id}};
   if (!run.level.empty()) json["level"] = run.level;
   json["outcome"] = trial_outcome_name(run.outcome);
   json["counts"] = run.counts();
   json["interrupted"] = run.interrupted;
   json["why"] = run.why;
-  json["verdict"] = run.verdict ? ReportJson(run_verdict_name(*run.verdict)) : ReportJson();
+  json["verdict"] = run.verdict ? OrderedJson(run_verdict_name(*run.verdict)) : OrderedJson();
   json["outage_ms"] = {{"lower", or_null(run.outage_lower_ms)},
                        {"upper", or_null(run.outage_upper_ms)}};
-  json["lost"] = run.lost ? ReportJson(*run.lost) : ReportJson();
+  json["lost"] = run.lost ? OrderedJson(*run.lost) : OrderedJson();
   json["during_fault"] = {{"good", run.answers.good},
                           {"bad", run.answers.bad},
                           {"error_rate_percent", or_null(run.answers.error_rate_percent())},
@@ -23,15 +23,15 @@ ReportJson run_json(const SuiteRunResult& run) {
   return json;
 }
 
-ReportJson suite_measure_json(const SuiteMeasure& measure) {
-  ReportJson json = measure.values;
+OrderedJson suite_measure_json(const SuiteMeasure& measure) {
+  OrderedJson json = measure.values;
   json.update({{"name", measure.name()},
                {"unit", measure.kind == MeasureKind::loss ? "writes" : "ms"},
                {"median_interval_90", or_null(measure.median_interval)}});
   return json;
 }
 
-ReportJson level_json(const ThresholdLevel& level) {
+OrderedJson level_json(const ThresholdLevel& level) {
   return {{"level", level.text},
           {"value", level.value},
           {"held", level.count.held},
@@ -39,19 +39,19 @@ ReportJson level_json(const ThresholdLevel& level) {
           {"unclear", level.count.unclear}};
 }
 
-ReportJson threshold_json(const ThresholdReport& threshold) {
+OrderedJson threshold_json(const ThresholdReport& threshold) {
   const SearchResult& result = threshold.result;
   const auto level_or_null = [&threshold](std::optional<std::size_t> level) {
-    return level ? ReportJson{{"level", threshold.levels[*level].text},
-                              {"value", threshold.levels[*level].value}}
-                 : ReportJson();
+    return level ? OrderedJson{{"level", threshold.levels[*level].text},
+                               {"value", threshold.levels[*level].value}}
+                 : OrderedJson();
   };
-  ReportJson tried = ReportJson::array();
+  OrderedJson tried = OrderedJson::array();
   for (const ThresholdLevel& level : threshold.levels)
     if (level.count.counted() + level.count.unclear > 0) tried.push_back(level_json(level));
-  ReportJson mixed = ReportJson::array();
+  OrderedJson mixed = OrderedJson::array();
   for (const std::size_t level : result.mixed) mixed.push_back(threshold.levels[level].text);
-  ReportJson inversions = ReportJson::array();
+  OrderedJson inversions = OrderedJson::array();
   for (const SearchResult::Inversion& inversion : result.inversions)
     inversions.push_back({{"broke", threshold.levels[inversion.broke].text},
                           {"held", threshold.levels[inversion.held].text}});
@@ -82,23 +82,23 @@ ReportJson threshold_json(const ThresholdReport& threshold) {
 }  // namespace
 
 std::string render_json(const SuiteReport& report, const View& /*view*/) {
-  ReportJson json{{"schema_version", report.schema_version},
-                  {"suite", report.suite_id},
-                  {"kind", suite_kind_name(report.kind)},
-                  {"scenario", report.scenario},
-                  {"title", report.title},
-                  {"cluster", report.cluster},
-                  {"load", report.load},
-                  {"seed", report.seed},
-                  {"started", report.started_utc},
-                  {"program_version", report.program_version},
-                  {"result", suite_word(report)},
-                  {"headline", suite_headline(report)},
-                  {"dirty", report.dirty},
-                  {"end", report.end},
-                  {"held", report.held},
-                  {"broke", report.broke},
-                  {"not_counted", report.not_counted}};
+  OrderedJson json{{"schema_version", report.schema_version},
+                   {"suite", report.suite_id},
+                   {"kind", suite_kind_name(report.kind)},
+                   {"scenario", report.scenario},
+                   {"title", report.title},
+                   {"cluster", report.cluster},
+                   {"load", report.load},
+                   {"seed", report.seed},
+                   {"started", report.started_utc},
+                   {"program_version", report.program_version},
+                   {"result", suite_word(report)},
+                   {"headline", suite_headline(report)},
+                   {"dirty", report.dirty},
+                   {"end", report.end},
+                   {"held", report.held},
+                   {"broke", report.broke},
+                   {"not_counted", report.not_counted}};
   if (report.threshold) {
     json["threshold"] = threshold_json(*report.threshold);
   } else {

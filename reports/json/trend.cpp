@@ -6,10 +6,10 @@
 namespace ernstfall {
 namespace {
 
-ReportJson shift_json(const TrendShift& shift) {
-  ReportJson changes = ReportJson::array();
+OrderedJson shift_json(const TrendShift& shift) {
+  OrderedJson changes = OrderedJson::array();
   for (const DatedChange& one : shift.changes) {
-    ReportJson change{{"since", one.started_utc}};
+    OrderedJson change{{"since", one.started_utc}};
     change.update(one.change);
     changes.push_back(std::move(change));
   }
@@ -22,7 +22,7 @@ ReportJson shift_json(const TrendShift& shift) {
       {"changes", std::move(changes)}};
 }
 
-ReportJson trend_scenario_json(const TrendScenario& row) {
+OrderedJson trend_scenario_json(const TrendScenario& row) {
   return {{"scenario", row.scenario},
           {"proof", or_null(row.proof)},
           {"since", row.since_utc},
@@ -36,17 +36,17 @@ ReportJson trend_scenario_json(const TrendScenario& row) {
           {"runs", row.runs}};
 }
 
-ReportJson trend_night_json(const NightReport& night) {
+OrderedJson trend_night_json(const NightReport& night) {
   return {{"night_id", night.night_id},
           {"started", night.started_utc},
           {"ended", or_null(night.ended_utc)},
           {"outcome", night_outcome_name(night.outcome)},
-          {"ended_by", night.ended_by ? ReportJson(not_run_name(*night.ended_by)) : ReportJson()},
+          {"ended_by", night.ended_by ? OrderedJson(not_run_name(*night.ended_by)) : OrderedJson()},
           {"why", night.why}};
 }
 
-ReportJson trend_takeover_json(const TrendTakeover& takeover) {
-  ReportJson json = takeover.run;
+OrderedJson trend_takeover_json(const TrendTakeover& takeover) {
+  OrderedJson json = takeover.run;
   json.update({{"scenario", takeover.run.scenario},
                {"takeover_ms", or_null(takeover.run.takeover_ms)},
                {"predicted_outage_ms", or_null(takeover.predicted_ms)},
@@ -54,7 +54,7 @@ ReportJson trend_takeover_json(const TrendTakeover& takeover) {
   return json;
 }
 
-ReportJson trend_month_json(const TrendMonth& month) {
+OrderedJson trend_month_json(const TrendMonth& month) {
   return {{"month", month.month},
           {"rehearsals", month.rehearsals},
           {"other_runs", month.other_runs},
@@ -65,10 +65,10 @@ ReportJson trend_month_json(const TrendMonth& month) {
 }  // namespace
 
 std::string render_json(const TrendReport& trend, const View& /*view*/) {
-  ReportJson gaps = ReportJson::array();
+  OrderedJson gaps = OrderedJson::array();
   for (const TrendGap& gap : trend.gaps)
     gaps.push_back({{"after", gap.after_utc}, {"nights", gap.nights}});
-  ReportJson thresholds = ReportJson::array();
+  OrderedJson thresholds = OrderedJson::array();
   for (const PastThreshold& one : trend.thresholds)
     thresholds.push_back({{"scenario", one.scenario},
                           {"suite", one.suite_id},
@@ -77,16 +77,16 @@ std::string render_json(const TrendReport& trend, const View& /*view*/) {
                           {"end", one.end},
                           {"held", one.held},
                           {"failed", one.failed}});
-  const ReportJson root{{"schema_version", trend.schema_version},
-                        {"cluster", trend.cluster},
-                        {"at", trend.now_utc},
-                        {"scenarios", json_list(trend.scenarios, trend_scenario_json)},
-                        {"rehearsals", trend.rehearsals},
-                        {"takeovers", json_list(trend.takeovers, trend_takeover_json)},
-                        {"months", json_list(trend.months, trend_month_json)},
-                        {"nights", json_list(trend.nights, trend_night_json)},
-                        {"missing_nights", std::move(gaps)},
-                        {"thresholds", std::move(thresholds)}};
+  const OrderedJson root{{"schema_version", trend.schema_version},
+                         {"cluster", trend.cluster},
+                         {"at", trend.now_utc},
+                         {"scenarios", json_list(trend.scenarios, trend_scenario_json)},
+                         {"rehearsals", trend.rehearsals},
+                         {"takeovers", json_list(trend.takeovers, trend_takeover_json)},
+                         {"months", json_list(trend.months, trend_month_json)},
+                         {"nights", json_list(trend.nights, trend_night_json)},
+                         {"missing_nights", std::move(gaps)},
+                         {"thresholds", std::move(thresholds)}};
   return dump_json(root, 2);
 }
 

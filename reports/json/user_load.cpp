@@ -4,11 +4,11 @@
 namespace ernstfall {
 namespace {
 
-ReportJson use_json(const ResourceUse& use) {
+OrderedJson use_json(const ResourceUse& use) {
   return {{"node", use.node}, {"resource", use.resource}, {"share", use.share}};
 }
 
-ReportJson ramp_step_json(const CapacityStep& step) {
+OrderedJson ramp_step_json(const CapacityStep& step) {
   return {{"clients", step.clients},
           {"bits_per_s", or_null(step.bits_per_s)},
           {"uses", json_list(step.uses, use_json)}};
@@ -16,7 +16,7 @@ ReportJson ramp_step_json(const CapacityStep& step) {
 
 }  // namespace
 
-void to_json(ReportJson& json, const KindResult& kind) {
+void to_json(OrderedJson& json, const KindResult& kind) {
   json = {{"kind", file_kind_name(kind.kind)},
           {"file_bytes", kind.bytes},
           {"verdict", verdict_name(kind.verdict)},
@@ -27,7 +27,7 @@ void to_json(ReportJson& json, const KindResult& kind) {
           {"problem", or_null(kind.problem.english())}};
 }
 
-void to_json(ReportJson& json, const CapacityResult& ramp) {
+void to_json(OrderedJson& json, const CapacityResult& ramp) {
   json = {{"of", ramp.uploads ? "uploads" : "downloads"},
           {"node", or_null(ramp.server)},
           {"file_bytes", ramp.file_bytes},

@@ -20,8 +20,6 @@
 namespace ernstfall {
 namespace {
 
-using OrderedJson = nlohmann::ordered_json;
-
 struct Grid {
   TimeNs begin = 0;
   TimeNs width = 1;

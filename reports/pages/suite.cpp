@@ -192,30 +192,30 @@ Section runs(const SuiteReport& report) {
 
 // The input of threshold.js: levels as numbers, and each run's result.
 std::string curve_json(const SuiteReport& report, Language language) {
-  using Curve = nlohmann::ordered_json;
   const ThresholdReport& threshold = *report.threshold;
   const auto value_of = [&threshold](std::optional<std::size_t> level) {
-    return level ? Curve(threshold.levels[*level].value) : Curve();
+    return level ? OrderedJson(threshold.levels[*level].value) : OrderedJson();
   };
-  Curve runs = Curve::array();
+  OrderedJson runs = OrderedJson::array();
   for (const SuiteRunResult& run : report.runs) {
     const auto level = std::ranges::find(threshold.levels, run.level, &ThresholdLevel::text);
     if (level == threshold.levels.end()) continue;
     const auto rate = run.answers.error_rate_percent();
-    runs.push_back({{"x", level->value},
-                    {"outcome", run.counts() ? trial_outcome_name(run.outcome) : "unclear"},
-                    {"rate", rate ? Curve(*rate) : Curve()},
-                    {"p99", run.answers.p99_ms ? Curve(*run.answers.p99_ms) : Curve()}});
+    runs.push_back(
+        {{"x", level->value},
+         {"outcome", run.counts() ? trial_outcome_name(run.outcome) : "unclear"},
+         {"rate", rate ? OrderedJson(*rate) : OrderedJson()},
+         {"p99", run.answers.p99_ms ? OrderedJson(*run.answers.p99_ms) : OrderedJson()}});
   }
-  Curve json{{"vary", threshold.vary},
-             {"kind", threshold.kind},
-             {"log", threshold.log},
-             {"reversed", !threshold.more_is_worse},
-             {"first", threshold.levels.front().value},
-             {"last", threshold.levels.back().value},
-             {"held", value_of(threshold.result.held)},
-             {"failed", value_of(threshold.result.failed)},
-             {"runs", runs}};
+  OrderedJson json{{"vary", threshold.vary},
+                   {"kind", threshold.kind},
+                   {"log", threshold.log},
+                   {"reversed", !threshold.more_is_worse},
+                   {"first", threshold.levels.front().value},
+                   {"last", threshold.levels.back().value},
+                   {"held", value_of(threshold.result.held)},
+                   {"failed", value_of(threshold.result.failed)},
+                   {"runs", runs}};
   if (language != Language::english) json["words"] = script_words(language);
   return script_json(dump_json(json));
 }

@@ -1,13 +1,12 @@
 // fake_netcup: Keycloak's token endpoint and the part of the Server Control Panel's REST API that
 // switches a server.
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "tests/mocks/fake_power.h"
 
 namespace ernstfall::mocks {
 namespace {
 
-using Json = nlohmann::json;
 using Answer = HttpServer::Answer;
 
 // kSecret in a form.

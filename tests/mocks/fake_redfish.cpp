@@ -1,15 +1,13 @@
 // fake_redfish: a management controller with one system, as DMTF's DSP0266 describes it.
 #include <openssl/evp.h>
 
-#include <nlohmann/json.hpp>
-
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "tests/mocks/fake_power.h"
 
 namespace ernstfall::mocks {
 namespace {
 
-using Json = nlohmann::json;
 using Answer = HttpServer::Answer;
 
 constexpr const char* kAction = "/redfish/v1/Systems/1/Actions/ComputerSystem.Reset";

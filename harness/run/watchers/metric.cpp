@@ -1,8 +1,7 @@
 // metric: instant queries by Prometheus's HTTP API, and the streak of wrong answers.
 #include "harness/run/watchers/metric.h"
 
-#include <nlohmann/json.hpp>
-
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
@@ -11,8 +10,6 @@
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 Result<std::optional<double>> worst_of(const Json& data, const MetricCondition& condition) {
   const std::string type = json_text_at(data, {"resultType"});

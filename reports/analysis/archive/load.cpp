@@ -2,21 +2,19 @@
 #include "reports/analysis/archive/load.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <vector>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/json.h"
 #include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "probes/checks/observer.h"
-#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 
 // What is still to be undone on a node, in words; empty if nothing is.
 Text owed_text(const JournalState& journal) {

@@ -9,12 +9,9 @@
 #include "probes/checks/check.h"
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/recovery/steps.h"
-#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 // meta.json and result.json share these fields.
 RunSummary identity_from(const Json& json, const std::filesystem::path& run_folder) {
@@ -118,11 +115,12 @@ std::optional<double> ended_by_test_in_result(const Json& result, const RunSumma
 }  // namespace
 
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal) {
-  using Ordered = nlohmann::ordered_json;
   if (!rehearsal) return nullptr;
-  const auto nullable = [](const auto& value) { return value ? Ordered(*value) : Ordered(); };
-  Ordered json{{"could_take_over", nullable(rehearsal->could_take_over)},
-               {"summary", rehearsal->summary}};
+  const auto nullable = [](const auto& value) {
+    return value ? OrderedJson(*value) : OrderedJson();
+  };
+  OrderedJson json{{"could_take_over", nullable(rehearsal->could_take_over)},
+                   {"summary", rehearsal->summary}};
   for (const auto& [key, time] : kRehearsedTimes) json[key] = nullable((*rehearsal).*time);
   for (const auto& [key, number] : kComparedNumbers) json[key] = nullable((*rehearsal).*number);
   return json;

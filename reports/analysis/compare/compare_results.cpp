@@ -13,8 +13,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
-
 constexpr std::size_t kMaxDifferences = 50;
 // Fields that results of earlier versions do not have. They differ only if they correct something.
 constexpr std::array kAddedSince{"latency", "aborted_message", "reaction_ms", "beside"};

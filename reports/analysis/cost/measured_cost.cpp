@@ -2,19 +2,16 @@
 #include "reports/analysis/cost/measured_cost.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
 #include "reports/analysis/recovery/steps.h"
-#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 bool has_failed(const Json& result, const CheckType& type) {
   const std::vector<Json> checks = objects_of(result, "checks");

@@ -5,7 +5,6 @@
 
 #include "harness/core/json.h"
 #include "reports/analysis/archive/folders.h"
-#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {

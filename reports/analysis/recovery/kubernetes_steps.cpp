@@ -2,8 +2,8 @@
 #include "reports/analysis/recovery/kubernetes_steps.h"
 
 #include <algorithm>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "probes/checks/nodes_ready.h"
@@ -11,8 +11,6 @@
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 // The first change after the effect that `wanted` accepts. A newly opened watch may report old
 // state.

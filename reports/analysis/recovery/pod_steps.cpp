@@ -1,16 +1,14 @@
 // pod_steps: where a pod follows its volume: the node that has it gets a label, and the scheduler puts the pod there.
 #include <map>
-#include <nlohmann/json.hpp>
 #include <set>
 
+#include "harness/core/json.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/recovery/kubernetes_steps.h"
 
 namespace ernstfall {
 namespace {
-
-using Json = nlohmann::json;
 
 // Calls `seen` for each change of that kind until users were served again.
 template <typename Seen>

@@ -2,18 +2,16 @@
 #include "reports/analysis/run/acceptance.h"
 
 #include <array>
-#include <nlohmann/json.hpp>
 
-#include "reports/analysis/run/stored.h"
+#include "harness/core/json.h"
 
 namespace ernstfall {
 namespace {
 
 using State = Acceptance::State;
-using AcceptanceJson = nlohmann::ordered_json;
 
-AcceptanceJson limit_json(const std::optional<Nanos>& limit) {
-  return limit ? AcceptanceJson(to_ms(limit->count())) : AcceptanceJson();
+OrderedJson limit_json(const std::optional<Nanos>& limit) {
+  return limit ? OrderedJson(to_ms(limit->count())) : OrderedJson();
 }
 
 std::optional<Nanos> limit_from(const nlohmann::json& json, const char* key) {
@@ -28,14 +26,14 @@ std::string_view acceptance_state_name(State state) {
   return kNames.at(static_cast<std::size_t>(state));
 }
 
-AcceptanceJson acceptance_json(const std::optional<Acceptance>& acceptance) {
+OrderedJson acceptance_json(const std::optional<Acceptance>& acceptance) {
   if (!acceptance) return nullptr;
   const AcceptedOutcome& by = acceptance->by;
   return {{"state", acceptance_state_name(acceptance->state)},
           {"reason", by.reason},
           {"until", by.until},
           {"rto_max_ms", limit_json(by.rto_max)},
-          {"lost_max", by.lost_max ? AcceptanceJson(*by.lost_max) : AcceptanceJson()},
+          {"lost_max", by.lost_max ? OrderedJson(*by.lost_max) : OrderedJson()},
           {"redundancy_max_ms", limit_json(by.redundancy_max)},
           {"worse", acceptance->worse}};
 }

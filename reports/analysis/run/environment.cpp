@@ -15,7 +15,6 @@
 #include "harness/drbd/options.h"
 #include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
-#include "reports/analysis/run/stored.h"
 
 namespace ernstfall {
 namespace {

@@ -4,9 +4,9 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/process/process.h"
 #include "tests/unit/cli/program_testing.h"
 
@@ -14,7 +14,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 using program_testing::kGoodCluster;
 using program_testing::Program;
 using ::testing::AllOf;

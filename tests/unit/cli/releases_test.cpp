@@ -3,15 +3,14 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "tests/unit/cli/program_testing.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 using program_testing::Program;
 using ::testing::AllOf;
 using ::testing::HasSubstr;

@@ -3,8 +3,8 @@
 #include <gtest/gtest.h>
 
 #include <filesystem>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/process/process.h"
 #include "tests/unit/cli/program_testing.h"
 
@@ -12,7 +12,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 using program_testing::kBad;
 using program_testing::kGoodCluster;
 using program_testing::Program;

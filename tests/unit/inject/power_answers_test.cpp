@@ -3,8 +3,8 @@
 
 #include <map>
 #include <mutex>
-#include <nlohmann/json.hpp>
 
+#include "harness/core/json.h"
 #include "harness/inject/power.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/properties.h"
@@ -13,7 +13,6 @@ namespace ernstfall {
 namespace {
 
 using mocks::HttpServer;
-using AnyJson = nlohmann::ordered_json;
 using Kind = PowerConfig::Kind;
 
 class PowerAnswers : public testing::Test {
@@ -37,14 +36,14 @@ class PowerAnswers : public testing::Test {
   }
 
   // Other members beside and before what is asked for, in any order.
-  static std::string with_noise(const std::string& name, const AnyJson& value) {
-    AnyJson all = AnyJson::object();
+  static std::string with_noise(const std::string& name, const OrderedJson& value) {
+    OrderedJson all = OrderedJson::object();
     const std::size_t place = testing_support::number_in(0, 4);
     for (std::size_t i = 0; i < 5; ++i) {
       if (i == place) all[name] = value;
-      const AnyJson other = testing_support::chance(0.5)
-                                ? AnyJson(testing_support::text_from("OnOff{}\"\\\n", 6))
-                                : AnyJson{{name, "On"}, {"deep", {1, nullptr}}};
+      const OrderedJson other = testing_support::chance(0.5)
+                                    ? OrderedJson(testing_support::text_from("OnOff{}\"\\\n", 6))
+                                    : OrderedJson{{name, "On"}, {"deep", {1, nullptr}}};
       all["x" + testing_support::text_from("abc@.#", 5)] = other;
     }
     return all.dump(testing_support::chance(0.5) ? 2 : -1);
@@ -98,7 +97,8 @@ TEST_F(PowerAnswers, Redfish) {
                 {"Paused", PowerState::on},
                 {"null", PowerState::changing}},
                [](const std::string& word) {
-                 return with_noise("PowerState", word == "null" ? AnyJson() : AnyJson(word));
+                 return with_noise("PowerState",
+                                   word == "null" ? OrderedJson() : OrderedJson(word));
                });
 }
 
@@ -106,13 +106,13 @@ TEST_F(PowerAnswers, Redfish) {
 TEST_F(PowerAnswers, RedfishOrdersNothingElseThanAPowerCut) {
   const auto control = make_redfish_switch(config_);
   EXPECT_TRUE(testing_support::holds(120, [&] {
-    AnyJson reset{{"target", "/reset"}};
-    const AnyJson types{"On", "GracefulShutdown", "ForceOff", "PushPowerButton"};
+    OrderedJson reset{{"target", "/reset"}};
+    const OrderedJson types{"On", "GracefulShutdown", "ForceOff", "PushPowerButton"};
     if (testing_support::chance(0.5)) reset["ResetType@Redfish.AllowableValues"] = types;
     if (testing_support::chance(0.5)) reset["@Redfish.ActionInfo"] = "/info";
-    const AnyJson all{
+    const OrderedJson all{
         {"Actions", {{"#ComputerSystem.Reset", reset}}},
-        {"Parameters", AnyJson::array({{{"Name", "ResetType"}, {"AllowableValues", types}}})}};
+        {"Parameters", OrderedJson::array({{{"Name", "ResetType"}, {"AllowableValues", types}}})}};
     {
       const std::lock_guard lock(mutex_);
       body_ = testing_support::chance(0.3) ? all.dump() : testing_support::damaged(all.dump());
@@ -137,8 +137,9 @@ TEST_F(PowerAnswers, Netcup) {
                 {"NOSTATE", PowerState::changing},
                 {"DISK_SNAPSHOT", PowerState::changing}},
                [](const std::string& word) {
-                 const AnyJson live = AnyJson::parse(with_noise("state", AnyJson(word)));
-                 AnyJson server = AnyJson::parse(with_noise("serverLiveInfo", live));
+                 const OrderedJson live =
+                     OrderedJson::parse(with_noise("state", OrderedJson(word)));
+                 OrderedJson server = OrderedJson::parse(with_noise("serverLiveInfo", live));
                  server["id"] = 4711;
                  return server.dump();
                });

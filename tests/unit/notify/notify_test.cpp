@@ -6,10 +6,10 @@
 
 #include <atomic>
 #include <cstdlib>
-#include <nlohmann/json.hpp>
 #include <regex>
 
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/notify/encode.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/moments.h"
@@ -21,7 +21,6 @@ namespace {
 using mocks::HttpServer;
 using News = NotifyConfig::Event;
 using Fault = HttpServer::Answer::Fault;
-using Json = nlohmann::json;
 using testing::HasSubstr;
 using testing::Not;
 

@@ -4,9 +4,8 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
-
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/lang/messages.h"
 #include "reports/render.h"
 #include "tests/mocks/temp_folder.h"
@@ -17,7 +16,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 using testing::HasSubstr;
 using testing::Not;
 

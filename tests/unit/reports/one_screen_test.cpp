@@ -19,8 +19,12 @@ using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::Not;
 
+std::string unwrapped(const std::string& text) {
+  return join(words_of(on_one_line(text)), " ");
+}
+
 std::string screen_of(const RunReport& report) {
-  return on_one_line(render(report, {.one_screen = true}));
+  return unwrapped(render(report, {.one_screen = true}));
 }
 
 TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
@@ -57,7 +61,7 @@ TEST(OneScreen, KeepsTheAlarmOfADirtyRun) {
 }
 
 TEST(Advice, AnAlternativeIsNoFurtherStep) {
-  EXPECT_THAT(on_one_line(render(assembled(mocks::kill_prod()))),
+  EXPECT_THAT(unwrapped(render(assembled(mocks::kill_prod()))),
               AllOf(HasSubstr("3. have Pacemaker"),
                     HasSubstr("Or, instead of steps 2 and 3: 1. move to DRBD 9"),
                     HasSubstr("2. then have drbd-reactor"), Not(HasSubstr(" 4. "))));

@@ -2,9 +2,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
 #include <pugixml.hpp>
 
+#include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/compare/compare_results.h"
@@ -19,7 +19,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
 using report_testing::assembled;
 using report_testing::check_of;
 using testing::HasSubstr;

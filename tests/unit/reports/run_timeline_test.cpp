@@ -4,8 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
-
+#include "harness/core/json.h"
 #include "reports/render.h"
 #include "tests/mocks/page_scripts.h"
 #include "tests/mocks/synthetic_run.h"
@@ -14,7 +13,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
 using report_testing::assembled;
 using testing::HasSubstr;
 using testing::MatchesRegex;

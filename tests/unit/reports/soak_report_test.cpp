@@ -2,8 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include <nlohmann/json.hpp>
-
+#include "harness/core/json.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_run.h"
 #include "tests/unit/reports/report_testing.h"
@@ -11,7 +10,6 @@
 namespace ernstfall {
 namespace {
 
-using Json = nlohmann::json;
 using report_testing::assembled;
 using report_testing::check_of;
 using testing::HasSubstr;

@@ -6,12 +6,12 @@
 #include <algorithm>
 #include <cstdlib>
 #include <filesystem>
-#include <nlohmann/json.hpp>
 #include <regex>
 #include <set>
 
 #include "harness/config/yaml_decoder.h"
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/process/process.h"
 #include "harness/scenario/scenario.h"
 #include "lab/topology.h"
@@ -22,7 +22,6 @@ namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
-using Json = nlohmann::json;
 using testing_support::TempFolder;
 using testing_support::test_catalogue;
 
