@@ -73,29 +73,29 @@ class Answers {
 
 }  // namespace
 
-Patience start_patience(const Cluster& cluster, Nanos timeout) {
+RetryLimits retry_limits(const Cluster& cluster, Nanos timeout) {
   return {Deadline::after(cluster.scaled(kStartMax)),
           std::max(cluster.scaled(kStartRequest), timeout),
           Deadline::after(cluster.scaled(kRefusedMax))};
 }
 
-Status ask_until_good(HttpEngine& http, const Question& question, const Patience& patience,
+Status ask_until_good(HttpEngine& http, const Question& question, const RetryLimits& retries,
                       const std::stop_token& stop, const Say& say) {
   const std::string& url = question.request.url;
   Answers answers;
   bool said = false;
   Nanos pause = kFirstPause;
   const auto deadline = [&] {
-    return answers.refused() ? patience.refused.value_or(patience.deadline) : patience.deadline;
+    return answers.refused() ? retries.refused.value_or(retries.deadline) : retries.deadline;
   };
   while (!deadline().expired()) {
     HttpRequest one = question.request;
-    one.timeout = std::max(patience.request.value_or(deadline().remaining()), Nanos(kNsPerMs));
+    one.timeout = std::max(retries.request.value_or(deadline().remaining()), Nanos(kNsPerMs));
     ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(one), stop));
     const Judgement judgement = question.judge(response);
     if (judgement.outcome == Outcome::ok) return {};
     // The last try may get only the remaining time, so its timeout means nothing.
-    const bool cut_short = !patience.request && deadline().expired();
+    const bool cut_short = !retries.request && deadline().expired();
     if (!response.completed() && cut_short && answers.any()) break;
     answers.add(response, judgement);
     if (say && answers.refused() && !std::exchange(said, true))

@@ -14,7 +14,7 @@
 
 namespace ernstfall {
 
-struct Patience {
+struct RetryLimits {
   Deadline deadline;  // no request starts later
   // Time for one answer, even past the deadline. None: the time remaining.
   std::optional<Nanos> request = {};
@@ -24,7 +24,7 @@ struct Patience {
 };
 // For the first request of a probe or load whose later requests get `timeout`. Scaled for slow
 // clusters, and never less than `timeout`.
-Patience start_patience(const Cluster& cluster, Nanos timeout);
+RetryLimits retry_limits(const Cluster& cluster, Nanos timeout);
 
 struct Question {
   const ServiceConfig& service;  // whose credentials the request carries
@@ -36,7 +36,7 @@ struct Question {
 // A starting service refuses valid credentials at first, so they are tried three times, spread over
 // the time; `say` hears of that at once. Errc::unreachable with the last response and its count, or
 // Errc::auth with the source of the credentials.
-Status ask_until_good(HttpEngine& http, const Question& question, const Patience& patience,
+Status ask_until_good(HttpEngine& http, const Question& question, const RetryLimits& retries,
                       const std::stop_token& stop, const Say& say = {});
 
 }  // namespace ernstfall

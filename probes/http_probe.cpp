@@ -142,13 +142,13 @@ void HttpProbe::upload_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
 }
 
 Status HttpProbe::make_folder() const {
-  return make_service_folder(context_.http, service_, context_.run_id, patience(), context_.stop,
+  return make_service_folder(context_.http, service_, context_.run_id, retries(), context_.stop,
                              context_.say);
 }
 
 Status HttpProbe::ask_at_start(HttpRequest request, Judge judge, std::string_view what) const {
   return ask_until_good(context_.http, {service_, std::move(request), std::move(judge), what},
-                        patience(), context_.stop, context_.say);
+                        retries(), context_.stop, context_.say);
 }
 
 void HttpProbe::stop() {

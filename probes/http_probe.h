@@ -39,7 +39,7 @@ class HttpProbe : public Probe {
   // For start(): these try again until the service cooperates.
   Status make_folder() const;  // the run's, at the service
   Status ask_at_start(HttpRequest request, Judge judge, std::string_view what) const;
-  Patience patience() const { return start_patience(context_.cluster, timeout_); }
+  RetryLimits retries() const { return retry_limits(context_.cluster, timeout_); }
 
   const ProbeContext context_;
   const ServiceConfig& service_;

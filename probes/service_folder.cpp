@@ -29,10 +29,10 @@ Result<Question> about_folder(const ServiceConfig& service, std::string_view met
 }  // namespace
 
 Status make_service_folder(HttpEngine& http, const ServiceConfig& service,
-                           const std::string& run_id, const Patience& patience,
+                           const std::string& run_id, const RetryLimits& retries,
                            const std::stop_token& stop, const Say& say) {
   ERNSTFALL_TRY(const Question question, about_folder(service, "MKCOL", run_id, {201, 405}));
-  return ask_until_good(http, question, patience, stop, say);
+  return ask_until_good(http, question, retries, stop, say);
 }
 
 Status remove_service_folder(HttpEngine& http, const ServiceConfig& service,

@@ -13,7 +13,7 @@ namespace ernstfall {
 // Both retry until they succeed, see ask_until_good(); Errc::usage if the secret cannot be read.
 // Both are idempotent.
 Status make_service_folder(HttpEngine& http, const ServiceConfig& service,
-                           const std::string& run_id, const Patience& patience,
+                           const std::string& run_id, const RetryLimits& retries,
                            const std::stop_token& stop, const Say& say = {});
 // Includes its contents: DELETE on a collection is recursive (RFC 4918, 9.6.1). Also purges it from
 // the trash, if there is one.

@@ -109,7 +109,7 @@ std::vector<std::string> find_in_trash(std::string_view multistatus, std::string
 }
 
 Status purge_from_trash(HttpEngine& http, const ServiceConfig& service, std::string_view name,
-                        const Patience& patience, const std::stop_token& stop, const Say& say) {
+                        const RetryLimits& retries, const std::stop_token& stop, const Say& say) {
   for (const std::string& path : trash_paths(service)) {
     ServiceConfig trash = service;
     trash.files_path = path;
@@ -125,7 +125,7 @@ Status purge_from_trash(HttpEngine& http, const ServiceConfig& service, std::str
     };
     ERNSTFALL_CHECK(
         ask_until_good(http, {service, std::move(list), judge_listing, "looking into the trash"},
-                       patience, stop, say));
+                       retries, stop, say));
     for (const std::string& key : keys) {
       ERNSTFALL_TRY(HttpRequest purge, webdav_request(trash, "DELETE", key));
       int status = 0;
@@ -135,7 +135,7 @@ Status purge_from_trash(HttpEngine& http, const ServiceConfig& service, std::str
       };
       ERNSTFALL_CHECK(ask_until_good(
           http, {service, std::move(purge), judge_purge, "taking the run's files out of the trash"},
-          patience, stop, say));
+          retries, stop, say));
       // 404 and 409: it is gone already.
       if (say && status >= 400 && status != 404 && status != 409)
         say(fmt::format("the run's files stay in the trash of the service: HTTP {}", status));

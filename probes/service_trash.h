@@ -25,6 +25,6 @@ std::vector<std::string> find_in_trash(std::string_view multistatus, std::string
 // Purges every item called `name`, and nothing else, from the trash. Retries until the service
 // answers.
 Status purge_from_trash(HttpEngine& http, const ServiceConfig& service, std::string_view name,
-                        const Patience& patience, const std::stop_token& stop, const Say& say);
+                        const RetryLimits& retries, const std::stop_token& stop, const Say& say);
 
 }  // namespace ernstfall

@@ -15,7 +15,7 @@ struct Assessment;
 struct ComparisonReport;
 struct GateReport;
 struct History;
-struct Ladder;
+struct PlanReport;
 struct LimitsReport;
 struct LintReport;
 struct NightReport;
@@ -42,7 +42,7 @@ struct View {
 Document page_of(const Assessment& assessment, const View& view);
 Document page_of(const ComparisonReport& report, const View& view);
 Document page_of(const GateReport& gate, const View& view);
-Document page_of(const Ladder& ladder, const View& view);
+Document page_of(const PlanReport& report, const View& view);
 Document page_of(const LimitsReport& report, const View& view);
 Document page_of(const LintReport& report, const View& view);
 Document page_of(const NightReport& night, const View& view);
@@ -54,7 +54,7 @@ Document page_of(const TrendReport& trend, const View& view);
 std::string render_json(const Assessment& assessment, const View& view = {});
 std::string render_json(const ComparisonReport& report, const View& view = {});
 std::string render_json(const GateReport& gate, const View& view = {});
-std::string render_json(const Ladder& ladder, const View& view = {});
+std::string render_json(const PlanReport& report, const View& view = {});
 std::string render_json(const LimitsReport& report, const View& view = {});
 std::string render_json(const LintReport& report, const View& view = {});
 std::string render_json(const NightReport& night, const View& view = {});
@@ -65,7 +65,7 @@ std::string render_json(const TrendReport& trend, const View& view = {});
 
 std::string render_junit(const RunReport& report);
 // In Markdown. `taken`: the folders of steps in place, which get only their rollback.
-std::string render_instructions(const Ladder& ladder, Language language,
+std::string render_instructions(const PlanReport& report, Language language,
                                 const std::vector<std::string>& taken = {});
 std::string render_rubric_page();  // docs/reference/rubric.md
 std::string render_lint_page();    // the reference page of the rules of `check`

@@ -1,5 +1,5 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
-title: takeover rehearsal
+title: failover rehearsal
 cause: >-
   each standby mounts a copy of its data and starts the service on it, in a private network
 effect: >-

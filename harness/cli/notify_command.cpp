@@ -24,8 +24,9 @@ Result<ExitCode> test_notifiers(const NotifyArguments& arguments) {
   notice.cluster = cluster.name;
   notice.night = "test";
   notice.hosts = hosts_of(cluster);
-  notice.title = say(arguments.language, {Msg::labelled, {cluster.name, inner(Msg::no_test_word)}});
-  notice.text = say(arguments.language, {Msg::no_test, {cluster.name}});
+  notice.title =
+      say(arguments.language, {Msg::labelled, {cluster.name, inner(Msg::notice_test_word)}});
+  notice.text = say(arguments.language, {Msg::notice_test, {cluster.name}});
   const std::vector<std::string> names = notifier_names(cluster.notify);
   ExitCode code = ExitCode::pass;
   for (std::size_t i = 0; i < names.size(); ++i) {

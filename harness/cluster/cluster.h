@@ -239,7 +239,7 @@ struct ClusterGuards {
   // 01:00-04:00"; none: always.
   std::vector<std::string> windows;
   std::vector<std::string> harness_needs = {};  // nodes without which it cannot undo a fault
-  std::optional<Nanos> outage_max = {};         // of a fault that awaits a takeover
+  std::optional<Nanos> outage_max = {};         // of a fault that awaits a failover
   bool cross_kubelet_limits = false;
 };
 

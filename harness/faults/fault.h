@@ -72,9 +72,9 @@ const FaultType* find_fault(std::string_view name);
 // The names of faults with any of these traits.
 std::vector<std::string> faults_with(const FaultTraits& any);
 bool rehearses(const FaultStep& step);
-// It rehearses a takeover, and injects nothing else.
+// It rehearses a failover, and injects nothing else.
 bool is_rehearsal(const Scenario& scenario);
-// A rehearsal with this tag tries an upgrade on its copy, in place of a takeover.
+// A rehearsal with this tag tries an upgrade on its copy, in place of a failover.
 inline constexpr const char* kUpgradeTrialTag = "upgrade-trial";
 bool is_upgrade_trial(const Scenario& scenario);
 

@@ -43,7 +43,7 @@ class Journal {
 
 // One undo as the journal knows it.
 struct UndoEntry {
-  // fault: undone at once. restore: a runbook's rollback; only after redundancy is restored.
+  // fault: undone at once. restore: a runbook's failback; only after redundancy is restored.
   // residue: the cluster differs from its state before the run; clean when it no longer does.
   enum class Stage { fault, restore, residue };
   int id = 0;

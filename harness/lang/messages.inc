@@ -26,7 +26,7 @@
 #include "harness/lang/gate.inc"
 #include "harness/lang/limits.inc"
 #include "harness/lang/user_load.inc"
-#include "harness/lang/ladder.inc"
+#include "harness/lang/plan.inc"
 #include "harness/lang/trend.inc"
 #include "harness/lang/twin.inc"
 #include "harness/lang/rehearsal.inc"

@@ -102,7 +102,7 @@ std::vector<const LintRule*> lint_rules() {
 Text LintRule::explanation() const {
   if (remedy.empty()) return why;
   const RemedyAdvice advice = advice_of(remedy);
-  return sentences(why, {Msg::la_advice_sentence, {inner(advice.change), inner(advice.cost)}});
+  return sentences(why, {Msg::plan_advice_sentence, {inner(advice.change), inner(advice.cost)}});
 }
 
 const LintRule* find_lint_rule(std::string_view id) {

@@ -1,4 +1,4 @@
-// ledger: a schedule that sends writes, a book that records them, and the way back to read them.
+// ledger: a schedule that sends writes, a book that records them, and the audit that reads them back.
 #include "harness/load/ledger.h"
 
 #include <cmath>
@@ -44,7 +44,7 @@ class WebdavLedger final : public Ledger {
         spec_(spec),
         source_(source),
         request_(std::move(request)),
-        read_max_(*start_patience(cluster, spec.timeout).request),
+        read_max_(*retry_limits(cluster, spec.timeout).request),
         patience_(cluster.scaled(LedgerAudit::kPatience)),
         book_(std::make_shared<LedgerBook>(
             history, source, most_in_flight(spec.timeout, spec.rate_hz, kMaxWritesInFlight))),
@@ -161,7 +161,7 @@ Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine
   ERNSTFALL_CHECK(check_spec(spec));
   ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "PUT", ""));
   ERNSTFALL_CHECK(make_service_folder(http, *cluster.service, run_id,
-                                      start_patience(cluster, spec.timeout), stop));
+                                      retry_limits(cluster, spec.timeout), stop));
   Source described;
   described.name = writer;
   described.kind = std::string(kLedgerWebdav.name);

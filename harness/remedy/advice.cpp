@@ -14,7 +14,7 @@ RemedyAdvice advice_of(std::string_view remedy) {
   if (!kShipped) return {with_note(bare, to_string(kShipped.error())), {}};
   const Remedy* found = find_by(kShipped->all, &Remedy::name, name);
   if (found == nullptr) return {bare, {}};
-  return {{Msg::la_advice, {found->change, name}}, found->cost, found->unproven};
+  return {{Msg::plan_advice, {found->change, name}}, found->cost, found->unproven};
 }
 
 }  // namespace ernstfall

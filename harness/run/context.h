@@ -63,7 +63,7 @@ struct RunContext {
   std::atomic<bool> touched = false;
   std::atomic<bool> aborted = false;
   std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
-  bool owes_way_back = false;
+  bool owes_failback = false;
   bool runbook_begun = false;
   std::atomic<bool> runbook_failed = false;
   bool volume_is_dead = false;

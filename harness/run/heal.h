@@ -41,7 +41,7 @@ struct HealOptions {
 };
 
 // Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
-// then the runbook's rollback; then sees to it that users are served, and compares
+// then the runbook's failback; then sees to it that users are served, and compares
 // the cluster with its state before the run.
 // Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
@@ -52,7 +52,7 @@ Status heal_as_keeper(const std::filesystem::path& run_folder, const World& worl
 
 // Without a journal: powers on every node that is off, undoes every fault whose marks are found on
 // a node, and waits for redundancy. That proves the undo of every fault of the older runs below
-// `runs_root`, and closes it in their journals. It proves neither a runbook's rollback nor that the
+// `runs_root`, and closes it in their journals. It proves neither a runbook's failback nor that the
 // cluster is as it was before a run: those stay open, and are problems.
 Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
                                 const std::stop_token& stop);

@@ -57,8 +57,8 @@ class Aftercare {
     const Redundancy redundancy = healer_.wait_for_redundancy(wait);
     if (redundancy.trouble.empty()) return true;
     (void)journal_.leave_open(residue_undo(), redundancy.trouble, redundancy.pending);
-    if (const UndoEntry* way_back = state_.open(UndoEntry::Stage::restore))
-      (void)journal_.leave_open(*way_back, Msg::end_way_back_waits, redundancy.pending);
+    if (const UndoEntry* failback = state_.open(UndoEntry::Stage::restore))
+      (void)journal_.leave_open(*failback, Msg::end_way_back_waits, redundancy.pending);
     return false;
   }
 
@@ -66,7 +66,7 @@ class Aftercare {
     if (state_.open(UndoEntry::Stage::restore) == nullptr) return true;
     healer_.say("running the failback");
     const Status back =
-        take_way_back(healer_.nodes, folder_, journal_, cluster_.scaled(kServiceBackMax),
+        take_failback(healer_.nodes, folder_, journal_, cluster_.scaled(kServiceBackMax),
                       step_report(""), healer_.stop);
     care_.allow_another_repair();
     cared_ = false;

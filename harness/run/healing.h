@@ -26,7 +26,7 @@ struct Healing {
   Redundancy wait_for_redundancy(RedundancyWait wait = {});
 };
 
-// Once a run's faults are undone: redundancy, the way back, the service, and the comparison.
+// Once a run's faults are undone: redundancy, the failback, the service, and the comparison.
 void finish_recovery(Healing& healer, const std::filesystem::path& run_folder, JournalState& state,
                      Journal& journal);
 

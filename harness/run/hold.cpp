@@ -39,16 +39,16 @@ class Hold {
  private:
   Deadline after(Nanos time) const { return Deadline::at(run_.clock.steady(confirmed_at_) + time); }
 
-  // A standby that becomes Primary shows that a takeover is under way, whoever began it.
+  // A standby that becomes Primary shows that a failover is under way, whoever began it.
   Deadline end() {
     if (!step_.await_takeover || !as_written().expired() || run_.runbook_failed)
       return as_written();
     if (!promoted_after_ && run_.board->promoted_since(confirmed_at_, targets_))
       promoted_after_ = Nanos(run_.clock.now() - confirmed_at_);
     const Nanos longest =
-        takeover_.limited(promoted_after_ ? std::max(takeover_.overdue_after,
-                                                     *promoted_after_ + takeover_.after_promotion)
-                                          : takeover_.overdue_after);
+        failover_.limited(promoted_after_ ? std::max(failover_.overdue_after,
+                                                     *promoted_after_ + failover_.after_promotion)
+                                          : failover_.overdue_after);
     if (longest <= step_.hold || (!is_longer_ && run_.service_stable())) return as_written();
     if (!std::exchange(is_longer_, true))
       run_.progress.note(
@@ -60,7 +60,7 @@ class Hold {
   const FaultStep& step_;
   const std::vector<std::string> targets_;
   const TimeNs confirmed_at_ = run_.clock.now();
-  const TakeoverWait takeover_ = takeover_wait(run_.plan, run_.cluster, run_.options.outage_left);
+  const FailoverWait failover_ = failover_wait(run_.plan, run_.cluster, run_.options.outage_left);
   std::optional<Nanos> promoted_after_;
   bool is_longer_ = false;
 };
@@ -74,7 +74,7 @@ void wait_for_own_recovery(RunContext& run, const FaultPlan& plan, Deadline unti
 
 bool may_take_over(RunContext& run, const std::stop_token& stop) {
   const Status allowed =
-      check_takeover(run.nodes, run.plan.operator_steps, {primary_in(run.plan.state)}, stop);
+      check_failover(run.nodes, run.plan.operator_steps, {primary_in(run.plan.state)}, stop);
   if (!allowed && !stop.stop_requested())
     run.abort(Text(Msg::end_no_takeover, {inner(message_of(allowed.error()))}));
   return allowed.has_value();
@@ -83,7 +83,7 @@ bool may_take_over(RunContext& run, const std::stop_token& stop) {
 // `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
 void run_operator(RunContext& run, const std::stop_token& stop) {
   run.phase("operator", "the runbook");
-  if (!plan_way_back(run)) return;
+  if (!plan_failback(run)) return;
   run.runbook_begun = true;
   run.traffic->pause_canary();
   const bool done =

@@ -131,7 +131,7 @@ void inject_faults(RunContext& run) {
   }
   std::stop_source end;
   const std::stop_callback forward(run.stop, [&end] { end.request_stop(); });
-  if (!run.scenario.attended && !run.plan.restore_steps.empty() && !plan_way_back(run)) return;
+  if (!run.scenario.attended && !run.plan.restore_steps.empty() && !plan_failback(run)) return;
   if (run.scenario.watches_resets()) note_boots(run, run.stop);
   if (run.scenario.soak) return run_soak(run, end);
   if (run.scenario.is_series()) return run_series(run, end);

@@ -87,9 +87,9 @@ Nanos page_cache_time(const PreflightResult& plan) {
   return longest;
 }
 
-TakeoverWait takeover_wait(const PreflightResult& plan, const Cluster& cluster,
+FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left) {
-  TakeoverWait wait;
+  FailoverWait wait;
   wait.at_most = cluster.guards.outage_max;
   if (outage_left) wait.at_most = wait.limited(*outage_left);
   const KubernetesWaits waits = kubernetes_waits(plan.settings);

@@ -13,7 +13,7 @@ namespace ernstfall {
 Nanos page_cache_time(const PreflightResult& plan);
 Nanos page_cache_time(const std::string& settings);  // of one node: its sysctls and mounts
 
-struct TakeoverWait {
+struct FailoverWait {
   // From the fault on, if something is known to take over. Zero: nothing is.
   Nanos overdue_after{};
   // From the promotion of a standby on, by whatever or whoever.
@@ -24,7 +24,7 @@ struct TakeoverWait {
   Nanos limited(Nanos wanted) const { return std::min(wanted, at_most.value_or(wanted)); }
 };
 // `outage_left`: of a night's budget.
-TakeoverWait takeover_wait(const PreflightResult& plan, const Cluster& cluster,
+FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left);
 
 struct KubernetesWaits {

@@ -45,10 +45,10 @@ bool apply_user_load(RunContext& run, const Argv& targets, Deadline until,
 
 // settle.cpp
 // Journals the restore steps before they can become due. False: it cannot, and the run is aborted.
-bool plan_way_back(RunContext& run);
+bool plan_failback(RunContext& run);
 bool has_moved(const RunContext& run);  // the DRBD Primary is not the one from before the run
 void settle(RunContext& run);           // until the service is stable and redundancy is back
-void restore(RunContext& run);          // the runbook's way back, if that is safe
+void restore(RunContext& run);          // the runbook's failback, if that is safe
 void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
 
 // rehearsal/compare_phase.cpp. Records what is known about the disks even if it may read nothing.

@@ -1,4 +1,4 @@
-// runbook_steps: the takeover, the way back and the repair.
+// runbook_steps: the failover, the failback and the repair.
 #include "harness/run/runbook_steps.h"
 
 #include <algorithm>
@@ -65,8 +65,8 @@ bool holds_all(const Cluster& cluster, const ClusterState& state, const std::str
   });
 }
 
-// `mount` and `umount` fail if their work is done already: after a lost answer, when the way back
-// begins again after a crash, or when the takeover never got as far as mounting.
+// `mount` and `umount` fail if their work is done already: after a lost answer, when the failback
+// begins again after a crash, or when the failover never got as far as mounting.
 bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::stop_token& stop) {
   const Argv& argv = step.argv;
   const std::string program = std::filesystem::path(argv.front()).filename();
@@ -128,9 +128,9 @@ Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::s
   return runbook_actions(steps, cluster);
 }
 
-// The way back has to wait for a resync, which may take hours. Steps before the promotion, and those
+// The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
 // on `home`, are meant for a node that has failed.
-std::vector<RemoteAction> rest_of_takeover(const Cluster& cluster, const std::string& home,
+std::vector<RemoteAction> rest_of_failover(const Cluster& cluster, const std::string& home,
                                            const std::string& primary) {
   if (!cluster.runbook || primary == home) return {};
   const auto fitted = fit_steps(cluster.runbook->steps, cluster, home);
@@ -171,7 +171,7 @@ Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
   return {};
 }
 
-Status check_takeover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
                       const std::set<std::string>& except, const std::stop_token& stop) {
   std::set<std::string> standbys;
   for (const RemoteAction& step : steps)
@@ -197,7 +197,7 @@ Status check_takeover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
   return {};
 }
 
-Status take_way_back(const NodeSet& nodes, const std::filesystem::path& run_folder,
+Status take_failback(const NodeSet& nodes, const std::filesystem::path& run_folder,
                      Journal& journal, Nanos patience, const StepReport& report,
                      const std::stop_token& stop) {
   // The keeper and a `heal` may have waited for the same resync.
@@ -230,7 +230,7 @@ Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const Journa
   ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
   const Status mounted = check_mounted(cluster, run.before(), state, primary);
   if (!mounted && run.open(UndoEntry::Stage::restore) != nullptr)
-    if (auto rest = rest_of_takeover(cluster, former_primary(run.before()), primary); !rest.empty())
+    if (auto rest = rest_of_failover(cluster, former_primary(run.before()), primary); !rest.empty())
       return rest;
   ERNSTFALL_CHECK(mounted);
   return repair_on(cluster, primary);

@@ -22,21 +22,21 @@ Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep
 Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
                   const StepReport& report, const std::stop_token& stop);
 
-// Errc::refused unless the standbys on which the takeover's `steps` run have good data. The nodes
+// Errc::refused unless the standbys on which the failover's `steps` run have good data. The nodes
 // in `except` are not asked.
-Status check_takeover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
                       const std::set<std::string>& except, const std::stop_token& stop);
 
-// Takes the way back that the run's journal owes, and records the outcome there. It begins only with
+// Takes the failback that the run's journal owes, and records the outcome there. It begins only with
 // full redundancy, and goes on only while the former Primary has current data; `patience` is how long
 // that is waited for between two steps. Once begun it ignores `stop`: users are cut off until it ends.
-Status take_way_back(const NodeSet& nodes, const std::filesystem::path& run_folder,
+Status take_failback(const NodeSet& nodes, const std::filesystem::path& run_folder,
                      Journal& journal, Nanos patience, const StepReport& report,
                      const std::stop_token& stop);
 
 // The cluster file's repair steps, aimed at the node that is Primary now. Errc::refused if there is
 // no such node with good data, or it lacks the volume that was mounted before the run. If the run's
-// own takeover ended between promotion and mount, the rest of the cluster file's takeover instead.
+// own failover ended between promotion and mount, the rest of the cluster file's failover instead.
 Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const JournalState& run,
                                               const std::stop_token& stop);
 

@@ -13,10 +13,10 @@
 namespace ernstfall {
 namespace {
 
-// A fault that awaits a takeover is priced by its longest hold.
-Price price_with_takeover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
+// A fault that awaits a failover is priced by its longest hold.
+Price price_with_failover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
                           const RunOptions& options) {
-  const TakeoverWait wait = takeover_wait(plan, cluster, options.outage_left);
+  const FailoverWait wait = failover_wait(plan, cluster, options.outage_left);
   const bool is_promoted = !wait.by.empty() || scenario.attended;
   const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
   std::vector<std::string> notes;
@@ -66,7 +66,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
   if (hold_baseline(run)) {
     inject_faults(run);
     // A stopped run that touched nothing has no recovery to wait for.
-    if (run.touched || !run.stopped() || run.owes_way_back) {
+    if (run.touched || !run.stopped() || run.owes_failback) {
       settle(run);
       restore(run);
       serve_users(run);
@@ -96,7 +96,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   if (const auto& metric = resolved.stop_when.metric)
     ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
                                  cluster.scaled(kAskPrometheusMax)));
-  plan->price = price_with_takeover(resolved, cluster, *plan, options);
+  plan->price = price_with_failover(resolved, cluster, *plan, options);
   const std::vector<std::string> price = describe_price(plan->price);
   if (options.dry_run)
     return RunOutcome{{},

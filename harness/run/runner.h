@@ -42,7 +42,7 @@ struct RunOptions {
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};
-  std::optional<Nanos> outage_left = {};  // of a night's budget: limits the wait for a takeover
+  std::optional<Nanos> outage_left = {};  // of a night's budget: limits the wait for a failover
   EarlierRuns earlier = {};               // for the price
   // Called as soon as the run knows that users are not served and it cannot help it.
   std::function<void(const Text& why, const std::filesystem::path& run_folder)> on_emergency = {};

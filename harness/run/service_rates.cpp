@@ -1,4 +1,4 @@
-// service_rates: a ramp that begins where one worker of the service would be half idle.
+// service_rates: finds how many requests a second the service can take, starting from a safe rate.
 #include "harness/run/service_rates.h"
 
 #include <algorithm>

@@ -106,7 +106,7 @@ class Settling {
       // Without a line of our own, nobody knows that users wait.
       if (run_.board->sees_no_node() && !deadline.expired()) run_.last_served = steady_now();
       ease_load(stable);
-      // A takeover that failed halfway has left a mess, which only the failback clears.
+      // A failover that failed halfway has left a mess, which only the failback clears.
       if (run_.runbook_failed && !stable && replicas_are_done() && brief.expired()) break;
       const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
@@ -142,7 +142,7 @@ void settle(RunContext& run) {
   if (run.scenario.watches_resets() && run.touched) note_boots(run, run.stop);
 }
 
-bool plan_way_back(RunContext& run) {
+bool plan_failback(RunContext& run) {
   UndoEntry undo;
   undo.id = kRunbookUndoId;
   undo.stage = UndoEntry::Stage::restore;
@@ -150,8 +150,8 @@ bool plan_way_back(RunContext& run) {
   undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
   const Status planned = run.injector->plan_undo(undo);
   if (!planned) run.abort(Text(Msg::rec_no_way_back, {inner(message_of(planned.error()))}));
-  run.owes_way_back = planned.has_value();
-  return run.owes_way_back;
+  run.owes_failback = planned.has_value();
+  return run.owes_failback;
 }
 
 bool has_moved(const RunContext& run) {
@@ -161,15 +161,15 @@ bool has_moved(const RunContext& run) {
 
 // Not stoppable: a cluster left on its standby node is not where it started.
 void restore(RunContext& run) {
-  if (!run.owes_way_back) return;
+  if (!run.owes_failback) return;
   if (!run.runbook_begun && (!run.touched || !has_moved(run))) {
     (void)run.journal->record("clean", {{"id", kRunbookUndoId}, {"by", "nothing has moved"}});
     return;
   }
   if (!run.redundancy.trouble.empty()) {
-    UndoEntry way_back;
-    way_back.id = kRunbookUndoId;
-    (void)run.journal->leave_open(way_back, Msg::end_way_back_waits, run.redundancy.pending);
+    UndoEntry failback;
+    failback.id = kRunbookUndoId;
+    (void)run.journal->leave_open(failback, Msg::end_way_back_waits, run.redundancy.pending);
     run.progress.warn(Text(Msg::end_way_back_waits).english());
     return;
   }
@@ -179,7 +179,7 @@ void restore(RunContext& run) {
   if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
     run.progress.warn("audit of the block canary: " + to_string(audit.error()));
   const Nanos patience = run.cluster.scaled(kStableAfterReturnMax);
-  const Status back = take_way_back(run.nodes, run.folder, *run.journal, patience,
+  const Status back = take_failback(run.nodes, run.folder, *run.journal, patience,
                                     run.step_report(kinds::kOperatorRestore), {});
   run.care->allow_another_repair();
   if (!back) {

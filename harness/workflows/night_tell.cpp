@@ -72,14 +72,15 @@ std::vector<std::size_t> tell_all(const Cluster& cluster, const std::vector<std:
 void tell_begin(const Cluster& cluster, const NightReport& night, Language language,
                 const std::stop_token& stop) {
   Notice notice = notice_of(night, NotifyConfig::Event::start, language);
-  notice.title = notice.text = say(language, Text(Msg::no_start, {night.cluster}));
+  notice.title = notice.text = say(language, Text(Msg::notice_start, {night.cluster}));
   tell_all(cluster, who_wants(cluster, notice.event), notice, true, stop);
 }
 
 void tell_run(const Cluster& cluster, const NightReport& night, const std::string& scenario,
               Nanos likely, Language language, const std::stop_token& stop) {
   Notice notice = notice_of(night, NotifyConfig::Event::run, language);
-  notice.title = notice.text = say(language, Text(Msg::no_run_begins, {scenario, night.cluster}));
+  notice.title = notice.text =
+      say(language, Text(Msg::notice_run_begins, {scenario, night.cluster}));
   notice.from = wall_now();
   notice.until = notice.from + std::chrono::duration_cast<system_clock::duration>(2 * likely);
   notice.hosts = hosts_of(cluster);
@@ -130,8 +131,8 @@ void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_fol
   notice.cluster = cluster.name;
   notice.night = run_folder.filename().string();
   notice.from = notice.until = wall_now();
-  notice.title = say(language, Text(Msg::no_emergency, {cluster.name}));
-  notice.text = say(language, Text(Msg::no_emergency_text,
+  notice.title = say(language, Text(Msg::notice_emergency, {cluster.name}));
+  notice.text = say(language, Text(Msg::notice_emergency_text,
                                    {notice.night, inner(why),
                                     "ernstfall heal " + shell_quote_word(run_folder.string())})) +
                 "\n";

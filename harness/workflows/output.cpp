@@ -19,7 +19,7 @@ View Output::view() const {
 }
 
 void Output::print_path(const std::filesystem::path& page) const {
-  if (view().brief()) fmt::print(to, "\n{}\n", say(language, Msg::rr_report_at, page.string()));
+  if (view().brief()) fmt::print(to, "\n{}\n", say(language, Msg::run_report_at, page.string()));
 }
 
 }  // namespace ernstfall

@@ -255,7 +255,7 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
   }
   result.outage_observed = true;
   result.outage = chosen->longest;
-  // After a takeover, the resync can disturb users before the undo is proven.
+  // After a failover, the resync can disturb users before the undo is proven.
   const TimeNs undo_at = facts.undo_begin_at().value_or(kForever);
   const bool had_recovered = chosen->found.outages.front().ended_by.value_or(kForever) < undo_at;
   if (facts.undo_begin_at() &&
@@ -276,7 +276,7 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
   return result;
 }
 
-std::optional<RtoMeasurement> measure_way_back(const History& history, const Scenario& scenario,
+std::optional<RtoMeasurement> measure_failback(const History& history, const Scenario& scenario,
                                                const RunFacts& facts) {
   const std::optional<TimeNs> began = facts.first_restore_at();
   if (!began) return std::nullopt;
@@ -293,7 +293,7 @@ std::optional<RtoMeasurement> measure_way_back(const History& history, const Sce
     if (const auto upper = result.outage->upper_ns()) result.upper_ms = to_ms(*upper);
     return result;
   }
-  // If users were still cut off, or nobody saw them, the way back's own share is unknown.
+  // If users were still cut off, or nobody saw them, the failback's own share is unknown.
   const bool was_served = std::ranges::none_of(chosen->found.outages, [&](const Outage& outage) {
     return outage.first_bad_at < *began && outage.ended_by.value_or(kForever) > *began;
   });

@@ -68,14 +68,14 @@ struct RtoMeasurement {
   double period_ms = 0;
   TimeNs observed_until = 0;  // end of the deciding probe's last evidence
   std::size_t outages = 0;    // of the deciding probe, over the whole run
-  // `outage` began after the undo, and users were served before that: as on a manager's way back.
+  // `outage` began after the undo, and users were served before that: as on a manager's failback.
   bool follows_recovery = false;
   Text problem;  // why there is no answer; empty when there is one
 };
 
-// The longest outage from the runbook's way back on, as `outage` and its bounds. None: no way back
+// The longest outage from the runbook's failback on, as `outage` and its bounds. None: no failback
 // was taken.
-std::optional<RtoMeasurement> measure_way_back(const History& history, const Scenario& scenario,
+std::optional<RtoMeasurement> measure_failback(const History& history, const Scenario& scenario,
                                                const RunFacts& facts);
 
 // Whether an outage began only after everything had recovered.

@@ -23,7 +23,7 @@ RunPart baseline_part(const RunFacts& facts, Nanos baseline, TimeNs period_ns);
 // For each confirmed fault: from its confirmation to the start of its undo. On a busy node the undo
 // can outlast the hold, with the fault already gone for most of that time.
 std::vector<RunPart> fault_parts(const RunFacts& facts);
-// End of the period of normal service: after it, the runbook's rollback or the final inspection
+// End of the period of normal service: after it, the runbook's failback or the final inspection
 // keeps the nodes busy.
 TimeNs recovery_until(const RunFacts& facts);
 

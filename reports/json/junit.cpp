@@ -112,8 +112,8 @@ std::string render_junit(const RunReport& report) {
   property("class", cluster_class_name(report.cluster_class));
   property("seed", std::to_string(report.seed));
   property("users_cut_off", outage_in(Language::english, report.rto.outage()));
-  if (report.rto.way_back)
-    property("way_back_cut_users_off", outage_in(Language::english, *report.rto.way_back));
+  if (report.rto.failback)
+    property("way_back_cut_users_off", outage_in(Language::english, *report.rto.failback));
   property("acknowledged_writes_lost", say(Language::english, loss_text(report.rpo)));
   if (report.blocks)
     property("acknowledged_blocks_lost", say(Language::english, loss_text(*report.blocks)));

@@ -31,7 +31,7 @@ OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
   return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
 }
 
-OrderedJson way_back_json(const std::optional<OutageValue>& outage) {
+OrderedJson failback_json(const std::optional<OutageValue>& outage) {
   if (!outage) return nullptr;
   return {{"lower_ms", or_null(outage->lower_ms)},
           {"upper_ms", or_null(outage->upper_ms)},
@@ -67,7 +67,7 @@ OrderedJson rto_json(const RunReport& report) {
       {"ended_by_test_ms", or_null(rto.ended_by_test_ms)},
       {"redundancy_ended_by_test_ms", or_null(rto.redundancy_ms.value_or(Bounds()).ended_by_test)},
       {"reaction_ms", or_null(rto.reaction_ms)},
-      {"way_back", way_back_json(rto.way_back)}};
+      {"way_back", failback_json(rto.failback)}};
 }
 
 OrderedJson rpo_json(const RunReport& report) {

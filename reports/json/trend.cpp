@@ -45,12 +45,12 @@ OrderedJson trend_night_json(const NightReport& night) {
           {"why", night.why}};
 }
 
-OrderedJson trend_takeover_json(const TrendTakeover& takeover) {
-  OrderedJson json = takeover.run;
-  json.update({{"scenario", takeover.run.scenario},
-               {"takeover_ms", or_null(takeover.run.takeover_ms)},
-               {"predicted_outage_ms", or_null(takeover.predicted_ms)},
-               {"predicted_on", or_null(takeover.predicted_utc)}});
+OrderedJson trend_failover_json(const TrendFailover& failover) {
+  OrderedJson json = failover.run;
+  json.update({{"scenario", failover.run.scenario},
+               {"takeover_ms", or_null(failover.run.takeover_ms)},
+               {"predicted_outage_ms", or_null(failover.predicted_ms)},
+               {"predicted_on", or_null(failover.predicted_utc)}});
   return json;
 }
 
@@ -82,7 +82,7 @@ std::string render_json(const TrendReport& trend, const View& /*view*/) {
                          {"at", trend.now_utc},
                          {"scenarios", json_list(trend.scenarios, trend_scenario_json)},
                          {"rehearsals", trend.rehearsals},
-                         {"takeovers", json_list(trend.takeovers, trend_takeover_json)},
+                         {"takeovers", json_list(trend.failovers, trend_failover_json)},
                          {"months", json_list(trend.months, trend_month_json)},
                          {"nights", json_list(trend.nights, trend_night_json)},
                          {"missing_nights", std::move(gaps)},

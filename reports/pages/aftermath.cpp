@@ -22,15 +22,15 @@ void add_aftermath(const RunReport& report, Section& section) {
   if (!report.aborted.empty()) alarm({Msg::alarm_early, {inner(report.aborted)}});
   if (const auto& accepted = report.accepted_residue)
     section.parts.emplace_back(Paragraph{
-        {Msg::rr_accepted_residue,
+        {Msg::run_accepted_residue,
          {UtcValue{accepted->utc}, accepted->reason, join(accepted->differences, "; ")}}});
-  Items notes{Msg::h_notes, {}};
+  Items notes{Msg::heading_notes, {}};
   const auto lines = [](const std::string& text) {
-    return inner(text == "nothing" ? Text(Msg::rr_nothing) : Text(text));
+    return inner(text == "nothing" ? Text(Msg::run_nothing) : Text(text));
   };
   for (const Aftermath::Note& note : aftermath.notes)
     notes.items.emplace_back(
-        Text(Msg::rr_changed, {note.node, note.section, lines(note.was), lines(note.is)}));
+        Text(Msg::run_changed, {note.node, note.section, lines(note.was), lines(note.is)}));
   if (!notes.items.empty()) section.parts.emplace_back(std::move(notes));
 }
 

@@ -17,22 +17,22 @@ namespace {
 Text meaning_of(const Assessment& assessment) {
   const Text meaning = class_meaning(assessment.cluster_class);
   if (assessment.cluster_class != ClusterClass::unknown) return meaning;
-  return with_note(meaning, {Msg::as_at_most, {class_word(assessment.at_most)}});
+  return with_note(meaning, {Msg::assess_at_most, {class_word(assessment.at_most)}});
 }
 
 Text runs_text(const Assessment& assessment) {
-  if (assessment.counted == 0) return Msg::as_no_runs;
+  if (assessment.counted == 0) return Msg::assess_no_runs;
   return {
-      Msg::as_runs,
+      Msg::assess_runs,
       {CountValue{assessment.counted}, UtcValue{assessment.from_utc}, UtcValue{assessment.to_utc}}};
 }
 
 // "target: ..."
 Text target_text(const Assessment& assessment) {
-  Text target = Msg::as_target_own;
+  Text target = Msg::assess_target_own;
   if (assessment.settings.target_ms)
-    target = {Msg::as_target, {DurationValue{*assessment.settings.target_ms}}};
-  return labelled(Msg::as_target_label, target);
+    target = {Msg::assess_target, {DurationValue{*assessment.settings.target_ms}}};
+  return labelled(Msg::assess_target_label, target);
 }
 
 // shortest to longest
@@ -41,12 +41,12 @@ Text cut_off_text(const NeedResult& result) {
   // Nothing if every request was answered; else the outage that unanswered slots could hide.
   if (result.outcome == NeedOutcome::served && result.worst.upper_ms) {
     if (*result.worst.upper_ms <= 0) return {};
-    return {Msg::ov_up_to, {DurationValue{*result.worst.upper_ms}}};
+    return {Msg::overview_up_to, {DurationValue{*result.worst.upper_ms}}};
   }
   const Text longest = result.worst;
   const Text shortest = result.best;
   if (longest == shortest) return longest;
-  return {Msg::as_range, {inner(shortest), inner(longest)}};
+  return {Msg::assess_range, {inner(shortest), inner(longest)}};
 }
 
 Text with_operator_text(const NeedResult& result) {
@@ -55,13 +55,13 @@ Text with_operator_text(const NeedResult& result) {
 
 Text files_lost_text(const NeedResult& result) {
   if (result.runs.empty()) return {};
-  if (result.acknowledged == 0) return Msg::as_not_available;
-  return {Msg::as_of, {CountValue{result.lost}, CountValue{result.acknowledged}}};
+  if (result.acknowledged == 0) return Msg::assess_not_available;
+  return {Msg::assess_of, {CountValue{result.lost}, CountValue{result.acknowledged}}};
 }
 
 Text copies_text(const NeedResult& result) {
   if (result.runs.empty()) return {};
-  return result.safe ? Msg::as_safe : Msg::as_broken;
+  return result.safe ? Msg::assess_safe : Msg::assess_broken;
 }
 
 // The loss rate that this many clean runs rule out; empty if writes were lost or never read back.
@@ -74,7 +74,7 @@ Text repeats_text(const Assessment& assessment) {
   if (assessment.loss_known == 0 || lost) return {};
   // 95 % bound after n runs without a loss: 1 - 0.05^(1/n) (Clopper-Pearson).
   const double n = static_cast<double>(assessment.loss_known);
-  return {Msg::as_repeats,
+  return {Msg::assess_repeats,
           {CountValue{assessment.loss_known}, NumberValue{100 * (1 - std::pow(0.05, 1 / n)), 0}}};
 }
 
@@ -84,15 +84,15 @@ Text no_single_points(const Assessment& assessment) {
       std::ranges::count_if(assessment.needs, [](const NeedResult& result) {
         return !result.need.is_pair() && result.outcome == NeedOutcome::untested;
       }));
-  if (untested == 0) return Msg::as_no_single_points;
-  return {Msg::as_no_single_points_yet, {CountValue{untested}}};
+  if (untested == 0) return Msg::assess_no_single_points;
+  return {Msg::assess_no_single_points_yet, {CountValue{untested}}};
 }
 
 Text other_runs_text(const Assessment& assessment) {
   if (assessment.other_runs.empty()) return {};
   std::vector<Text> names;
   for (const RunRef& run : assessment.other_runs) names.emplace_back(run.scenario);
-  return {Msg::as_other_runs_about, {std::move(names)}};
+  return {Msg::assess_other_runs_about, {std::move(names)}};
 }
 
 Tone tone_of(RuleState state) {
@@ -132,9 +132,10 @@ std::vector<Statement> grouped(const std::vector<Statement>& statements) {
   std::vector<Statement> shown;
   for (const Statement& statement : statements) {
     const Msg id = statement.text.id;
-    const bool of_run = id == Msg::ev_unreadable;
-    const bool joins = of_run || id == Msg::ev_no_run || id == Msg::ev_no_unattended_run ||
-                       id == Msg::ev_left_out || id == Msg::ev_no_canary;
+    const bool of_run = id == Msg::evidence_unreadable;
+    const bool joins = of_run || id == Msg::evidence_no_run ||
+                       id == Msg::evidence_no_unattended_run || id == Msg::evidence_left_out ||
+                       id == Msg::evidence_no_canary;
     const auto same = std::ranges::find_if(shown, [&](const Statement& other) {
       return joins && other.text.id == id &&
              (!of_run || other.run->folder == statement.run->folder);
@@ -160,7 +161,7 @@ class AssessmentPage {
 
   Document page() const {
     Document page;
-    page.title = {Msg::as_title, {a_.cluster}};
+    page.title = {Msg::assess_title, {a_.cluster}};
     page.about = {{{}, runs_text(a_)}};
     page.finding = {tone_of(a_.cluster_class), class_word(a_.cluster_class), meaning_of(a_)};
     page.sections = {
@@ -177,7 +178,7 @@ class AssessmentPage {
     page.sections.push_back({{},
                              {Paragraph{other_runs_text(a_), Weight::small},
                               Paragraph{repeats_text(a_), Weight::small}}});
-    page.footer = sentences(Msg::as_runs_words, Msg::as_loads_nothing);
+    page.footer = sentences(Msg::assess_runs_words, Msg::assess_loads_nothing);
     return page;
   }
 
@@ -199,17 +200,18 @@ class AssessmentPage {
       items.items.emplace_back(point.why);
       items.items.back().links.push_back(link_to(point.run));
     }
-    if (items.items.empty()) return {Msg::as_single_points, {Paragraph{no_single_points(a_)}}};
-    return {Msg::as_single_points, {std::move(items)}};
+    if (items.items.empty()) return {Msg::assess_single_points, {Paragraph{no_single_points(a_)}}};
+    return {Msg::assess_single_points, {std::move(items)}};
   }
 
   Section matrix() const {
     Table table;
-    for (const Msg title : {Msg::as_fault, Msg::as_outcome, Msg::as_cut_off, Msg::as_with_operator,
-                            Msg::as_lost, Msg::as_invariants, Msg::as_reports})
+    for (const Msg title :
+         {Msg::assess_fault, Msg::assess_outcome, Msg::assess_cut_off, Msg::assess_with_operator,
+          Msg::assess_lost, Msg::assess_invariants, Msg::assess_reports})
       table.columns.push_back({title});
     table.columns.back().role = Column::page_only;
-    table.caption = Msg::as_matrix_caption;
+    table.caption = Msg::assess_matrix_caption;
     table.is_main = true;
     for (const NeedResult& result : a_.needs) {
       Cell runs{Text()};
@@ -219,7 +221,7 @@ class AssessmentPage {
                             view_.brief() && result.safe ? Text() : copies_text(result),
                             std::move(runs)});
     }
-    return {Msg::as_faults, {std::move(table)}};
+    return {Msg::assess_faults, {std::move(table)}};
   }
 
   // Lists what is not met or untested, and only counts the rest.
@@ -242,7 +244,7 @@ class AssessmentPage {
                                                            : "✕";
       if (statement.run) line.links = {link_to(*statement.run)};
     }
-    if (met > 0) lines.emplace_back(sentences("✓", {Msg::as_and_met, {CountValue{met}}}));
+    if (met > 0) lines.emplace_back(sentences("✓", {Msg::assess_and_met, {CountValue{met}}}));
     return lines;
   }
 
@@ -250,7 +252,7 @@ class AssessmentPage {
     Conclusions all;
     for (const RuleResult& result : a_.rules) {
       const RuleEntry& entry = rule_entry(result.rule);
-      Table evidence{{}, {{Msg::as_state}, {Msg::as_evidence}, {Msg::as_run}}};
+      Table evidence{{}, {{Msg::assess_state}, {Msg::assess_evidence}, {Msg::assess_run}}};
       for (const Statement& statement : result.statements) {
         Cell run{Text()};
         if (statement.run) run.links.push_back(link_to(*statement.run));
@@ -258,12 +260,12 @@ class AssessmentPage {
                                  statement.text,
                                  std::move(run)});
       }
-      const Text needed(Msg::as_needed_for, {std::string(cluster_class_name(entry.needed))});
+      const Text needed(Msg::assess_needed_for, {std::string(cluster_class_name(entry.needed))});
       all.conclusions.push_back({tone_of(result.state), rule_state_text(result.state), entry.id,
                                  with_note(entry.title, needed), std::move(evidence),
                                  gist(result)});
     }
-    return {Msg::as_rules, {std::move(all)}};
+    return {Msg::assess_rules, {std::move(all)}};
   }
 
   static Section gaps(const NextClass& next) {
@@ -273,27 +275,27 @@ class AssessmentPage {
                      gap.missing};
       for (const GapOption& option : gap.options) {
         one.lines.push_back(
-            with_notes(option.what, {labelled(Msg::as_trade_off, option.trade_off)}));
+            with_notes(option.what, {labelled(Msg::assess_trade_off, option.trade_off)}));
         one.lines.back().mark = std::to_string(one.lines.size()) + ".";
       }
       all.conclusions.push_back(std::move(one));
     }
-    return {{Msg::as_next, {std::string(cluster_class_name(next.value))}}, {std::move(all)}};
+    return {{Msg::assess_next, {std::string(cluster_class_name(next.value))}}, {std::move(all)}};
   }
 
   Section left_out() const {
     Items runs;
     for (const LeftOutRun& run : a_.left_out)
       runs.items.emplace_back(labelled(run.run_id, run.why));
-    return {Msg::as_left_out, {std::move(runs)}};
+    return {Msg::assess_left_out, {std::move(runs)}};
   }
 
   Section differences() const {
-    Table table{{}, {{Msg::as_setting}, {Msg::as_values}}};
-    table.caption = Msg::as_differences_about;
+    Table table{{}, {{Msg::assess_setting}, {Msg::assess_values}}};
+    table.caption = Msg::assess_differences_about;
     for (const EnvironmentDifference& difference : a_.differences)
       table.rows.push_back({difference.key, difference.base});
-    return {Msg::as_differences, {std::move(table)}};
+    return {Msg::assess_differences, {std::move(table)}};
   }
 
   const Assessment& a_;

@@ -91,17 +91,18 @@ Text delta_text(const Measure& measure) {
 
 // "held at 120ms, failed at 132ms", "held at 2s, the last one tried", "not searched"
 Text threshold_side_text(const ThresholdSide& side) {
-  if (side.suite_id.empty()) return Msg::th_not_searched;
-  if (side.held.empty() && side.failed.empty()) return Msg::th_nothing;
-  if (side.failed.empty()) return {Msg::th_held, {side.held}};
-  if (side.held.empty()) return {Msg::th_failed, {side.failed}};
-  return {Msg::th_held_failed, {side.held, side.failed}};
+  if (side.suite_id.empty()) return Msg::threshold_not_searched;
+  if (side.held.empty() && side.failed.empty()) return Msg::threshold_nothing;
+  if (side.failed.empty()) return {Msg::threshold_held, {side.held}};
+  if (side.held.empty()) return {Msg::threshold_failed, {side.failed}};
+  return {Msg::threshold_held_failed, {side.held, side.failed}};
 }
 
 // The model has the names that JSON has; a name that is not known stays as it is.
 Text search_end_text(const std::string& ended) {
-  for (const Msg id : {Msg::th_end_open, Msg::th_end_found, Msg::th_end_never, Msg::th_end_always,
-                       Msg::th_end_noisy, Msg::th_end_incomplete})
+  for (const Msg id :
+       {Msg::threshold_end_open, Msg::threshold_end_found, Msg::threshold_end_never,
+        Msg::threshold_end_always, Msg::threshold_end_noisy, Msg::threshold_end_incomplete})
     if (Text(id) == ended) return id;
   return ended;
 }
@@ -109,13 +110,13 @@ Text search_end_text(const std::string& ended) {
 // "between 4.2 % later and 12.0 % earlier"; empty: without limits on both ends
 Text threshold_shift_text(const ThresholdShift& shift) {
   const auto one = [](double percent) {
-    return inner({percent < 0 ? Msg::th_later : Msg::th_earlier,
+    return inner({percent < 0 ? Msg::threshold_later : Msg::threshold_earlier,
                   {FigureValue{fmt::format("{:.1f} %", std::abs(percent))}}});
   };
   if (shift.lower_percent && shift.upper_percent)
-    return {Msg::th_between, {one(*shift.lower_percent), one(*shift.upper_percent)}};
-  if (shift.lower_percent) return {Msg::th_at_least, {one(*shift.lower_percent)}};
-  if (shift.upper_percent) return {Msg::ov_up_to, {one(*shift.upper_percent)}};
+    return {Msg::threshold_between, {one(*shift.lower_percent), one(*shift.upper_percent)}};
+  if (shift.lower_percent) return {Msg::threshold_at_least, {one(*shift.lower_percent)}};
+  if (shift.upper_percent) return {Msg::overview_up_to, {one(*shift.upper_percent)}};
   return {};
 }
 
@@ -147,7 +148,7 @@ Table differences(const ScenarioComparison& comparison) {
 }
 
 Items left_out_runs(const ScenarioComparison& comparison) {
-  Items items{Msg::ov_left_out, {}};
+  Items items{Msg::overview_left_out, {}};
   const auto side = [&items](Msg name, const std::vector<LeftOutRun>& runs) {
     for (const LeftOutRun& run : runs)
       items.items.emplace_back(
@@ -177,7 +178,7 @@ Bars bars_of(const Measure& measure) {
 
 Table numbers(const ScenarioComparison& comparison) {
   Table table{
-      Msg::su_numbers,
+      Msg::suite_numbers,
       {{{}, false, Column::verdict}, {}, {Msg::cmp_base, true}, {Msg::cmp_candidate, true}}};
   for (const Text& title :
        std::vector<Text>{Msg::cmp_shift, "95 %", "", "p", Msg::cmp_col_delta, "n"})
@@ -204,17 +205,21 @@ Table numbers(const ScenarioComparison& comparison) {
 void add_threshold(const ScenarioComparison& comparison, std::vector<Part>& parts) {
   const ThresholdShift& shift = *comparison.threshold;
   Table table{{Msg::x_of_y, {shift.vary, inner(shift.fault)}},
-              {{{}}, {Msg::th_col_levels}, {Msg::th_col_search}, {Msg::th_col_trials, true}, {{}}}};
+              {{{}},
+               {Msg::threshold_col_levels},
+               {Msg::threshold_col_search},
+               {Msg::threshold_col_trials, true},
+               {{}}}};
   const auto side = [&table](Msg who, const ThresholdSide& one) {
     table.rows.push_back({who, threshold_side_text(one), search_end_text(one.ended),
                           plain_number(one.trials),
-                          one.confirmed ? Msg::th_confirmed : Msg::th_not_confirmed});
+                          one.confirmed ? Msg::threshold_confirmed : Msg::threshold_not_confirmed});
   };
   side(Msg::cmp_base, shift.base);
   side(Msg::cmp_candidate, shift.candidate);
   parts.emplace_back(std::move(table));
   if (const Text earlier = threshold_shift_text(shift); !earlier.empty())
-    parts.emplace_back(Paragraph{{Msg::th_breaks, {inner(earlier)}}});
+    parts.emplace_back(Paragraph{{Msg::threshold_breaks, {inner(earlier)}}});
   parts.emplace_back(Paragraph{shift.note, Weight::small});
 }
 
@@ -241,7 +246,8 @@ Section scenario_section(const ScenarioComparison& comparison, const View& view)
     parts.emplace_back(
         Paragraph{{Msg::cmp_and_more, {plain_number(comparison.environment_more)}}, Weight::small});
   parts.emplace_back(left_out_runs(comparison));
-  parts.emplace_back(Items{Msg::h_why, {comparison.reasons.begin(), comparison.reasons.end()}});
+  parts.emplace_back(
+      Items{Msg::heading_why, {comparison.reasons.begin(), comparison.reasons.end()}});
   for (const Measure& measure : comparison.measures)
     if (!view.brief() &&
         (measure.kind == MeasureKind::outage || measure.kind == MeasureKind::redundancy))

@@ -9,34 +9,34 @@ namespace ernstfall {
 namespace {
 
 Msg gate_meaning(const GateReport& gate) {
-  if (gate.check.verdict() == LintOutcome::State::found) return Msg::ga_not_now;
-  if (gate.check.verdict() == LintOutcome::State::unknown) return Msg::ga_not_asked;
+  if (gate.check.verdict() == LintOutcome::State::found) return Msg::gate_not_now;
+  if (gate.check.verdict() == LintOutcome::State::unknown) return Msg::gate_not_asked;
   if (!gate.comparison)
-    return gate.outcome == GateOutcome::open ? Msg::ga_baseline : Msg::ga_too_few;
-  return gate.outcome == GateOutcome::open   ? Msg::ga_as_good
-         : gate.outcome == GateOutcome::shut ? Msg::ga_worse
-                                             : Msg::ga_not_enough;
+    return gate.outcome == GateOutcome::open ? Msg::gate_baseline : Msg::gate_too_few;
+  return gate.outcome == GateOutcome::open   ? Msg::gate_as_good
+         : gate.outcome == GateOutcome::shut ? Msg::gate_worse
+                                             : Msg::gate_not_enough;
 }
 
 Finding gate_finding(const GateReport& gate) {
-  const auto [tone, word] = gate.outcome == GateOutcome::open ? std::pair{Tone::good, Msg::ga_open}
-                            : gate.outcome == GateOutcome::shut
-                                ? std::pair{Tone::bad, Msg::ga_shut}
-                                : std::pair{Tone::unclear, Msg::cmp_unknown};
+  const auto [tone, word] =
+      gate.outcome == GateOutcome::open   ? std::pair{Tone::good, Msg::gate_open}
+      : gate.outcome == GateOutcome::shut ? std::pair{Tone::bad, Msg::gate_shut}
+                                          : std::pair{Tone::unclear, Msg::cmp_unknown};
   return {tone, word,
           sentences(gate.trial ? gate.trial->summary : Text(),
                     gate.is_held_by_trial() ? Text() : gate_meaning(gate))};
 }
 
 Table upgraded(const GatePlan& plan) {
-  Table table{{}, {{{}}, {Msg::ga_before}, {Msg::tr_col_now_is}}};
+  Table table{{}, {{{}}, {Msg::gate_before}, {Msg::trend_col_now_is}}};
   for (const SettingChange& change : plan.changes)
     table.rows.push_back({change.what, change.before, change.now});
   return table;
 }
 
 Table runs_to_compare(const GatePlan& plan) {
-  Table table{{}, {{Msg::fact_scenario}, {Msg::ga_before, true}, {Msg::tr_col_now_is, true}}};
+  Table table{{}, {{Msg::fact_scenario}, {Msg::gate_before, true}, {Msg::trend_col_now_is, true}}};
   for (const GateScenario& scenario : plan.scenarios)
     table.rows.push_back(
         {scenario.name, CountValue{scenario.before.size()}, CountValue{scenario.now.size()}});
@@ -47,15 +47,15 @@ Table runs_to_compare(const GatePlan& plan) {
 
 Document page_of(const GateReport& gate, const View& view) {
   Document page = page_of(gate.check, view);  // what is in the way
-  page.title = {Msg::ga_title, {gate.cluster}};
+  page.title = {Msg::gate_title, {gate.cluster}};
   page.finding = gate_finding(gate);
   if (gate.check.verdict() == LintOutcome::State::passed) page.sections.clear();
   if (gate.trial && !gate.trial->steps.empty()) page.sections.push_back(trial_section(*gate.trial));
   // No node reported its versions, so there are no runs to show.
   if (gate.plan.scenarios.empty()) return page;
-  page.sections.push_back({Msg::ga_upgraded, {upgraded(gate.plan)}});
-  if (!gate.plan.upgraded()) page.sections.back().parts = {Paragraph{Msg::ga_nothing_upgraded}};
-  page.sections.push_back({Msg::ga_runs, {runs_to_compare(gate.plan)}});
+  page.sections.push_back({Msg::gate_upgraded, {upgraded(gate.plan)}});
+  if (!gate.plan.upgraded()) page.sections.back().parts = {Paragraph{Msg::gate_nothing_upgraded}};
+  page.sections.push_back({Msg::gate_runs, {runs_to_compare(gate.plan)}});
   if (!gate.comparison) return page;
   Document comparison = page_of(*gate.comparison, view);
   for (Section& section : comparison.sections) page.sections.push_back(std::move(section));

@@ -17,7 +17,7 @@ Items how_to_accept(const NightReport& night) {
     commands.items.emplace_back("ernstfall accept " + shell_quote_word(run.run.folder)).is_command =
         true;
   }
-  if (!names.empty()) commands.title = {Msg::ac_how, {names, "RUN"}};
+  if (!names.empty()) commands.title = {Msg::accept_how, {names, "RUN"}};
   return commands;
 }
 
@@ -35,11 +35,11 @@ Section ran_section(const NightReport& night) {
   table.columns = {{Msg::col_outcome, false, Column::verdict},
                    {Msg::fact_scenario},
                    {Msg::ni_col_since},
-                   {Msg::rr_cut_off},
+                   {Msg::run_cut_off},
                    {Msg::ni_col_allowed},
                    {Msg::ni_col_before},
-                   {Msg::rr_latency},
-                   {Msg::rr_lost},
+                   {Msg::run_latency},
+                   {Msg::run_lost},
                    {Msg::col_took},
                    {Msg::fact_run, false, Column::page_only}};
   table.caption = Msg::ni_ran_caption;
@@ -62,7 +62,7 @@ Section ran_section(const NightReport& night) {
 }
 
 Section not_run_section(const NightReport& night) {
-  Table table{{}, {{Msg::fact_scenario}, {Msg::su_col_why}}};
+  Table table{{}, {{Msg::fact_scenario}, {Msg::suite_col_why}}};
   table.caption = Msg::ni_not_run_caption;
   for (const NightPassedOver& one : night.passed_over)
     table.rows.push_back(

@@ -34,11 +34,11 @@ Text some_of(Msg id, const std::vector<Text>& names, const NightReport& night) {
 Text accepted_text(const NightReport& night) {
   const auto names =
       scenarios_that(night, [](const RunSummary& run) { return is_accepted(run.accepted); });
-  return names.empty() ? Text() : some_of(Msg::ac_none_worse, names, night);
+  return names.empty() ? Text() : some_of(Msg::accept_none_worse, names, night);
 }
 
 Text broke_text(const RunSummary& run) {
-  if (run.accepted) return {Msg::ac_news, {run.scenario, inner(acceptance_text(run))}};
+  if (run.accepted) return {Msg::accept_news, {run.scenario, inner(acceptance_text(run))}};
   return {Msg::ni_broke, {run.scenario}};
 }
 
@@ -87,7 +87,7 @@ Text night_headline(const NightReport& night) {
     case NightOutcome::slower: {
       std::vector<Text> names;
       for (const std::string& name : slower_scenarios(night)) names.emplace_back(name);
-      return {Msg::tr_slower, {names}};
+      return {Msg::trend_slower, {names}};
     }
     case NightOutcome::violated:
       if (standby_failed(night)) return Msg::ni_no_standby;
@@ -103,7 +103,7 @@ Text night_headline(const NightReport& night) {
       for (const NightRun& run : night.runs)
         if (run.run.verdict == RunVerdict::dirty) folders.emplace_back(run.run.folder);
       if (folders.empty()) break;
-      return {Msg::ov_dirty_alarm, {folders}};
+      return {Msg::overview_dirty_alarm, {folders}};
     }
     case NightOutcome::unwell:
       break;
@@ -156,7 +156,7 @@ Text night_rehearsal_text(const NightReport& night) {
 
 Text change_text(const SettingChange& change) {
   const auto value = [](const std::string& text) {
-    return inner(text.empty() ? Text(Msg::tr_not_set) : Text(text));
+    return inner(text.empty() ? Text(Msg::trend_not_set) : Text(text));
   };
   return {Msg::ni_version, {change.what, value(change.before), value(change.now)}};
 }
@@ -188,7 +188,7 @@ std::vector<Text> night_news_texts(const NightReport& night) {
 Text no_answer_text(const RunSummary& run) {
   if (!run.aborted.empty()) return run.aborted;
   if (run.not_judged.empty()) return {};
-  return {Msg::no_not_judged, {join(run.not_judged, ", ")}};
+  return {Msg::notice_not_judged, {join(run.not_judged, ", ")}};
 }
 
 std::string night_title(const NightReport& night, Language language) {
@@ -211,7 +211,7 @@ std::string night_text(const NightReport& night, Language language) {
   for (const Text& news : night_news_texts(night)) text += "* " + say(language, news) + "\n";
   for (const NightRun& night_run : night.runs) {
     const RunSummary& run = night_run.run;
-    const Text line(Msg::no_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});
+    const Text line(Msg::notice_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});
     text += say(language, clauses(clauses(line, acceptance_text(run)), no_answer_text(run))) + "\n";
   }
   return text;

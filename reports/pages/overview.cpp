@@ -19,7 +19,7 @@ class OverviewPage {
 
   Document page() const {
     Document page;
-    page.title = {Msg::ov_title, {CountValue{o_.runs}}};
+    page.title = {Msg::overview_title, {CountValue{o_.runs}}};
     if (const Text span = span_text(o_); !span.empty()) page.about = {{{}, span}};
     page.finding = {tone_of(o_.outcome), verdict_text(o_.outcome), headline_text(o_)};
     page.sections = {alarms(), matrix()};
@@ -27,7 +27,7 @@ class OverviewPage {
     page.sections.push_back(left_out());
     page.sections.push_back(clusters());
     page.sections.push_back(suites());
-    page.footer = sentences(Msg::ov_said, Msg::page_footer_plain);
+    page.footer = sentences(Msg::overview_said, Msg::page_footer_plain);
     page.wide = true;
     return page;
   }
@@ -41,17 +41,18 @@ class OverviewPage {
     const std::vector<Text> mixed = mixed_runs(o_);
     return {{},
             {Paragraph{dirty_alarm(o_), Weight::alarm},
-             Items{Msg::ov_mixed, {mixed.begin(), mixed.end()}}}};
+             Items{Msg::overview_mixed, {mixed.begin(), mixed.end()}}}};
   }
 
   Section matrix() const {
     Table table;
-    for (const Msg title : {Msg::fact_scenario, Msg::col_outcome, Msg::col_fault, Msg::ov_col_runs,
-                            Msg::rr_cut_off, Msg::rr_latency, Msg::rr_lost, Msg::rr_redundancy,
-                            Msg::ov_col_largest, Msg::ov_col_class, Msg::ov_col_newest})
+    for (const Msg title :
+         {Msg::fact_scenario, Msg::col_outcome, Msg::col_fault, Msg::overview_col_runs,
+          Msg::run_cut_off, Msg::run_latency, Msg::run_lost, Msg::run_redundancy,
+          Msg::overview_col_largest, Msg::overview_col_class, Msg::overview_col_newest})
       table.columns.push_back({title});
     table.columns[1].role = Column::verdict;
-    table.caption = Msg::ov_matrix_caption;
+    table.caption = Msg::overview_matrix_caption;
     table.is_main = true;
     for (std::size_t i = 0; i < o_.scenarios.size(); ++i) {
       const OverviewScenario& row = o_.scenarios[i];
@@ -67,7 +68,7 @@ class OverviewPage {
            view_.brief() ? largest_cell(row) : largest_cell(row).text, class_cell(row),
            link_to(newest, started_text(newest))});
     }
-    return {Msg::ov_matrix, {std::move(table)}, {}, "matrix"};
+    return {Msg::overview_matrix, {std::move(table)}, {}, "matrix"};
   }
 
   Section chapter(std::size_t i) const {
@@ -77,10 +78,10 @@ class OverviewPage {
     const std::vector<Text> notes = row_notes(row);
     if (!notes.empty()) section.finding.meaning = {Msg::name_only, {notes}};
     section.anchor = anchors_[i];
-    section.parts = {Facts{{{Msg::ov_cause, row.cause},
-                            {Msg::ov_effect, row.effect},
+    section.parts = {Facts{{{Msg::overview_cause, row.cause},
+                            {Msg::overview_effect, row.effect},
                             {Msg::col_fault, one_line(faults_cell(row))},
-                            {Msg::ov_col_largest, one_line(largest_cell(row))}}},
+                            {Msg::overview_col_largest, one_line(largest_cell(row))}}},
                      changes(row)};
     if (row.runs.size() > 1) section.parts.emplace_back(outage_chart(row.runs, view_.language));
     section.parts.emplace_back(runs(row));
@@ -88,26 +89,28 @@ class OverviewPage {
     section.parts.emplace_back(checks(row));
     const bool readable = row.counts.unreadable < row.runs.size();
     if (row.checks.empty())
-      section.parts.emplace_back(Paragraph{readable ? Msg::ov_checks_none : Msg::ov_nothing_known});
-    section.parts.emplace_back(settings(row.differences, Msg::ov_around));
+      section.parts.emplace_back(
+          Paragraph{readable ? Msg::overview_checks_none : Msg::overview_nothing_known});
+    section.parts.emplace_back(settings(row.differences, Msg::overview_around));
     section.parts.emplace_back(more(row.differences_more));
-    section.parts.emplace_back(Paragraph{{}, Weight::small, Link{"#matrix", Msg::ov_back}});
+    section.parts.emplace_back(Paragraph{{}, Weight::small, Link{"#matrix", Msg::overview_back}});
     return section;
   }
 
   static Table changes(const OverviewScenario& row) {
-    Table table{Msg::ov_version_changes, {{Msg::ov_setting}, {Msg::col_before}, {Msg::ov_now}}};
-    table.caption = Msg::ov_version_changes_caption;
+    Table table{Msg::overview_version_changes,
+                {{Msg::overview_setting}, {Msg::col_before}, {Msg::overview_now}}};
+    table.caption = Msg::overview_version_changes_caption;
     for (const EnvironmentDifference& difference : row.version_differences)
       table.rows.push_back({difference.key, difference.base, difference.candidate});
     return table;
   }
 
   Table runs(const OverviewScenario& row) const {
-    Table table{Msg::ov_runs, {}};
-    for (const Msg title :
-         {Msg::fact_run, Msg::ov_col_started, Msg::col_outcome, Msg::rr_cut_off, Msg::rr_latency,
-          Msg::rr_lost, Msg::rr_redundancy, Msg::ov_col_class, Msg::ov_col_why_not})
+    Table table{Msg::overview_runs, {}};
+    for (const Msg title : {Msg::fact_run, Msg::overview_col_started, Msg::col_outcome,
+                            Msg::run_cut_off, Msg::run_latency, Msg::run_lost, Msg::run_redundancy,
+                            Msg::overview_col_class, Msg::overview_col_why_not})
       table.columns.push_back({title});
     for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
       table.rows.push_back({link_to(*run, run->run_id), started_text(*run), verdict_cell(*run),
@@ -119,13 +122,13 @@ class OverviewPage {
   }
 
   static Table phases(const OverviewScenario& row) {
-    Table table{Msg::h_time,
-                {{Msg::ov_col_phase},
-                 {Msg::ov_col_n, true},
-                 {Msg::ov_col_min, true},
-                 {Msg::ov_col_median, true},
-                 {Msg::ov_col_max, true}}};
-    table.caption = Msg::ov_phases_caption;
+    Table table{Msg::heading_time,
+                {{Msg::overview_col_phase},
+                 {Msg::overview_col_n, true},
+                 {Msg::overview_col_min, true},
+                 {Msg::overview_col_median, true},
+                 {Msg::overview_col_max, true}}};
+    table.caption = Msg::overview_phases_caption;
     for (const OverviewMeasure& phase : row.phases)
       table.rows.push_back({phase.name, CountValue{phase.values.n},
                             phase_time_text(phase.values.min), phase_time_text(phase.values.median),
@@ -134,7 +137,7 @@ class OverviewPage {
   }
 
   Conclusions checks(const OverviewScenario& row) const {
-    Conclusions all{view_.brief() ? Text() : Msg::ov_checks};
+    Conclusions all{view_.brief() ? Text() : Msg::overview_checks};
     for (const OverviewCheck& check : row.checks) {
       Table evidence{{}, {{}, {}}};
       for (const OverviewFinding& finding : check.findings) {
@@ -142,13 +145,13 @@ class OverviewPage {
         Cell said(finding.message);
         for (const Evidence& item : finding.evidence)
           said.notes.push_back(
-              {Msg::ov_evidence_at,
+              {Msg::overview_evidence_at,
                {NumberValue{to_seconds(item.at), 1}, inner(item.source), inner(item.text)}});
         evidence.rows.push_back({link_to(run, run.run_id), std::move(said)});
       }
       const std::size_t unsaid = check.failed + check.unknown - check.findings.size();
       if (unsaid > 0)
-        evidence.rows.push_back({Text(), Text(Msg::ov_findings_more, {CountValue{unsaid}})});
+        evidence.rows.push_back({Text(), Text(Msg::overview_findings_more, {CountValue{unsaid}})});
       const bool failed = check.failed > 0;
       all.conclusions.push_back({failed ? Tone::bad : Tone::unclear,
                                  check_text(failed ? Verdict::fail : Verdict::unknown),
@@ -161,28 +164,29 @@ class OverviewPage {
   }
 
   static Table settings(const std::vector<EnvironmentDifference>& differences, const Text& title) {
-    Table table{title, {{Msg::ov_setting}, {Msg::ov_values}}};
-    table.caption = Msg::ov_around_caption;
+    Table table{title, {{Msg::overview_setting}, {Msg::overview_values}}};
+    table.caption = Msg::overview_around_caption;
     for (const EnvironmentDifference& difference : differences)
       table.rows.push_back({difference.key, difference.base});
     return table;
   }
 
   static Paragraph more(std::size_t n) {
-    return {n == 0 ? Text() : Text(Msg::ov_and_more, {CountValue{n}}), Weight::small};
+    return {n == 0 ? Text() : Text(Msg::overview_and_more, {CountValue{n}}), Weight::small};
   }
 
   Section left_out() const {
-    if (o_.left_out.empty()) return {Msg::ov_left_out, {Paragraph{Msg::ov_left_out_none}}};
+    if (o_.left_out.empty())
+      return {Msg::overview_left_out, {Paragraph{Msg::overview_left_out_none}}};
     Items runs;
     for (const OverviewLeftOut& run : o_.left_out)
       runs.items.push_back(with_notes(labelled(run.run_id, run.why), {run.scenario}));
-    return {Msg::ov_left_out, {std::move(runs)}};
+    return {Msg::overview_left_out, {std::move(runs)}};
   }
 
   Section clusters() const {
-    Table table{{}, {{Msg::fact_cluster}, {Msg::ov_col_runs}, {Msg::ov_versions}}};
-    table.caption = Msg::ov_clusters_caption;
+    Table table{{}, {{Msg::fact_cluster}, {Msg::overview_col_runs}, {Msg::overview_versions}}};
+    table.caption = Msg::overview_clusters_caption;
     std::vector<Part> mixed;
     for (const OverviewCluster& cluster : o_.clusters) {
       const Text name = cluster_name_text(cluster.name);
@@ -194,13 +198,13 @@ class OverviewPage {
       mixed.emplace_back(settings(cluster.differences, name));
       mixed.emplace_back(more(cluster.differences_more));
     }
-    Section section{Msg::ov_clusters, {std::move(table)}};
+    Section section{Msg::overview_clusters, {std::move(table)}};
     if (!view_.brief()) section.parts.insert(section.parts.end(), mixed.begin(), mixed.end());
     return section;
   }
 
   Section suites() const {
-    Items items{Msg::ov_suites, {}};
+    Items items{Msg::overview_suites, {}};
     for (const OverviewSuite& suite : o_.suites)
       items.items.emplace_back(
           Link{relative_link(suite.page.empty() ? suite.folder : suite.page, view_.folder),

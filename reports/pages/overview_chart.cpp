@@ -42,7 +42,7 @@ class OutageChart {
   }
 
   Picture picture() const {
-    if (!any_) return {Msg::ov_chart, {}, Msg::ov_chart_none};
+    if (!any_) return {Msg::overview_chart, {}, Msg::overview_chart_none};
     std::string marks =
         "<defs><pattern id=\"out\" width=\"5\" height=\"5\" patternUnits=\"userSpaceOnUse\" "
         "patternTransform=\"rotate(45)\"><line class=\"hatch\" x1=\"0\" y1=\"0\" x2=\"0\" "
@@ -51,7 +51,7 @@ class OutageChart {
         fmt::format("<line class=\"axis\" x1=\"0\" x2=\"100%\" y1=\"{0}\" y2=\"{0}\"/>", kFloor);
     marks += scale_lines();
     for (std::size_t i = 0; i < runs_.size(); ++i) marks += bar(i) + change_before(i);
-    return {Msg::ov_chart,
+    return {Msg::overview_chart,
             fmt::format("<div class=\"chart\"><svg role=\"img\" aria-label=\"{}\">{}</svg>{}</div>",
                         escape_html(in_words()), marks, ends()),
             legend()};
@@ -132,24 +132,24 @@ class OutageChart {
     std::vector<std::string> said;
     if (runs_.size() <= kMaxInWords)
       for (const RunSummary& run : runs_) said.push_back(said_of(run));
-    return say(l_, {Msg::ov_chart_alt,
+    return say(l_, {Msg::overview_chart_alt,
                     {CountValue{runs_.size()},
-                     said.empty() ? say(l_, Msg::ov_chart_see_table) : join(said, "; ")}});
+                     said.empty() ? say(l_, Msg::overview_chart_see_table) : join(said, "; ")}});
   }
 
   std::string ends() const {
     return fmt::format("<div class=\"ends\"><span>{}: {}</span><span>{}: {}</span></div>",
-                       escape_html(say(l_, Msg::ov_chart_oldest)),
+                       escape_html(say(l_, Msg::overview_chart_oldest)),
                        escape_html(say(l_, started_text(runs_.front()))),
-                       escape_html(say(l_, Msg::ov_chart_newest)),
+                       escape_html(say(l_, Msg::overview_chart_newest)),
                        escape_html(say(l_, started_text(runs_.back()))));
   }
 
   Text legend() const {
-    if (!allowed_ms_) return Msg::ov_chart_legend;
-    return sentences(Msg::ov_chart_legend,
-                     {allowed_fits_ ? Msg::ov_chart_allowed : Msg::ov_chart_allowed_above,
-                      {DurationValue{*allowed_ms_}}});
+    if (!allowed_ms_) return Msg::overview_chart_legend;
+    return sentences(Msg::overview_chart_legend, {allowed_fits_ ? Msg::overview_chart_allowed
+                                                                : Msg::overview_chart_allowed_above,
+                                                  {DurationValue{*allowed_ms_}}});
   }
 
   std::span<const RunSummary> runs_;

@@ -26,11 +26,11 @@ Text list_text(std::vector<Text> items) {
 // "violated: 2, passed: 5": worst first, without zeros.
 Text outcomes_text(const OutcomeCounts& counts) {
   std::vector<Text> parts;
-  for (const auto& [id, n] : {std::pair{Msg::ov_rows_dirty, counts.dirty},
-                              {Msg::ov_rows_violated, counts.violated},
-                              {Msg::ov_rows_inconclusive, counts.inconclusive},
-                              {Msg::ov_count_unreadable, counts.unreadable},
-                              {Msg::ov_rows_passed, counts.passed}})
+  for (const auto& [id, n] : {std::pair{Msg::overview_rows_dirty, counts.dirty},
+                              {Msg::overview_rows_violated, counts.violated},
+                              {Msg::overview_rows_inconclusive, counts.inconclusive},
+                              {Msg::overview_count_unreadable, counts.unreadable},
+                              {Msg::overview_rows_passed, counts.passed}})
     if (n > 0) parts.push_back(number_text(id, n));
   return list_text(std::move(parts));
 }
@@ -42,7 +42,7 @@ Text settings_text(const OverviewCluster& cluster) {
     shown = clauses(
         shown, {Msg::labelled, {cluster.differences[i].key, inner(cluster.differences[i].base)}});
   const std::size_t all = cluster.differences.size() + cluster.differences_more;
-  return all > count ? clauses(shown, number_text(Msg::ov_and_more, all - count)) : shown;
+  return all > count ? clauses(shown, number_text(Msg::overview_and_more, all - count)) : shown;
 }
 
 // `nothing`: what a time of zero is called.
@@ -54,9 +54,9 @@ Cell summary_cell(const SampleSummary& summary, std::optional<Msg> nothing = {})
   if (summary.n == 0) return cell;
   const Text min = words(summary.min);
   const Text max = words(summary.max);
-  cell.notes.push_back(min == max
-                           ? number_text(Msg::ov_n, summary.n)
-                           : Text(Msg::ov_range, {inner(min), inner(max), CountValue{summary.n}}));
+  cell.notes.push_back(
+      min == max ? number_text(Msg::overview_n, summary.n)
+                 : Text(Msg::overview_range, {inner(min), inner(max), CountValue{summary.n}}));
   return cell;
 }
 
@@ -75,13 +75,14 @@ Text span_text(const Overview& overview) {
 }
 
 Text headline_text(const Overview& overview) {
-  Text rows = Msg::ov_nothing_known;
+  Text rows = Msg::overview_nothing_known;
   if (!overview.scenarios.empty()) {
     OutcomeCounts counts;
     for (const OverviewScenario& row : overview.scenarios) counts.add(row.outcome);
-    rows = {Msg::ov_rows, {CountValue{overview.scenarios.size()}, inner(outcomes_text(counts))}};
+    rows = {Msg::overview_rows,
+            {CountValue{overview.scenarios.size()}, inner(outcomes_text(counts))}};
   }
-  return sentences(rows, of_text(Msg::ov_counted, overview.counted, overview.runs));
+  return sentences(rows, of_text(Msg::overview_counted, overview.counted, overview.runs));
 }
 
 Text dirty_alarm(const Overview& overview) {
@@ -89,7 +90,7 @@ Text dirty_alarm(const Overview& overview) {
   for (const OverviewScenario& row : overview.scenarios)
     for (const RunSummary& run : row.runs)
       if (run.verdict == RunVerdict::dirty) runs.push_back(run.run_id);
-  return runs.empty() ? Text() : Text(Msg::ov_dirty_alarm, {join(runs, ", ")});
+  return runs.empty() ? Text() : Text(Msg::overview_dirty_alarm, {join(runs, ", ")});
 }
 
 std::vector<Text> mixed_runs(const Overview& overview) {
@@ -98,22 +99,22 @@ std::vector<Text> mixed_runs(const Overview& overview) {
     std::vector<Text> names;
     for (const OverviewCluster& cluster : overview.clusters)
       names.push_back(cluster_name_text(cluster.name));
-    lines.push_back({Msg::ov_mixed_clusters, {CountValue{names.size()}, std::move(names)}});
+    lines.push_back({Msg::overview_mixed_clusters, {CountValue{names.size()}, std::move(names)}});
   }
   for (const OverviewCluster& cluster : overview.clusters)
     if (!cluster.differences.empty())
-      lines.push_back({Msg::ov_mixed_settings,
+      lines.push_back({Msg::overview_mixed_settings,
                        {inner(cluster_name_text(cluster.name)),
                         CountValue{cluster.differences.size() + cluster.differences_more},
                         inner(settings_text(cluster))}});
   for (const OverviewScenario& row : overview.scenarios)
     if (row.versions > 1 && row.version == 1)
-      lines.push_back({Msg::ov_mixed_versions, {row.scenario, CountValue{row.versions}}});
+      lines.push_back({Msg::overview_mixed_versions, {row.scenario, CountValue{row.versions}}});
   return lines;
 }
 
 Text cluster_name_text(const std::string& name) {
-  return name.empty() ? Text(Msg::ov_cluster_unknown) : Text(name);
+  return name.empty() ? Text(Msg::overview_cluster_unknown) : Text(name);
 }
 
 std::vector<Text> version_texts(const OverviewCluster& cluster) {
@@ -121,14 +122,14 @@ std::vector<Text> version_texts(const OverviewCluster& cluster) {
   for (const OverviewVersion& version : cluster.versions)
     lines.push_back(version.nodes.empty()
                         ? Text(Msg::two_sentences, {version.program, version.value})
-                        : Text(Msg::ov_version_on,
+                        : Text(Msg::overview_version_on,
                                {version.program, version.value, join(version.nodes, ", ")}));
   return lines;
 }
 
 Text version_text(const OverviewScenario& row) {
-  if (!row.version_known) return Msg::ov_version_unknown;
-  return row.versions < 2 ? Text() : of_text(Msg::ov_version_of, row.version, row.versions);
+  if (!row.version_known) return Msg::overview_version_unknown;
+  return row.versions < 2 ? Text() : of_text(Msg::overview_version_of, row.version, row.versions);
 }
 
 Text row_name(const Overview& overview, const OverviewScenario& row) {
@@ -142,19 +143,19 @@ Text row_name(const Overview& overview, const OverviewScenario& row) {
 std::vector<Text> row_notes(const OverviewScenario& row) {
   std::vector<Text> notes;
   if (!row.title.empty() && row.title != row.scenario) notes.emplace_back(row.title);
-  if (row.attended) notes.emplace_back(Msg::rr_attended);
+  if (row.attended) notes.emplace_back(Msg::run_attended);
   return notes;
 }
 
 Cell faults_cell(const OverviewScenario& row) {
   std::vector<Text> faults;
   for (const OverviewFault& fault : row.faults)
-    faults.push_back({Msg::ov_fault_on, {fault.fault, join(fault.nodes, ", ")}});
+    faults.push_back({Msg::overview_fault_on, {fault.fault, join(fault.nodes, ", ")}});
   if (faults.empty()) return Msg::unknown;
   if (faults.size() > kMaxFaultsShown) {
     const std::size_t more = faults.size() - kMaxFaultsShown;
     faults.resize(kMaxFaultsShown);
-    faults.push_back(number_text(Msg::ov_faults_more, more));
+    faults.push_back(number_text(Msg::overview_faults_more, more));
   }
   Cell cell(faults.front());
   cell.notes.assign(faults.begin() + 1, faults.end());
@@ -175,7 +176,7 @@ namespace {
 Cell measured_cell(const SampleSummary& summary, std::size_t counted) {
   Cell cell = summary_cell(summary);
   if (summary.n > 0 && summary.missing > 0)
-    cell.notes.push_back(of_text(Msg::ov_unknown_in, summary.missing, counted));
+    cell.notes.push_back(of_text(Msg::overview_unknown_in, summary.missing, counted));
   return cell;
 }
 
@@ -193,7 +194,8 @@ Cell lost_cell(const OverviewScenario& row) {
   Cell cell(lost_of_text(row.lost, row.acknowledged));
   if (row.not_read_back > 0) cell.notes.push_back(number_text(Msg::card_unread, row.not_read_back));
   if (row.loss_known > 0 && row.loss_known < row.counted)
-    cell.notes.push_back(of_text(Msg::ov_unknown_in, row.counted - row.loss_known, row.counted));
+    cell.notes.push_back(
+        of_text(Msg::overview_unknown_in, row.counted - row.loss_known, row.counted));
   return cell;
 }
 
@@ -207,7 +209,7 @@ Cell redundancy_cell(const OverviewScenario& row) {
   Cell cell = summary_cell(row.redundancy, Msg::never_lost);
   if (row.redundancy.median->upper > 0) cell.text = {Msg::after_time, {inner(cell.text)}};
   if (row.redundancy.missing > 0)
-    cell.notes.push_back(of_text(Msg::ov_not_seen_in, row.redundancy.missing, row.counted));
+    cell.notes.push_back(of_text(Msg::overview_not_seen_in, row.redundancy.missing, row.counted));
   return cell;
 }
 
@@ -217,8 +219,9 @@ Cell largest_cell(const OverviewScenario& row) {
   const bool nothing = outage.n == row.counted && outage.max && outage.max->upper <= 0;
   if (!row.largest) return nothing ? Text("–") : Text(Msg::unknown);
   Cell cell(*row.largest);
-  if (row.counted > 1) cell.notes.push_back(of_text(Msg::ov_in_runs, row.largest_in, row.counted));
-  if (row.governed_by) cell.notes.push_back({Msg::ov_governed_by, {inner(*row.governed_by)}});
+  if (row.counted > 1)
+    cell.notes.push_back(of_text(Msg::overview_in_runs, row.largest_in, row.counted));
+  if (row.governed_by) cell.notes.push_back({Msg::overview_governed_by, {inner(*row.governed_by)}});
   return cell;
 }
 
@@ -226,7 +229,7 @@ Cell class_cell(const OverviewScenario& row) {
   if (row.at_most == ClusterClass::unknown) return Msg::unknown;
   Cell cell(cluster_class_name(row.at_most));
   if (row.class_known < row.counted)
-    cell.notes.push_back(of_text(Msg::ov_said_by, row.class_known, row.counted));
+    cell.notes.push_back(of_text(Msg::overview_said_by, row.class_known, row.counted));
   return cell;
 }
 
@@ -259,7 +262,7 @@ Text bounds_text(const std::optional<Bounds>& bounds) {
   if (bounds->lower > 0 && bounds->lower == bounds->upper) return DurationValue{bounds->lower};
   if (bounds->upper <= 0) return OutageValue{0.0, 0.0, false};
   // Whether there was anything at all is not known.
-  if (bounds->lower <= 0) return {Msg::ov_up_to, {DurationValue{bounds->upper}}};
+  if (bounds->lower <= 0) return {Msg::overview_up_to, {DurationValue{bounds->upper}}};
   return time_value(*bounds);
 }
 
@@ -269,7 +272,7 @@ Text phase_time_text(const std::optional<Bounds>& bounds) {
 }
 
 Text counts_text(const OverviewCheck& check) {
-  return {Msg::ov_check_counts,
+  return {Msg::overview_check_counts,
           {CountValue{check.failed}, CountValue{check.unknown}, CountValue{check.passed}}};
 }
 

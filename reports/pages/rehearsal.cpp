@@ -1,4 +1,4 @@
-// rehearsal: what a takeover would cost, what finding out did cost, and each step.
+// rehearsal: what a failover would cost, what finding out did cost, and each step.
 #include "reports/pages/rehearsal.h"
 
 #include "harness/core/units.h"

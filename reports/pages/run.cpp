@@ -25,11 +25,11 @@ Text seconds_text(TimeNs at, int decimals = 1) {
 
 // Unattended and attended recovery: the gap between them is the gap between HA and backup-like.
 Section side_by_side(const RunReport& report, const View& view) {
-  Section section{Msg::h_sides};
+  Section section{Msg::heading_sides};
   if (!report.sibling) return section;
   const RunSummary& sibling = *report.sibling;
   const auto bar = [](bool attended, const OutageValue& outage, RecoveredBy by) -> Bars::Bar {
-    return {attended ? Msg::rr_attended : Msg::rr_unattended,
+    return {attended ? Msg::run_attended : Msg::run_unattended,
             outage.upper_ms.value_or(outage.lower_ms.value_or(0)), outage, recovered_text(by)};
   };
   const Bars::Bar own = bar(report.attended, report.rto.outage(), report.rto.recovered_by);
@@ -49,10 +49,10 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
                      const View& view) {
   page.finding.meaning = report.why;
   page.finding.also = {};
-  if (report.verdict == RunVerdict::pass) page.finding.word = Msg::ga_open;
+  if (report.verdict == RunVerdict::pass) page.finding.word = Msg::gate_open;
   if (report.verdict == RunVerdict::inconclusive) page.finding.word = Msg::cmp_unknown;
   if (report.verdict == RunVerdict::violated && trial.verdict == Verdict::fail)
-    page.finding.word = Msg::ga_shut;
+    page.finding.word = Msg::gate_shut;
   // Production's figures matter here only if something happened to it.
   const bool is_only_news = report.verdict != RunVerdict::dirty &&
                             std::ranges::all_of(report.checks,
@@ -68,7 +68,7 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
 Section explanation(const RunReport& report, const View& view) {
   Section section;
   if (!report.is_rehearsal()) {
-    section.title = Msg::h_why;
+    section.title = Msg::heading_why;
     const bool has_two = report.why.id == Msg::why_outage_and_data;
     for (const Text& story : has_two ? report.why.parts() : std::vector{report.why})
       section.parts.emplace_back(Paragraph{story, Weight::lead});
@@ -85,7 +85,7 @@ Section explanation(const RunReport& report, const View& view) {
 }
 
 Table phase_table(const RunReport& report) {
-  Table table{Msg::h_time,
+  Table table{Msg::heading_time,
               {{Msg::col_at, true},
                {Msg::col_until},
                {Msg::col_took},
@@ -107,7 +107,7 @@ Text not_observed(const RunReport& report) {
 }
 
 Table prediction_table(const RunReport& report, const View& view) {
-  Table table{Msg::h_settings,
+  Table table{Msg::heading_settings,
               {{Msg::col_step},
                {Msg::col_predicted},
                {Msg::col_formula, false, Column::page_only},
@@ -123,7 +123,7 @@ Table prediction_table(const RunReport& report, const View& view) {
 
 Table clock_table(const RunReport& report) {
   Table table{
-      Msg::h_clocks,
+      Msg::heading_clocks,
       {{Msg::col_node}, {Msg::col_against}, {Msg::col_asked, true}, {Msg::col_silent, true}}};
   table.folded = true;
   for (const NodeClockSummary& clock : report.clocks)
@@ -153,7 +153,7 @@ Section happened(const RunReport& report, const View& view) {
         Drawing{Drawing::Kind::timeline, timeline_json(report, *view.history, view.language)});
   parts.emplace_back(phase_table(report));
   if (std::ranges::any_of(report.phases, &PhaseSpan::unordered))
-    parts.emplace_back(Paragraph{sentences("~", Msg::rr_swapped), Weight::small});
+    parts.emplace_back(Paragraph{sentences("~", Msg::run_swapped), Weight::small});
   if (!report.is_rehearsal()) parts.emplace_back(Paragraph{largest_text(report), Weight::small});
   if (!report.phases.empty() && !view.brief())
     parts.emplace_back(Paragraph{not_observed(report), Weight::small});
@@ -162,7 +162,7 @@ Section happened(const RunReport& report, const View& view) {
     parts.emplace_back(Paragraph{prediction.finding, Weight::alarm});
   parts.emplace_back(clock_table(report));
   parts.emplace_back(event_table(report));
-  return {Msg::h_happened, std::move(parts)};
+  return {Msg::heading_happened, std::move(parts)};
 }
 
 // Only for a soak or a series, which have many.
@@ -175,7 +175,7 @@ Section faults(const RunReport& report) {
       table.rows.push_back({fault.effect_at ? seconds_text(*fault.effect_at) : Text(), fault.fault,
                             fault.node, held_text(fault.outcome),
                             fault.problem.empty() ? fault.confirmed_by : fault.problem});
-  return {Msg::h_faults, {std::move(table)}};
+  return {Msg::heading_faults, {std::move(table)}};
 }
 
 // Whether the figures and the explanation leave nothing to add about this check.
@@ -197,7 +197,7 @@ Section checks(const RunReport& report, const View& view) {
     all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
                                check.message, std::move(evidence)});
   }
-  return {view.one_screen ? Msg::h_also_found : Msg::h_checks, {std::move(all)}};
+  return {view.one_screen ? Msg::heading_also_found : Msg::heading_checks, {std::move(all)}};
 }
 
 Section class_section(const RunReport& report) {
@@ -210,7 +210,7 @@ Section class_section(const RunReport& report) {
                                       : Cell(Msg::no, Tone::bad);
     table.rows.push_back({reason.rule, holds, reason.evidence});
   }
-  return {Msg::h_why_class, {Paragraph{Msg::class_caveat}, std::move(table)}};
+  return {Msg::heading_why_class, {Paragraph{Msg::class_caveat}, std::move(table)}};
 }
 
 Cell answers_cell(const Latency& latency) {
@@ -221,7 +221,7 @@ Cell answers_cell(const Latency& latency) {
 }
 
 Table latency_table(const RunReport& report) {
-  Table table{Msg::h_latency,
+  Table table{Msg::heading_latency,
               {{Msg::col_probe}, {Msg::col_before}, {Msg::col_during}, {Msg::col_after}}};
   for (const ProbeLatency& latency : report.latencies)
     table.rows.push_back({latency.probe, answers_cell(latency.before), answers_cell(latency.during),
@@ -242,12 +242,12 @@ Section probes(const RunReport& report) {
          CountValue{probe.missed}, DurationValue{probe.p50_ms}, DurationValue{probe.p99_ms},
          DurationValue{probe.max_ms}});
   return {
-      Msg::h_probes,
+      Msg::heading_probes,
       {std::move(table), latency_table(report), Paragraph{Msg::latency_caption, Weight::small}}};
 }
 
 Section limits(const RunReport& report) {
-  return {Msg::h_not_measured,
+  return {Msg::heading_not_measured,
           {Items{{}, {report.not_measured.begin(), report.not_measured.end()}},
            Paragraph{Msg::quoted_as_said, Weight::small}}};
 }
@@ -276,7 +276,7 @@ Section about(const RunReport& report) {
   facts.facts.emplace_back(Msg::fact_rates, rates_text(report));
   facts.facts.emplace_back(Msg::fact_power, power_text(report));
   for (const auto& [name, version] : report.versions) facts.facts.emplace_back(name, version);
-  return {Msg::h_run, {std::move(facts)}};
+  return {Msg::heading_run, {std::move(facts)}};
 }
 
 Text verdict_meaning(const RunReport& report) {
@@ -303,14 +303,14 @@ Document page_of(const RunReport& report, const View& view) {
   Document page;
   page.title = report.title;
   page.about = {{{},
-                 {Msg::rr_seed,
+                 {Msg::run_seed,
                   {report.cluster, UtcValue{report.started_utc}, std::to_string(report.seed)}}}};
   if (view.one_screen)
     page.about = {{{}, {Msg::run_where_and_when, {report.cluster, UtcValue{report.started_utc}}}}};
   page.finding = {tone_of(report.verdict),
                   verdict_text(report.verdict),
                   class_text(report.cluster_class),
-                  {Msg::rr_class, {class_word(report.cluster_class)}}};
+                  {Msg::run_class, {class_word(report.cluster_class)}}};
   page.sections = {run_figures(report, view), side_by_side(report, view),
                    explanation(report, view), series_section(report, view),
                    happened(report, view),    checks(report, view)};

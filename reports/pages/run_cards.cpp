@@ -9,8 +9,8 @@ namespace ernstfall {
 namespace {
 
 Text allowed(const std::optional<double>& allowed_ms) {
-  if (allowed_ms == 0) return {Msg::rr_allowed, {CountValue{0}}};
-  return allowed_ms ? Text(Msg::rr_allowed, {DurationValue{*allowed_ms}}) : Text();
+  if (allowed_ms == 0) return {Msg::run_allowed, {CountValue{0}}};
+  return allowed_ms ? Text(Msg::run_allowed, {DurationValue{*allowed_ms}}) : Text();
 }
 
 // Bounds that straddle the limit are inconclusive.
@@ -40,7 +40,7 @@ void show_bound(const OutageValue& time, const View& view, Cards::Card& card) {
 
 Cards::Card outage_card(const RunReport& report, const View& view) {
   const RtoResult& rto = report.rto;
-  Cards::Card card{Msg::rr_cut_off, rto.outage()};
+  Cards::Card card{Msg::run_cut_off, rto.outage()};
   card.limit = allowed(report.rto_allowed_ms);
   card.tone = within(rto, report.rto_allowed_ms);
   if (!rto.probe.empty())
@@ -56,14 +56,14 @@ Cards::Card outage_card(const RunReport& report, const View& view) {
   return card;
 }
 
-Cards::Card way_back_card(const OutageValue& outage) {
-  return {.label = Msg::rr_way_back, .value = outage, .note = Msg::card_way_back};
+Cards::Card failback_card(const OutageValue& outage) {
+  return {.label = Msg::run_failback, .value = outage, .note = Msg::card_failback};
 }
 
 // Shows the median.
 Cards::Card latency_card(const RunReport& report, const ProbeLatency& latency) {
   LatencyWords words = latency_words(latency);
-  Cards::Card card{Msg::rr_answers, std::move(words.value), std::move(words.figures)};
+  Cards::Card card{Msg::run_answers, std::move(words.value), std::move(words.figures)};
   card.line = latency_text(latency);
   card.note = {Msg::card_latency, {latency.probe}};
   if (&latency != &report.latencies.front()) {
@@ -78,13 +78,13 @@ Cards::Card latency_card(const RunReport& report, const ProbeLatency& latency) {
 
 Cards::Card loss_card(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
-  Cards::Card card{Msg::rr_lost, Msg::unknown};
+  Cards::Card card{Msg::run_lost, Msg::unknown};
   if (rpo.acknowledged > 0) {
     card.value = CountValue{rpo.lost};
     card.unit = {Msg::card_of, {CountValue{rpo.acknowledged}}};
   }
   card.line = loss_text(rpo);
-  card.limit = {Msg::rr_allowed, {CountValue{report.lost_allowed}}};
+  card.limit = {Msg::run_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
   card.note = report.evidence_level == "E5" ? Msg::card_read_back : Msg::card_not_read;
   if (rpo.lost > 0 && rpo.seconds > 0) {
@@ -102,13 +102,13 @@ Cards::Card loss_card(const RunReport& report) {
 // Measured below the service, so that DRBD is not blamed for what the service never flushed.
 Cards::Card blocks_card(const RunReport& report) {
   const BlockResult& blocks = *report.blocks;
-  Cards::Card card{Msg::rr_blocks, Msg::unknown};
+  Cards::Card card{Msg::run_blocks, Msg::unknown};
   if (blocks.acknowledged > 0) {
     card.value = CountValue{blocks.lost};
     card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
   }
   card.line = loss_text(blocks);
-  card.limit = Msg::rr_below;
+  card.limit = Msg::run_below;
   card.tone = tone_of_checks(
       report, [](const std::string& name) { return invariant_of(name) == Invariant::data; });
   card.note = blocks.out_of_order > 0 ? Msg::card_order_broken : Msg::card_order_kept;
@@ -122,7 +122,7 @@ Cards::Card blocks_card(const RunReport& report) {
 }
 
 Cards::Card redundancy_card(const RunReport& report, const View& view) {
-  Cards::Card card{Msg::rr_redundancy, redundancy_text(report)};
+  Cards::Card card{Msg::run_redundancy, redundancy_text(report)};
   card.line = card.value;
   if (const auto& restored = report.rto.redundancy_ms; restored && restored->upper > 0)
     card.value = time_value(*restored);
@@ -131,7 +131,7 @@ Cards::Card redundancy_card(const RunReport& report, const View& view) {
     return FigureValue{format_roughly(Millis(static_cast<std::int64_t>(ms.value_or(0))))};
   };
   if (const Aftermath& price = report.aftermath; card.limit.empty() && price.one_copy_max_ms > 0)
-    card.limit = {Msg::rr_predicted,
+    card.limit = {Msg::run_predicted,
                   {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;
   if (report.rto.redundancy_ms) show_bound(time_value(*report.rto.redundancy_ms), view, card);
@@ -141,7 +141,7 @@ Cards::Card redundancy_card(const RunReport& report, const View& view) {
 }
 
 Cards::Card alarm_card(const AlarmResult& alarm) {
-  Cards::Card card{Msg::rr_alarm, alarm_text(alarm)};
+  Cards::Card card{Msg::run_alarm, alarm_text(alarm)};
   card.line = card.value;
   if (alarm.after_ms) {
     card.value = time_value(*alarm.after_ms);
@@ -157,7 +157,7 @@ Cards::Card alarm_card(const AlarmResult& alarm) {
 
 Section run_figures(const RunReport& report, const View& view) {
   Cards cards{{outage_card(report, view)}};
-  if (report.rto.way_back) cards.cards.push_back(way_back_card(*report.rto.way_back));
+  if (report.rto.failback) cards.cards.push_back(failback_card(*report.rto.failback));
   for (const ProbeLatency* latency : latencies_to_name(report))
     cards.cards.push_back(latency_card(report, *latency));
   cards.cards.push_back(loss_card(report));

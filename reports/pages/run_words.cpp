@@ -22,13 +22,13 @@ Text worse_text(const Acceptance& accepted, const OutageValue& outage, std::uint
   std::vector<Text> parts;
   for (const std::string& check : accepted.worse) {
     if (check == kRto.name && accepted.by.rto_max)
-      parts.push_back({Msg::ac_cut_off, {outage, duration_value(*accepted.by.rto_max)}});
+      parts.push_back({Msg::accept_cut_off, {outage, duration_value(*accepted.by.rto_max)}});
     else if (check == kRpo.name && accepted.by.lost_max)
-      parts.push_back({Msg::ac_lost, {CountValue{lost}, CountValue{*accepted.by.lost_max}}});
+      parts.push_back({Msg::accept_lost, {CountValue{lost}, CountValue{*accepted.by.lost_max}}});
     else
-      parts.push_back({Msg::ac_check, {check}});
+      parts.push_back({Msg::accept_check, {check}});
   }
-  return parts.empty() ? Text(Msg::ac_unclear) : Text(Msg::ac_worse, {parts});
+  return parts.empty() ? Text(Msg::accept_unclear) : Text(Msg::accept_worse, {parts});
 }
 
 Text list_of(const std::vector<const StepType*>& steps) {
@@ -125,10 +125,10 @@ LatencyWords latency_words(const ProbeLatency& latency) {
   const double times = during->ms / std::max(before->ms, 0.001);
   if (times >= kAsLong && times_as_long(latency) < kAsLong)
     return {Msg::lat_late,
-            {Msg::ov_phase,
+            {Msg::overview_phase,
              {from, inner({Msg::from_to,
                            {DurationValue{during->lower_ms}, DurationValue{during->ms}}})}}};
-  const Text figures(Msg::ov_phase, {from, DurationValue{during->ms}});
+  const Text figures(Msg::overview_phase, {from, DurationValue{during->ms}});
   if (times < kAsLong && times > 1 / kAsLong) return {Msg::lat_as_long, figures};
   return {{Msg::lat_times, {NumberValue{times, times < 10 ? 1 : 0}}}, figures};
 }
@@ -302,9 +302,9 @@ Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValu
   if (!accepted) return {};
   switch (accepted->state) {
     case Acceptance::State::holds:
-      return {Msg::ac_holds, {accepted->by.until, accepted->by.reason}};
+      return {Msg::accept_holds, {accepted->by.until, accepted->by.reason}};
     case Acceptance::State::ended:
-      return {Msg::ac_ended, {accepted->by.until, accepted->by.reason}};
+      return {Msg::accept_ended, {accepted->by.until, accepted->by.reason}};
     case Acceptance::State::worse:
       break;
   }
@@ -316,7 +316,7 @@ Text acceptance_text(const RunSummary& run) {
 }
 
 Cell verdict_cell(const RunSummary& run) {
-  if (!run.readable) return {Msg::ov_verdict_unreadable, Tone::unclear};
+  if (!run.readable) return {Msg::overview_verdict_unreadable, Tone::unclear};
   const Tone tone = is_accepted(run.accepted) ? Tone::none : tone_of(run.verdict);
   return with_notes({verdict_text(run.verdict), tone}, {acceptance_text(run)});
 }

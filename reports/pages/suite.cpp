@@ -17,15 +17,15 @@ namespace {
 Text varied_text(const SuiteReport& report) {
   if (!report.threshold) return {};
   const ThresholdReport& threshold = *report.threshold;
-  return {threshold.more_is_worse ? Msg::su_varied_more : Msg::su_varied_less,
+  return {threshold.more_is_worse ? Msg::suite_varied_more : Msg::suite_varied_less,
           {threshold.vary, inner(threshold.fault),
-           inner(threshold.log ? Msg::su_log : Msg::su_linear), threshold.resolution}};
+           inner(threshold.log ? Msg::suite_log : Msg::suite_linear), threshold.resolution}};
 }
 
 Text trial_text(const SuiteRunResult& run) {
-  if (run.interrupted) return Msg::so_cut_off;
-  if (run.outcome == TrialOutcome::unclear) return Msg::so_not_counted;
-  return run.outcome == TrialOutcome::held ? Msg::so_held : Msg::so_broke;
+  if (run.interrupted) return Msg::search_run_cut_off;
+  if (run.outcome == TrialOutcome::unclear) return Msg::search_run_not_counted;
+  return run.outcome == TrialOutcome::held ? Msg::search_run_held : Msg::search_run_broke;
 }
 
 Text outage_of(const SuiteRunResult& run) {
@@ -96,21 +96,22 @@ Cards::Card noted_card(Text label, Text value, Text note, Tone tone = Tone::none
 
 Cards::Card level_card(const ThresholdReport& threshold, std::optional<std::size_t> level,
                        bool held) {
-  const Text label(held ? Msg::su_last_held : Msg::su_first_failed);
-  if (!level) return noted_card(label, Msg::unknown, Msg::su_no_level, Tone::unclear);
+  const Text label(held ? Msg::suite_last_held : Msg::suite_first_failed);
+  if (!level) return noted_card(label, Msg::unknown, Msg::suite_no_level, Tone::unclear);
   const ThresholdLevel& found = threshold.levels[*level];
-  const Text note(held ? Msg::su_card_held : Msg::su_card_broke,
+  const Text note(held ? Msg::suite_card_held : Msg::suite_card_broke,
                   {plain_number(held ? found.count.held : found.count.broke),
                    plain_number(found.count.counted())});
   return noted_card(label, found.text, note, held ? Tone::good : Tone::bad);
 }
 
 Cards threshold_cards(const ThresholdReport& threshold) {
-  const Text most(Msg::su_card_most, {plain_number(threshold.most_trials), threshold.resolution,
-                                      inner(threshold.log ? Msg::su_log : Msg::su_linear)});
+  const Text most(Msg::suite_card_most,
+                  {plain_number(threshold.most_trials), threshold.resolution,
+                   inner(threshold.log ? Msg::suite_log : Msg::suite_linear)});
   return {{level_card(threshold, threshold.result.held, true),
            level_card(threshold, threshold.result.failed, false),
-           noted_card(Msg::su_card_runs, plain_number(threshold.trials), most)}};
+           noted_card(Msg::suite_card_runs, plain_number(threshold.trials), most)}};
 }
 
 Cards repeat_cards(const SuiteReport& report) {
@@ -119,15 +120,15 @@ Cards repeat_cards(const SuiteReport& report) {
   const auto bound = [&](const std::optional<Bounds> SampleSummary::*which) {
     return known ? measure_bound(*outage, outage->values.*which) : Text(Msg::unknown);
   };
-  const Text held(Msg::as_of,
+  const Text held(Msg::assess_of,
                   {plain_number(report.held), plain_number(report.held + report.broke)});
-  const Text more(Msg::su_card_more, {plain_number(report.not_counted)});
-  const Text best(Msg::su_card_best, {inner(bound(&SampleSummary::min))});
+  const Text more(Msg::suite_card_more, {plain_number(report.not_counted)});
+  const Text best(Msg::suite_card_best, {inner(bound(&SampleSummary::min))});
   const Tone tone = report.broke > 0 ? Tone::bad : report.held > 0 ? Tone::good : Tone::unclear;
-  return {{noted_card(Msg::su_card_runs_held, held, more, tone),
-           noted_card(Msg::su_card_median, bound(&SampleSummary::median),
+  return {{noted_card(Msg::suite_card_runs_held, held, more, tone),
+           noted_card(Msg::suite_card_median, bound(&SampleSummary::median),
                       known ? "n " + std::to_string(outage->values.n) : ""),
-           noted_card(Msg::su_card_worst, bound(&SampleSummary::max), known ? best : Text())}};
+           noted_card(Msg::suite_card_worst, bound(&SampleSummary::max), known ? best : Text())}};
 }
 
 Section headline(const SuiteReport& report) {
@@ -142,9 +143,9 @@ Section measures(const SuiteReport& report) {
   Table table;
   table.columns = {{{}},
                    {"n", true},
-                   {Msg::su_col_without, true},
-                   {Msg::su_col_min, true},
-                   {Msg::ov_col_median, true},
+                   {Msg::suite_col_without, true},
+                   {Msg::suite_col_min, true},
+                   {Msg::overview_col_median, true},
                    {Msg::col_max, true}};
   for (const SuiteMeasure& measure : report.measures) {
     const SampleSummary& values = measure.values;
@@ -153,7 +154,7 @@ Section measures(const SuiteReport& report) {
                           measure_bound(measure, values.min), measure_bound(measure, values.median),
                           measure_bound(measure, values.max)});
   }
-  return {Msg::su_numbers, {std::move(table)}};
+  return {Msg::suite_numbers, {std::move(table)}};
 }
 
 Text why_or_second_copy(const SuiteRunResult& run) {
@@ -165,11 +166,11 @@ Section runs(const SuiteReport& report) {
   Table table;
   table.columns = {{{}, false, Column::verdict},
                    {report.threshold ? Text(report.threshold->vary) : Text("n"), true},
-                   {Msg::rr_cut_off, true},
+                   {Msg::run_cut_off, true},
                    {Msg::col_bad, true},
                    {"p99", true},
                    {Msg::found_lost, true},
-                   {Msg::su_col_why, false, Column::detail},
+                   {Msg::suite_col_why, false, Column::detail},
                    {Msg::fact_run, false, Column::page_only}};
   for (const SuiteRunResult* run : runs_by_level(report)) {
     const Tone tone = !run->counts()                       ? Tone::unclear
@@ -187,7 +188,8 @@ Section runs(const SuiteReport& report) {
                           why_or_second_copy(*run),
                           page});
   }
-  return {Msg::ov_runs, {std::move(table), Paragraph{Msg::su_runs_caption, Weight::small}}};
+  return {Msg::overview_runs,
+          {std::move(table), Paragraph{Msg::suite_runs_caption, Weight::small}}};
 }
 
 // The input of threshold.js: levels as numbers, and each run's result.
@@ -226,14 +228,14 @@ Document page_of(const SuiteReport& report, const View& view) {
   Document page;
   page.title = report.title;
   page.about = {{{},
-                 {Msg::rr_seed,
+                 {Msg::run_seed,
                   {report.cluster, UtcValue{report.started_utc}, std::to_string(report.seed)}}}};
   page.finding = {suite_tone(report), suite_word(report), varied_text(report)};
   page.sections.push_back(headline(report));
   if (report.threshold)
-    page.sections.push_back({Msg::su_curve,
+    page.sections.push_back({Msg::suite_curve,
                              {Drawing{Drawing::Kind::curve, curve_json(report, view.language),
-                                      Msg::su_curve_caption}}});
+                                      Msg::suite_curve_caption}}});
   page.sections.push_back(measures(report));
   page.sections.push_back(runs(report));
   page.footer = report.threshold ? Msg::page_footer : Msg::page_footer_plain;

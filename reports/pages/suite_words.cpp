@@ -18,9 +18,9 @@ Text threshold_headline(const ThresholdReport& threshold) {
   const std::string& vary = threshold.vary;
   switch (result.end) {
     case SearchEnd::never_broke:
-      return {Msg::su_never_broke, {vary, held}};
+      return {Msg::suite_never_broke, {vary, held}};
     case SearchEnd::always_broke:
-      return {Msg::su_always_broke, {vary, failed}};
+      return {Msg::suite_always_broke, {vary, failed}};
     case SearchEnd::found:
     case SearchEnd::noisy:
     case SearchEnd::incomplete:
@@ -29,16 +29,17 @@ Text threshold_headline(const ThresholdReport& threshold) {
   }
   return clauses(
       held.empty()
-          ? Text(Msg::su_no_level_holds, {vary})
+          ? Text(Msg::suite_no_level_holds, {vary})
           : labelled(vary,
                      {threshold.more_is_worse ? Msg::works_up_to : Msg::works_down_to, {held}}),
       failed.empty()
-          ? Text(Msg::su_no_level_breaks)
-          : Text(threshold.more_is_worse ? Msg::su_fails_above : Msg::su_fails_below, {failed}));
+          ? Text(Msg::suite_no_level_breaks)
+          : Text(threshold.more_is_worse ? Msg::suite_fails_above : Msg::suite_fails_below,
+                 {failed}));
 }
 
 Text level_count(const ThresholdLevel& level) {
-  return {Msg::su_level_count,
+  return {Msg::suite_level_count,
           {level.text, plain_number(level.count.held), plain_number(level.count.broke)}};
 }
 
@@ -50,16 +51,16 @@ void add_noise(const ThresholdReport& threshold, std::vector<Text>& remarks) {
     if (!mixed.empty()) mixed += ", ";
     mixed += level_count(threshold.levels[level]);
   }
-  if (!mixed.empty()) remarks.push_back({Msg::su_noisy, {inner(mixed)}});
+  if (!mixed.empty()) remarks.push_back({Msg::suite_noisy, {inner(mixed)}});
   for (const SearchResult::Inversion& inversion : result.inversions)
-    remarks.push_back({Msg::su_inversion,
+    remarks.push_back({Msg::suite_inversion,
                        {inner(level_count(threshold.levels[inversion.broke])),
                         inner(level_count(threshold.levels[inversion.held]))}});
   if (!mixed.empty() || !result.inversions.empty()) return;
   if (result.checked_above + result.checked_below == 0)
-    remarks.push_back(Msg::su_unchecked);
+    remarks.push_back(Msg::suite_unchecked);
   else
-    remarks.push_back({Msg::su_monotonic,
+    remarks.push_back({Msg::suite_monotonic,
                        {plain_number(result.checked_below), plain_number(result.checked_above)}});
 }
 
@@ -68,16 +69,16 @@ void add_confidence(const ThresholdReport& threshold, std::vector<Text>& remarks
   const auto times = [&threshold](std::size_t level) {
     return plain_number(threshold.levels[level].count.counted());
   };
-  Text text = result.confirmed ? Msg::su_confirmed : Msg::su_not_confirmed;
+  Text text = result.confirmed ? Msg::suite_confirmed : Msg::suite_not_confirmed;
   if (result.held)
-    text = {Msg::su_held_times,
+    text = {Msg::suite_held_times,
             {inner(text), plain_number(threshold.levels[*result.held].count.held),
              times(*result.held), level_at(threshold, *result.held)}};
   if (result.failed)
-    text = {Msg::su_broke_times,
+    text = {Msg::suite_broke_times,
             {inner(text), plain_number(threshold.levels[*result.failed].count.broke),
              times(*result.failed), level_at(threshold, *result.failed)}};
-  remarks.push_back({Msg::su_asked_for,
+  remarks.push_back({Msg::suite_asked_for,
                      {inner(text), plain_number(static_cast<std::uint64_t>(threshold.repeat))}});
 }
 
@@ -87,7 +88,7 @@ void add_untried(const SuiteReport& report, std::vector<Text>& remarks) {
     if (run.interrupted || run.outcome != TrialOutcome::unclear || run.level.empty()) continue;
     if (contains(said, run.level)) continue;
     said.push_back(run.level);
-    remarks.push_back({Msg::su_proved_nothing, {run.level, inner(run.why)}});
+    remarks.push_back({Msg::suite_proved_nothing, {run.level, inner(run.why)}});
   }
 }
 
@@ -101,28 +102,29 @@ Text suite_word(const SuiteReport& report) {
       return report.held >= static_cast<std::size_t>(report.repeat.at_least)
                  ? Msg::verdict_pass
                  : Msg::verdict_inconclusive;
-    return report.held == 0 ? Msg::verdict_violated : Msg::sw_mixed;
+    return report.held == 0 ? Msg::verdict_violated : Msg::search_mixed;
   }
   switch (report.threshold->result.end) {
     case SearchEnd::found:
-      return Msg::sw_found;
+      return Msg::search_found;
     case SearchEnd::never_broke:
-      return Msg::sw_never_broke;
+      return Msg::search_never_broke;
     case SearchEnd::always_broke:
-      return Msg::sw_always_broke;
+      return Msg::search_always_broke;
     case SearchEnd::noisy:
-      return report.threshold->result.mixed.empty() ? Msg::sw_not_monotonic : Msg::sw_noisy;
+      return report.threshold->result.mixed.empty() ? Msg::search_not_monotonic : Msg::search_noisy;
     case SearchEnd::open:
-      return Msg::sw_not_finished;
+      return Msg::search_not_finished;
     case SearchEnd::incomplete:
       break;
   }
-  return Msg::sw_incomplete;
+  return Msg::search_incomplete;
 }
 
 Text suite_headline(const SuiteReport& report) {
   if (report.threshold) return threshold_headline(*report.threshold);
-  return {Msg::su_held_of, {plain_number(report.held), plain_number(report.held + report.broke)}};
+  return {Msg::suite_held_of,
+          {plain_number(report.held), plain_number(report.held + report.broke)}};
 }
 
 std::vector<Text> suite_remarks(const SuiteReport& report) {
@@ -134,18 +136,18 @@ std::vector<Text> suite_remarks(const SuiteReport& report) {
       add_noise(threshold, remarks);
     }
     add_untried(report, remarks);
-    remarks.push_back({Msg::su_cost,
+    remarks.push_back({Msg::suite_cost,
                        {plain_number(threshold.trials), plain_number(threshold.most_trials),
                         inner(report.load)}});
-    remarks.push_back({Msg::su_broken_when, {inner(threshold.broken_when)}});
+    remarks.push_back({Msg::suite_broken_when, {inner(threshold.broken_when)}});
   } else {
     if (report.not_counted > 0)
-      remarks.push_back({Msg::su_not_counted, {plain_number(report.not_counted)}});
-    if (report.held > 0 && report.broke > 0) remarks.push_back(Msg::su_both);
+      remarks.push_back({Msg::suite_not_counted, {plain_number(report.not_counted)}});
+    if (report.held > 0 && report.broke > 0) remarks.push_back(Msg::suite_both);
   }
   if (!report.end.empty() && report.end.id != Msg::rec_suite_complete)
-    remarks.push_back({Msg::su_ended, {inner(report.end)}});
-  if (report.end.empty()) remarks.push_back(Msg::su_goes_on);
+    remarks.push_back({Msg::suite_ended, {inner(report.end)}});
+  if (report.end.empty()) remarks.push_back(Msg::suite_goes_on);
   return remarks;
 }
 

@@ -30,42 +30,42 @@ Finding trend_finding(const TrendReport& trend) {
   const auto all = CountValue{trend.scenarios.size()};
   if (trend.scenarios.empty())
     return {Tone::unclear, Msg::unknown,
-            trend.thresholds.empty() ? Msg::tr_nothing : Msg::tr_only_searches};
+            trend.thresholds.empty() ? Msg::trend_nothing : Msg::trend_only_searches};
   const auto dirty = rows_that(
       trend, [](const TrendScenario& row) { return row.runs.back().verdict == RunVerdict::dirty; });
-  if (!dirty.empty()) return {Tone::alarm, Msg::verdict_dirty, {Msg::tr_dirty, {dirty}}};
+  if (!dirty.empty()) return {Tone::alarm, Msg::verdict_dirty, {Msg::trend_dirty, {dirty}}};
   const auto violated = rows_that(trend, std::mem_fn(&TrendScenario::breaks_expectation));
   if (!violated.empty())
     return {Tone::bad,
             Msg::verdict_violated,
-            {Msg::tr_violated, {CountValue{violated.size()}, all, violated}}};
+            {Msg::trend_violated, {CountValue{violated.size()}, all, violated}}};
   if (const auto longer = rows_that(trend, std::mem_fn(&TrendScenario::is_slower)); !longer.empty())
-    return {Tone::bad, Msg::tr_word_slower, {Msg::tr_slower, {longer}}};
+    return {Tone::bad, Msg::trend_word_slower, {Msg::trend_slower, {longer}}};
   const auto unproven = rows_that(trend, [](const TrendScenario& row) { return !row.proof; });
   if (!unproven.empty())
     return {Tone::unclear,
             Msg::verdict_inconclusive,
-            {Msg::tr_unproven, {CountValue{unproven.size()}, all, unproven}}};
+            {Msg::trend_unproven, {CountValue{unproven.size()}, all, unproven}}};
   const auto accepted =
       rows_that(trend, [](const TrendScenario& row) { return is_accepted(row.proof->accepted); });
   if (!accepted.empty())
     return {Tone::good,
             Msg::ni_word_good,
-            {Msg::ac_none_worse, {CountValue{accepted.size()}, all, accepted}}};
-  return {Tone::good, Msg::ni_word_good, {Msg::tr_good, {all}}};
+            {Msg::accept_none_worse, {CountValue{accepted.size()}, all, accepted}}};
+  return {Tone::good, Msg::ni_word_good, {Msg::trend_good, {all}}};
 }
 
 // "PASS"; what came after it, where that proves nothing.
 Cell proof_cell(const TrendScenario& row) {
   const RunSummary& newest = row.runs.back();
   if (!row.proof) {
-    Cell never(Msg::tr_never, Tone::unclear);
-    never.notes = {{Msg::tr_newest_was, {inner(verdict_text(newest.verdict))}}};
+    Cell never(Msg::trend_never, Tone::unclear);
+    never.notes = {{Msg::trend_newest_was, {inner(verdict_text(newest.verdict))}}};
     return never;
   }
   Cell cell = verdict_cell(*row.proof);
   if (newest.run_id != row.proof->run_id)
-    cell.notes.push_back({Msg::tr_newest_was, {inner(verdict_text(newest.verdict))}});
+    cell.notes.push_back({Msg::trend_newest_was, {inner(verdict_text(newest.verdict))}});
   return cell;
 }
 
@@ -73,41 +73,41 @@ Cell proof_cell(const TrendScenario& row) {
 Cell proof_age_cell(const TrendScenario& row) {
   if (!row.proof_age_days) return Text();
   const auto days = static_cast<std::uint64_t>(*row.proof_age_days);
-  Cell cell(days == 0 ? Text(Msg::tr_today) : Text(Msg::tr_days, {CountValue{days}}));
+  Cell cell(days == 0 ? Text(Msg::trend_today) : Text(Msg::trend_days, {CountValue{days}}));
   const std::size_t shown = std::min(row.after_proof.size(), kMostChangesInCell);
   for (std::size_t i = 0; i < shown; ++i)
-    cell.notes.push_back({Msg::tr_since_then, {inner(change_text(row.after_proof[i]))}});
+    cell.notes.push_back({Msg::trend_since_then, {inner(change_text(row.after_proof[i]))}});
   if (row.after_proof.size() > shown)
-    cell.notes.push_back({Msg::ov_and_more, {CountValue{row.after_proof.size() - shown}}});
+    cell.notes.push_back({Msg::overview_and_more, {CountValue{row.after_proof.size() - shown}}});
   return cell;
 }
 
 // "longer since 2026-11-20", "steady", "7 of 12 runs that it takes to tell".
 Cell trend_cell(const TrendScenario& row) {
   if (!row.slower_since_utc.empty())
-    return {Text(Msg::tr_longer_since, {UtcValue{row.slower_since_utc}}), Tone::bad};
+    return {Text(Msg::trend_longer_since, {UtcValue{row.slower_since_utc}}), Tone::bad};
   if (!row.shifts.empty()) {
     const TrendShift& shift = row.shifts.front();
-    return {Text(shift.longer ? Msg::tr_longer_since : Msg::tr_shorter_since,
+    return {Text(shift.longer ? Msg::trend_longer_since : Msg::trend_shorter_since,
                  {UtcValue{shift.since_utc}}),
             shift.longer ? Tone::bad : Tone::good};
   }
   if (!row.latency_shifts.empty()) {
     const TrendShift& shift = row.latency_shifts.front();
-    return {Text(shift.longer ? Msg::tr_slower_answers_since : Msg::tr_faster_answers_since,
+    return {Text(shift.longer ? Msg::trend_slower_answers_since : Msg::trend_faster_answers_since,
                  {UtcValue{shift.since_utc}}),
             shift.longer ? Tone::bad : Tone::good};
   }
-  if (row.measured >= kChartBegins) return Text(Msg::tr_steady);
-  return Text(Msg::tr_too_few, {CountValue{row.measured}, CountValue{kChartBegins}});
+  if (row.measured >= kChartBegins) return Text(Msg::trend_steady);
+  return Text(Msg::trend_too_few, {CountValue{row.measured}, CountValue{kChartBegins}});
 }
 
 Text shift_text(const std::string& scenario, const TrendShift& shift) {
   if (shift.of == TrendOf::latency)
-    return {shift.longer ? Msg::tr_slower_answers : Msg::tr_faster_answers,
+    return {shift.longer ? Msg::trend_slower_answers : Msg::trend_faster_answers,
             {scenario, UtcValue{shift.since_utc}, DurationValue{*shift.after.upper_ms},
              DurationValue{*shift.before.upper_ms}, UtcValue{shift.noticed_utc}}};
-  return {shift.longer ? Msg::tr_longer : Msg::tr_shorter,
+  return {shift.longer ? Msg::trend_longer : Msg::trend_shorter,
           {scenario, UtcValue{shift.since_utc}, shift.after, shift.before,
            UtcValue{shift.noticed_utc}}};
 }
@@ -118,16 +118,16 @@ constexpr std::size_t kMostShifts = 3;  // of a scenario
 
 Section standing(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::tr_col_now, false, Column::verdict},
+  table.columns = {{Msg::trend_col_now, false, Column::verdict},
                    {Msg::fact_scenario},
                    {Msg::ni_col_since},
-                   {Msg::rr_cut_off},
+                   {Msg::run_cut_off},
                    {Msg::ni_col_allowed},
-                   {Msg::rr_latency},
-                   {Msg::rr_lost},
-                   {Msg::tr_col_trend},
-                   {Msg::tr_col_age}};
-  table.caption = Msg::tr_scenarios_caption;
+                   {Msg::run_latency},
+                   {Msg::run_lost},
+                   {Msg::trend_col_trend},
+                   {Msg::trend_col_age}};
+  table.caption = Msg::trend_scenarios_caption;
   table.is_main = true;
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
@@ -137,7 +137,7 @@ Section standing(const TrendReport& trend) {
                           allowed_text(shown.outage_allowed_ms), latency_text(shown),
                           std::move(lost), trend_cell(row), proof_age_cell(row)});
   }
-  return {Msg::ov_matrix, {std::move(table)}};
+  return {Msg::overview_matrix, {std::move(table)}};
 }
 
 Text time_if_known(const std::optional<double>& ms) {
@@ -154,8 +154,8 @@ Section newest_rows(Msg title, Table table, const View& view) {
 
 Table rehearsals_table(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::ov_col_started},    {Msg::col_outcome},  {Msg::tr_col_mounted},
-                   {Msg::tr_col_service_up}, {Msg::tr_col_pause}, {Msg::tr_col_predicted},
+  table.columns = {{Msg::overview_col_started}, {Msg::col_outcome},     {Msg::trend_col_mounted},
+                   {Msg::trend_col_service_up}, {Msg::trend_col_pause}, {Msg::trend_col_predicted},
                    {Msg::reh_compared}};
   for (const RunSummary& run : trend.rehearsals) {
     const PastRehearsal& found = *run.rehearsal;
@@ -170,11 +170,12 @@ Table rehearsals_table(const TrendReport& trend) {
   return table;
 }
 
-Table takeovers_table(const TrendReport& trend) {
+Table failovers_table(const TrendReport& trend) {
   Table table;
-  table.columns = {{Msg::ov_col_started},      {Msg::fact_scenario},    {Msg::rr_cut_off},
-                   {Msg::tr_col_without_wait}, {Msg::tr_col_predicted}, {Msg::tr_col_predicted_on}};
-  for (const auto& [run, predicted_ms, predicted_utc] : trend.takeovers)
+  table.columns = {{Msg::overview_col_started}, {Msg::fact_scenario},
+                   {Msg::run_cut_off},          {Msg::trend_col_without_wait},
+                   {Msg::trend_col_predicted},  {Msg::trend_col_predicted_on}};
+  for (const auto& [run, predicted_ms, predicted_utc] : trend.failovers)
     table.rows.push_back({UtcValue{run.started_utc}, run.scenario, run.outage,
                           time_if_known(run.takeover_ms), time_if_known(predicted_ms),
                           time_text(predicted_utc)});
@@ -183,12 +184,14 @@ Table takeovers_table(const TrendReport& trend) {
 
 Table months_table(const TrendReport& trend) {
   Table table;
-  table.columns = {
-      {Msg::tr_col_month}, {Msg::tr_col_rehearsals}, {Msg::tr_col_other_runs}, {Msg::rr_cut_off}};
+  table.columns = {{Msg::trend_col_month},
+                   {Msg::trend_col_rehearsals},
+                   {Msg::trend_col_other_runs},
+                   {Msg::run_cut_off}};
   for (const TrendMonth& month : trend.months) {
     Cell outage(Text(DurationValue{month.outage_ms}));
     if (month.unmeasured > 0)
-      outage.notes.push_back({Msg::tr_unmeasured, {CountValue{month.unmeasured}}});
+      outage.notes.push_back({Msg::trend_unmeasured, {CountValue{month.unmeasured}}});
     table.rows.push_back({month.month, CountValue{month.rehearsals}, CountValue{month.other_runs},
                           std::move(outage)});
   }
@@ -196,17 +199,18 @@ Table months_table(const TrendReport& trend) {
 }
 
 Text or_not_set(const std::string& value) {
-  return value.empty() ? Text(Msg::tr_not_set) : Text(value);
+  return value.empty() ? Text(Msg::trend_not_set) : Text(value);
 }
 
 void add_shift(const std::string& scenario, const TrendShift& shift, std::vector<Part>& parts) {
   parts.emplace_back(Paragraph{shift_text(scenario, shift), Weight::lead});
   if (shift.changes.empty()) {
-    parts.emplace_back(Paragraph{Msg::tr_beside_none});
+    parts.emplace_back(Paragraph{Msg::trend_beside_none});
     return;
   }
-  Table table{Msg::tr_beside,
-              {{Msg::ni_col_since}, {Msg::ov_setting}, {Msg::col_before}, {Msg::tr_col_now_is}}};
+  Table table{
+      Msg::trend_beside,
+      {{Msg::ni_col_since}, {Msg::overview_setting}, {Msg::col_before}, {Msg::trend_col_now_is}}};
   for (const DatedChange& one : shift.changes)
     table.rows.push_back({UtcValue{one.started_utc}, one.change.what, or_not_set(one.change.before),
                           or_not_set(one.change.now)});
@@ -214,7 +218,7 @@ void add_shift(const std::string& scenario, const TrendShift& shift, std::vector
 }
 
 Section shifts(const TrendReport& trend) {
-  Section section{Msg::tr_shifts};
+  Section section{Msg::trend_shifts};
   for (const TrendScenario& row : trend.scenarios)
     for (const auto* of : {&row.shifts, &row.latency_shifts})
       for (std::size_t i = 0; i < std::min(of->size(), kMostShifts); ++i)
@@ -223,11 +227,11 @@ Section shifts(const TrendReport& trend) {
 }
 
 Section nights_that_fell_short(const TrendReport& trend) {
-  Section section{Msg::tr_nights};
+  Section section{Msg::trend_nights};
   std::size_t whole = 0;
   Table table;
-  table.columns = {{Msg::tr_col_night}, {Msg::col_outcome}, {Msg::su_col_why}};
-  table.caption = Msg::tr_nights_caption;
+  table.columns = {{Msg::trend_col_night}, {Msg::col_outcome}, {Msg::suite_col_why}};
+  table.caption = Msg::trend_nights_caption;
   for (const NightReport& night : trend.nights) {
     if (!fell_short(night)) {
       ++whole;
@@ -242,11 +246,11 @@ Section nights_that_fell_short(const TrendReport& trend) {
                           std::move(why)});
   }
   if (!trend.nights.empty())
-    section.parts.emplace_back(
-        Paragraph{{Msg::tr_nights_counted, {CountValue{whole}, CountValue{trend.nights.size()}}}});
+    section.parts.emplace_back(Paragraph{
+        {Msg::trend_nights_counted, {CountValue{whole}, CountValue{trend.nights.size()}}}});
   for (const TrendGap& gap : trend.gaps)
     section.parts.emplace_back(
-        Paragraph{{Msg::tr_gap, {UtcValue{gap.after_utc}, CountValue{gap.nights}}}});
+        Paragraph{{Msg::trend_gap, {UtcValue{gap.after_utc}, CountValue{gap.nights}}}});
   section.parts.emplace_back(std::move(table));
   return section;
 }
@@ -254,27 +258,27 @@ Section nights_that_fell_short(const TrendReport& trend) {
 Section limits(const TrendReport& trend) {
   Table table;
   table.columns = {{Msg::fact_scenario},
-                   {Msg::tr_col_varied},
-                   {Msg::tr_col_held},
-                   {Msg::tr_col_failed},
-                   {Msg::ov_col_started}};
-  table.caption = Msg::tr_thresholds_caption;
+                   {Msg::trend_col_varied},
+                   {Msg::trend_col_held},
+                   {Msg::trend_col_failed},
+                   {Msg::overview_col_started}};
+  table.caption = Msg::trend_thresholds_caption;
   for (const PastThreshold& one : trend.thresholds)
     table.rows.push_back(
-        {with_note(one.scenario, one.is_finished() ? Text() : Msg::sw_not_finished), one.vary,
+        {with_note(one.scenario, one.is_finished() ? Text() : Msg::search_not_finished), one.vary,
          one.held, one.failed, UtcValue{one.started_utc}});
-  return {Msg::tr_thresholds, {std::move(table)}};
+  return {Msg::trend_thresholds, {std::move(table)}};
 }
 
 // The newest first.
 Table run_table(const TrendScenario& row) {
-  Table table{Msg::ov_runs,
+  Table table{Msg::overview_runs,
               {{Msg::fact_run},
-               {Msg::ov_col_started},
+               {Msg::overview_col_started},
                {Msg::col_outcome},
-               {Msg::rr_cut_off},
-               {Msg::rr_latency},
-               {Msg::rr_lost}}};
+               {Msg::run_cut_off},
+               {Msg::run_latency},
+               {Msg::run_lost}}};
   table.folded = true;
   for (auto run = row.runs.rbegin(); run != row.runs.rend() && table.rows.size() < kMostBars; ++run)
     table.rows.push_back({run->folder.empty()
@@ -287,7 +291,7 @@ Table run_table(const TrendScenario& row) {
 
 // Stacked so that the days line up; the first one explains how to read them.
 Section charts(const TrendReport& trend, Language language) {
-  Section section{Msg::ov_chart};
+  Section section{Msg::overview_chart};
   for (const TrendScenario& row : trend.scenarios) {
     const auto bars = std::span(row.runs).last(std::min(row.runs.size(), kMostBars));
     if (bars.size() < 2) continue;
@@ -295,8 +299,9 @@ Section charts(const TrendReport& trend, Language language) {
     for (const TrendShift& shift : row.shifts) changed.push_back(shift.since_utc);
     Picture picture = outage_chart(bars, language, changed);
     picture.title = row.scenario;
-    picture.caption =
-        section.parts.empty() ? sentences(Msg::ov_chart_legend, Msg::tr_chart_lines) : Text();
+    picture.caption = section.parts.empty()
+                          ? sentences(Msg::overview_chart_legend, Msg::trend_chart_lines)
+                          : Text();
     section.parts.emplace_back(std::move(picture));
     section.parts.emplace_back(run_table(row));
   }
@@ -307,18 +312,18 @@ Section charts(const TrendReport& trend, Language language) {
 
 Document page_of(const TrendReport& trend, const View& view) {
   Document page;
-  page.title = {Msg::tr_title, {trend.cluster}};
+  page.title = {Msg::trend_title, {trend.cluster}};
   page.about = {{{}, UtcValue{trend.now_utc}}};
   page.finding = trend_finding(trend);
   page.sections = {standing(trend),
                    shifts(trend),
-                   newest_rows(Msg::tr_rehearsals, rehearsals_table(trend), view),
-                   newest_rows(Msg::tr_takeovers, takeovers_table(trend), view),
-                   newest_rows(Msg::tr_months, months_table(trend), view),
+                   newest_rows(Msg::trend_rehearsals, rehearsals_table(trend), view),
+                   newest_rows(Msg::trend_failovers, failovers_table(trend), view),
+                   newest_rows(Msg::trend_months, months_table(trend), view),
                    nights_that_fell_short(trend),
                    limits(trend),
                    charts(trend, view.language)};
-  page.footer = Msg::tr_footer;
+  page.footer = Msg::trend_footer;
   page.wide = true;
   return page;
 }

@@ -28,7 +28,7 @@ Section household_section(const RunReport& report) {
                {Msg::hh_col_in_time, true},
                {Msg::hh_col_stored, true},
                {Msg::hh_col_copied, true},
-               {Msg::su_col_why, false, Column::detail}}};
+               {Msg::suite_col_why, false, Column::detail}}};
   table.caption = Msg::hh_caption;
   const auto time = [](const std::optional<double>& ms) {
     return ms ? Text(DurationValue{*ms}) : Text("-");
@@ -36,7 +36,7 @@ Section household_section(const RunReport& report) {
   for (const KindResult& one : report.household)
     table.rows.push_back({{check_text(one.verdict), tone_of(one.verdict)},
                           files_text(one.kind, one.bytes),
-                          Text(Msg::as_of, {CountValue{one.copied}, CountValue{one.uploads}}),
+                          Text(Msg::assess_of, {CountValue{one.copied}, CountValue{one.uploads}}),
                           time(one.stored_ms),
                           time(one.second_copy_ms),
                           one.problem});

@@ -26,7 +26,7 @@ Cell frequency_cell(const Frequency& frequency, const View& view) {
 }
 
 Cell each_cell(const YearPart& part) {
-  if (!part.each) return {Msg::as_not_available, Tone::unclear};
+  if (!part.each) return {Msg::assess_not_available, Tone::unclear};
   if (part.needs == YearPart::Needs::repair) return Msg::year_needs_repair;
   if (part.needs == YearPart::Needs::person) return Msg::year_needs_person;
   const double ms = std::max(part.each->downloads_ms, part.each->uploads_ms);
@@ -81,7 +81,7 @@ Text year_method(const Year& year) {
 }
 
 Cell lost_in_year(const Year& year) {
-  if (year.with_loss() == 0) return Msg::la_none_lost;
+  if (year.with_loss() == 0) return Msg::plan_none_lost;
   return {{Msg::year_lost_in, {CountValue{year.with_loss()}}}, Tone::bad};
 }
 
@@ -94,7 +94,7 @@ Table year_table(const Year& year, const View& view) {
                {Msg::year_downloads, true},
                {Msg::year_uploads, true},
                {Msg::year_lost, true},
-               {Msg::as_reports, false, Column::page_only}}};
+               {Msg::assess_reports, false, Column::page_only}}};
   table.is_grid = table.shows_titles = true;
   table.caption = year_method(year);
   Downtime rest;
@@ -127,7 +127,7 @@ Table everyday_table(const std::vector<EverydayResult>& results, const View& vie
                {Msg::day_server},
                {Msg::series_downloads},
                {Msg::series_uploads},
-               {Msg::as_reports, false, Column::page_only}}};
+               {Msg::assess_reports, false, Column::page_only}}};
   table.caption = Msg::day_caption;
   table.is_main = true;
   for (const EverydayResult& result : results) {

@@ -137,7 +137,7 @@ class DocumentHtml {
   std::string operator()(const Drawing& drawing) const {
     if (drawing.kind == Drawing::Kind::curve)
       return "<div id=\"curve\"></div><noscript><p class=\"caption\">" +
-             word(Msg::su_curve_noscript) + "</p></noscript>" + small(drawing.caption);
+             word(Msg::suite_curve_noscript) + "</p></noscript>" + small(drawing.caption);
     std::string buttons;
     for (const auto& [range, label] : {std::pair{"all", Msg::page_whole_run},
                                        {"outage", Msg::page_outage},

@@ -53,7 +53,7 @@ variant_unfenced() {
   check "unfenced: no-split-brain is not met" rule_is unfenced no-split-brain "not met"
 }
 
-# What it acknowledges only one node has: one takeover is enough to show it.
+# What it acknowledges only one node has: one failover is enough to show it.
 variant_asynchronous() {
   local runs=$output/asynchronous
   "$program" lab up --lab "$lab" --topology "$top/tests/e2e/topologies/asynchronous.yaml" >"$work/asynchronous.up" 2>&1 || { cat "$work/asynchronous.up"; exit 1; }

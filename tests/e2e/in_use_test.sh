@@ -60,7 +60,7 @@ test_other_resource() {
   check "db is whole again" eventually 60 on_node prod 'drbdadm adjust db; [ "$(drbdadm dstate db)" = UpToDate/UpToDate ]'
 }
 
-# The service lies on db as well. Planted: after the takeover, acknowledged blocks of db are gone.
+# The service lies on db as well. Planted: after the failover, acknowledged blocks of db are gone.
 test_two_resources() {
   on_node mirror 'systemctl disable --now database@db; umount /srv/db; drbdadm secondary db'
   check "db moves to prod" on_node prod 'mkdir -p /srv/db && drbdadm primary db && mount /dev/drbd/by-res/db/0 /srv/db'

@@ -84,7 +84,7 @@ inline AssessedRun quiet_run(const FaultNeed& need, const Cluster& cluster) {
   report.started_utc = "2026-11-23T03:12:05.123Z";
   run.run.folder = "runs/" + report.run_id;
   run.scenario.name = report.scenario;
-  if (need.kind == NeedKind::stale_takeover)
+  if (need.kind == NeedKind::stale_failover)
     report.faults = {held_fault("net.partition", need.peer, 10, 90),
                      held_fault("node.power-off", need.node, 30, 80)};
   else if (need.kind == NeedKind::quorum_pair)
@@ -137,7 +137,7 @@ inline std::vector<AssessedRun> homelab_runs() {
   for (const FaultNeed& need : *needs) {
     AssessedRun run = quiet_run(need, cluster);
     const bool of_prod = need.node == "prod";
-    const bool power = need.kind == NeedKind::data_power || need.kind == NeedKind::stale_takeover;
+    const bool power = need.kind == NeedKind::data_power || need.kind == NeedKind::stale_failover;
     if (power)
       outage(run, RecoveredBy::undo, 103'900, 104'100);
     else if (of_prod && (need.kind == NeedKind::data_isolated || need.kind == NeedKind::data_hang))

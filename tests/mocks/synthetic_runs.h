@@ -158,24 +158,24 @@ inline std::vector<std::pair<std::string, RunWithSettings>> runs_of_every_kind()
       slow_service_run("less", R"({"source":"http.get","trouble":"failing","said":"QUOTED"})"));
   for (const char* fault : {"disk.fill", "disk.slow", "net.loss", "unit.kill", "resource.cpu"})
     add(fault, with_fault(fault));
-  add("takeover", takeover(),
+  add("takeover", failover(),
       {{"node: mirror drbd-options resource \"r0\" connection net ping-int", "1"}});
-  Takeover deaf;
+  Failover deaf;
   deaf.stream = false;
   deaf.journal = false;
-  add("deaf", takeover(deaf));
-  Takeover stepped;
+  add("deaf", failover(deaf));
+  Failover stepped;
   stepped.clock = [](TimeNs at) {
     return at > seconds_ns(50) ? std::int64_t{300'000'000'000} : std::int64_t{5'000'000};
   };
-  add("stepped clock", takeover(stepped));
-  Takeover fast;
+  add("stepped clock", failover(stepped));
+  Failover fast;
   fast.clock = [](TimeNs at) { return at * 19 / 10; };
-  add("fast clock", takeover(fast));
+  add("fast clock", failover(fast));
   fast.clock = [](TimeNs at) { return at / 50; };
-  add("faster clock", takeover(fast));
+  add("faster clock", failover(fast));
   fast.clock = [](TimeNs at) { return -at / 50; };
-  add("slower clock", takeover(fast));
+  add("slower clock", failover(fast));
   SyntheticRun run = kill_prod({.attended = true});
   drop_kind(run, kinds::kOperatorStep);
   add("by itself", std::move(run));

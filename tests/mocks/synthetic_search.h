@@ -20,7 +20,7 @@ inline ComparedThreshold searched(std::optional<std::size_t> held,
   ThresholdReport threshold;
   threshold.vary = "delay";
   threshold.fault = {Msg::proof_fault, {"net.delay", "mirror"}};
-  threshold.broken_when = {Msg::su_b_rto, {DurationValue{3000}}};
+  threshold.broken_when = {Msg::suite_b_rto, {DurationValue{3000}}};
   threshold.repeat = 2;
   for (int i = 1; i <= 10; ++i)
     threshold.levels.push_back({std::to_string(10 * i) + "ms", 10.0 * i, {}});

@@ -6,7 +6,7 @@
 
 namespace ernstfall::mocks {
 
-struct Takeover {
+struct Failover {
   double cut_s = 20;         // prod loses power
   double noticed_s = 26.3;   // mirror's DRBD
   double promoted_s = 27.1;  // mirror
@@ -26,7 +26,7 @@ struct Takeover {
   std::function<std::int64_t(TimeNs)> claimed = {};
 };
 
-inline SyntheticRun takeover(const Takeover& t = {}) {
+inline SyntheticRun failover(const Failover& t = {}) {
   HistoryBuilder out("20261123T031205Z-takeover");
   out.source("run");
   const auto tell = [&](const std::function<std::int64_t(TimeNs)>& clock) {

@@ -123,7 +123,7 @@ class Model {
   // Since when DRBD has shown that the machine's copy is the only good one, or is no good one.
   std::optional<SteadyTime> only_copy_since(const Machine& machine) const;
   std::optional<SteadyTime> bad_copy_since(const Machine& machine) const;
-  // What is not as it was at the start, or would not be after a takeover.
+  // What is not as it was at the start, or would not be after a failover.
   std::vector<std::string> leftovers();
 
   Traits traits;

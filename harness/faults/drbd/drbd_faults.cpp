@@ -134,7 +134,7 @@ Result<FaultPlan> plan_quorum_loss(const FaultRequest& fault) {
       res + " has no quorum on " + fault.node.name);
 }
 
-// drbd.rehearse: a standby gets a copy of its data, on which harness/run/rehearsal tries a takeover.
+// drbd.rehearse: a standby gets a copy of its data, on which harness/run/rehearsal tries a failover.
 Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
   const std::string& node = fault.node.name;
   if (fault.cluster == nullptr || !fault.cluster->runs_drbd(node))

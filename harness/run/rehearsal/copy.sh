@@ -1,6 +1,6 @@
 #!/bin/sh
 # copy: the steps of a rehearsal that read the copy. A step ends with 0 when all is well, with 3 (`defect`) when a real
-# takeover would fail too, and with anything else (`no`) when that is not known.
+# failover would fail too, and with anything else (`no`) when that is not known.
 . ../../faults/drbd/rehearse.sh
 
 defect() { printf '%s\n' "$*" >&2; exit 3; }

@@ -11,7 +11,7 @@
 namespace ernstfall {
 
 // Returns the lines that it printed. Errc::corrupt: it found a defect, which would fail a real
-// takeover too. Any other error leaves that open. The arguments may hold secrets.
+// failover too. Any other error leaves that open. The arguments may hold secrets.
 using NodeCall = std::function<Result<Argv>(std::string_view script, const Argv& call)>;
 
 // Null if it printed nothing.

@@ -58,7 +58,7 @@ mount_image() { # NAME: sets $image
   image=$room/image-$(say "$1" | sha256sum | cut -c 1-16)
   if grep -qsxF "$1" "$keep/fetched"; then export ctr_space="$mark"; fi
   [ ! -d "$image" ] || return 0
-  has_image "$1" || no "the image $1 is not here, so a takeover would have to pull it first"
+  has_image "$1" || no "the image $1 is not here, so a failover would have to pull it first"
   mkdir "$image"
   say "$image" >>"$keep/images" && sync "$keep/images" "$keep/ctr" || no "$keep takes no writes"
   sh "$keep/ctr" images mount "$1" "$image" >/dev/null || no "the image $1 cannot be mounted"

@@ -87,7 +87,7 @@ find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
     done
   done
 }
-# In a real takeover it would have reached them, so its failure proves nothing.
+# In a real failover it would have reached them, so its failure proves nothing.
 unless_it_called_others() { # defect|no WHY
   touch "$room/harmless-calls"
   others=$(grep -vxFf "$room/harmless-calls" "$room/calls" | head -n 3 | paste -sd ' ')

@@ -46,7 +46,7 @@ confinement() { # USER SETTINGS
   fi
 }
 
-# They are not started, but a real takeover needs them.
+# They are not started, but a real failover needs them.
 check_units() { # UNIT...
   systemctl show -p Id -p LoadState -p What -- "$@" | awk -v RS= '{$1 = $1; print}' | while read -r line; do
     id=${line#*Id=} what=${line#*What=}

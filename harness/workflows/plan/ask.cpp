@@ -13,18 +13,19 @@ namespace {
 
 constexpr Nanos kCheckMax = std::chrono::seconds(60);
 
-Status ask_for_step(Rung& rung, const NodeSet& nodes, const std::stop_token& stop) {
+Status ask_for_step(PlanStep& planned, const NodeSet& nodes, const std::stop_token& stop) {
   bool in_place = true;
-  for (const StepScript& script : rung.step.scripts) {
+  for (const StepScript& script : planned.step.scripts) {
     ERNSTFALL_TRY(const ExecResult said, exec_script(*nodes.remote(script.node), script.text,
                                                      {"check"}, Deadline::after(kCheckMax), stop));
     if (said.ok()) continue;
     if (!trim(said.out).ends_with("not in place"))
-      return fail_at(Errc::protocol, script.node, "{}: {}", rung.step.remedy.name, said.summary());
+      return fail_at(Errc::protocol, script.node, "{}: {}", planned.step.remedy.name,
+                     said.summary());
     in_place = false;
-    rung.is_outdated = rung.is_outdated || trim(said.out).ends_with("outdated: not in place");
+    planned.is_outdated = planned.is_outdated || trim(said.out).ends_with("outdated: not in place");
   }
-  if (in_place) rung.state = RungState::in_place;
+  if (in_place) planned.state = StepState::in_place;
   return {};
 }
 
@@ -38,25 +39,26 @@ std::vector<RunSummary> own_runs(const Cluster& cluster) {
 }  // namespace
 
 // Also those that are left out: a twin has to have what the cluster has.
-Status ask_nodes(const PlanSubject& subject, Ladder& ladder) {
+Status ask_nodes(const PlanSubject& subject, PlanReport& report) {
   Cluster cluster = subject.cluster;
   ERNSTFALL_CHECK(enter_namespace_of(cluster));
   for (Node& node : cluster.nodes) node.power = {};
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
-  for (Rung& rung : ladder.rungs) {
-    if (rung.state == RungState::does_not_fit ||
-        !is_in_cluster_file(rung.step.remedy, cluster, subject.variables))
+  for (PlanStep& planned : report.steps) {
+    if (planned.state == StepState::does_not_fit ||
+        !is_in_cluster_file(planned.step.remedy, cluster, subject.variables))
       continue;
-    ERNSTFALL_CHECK(ask_for_step(rung, *nodes, stop));
+    ERNSTFALL_CHECK(ask_for_step(planned, *nodes, stop));
   }
-  ladder.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
-  ladder.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
-  ladder.journals = ask_journals(*nodes, own_runs(cluster), stop);
+  report.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
+  report.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
+  report.journals = ask_journals(*nodes, own_runs(cluster), stop);
   return {};
 }
 
-Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder) {
+Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject,
+                          PlanReport& report) {
   Argv argv{"plan", "--cluster", subject.cluster.source.string(), "--output", ""};
   if (!request.remedies.empty()) argv.insert(argv.end(), {"--remedies", request.remedies});
   if (!request.scenarios.empty()) argv.insert(argv.end(), {"--scenarios", request.scenarios});
@@ -65,20 +67,20 @@ Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject
   if (const std::string why = json_text_at(answer, {"not_asked"}); !why.empty())
     return fail(Errc::unreachable, "{}", why);
   if (const auto& time = answer.at("round_trip_ms"); time.is_number())
-    ladder.round_trip_ms = time.get<double>();
+    report.round_trip_ms = time.get<double>();
   if (const auto& size = answer.at("volume_bytes"); size.is_number())
-    ladder.volume_bytes = size.get<std::uint64_t>();
+    report.volume_bytes = size.get<std::uint64_t>();
   for (const auto& count : answer.at("journals"))
     for (const YearEventEntry& entry : year_events())
       if (json_text_at(count, {"event"}) == entry.key)
-        ladder.journals.push_back({entry.event, json_text_at(count, {"node"}),
+        report.journals.push_back({entry.event, json_text_at(count, {"node"}),
                                    count.value("count", 0), count.value("days", 0.0)});
-  for (Rung& rung : ladder.rungs)
+  for (PlanStep& planned : report.steps)
     for (const auto& step : answer.at("steps")) {
-      if (json_text_at(step, {"remedy"}) != rung.step.remedy.name) continue;
-      rung.is_outdated = json_at(step, {"outdated"}) == true;
-      if (json_text_at(step, {"state"}) == rung_state_name(RungState::in_place))
-        rung.state = RungState::in_place;
+      if (json_text_at(step, {"remedy"}) != planned.step.remedy.name) continue;
+      planned.is_outdated = json_at(step, {"outdated"}) == true;
+      if (json_text_at(step, {"state"}) == step_state_name(StepState::in_place))
+        planned.state = StepState::in_place;
     }
   return {};
 }

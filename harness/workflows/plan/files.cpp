@@ -27,20 +27,20 @@ void remove_step_files(const fs::path& folder) {
   fs::remove(folder, ec);
 }
 
-// Those of a step that is left out may be the way back of one that was taken in part, so they stay.
-void clear_earlier_files(const fs::path& files, const Ladder& ladder) {
+// Those of a step that is left out may be the rollback of one that was taken in part, so they stay.
+void clear_earlier_files(const fs::path& files, const PlanReport& report) {
   std::vector<fs::path> earlier;
   std::error_code ec;
   for (const auto& entry : fs::directory_iterator(files, ec))
     if (entry.is_directory(ec)) earlier.push_back(entry.path());
-  for (const Rung& rung : ladder.rungs)
+  for (const PlanStep& planned : report.steps)
     for (const fs::path& folder : earlier) {
       // A new remedy changes the numbers of those after it.
       const std::string name = folder.filename().string();
-      if (name.substr(name.find('-') + 1) != rung.step.remedy.name) continue;
-      if (rung.state == RungState::in_place)
-        fs::rename(folder, files / rung.folder, ec);
-      else if (rung.state != RungState::left_out && rung.state != RungState::does_not_fit)
+      if (name.substr(name.find('-') + 1) != planned.step.remedy.name) continue;
+      if (planned.state == StepState::in_place)
+        fs::rename(folder, files / planned.folder, ec);
+      else if (planned.state != StepState::left_out && planned.state != StepState::does_not_fit)
         remove_step_files(folder);
     }
 }
@@ -48,25 +48,25 @@ void clear_earlier_files(const fs::path& files, const Ladder& ladder) {
 }  // namespace
 
 Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
-                            const Ladder& ladder) {
+                            const PlanReport& report) {
   const fs::path files = fs::path(request.folder) / "files";
   ERNSTFALL_CHECK(make_directories(files));
-  clear_earlier_files(files, ladder);
+  clear_earlier_files(files, report);
   std::vector<std::string> taken;
   Cluster after = subject.cluster;
-  for (const Rung& rung : ladder.rungs) {
+  for (const PlanStep& planned : report.steps) {
     // Today's scripts can roll back what an earlier plan's have done, and do it better.
     std::error_code ec;
-    const bool was_taken = rung.state == RungState::in_place &&
-                           fs::exists(files / rung.folder, ec) && !rung.step.scripts.empty();
-    if (was_taken) taken.push_back(rung.folder);
-    if (!rung.is_recommended() && !was_taken) continue;
-    after = cluster_after(rung.step.remedy, after, subject.variables);
-    ERNSTFALL_CHECK(write_step_files(files / rung.folder, rung.step, after));
+    const bool was_taken = planned.state == StepState::in_place &&
+                           fs::exists(files / planned.folder, ec) && !planned.step.scripts.empty();
+    if (was_taken) taken.push_back(planned.folder);
+    if (!planned.is_recommended() && !was_taken) continue;
+    after = cluster_after(planned.step.remedy, after, subject.variables);
+    ERNSTFALL_CHECK(write_step_files(files / planned.folder, planned.step, after));
   }
   ERNSTFALL_CHECK(write_file_atomic(files / "README.md",
-                                    render_instructions(ladder, request.output.language, taken)));
-  return write_report(request.folder, "plan", ladder, request.output.language);
+                                    render_instructions(report, request.output.language, taken)));
+  return write_report(request.folder, "plan", report, request.output.language);
 }
 
 }  // namespace ernstfall

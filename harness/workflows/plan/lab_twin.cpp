@@ -27,21 +27,21 @@ Result<fs::path> model_of(const PlanRequest& request, const Cluster& cluster) {
 }
 
 // A round trip differs a little each time it is measured, so only its magnitude counts.
-std::string copied_identity(const Cluster& cluster, const Ladder& ladder, const Topology& lab) {
+std::string copied_identity(const Cluster& cluster, const PlanReport& report, const Topology& lab) {
   return fmt::format("{} {} {}", lab.drbd_bytes, cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
-                     std::ilogb(std::max(1.0, ladder.round_trip_ms.value_or(0))));
+                     std::ilogb(std::max(1.0, report.round_trip_ms.value_or(0))));
 }
 
-TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const Ladder& ladder,
+TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const PlanReport& report,
                      bool small) {
   TwinWishes wishes{name,
                     cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
-                    ladder.round_trip_ms,
-                    small ? std::nullopt : ladder.volume_bytes,
+                    report.round_trip_ms,
+                    small ? std::nullopt : report.volume_bytes,
                     {}};
-  for (const Rung& rung : ladder.rungs)
-    if (rung.is_recommended() || rung.state == RungState::in_place)
-      for (const RemedyPart& part : rung.step.remedy.parts)
+  for (const PlanStep& planned : report.steps)
+    if (planned.is_recommended() || planned.state == StepState::in_place)
+      for (const RemedyPart& part : planned.step.remedy.parts)
         wishes.packages.insert(part.packages.begin(), part.packages.end());
   return wishes;
 }
@@ -118,11 +118,11 @@ class LabMachines : public TwinMachines {
 }  // namespace
 
 Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
-                                const Ladder& ladder) {
+                                const PlanReport& report) {
   const std::string name = twin_name(subject.cluster, "-plan");
   ERNSTFALL_TRY(const fs::path model, model_of(request, subject.cluster));
   ERNSTFALL_TRY(const std::string text,
-                topology_for_plan(model, wishes_of(name, subject.cluster, ladder, request.small)));
+                topology_for_plan(model, wishes_of(name, subject.cluster, report, request.small)));
   const fs::path file = fs::absolute(request.folder) / "twin.yaml";
   ERNSTFALL_CHECK(write_file_atomic(file, text));
   ERNSTFALL_TRY(const Topology lab, load_topology(file, programs_in_environment()));
@@ -136,7 +136,7 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   return PlanTwin(
       subject, std::make_unique<LabMachines>(twin, variables), twin, variables,
       original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") +
-          (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, ladder, lab)));
+          (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, report, lab)));
 }
 
 }  // namespace ernstfall

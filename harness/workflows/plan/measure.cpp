@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// After a step, or after a way back, until a run can begin.
+// After a step, or after a rollback, until a run can begin.
 constexpr Nanos kTwinFitMax = std::chrono::minutes(3);
 constexpr const char* kLeftBroken = "left-broken";
 
@@ -45,85 +45,86 @@ Result<AssessedRuns> runs_in(const fs::path& folder) {
 
 class Measuring {
  public:
-  Measuring(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder, PlanTwin& twin)
-      : request_(request), subject_(subject), ladder_(ladder), twin_(twin) {}
+  Measuring(const PlanRequest& request, const PlanSubject& subject, PlanReport& report,
+            PlanTwin& twin)
+      : request_(request), subject_(subject), report_(report), twin_(twin) {}
 
   Status all() {
     ERNSTFALL_CHECK(as_it_is());
-    for (Rung& rung : ladder_.rungs) {
-      if (rung.state != RungState::unproven) continue;
-      ERNSTFALL_CHECK(step(rung));
-      leave_out_dependents(ladder_);
-      ERNSTFALL_CHECK(write_plan(request_, subject_, ladder_));
+    for (PlanStep& planned : report_.steps) {
+      if (planned.state != StepState::unproven) continue;
+      ERNSTFALL_CHECK(step(planned));
+      leave_out_dependents(report_);
+      ERNSTFALL_CHECK(write_plan(request_, subject_, report_));
     }
-    if (!ladder_.is_whole) return {};
+    if (!report_.is_whole) return {};
     ERNSTFALL_TRY(const std::vector<std::string> scenarios, of_an_assessment());
     ERNSTFALL_TRY(const AssessedRuns runs, measure("all steps", scenarios, false));
-    ERNSTFALL_TRY(ladder_.end, assess(runs));
+    ERNSTFALL_TRY(report_.end, assess(runs));
     // It is of the twin after the last step, so it says more than that step's own runs.
-    for (Rung& rung : ladder_.rungs)
-      if (rung.step.remedy.name == last_step_) rung.assessment = ladder_.end;
-    ERNSTFALL_CHECK(write_report(folder(), "assessment", *ladder_.end, request_.output.language));
+    for (PlanStep& planned : report_.steps)
+      if (planned.step.remedy.name == last_step_) planned.assessment = report_.end;
+    ERNSTFALL_CHECK(write_report(folder(), "assessment", *report_.end, request_.output.language));
     return {};
   }
 
  private:
   Status as_it_is() {
-    for (const Rung& rung : ladder_.rungs)
-      if (rung.state == RungState::in_place && !rung.step.scripts.empty())
-        twin_.add(rung.step.remedy);
+    for (const PlanStep& planned : report_.steps)
+      if (planned.state == StepState::in_place && !planned.step.scripts.empty())
+        twin_.add(planned.step.remedy);
     std::vector<std::string> scenarios;
-    if (ladder_.is_whole) {
+    if (report_.is_whole) {
       ERNSTFALL_TRY(scenarios, of_an_assessment());
     }
-    for (const Rung& rung : ladder_.rungs)
-      if (rung.state == RungState::unproven)
-        for (const std::string& scenario : rung.step.remedy.proven_by)
+    for (const PlanStep& planned : report_.steps)
+      if (planned.state == StepState::unproven)
+        for (const std::string& scenario : planned.step.remedy.proven_by)
           add_once(scenarios, scenario);
     ERNSTFALL_TRY(newest_, measure("as it is", scenarios, false));
-    if (!newest_.empty()) ladder_.twin_versions = newest_.back().run.report.versions;
-    if (ladder_.is_whole) {
-      ERNSTFALL_TRY(ladder_.start, assess(newest_));
+    if (!newest_.empty()) report_.twin_versions = newest_.back().run.report.versions;
+    if (report_.is_whole) {
+      ERNSTFALL_TRY(report_.start, assess(newest_));
     }
-    ERNSTFALL_CHECK(write_plan(request_, subject_, ladder_));
+    ERNSTFALL_CHECK(write_plan(request_, subject_, report_));
     return {};
   }
 
-  Status step(Rung& rung) {
-    const Remedy& remedy = rung.step.remedy;
+  Status step(PlanStep& planned) {
+    const Remedy& remedy = planned.step.remedy;
     const std::string before = std::exchange(last_step_, remedy.name);
     twin_.add(remedy);
     std::vector<std::string> scenarios = remedy.proven_by;
-    if (ladder_.is_whole)
+    if (report_.is_whole)
       for (const std::string& scenario : remedy.also_changes) add_once(scenarios, scenario);
     const Result<AssessedRuns> runs = measure(remedy.name, scenarios, true);
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
     // What went wrong before this step began is not its fault.
     if (!runs && !twin_.has_begun_last()) return tl::unexpected(runs.error());
     if (runs) {
-      judge_rung(rung, newest_, *runs);
+      judge_plan_step(planned, newest_, *runs);
     } else {
-      rung.state = RungState::failed;
-      rung.detail = to_string(runs.error());
+      planned.state = StepState::failed;
+      planned.detail = to_string(runs.error());
     }
     fmt::print(stderr, "plan: {}: {}\n", remedy.name,
-               with_note(rung_state_name(rung.state), rung.detail).english());
-    if (!rung.is_recommended()) {
+               with_note(step_state_name(planned.state), planned.detail).english());
+    if (!planned.is_recommended()) {
       twin_.drop_last();
       last_step_ = before;
       return {};
     }
     newest_ = runs_named(newest_, scenarios, false);
     newest_.insert(newest_.end(), runs->begin(), runs->end());
-    if (ladder_.is_whole) {
-      ERNSTFALL_TRY(rung.assessment, assess(newest_));
+    if (report_.is_whole) {
+      ERNSTFALL_TRY(planned.assessment, assess(newest_));
     }
     return {};
   }
 
   Result<Assessment> assess(const AssessedRuns& runs) const {
-    AssessSettings settings{ladder_.target_ms, subject_.cluster.year.value_or(YearConfig()),
-                            ladder_.journals};
+    AssessSettings settings{report_.target_ms, subject_.cluster.year.value_or(YearConfig()),
+                            report_.journals};
     // The twin has the same nodes in the same order, but may have had to rename them.
     const std::vector<Node> twins = twin_.cluster().nodes;
     for (JournalCount& count : settings.journals)
@@ -212,7 +213,7 @@ class Measuring {
 
   const PlanRequest& request_;
   const PlanSubject& subject_;
-  Ladder& ladder_;
+  PlanReport& report_;
   PlanTwin& twin_;
   const std::stop_token stop_ = stop_on_signals();
   std::string last_step_ = "as-it-is";
@@ -221,10 +222,10 @@ class Measuring {
 
 }  // namespace
 
-Status measure_steps(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder,
+Status measure_steps(const PlanRequest& request, const PlanSubject& subject, PlanReport& report,
                      PlanTwin& twin) {
-  ladder.twin = twin.cluster().twin;
-  Status measured = Measuring(request, subject, ladder, twin).all();
+  report.twin = twin.cluster().twin;
+  Status measured = Measuring(request, subject, report, twin).all();
   if (!measured) twin.keep_disks();
   return measured;
 }

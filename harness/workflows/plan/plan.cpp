@@ -14,7 +14,7 @@ namespace fs = std::filesystem;
 
 constexpr Nanos kParseScriptMax = std::chrono::seconds(60);
 
-// A script without `undo` would else be found out when somebody needs the way back.
+// A script without `undo` would else be found out when somebody needs the rollback.
 Status check_script(const fs::path& file, const std::string& text) {
   ERNSTFALL_TRY(const ProcessResult said,
                 run_process({{"sh", "-n"}, text}, Deadline::after(kParseScriptMax), {}));
@@ -39,17 +39,17 @@ Status check_remedy(const Remedy& remedy, const PlanRequest& request) {
   return {};
 }
 
-Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder) {
-  for (const Rung& rung : ladder.rungs)
-    for (const std::string& name : rung.step.remedy.proven_by)
+Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, PlanReport& report) {
+  for (const PlanStep& planned : report.steps)
+    for (const std::string& name : planned.step.remedy.proven_by)
       if (const fs::path folder = scenario_folder({}, request.scenarios);
-          rung.is_recommended() && !contains(yaml_files(folder), folder / (name + ".yaml")))
+          planned.is_recommended() && !contains(yaml_files(folder), folder / (name + ".yaml")))
         return fail(Errc::usage, "{} is proven by the scenario {}, which is not in {}",
-                    rung.step.remedy.name, name, folder.string());
-  if (!ladder.is_whole && !contains(ladder.rungs, &Rung::state, RungState::unproven)) return {};
-  ERNSTFALL_CHECK(write_plan(request, subject, ladder));
-  ERNSTFALL_TRY(PlanTwin twin, start_lab_twin(request, subject, ladder));
-  return measure_steps(request, subject, ladder, twin);
+                    planned.step.remedy.name, name, folder.string());
+  if (!report.is_whole && !contains(report.steps, &PlanStep::state, StepState::unproven)) return {};
+  ERNSTFALL_CHECK(write_plan(request, subject, report));
+  ERNSTFALL_TRY(PlanTwin twin, start_lab_twin(request, subject, report));
+  return measure_steps(request, subject, report, twin);
 }
 
 }  // namespace
@@ -71,56 +71,56 @@ Result<PlanSubject> read_subject(const PlanRequest& request) {
   return subject;
 }
 
-Result<Ladder> list_steps(const PlanRequest& request, const PlanSubject& subject) {
+Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& subject) {
   ERNSTFALL_TRY(const auto chosen,
                 choose_remedies(subject.remedies, request.only, request.without));
-  Ladder ladder;
-  ladder.cluster = subject.cluster.name;
-  ladder.target_ms = to_ms(request.target.count());
-  ladder.is_whole = request.only.empty();
+  PlanReport report;
+  report.cluster = subject.cluster.name;
+  report.target_ms = to_ms(request.target.count());
+  report.is_whole = request.only.empty();
   for (const Remedy& remedy : subject.remedies.all) {
-    Rung rung{fit_remedy(remedy, subject.remedies, subject.variables)};
-    rung.folder = fmt::format("{}-{}", ladder.rungs.size() + 1, remedy.name);
-    if (!rung.step.fits())
-      rung.state = RungState::does_not_fit;
+    PlanStep planned{fit_remedy(remedy, subject.remedies, subject.variables)};
+    planned.folder = fmt::format("{}-{}", report.steps.size() + 1, remedy.name);
+    if (!planned.step.fits())
+      planned.state = StepState::does_not_fit;
     else if (!contains(chosen, remedy.name))
-      rung.state = RungState::left_out;
-    ladder.rungs.push_back(std::move(rung));
+      planned.state = StepState::left_out;
+    report.steps.push_back(std::move(planned));
   }
-  return ladder;
+  return report;
 }
 
-void leave_out_dependents(Ladder& ladder) {
-  const auto name = [](const Rung& rung) { return rung.step.remedy.name; };
-  for (Rung& rung : ladder.rungs)
-    for (const std::string& need : rung.step.remedy.needs) {
-      const Rung* needed = find_by(ladder.rungs, name, need);
-      if (rung.state != RungState::unproven || needed->is_recommended() ||
-          needed->state == RungState::in_place)
+void leave_out_dependents(PlanReport& report) {
+  const auto name = [](const PlanStep& planned) { return planned.step.remedy.name; };
+  for (PlanStep& planned : report.steps)
+    for (const std::string& need : planned.step.remedy.needs) {
+      const PlanStep* needed = find_by(report.steps, name, need);
+      if (planned.state != StepState::unproven || needed->is_recommended() ||
+          needed->state == StepState::in_place)
         continue;
-      rung.state = RungState::left_out;
-      rung.detail = need;
+      planned.state = StepState::left_out;
+      planned.detail = need;
     }
 }
 
 Result<ExitCode> plan_cluster(const PlanRequest& request) {
   ERNSTFALL_TRY(const PlanSubject subject, read_subject(request));
-  ERNSTFALL_TRY(Ladder ladder, list_steps(request, subject));
+  ERNSTFALL_TRY(PlanReport report, list_steps(request, subject));
   if (request.folder.empty() && !request.dry_run)
     return fail(Errc::usage, "--output: expected a folder for the runs");
   if (!request.dry_run)
-    ERNSTFALL_CHECK(ask_nodes_in_child(request, subject, ladder));
-  else if (const Status asked = ask_nodes(subject, ladder); !asked)
-    ladder.not_asked = to_string(asked.error());
-  leave_out_dependents(ladder);
-  if (!request.dry_run) ERNSTFALL_CHECK(measure_on_twin(request, subject, ladder));
-  request.output.print(ladder);
+    ERNSTFALL_CHECK(ask_nodes_in_child(request, subject, report));
+  else if (const Status asked = ask_nodes(subject, report); !asked)
+    report.not_asked = to_string(asked.error());
+  leave_out_dependents(report);
+  if (!request.dry_run) ERNSTFALL_CHECK(measure_on_twin(request, subject, report));
+  request.output.print(report);
   if (!request.folder.empty()) {
-    ERNSTFALL_TRY(const fs::path page, write_plan(request, subject, ladder));
+    ERNSTFALL_TRY(const fs::path page, write_plan(request, subject, report));
     request.output.print_path(page);
   }
-  if (!request.dry_run) return exit_code_for(ladder);
-  return ladder.not_asked.empty() ? ExitCode::pass : ExitCode::inconclusive;
+  if (!request.dry_run) return exit_code_for(report);
+  return report.not_asked.empty() ? ExitCode::pass : ExitCode::inconclusive;
 }
 
 }  // namespace ernstfall

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/workflows/one_run.h"
-#include "reports/analysis/ladder/ladder.h"
+#include "reports/analysis/plan/plan_report.h"
 
 namespace ernstfall {
 
@@ -32,14 +32,15 @@ struct PlanSubject {
 Result<ExitCode> plan_cluster(const PlanRequest& request);
 
 Result<PlanSubject> read_subject(const PlanRequest& request);
-Result<Ladder> list_steps(const PlanRequest& request, const PlanSubject& subject);
-// Notes in `ladder` what the real nodes say.
-Status ask_nodes(const PlanSubject& subject, Ladder& ladder);
-Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder);
+Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& subject);
+// Notes in `plan` what the real nodes say.
+Status ask_nodes(const PlanSubject& subject, PlanReport& report);
+Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject,
+                          PlanReport& report);
 // Leaves out each open step that needs one which is neither in place nor recommended.
-void leave_out_dependents(Ladder& ladder);
+void leave_out_dependents(PlanReport& report);
 // The page, and the files of the recommended steps. Returns the page's path.
 Result<std::filesystem::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
-                                         const Ladder& ladder);
+                                         const PlanReport& report);
 
 }  // namespace ernstfall

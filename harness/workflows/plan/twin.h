@@ -50,9 +50,9 @@ class PlanTwin {
 
 // Starts a lab as the cluster is without any remedy, and enters its network. It stops with the twin.
 Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
-                                const Ladder& ladder);
+                                const PlanReport& report);
 // Measures the twin as it is and after each step, and writes the plan each time.
-Status measure_steps(const PlanRequest& request, const PlanSubject& subject, Ladder& ladder,
+Status measure_steps(const PlanRequest& request, const PlanSubject& subject, PlanReport& report,
                      PlanTwin& twin);
 
 }  // namespace ernstfall

@@ -13,11 +13,11 @@ namespace ernstfall {
 namespace {
 
 constexpr std::array<Named<MeasureKind>, 6> kMeasureKinds{{
-    {MeasureKind::outage, "outage", Msg::rr_cut_off},
-    {MeasureKind::redundancy, "redundancy", Msg::rr_redundancy},
-    {MeasureKind::loss, "loss", Msg::rr_lost},
+    {MeasureKind::outage, "outage", Msg::run_cut_off},
+    {MeasureKind::redundancy, "redundancy", Msg::run_redundancy},
+    {MeasureKind::loss, "loss", Msg::run_lost},
     {MeasureKind::invariant, "invariant"},
-    {MeasureKind::latency, "latency", Msg::rr_latency},
+    {MeasureKind::latency, "latency", Msg::run_latency},
     {MeasureKind::phase, "phase"},
 }};
 
@@ -121,8 +121,8 @@ std::string MeasureId::name() const {
 Text MeasureId::words() const {
   if (kind == MeasureKind::invariant) return check;
   if (kind != MeasureKind::phase) return named(kMeasureKinds, kind).words;
-  return {Msg::su_phase,
-          {inner(from == nullptr ? Msg::su_from_fault : from->words), inner(until->words)}};
+  return {Msg::suite_phase,
+          {inner(from == nullptr ? Msg::suite_from_fault : from->words), inner(until->words)}};
 }
 
 SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t missing) {

@@ -80,13 +80,13 @@ bool promoted_after_power_cut(const Json& result) {
          std::ranges::any_of(objects_of(result, "phases"), promotes);
 }
 
-std::optional<double> takeover_ms_in_result(const Json& result, const RunSummary& run) {
+std::optional<double> failover_ms_in_result(const Json& result, const RunSummary& run) {
   const bool by_operator = run.recovered_by == RecoveredBy::operator_steps;
   const bool taken_over = by_operator || run.recovered_by == RecoveredBy::itself;
   if (!run.counts || !taken_over || !run.outage.observed || !promoted_after_power_cut(result))
     return std::nullopt;
   if (!by_operator || !run.outage.upper_ms) return run.outage.upper_ms;
-  // Until DRBD has noticed, an automatic takeover would have had to wait too.
+  // Until DRBD has noticed, an automatic failover would have had to wait too.
   std::optional<double> noticed_ms;
   for (const Json& phase : objects_of(result, "phases")) {
     const std::string until = text_of(phase, "until");
@@ -173,7 +173,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
       std::max(0.0, number_of(json_at(json, {"rpo"}), "lost").value_or(0)));
   run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
   run.rehearsal = rehearsal_in_result(json);
-  run.takeover_ms = takeover_ms_in_result(json, run);
+  run.takeover_ms = failover_ms_in_result(json, run);
   std::map<std::string, std::string> versions;
   const Json& stored_versions = json_at(json, {"versions"});
   for (const auto& [name, version] : stored_versions.items())

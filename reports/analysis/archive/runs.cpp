@@ -157,7 +157,7 @@ RunSummary summary_of(const StoredRun& run) {
   row.verdict = report.verdict;
   row.accepted = report.accepted;
   row.outage = report.rto.outage();
-  if (report.rto.way_back) row.way_back_ms = report.rto.way_back->upper_ms;
+  if (report.rto.failback) row.way_back_ms = report.rto.failback->upper_ms;
   row.outage_allowed_ms = report.rto_allowed_ms;
   if (!report.latencies.empty()) {
     const ProbeLatency& latency = report.latencies.front();

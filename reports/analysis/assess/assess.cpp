@@ -26,7 +26,7 @@ struct SortedRuns {
 Text title_of(const AssessedRun& run, const std::vector<FaultNeed>& needs) {
   for (const FaultNeed& need : needs)
     if (is_run_of(run, need)) return need.title();
-  return {Msg::ev_other_fault, {run.run.report.scenario}};
+  return {Msg::evidence_other_fault, {run.run.report.scenario}};
 }
 
 // Judged by its scenario. If that is unreadable, the run could be of anything.
@@ -106,17 +106,18 @@ void judge_need(RuleResult& result, std::size_t index, const Assessment& assessm
   // A run that ended badly already explains the lack of evidence.
   if (statements.empty() && !sorted.may_hide[index] && sorted.unreadable[index].empty()) {
     const bool attended_only = !sorted.of_need[index].empty();
-    statements.push_back({RuleState::untested,
-                          index,
-                          {attended_only ? Msg::ev_no_unattended_run : Msg::ev_no_run, named},
-                          {}});
+    statements.push_back(
+        {RuleState::untested,
+         index,
+         {attended_only ? Msg::evidence_no_unattended_run : Msg::evidence_no_run, named},
+         {}});
   }
   if (sorted.may_hide[index])
-    statements.push_back({RuleState::untested, index, {Msg::ev_left_out, named}, {}});
+    statements.push_back({RuleState::untested, index, {Msg::evidence_left_out, named}, {}});
   for (const AssessedRun* run : sorted.unreadable[index])
     statements.push_back({RuleState::untested,
                           index,
-                          {Msg::ev_unreadable, {named.front(), run->run.problem}},
+                          {Msg::evidence_unreadable, {named.front(), run->run.problem}},
                           ref_of(*run)});
   for (Statement& statement : statements) {
     statement.need = index;
@@ -316,7 +317,8 @@ Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
       assessment.rules.push_back(judge_everyday(sorted.readable, cluster));
     } else if (is_moving_pod(cluster) && is_about_replicas(entry.rule)) {
       assessment.rules.push_back({entry.rule, RuleState::met, {}});
-      assessment.rules.back().statements.push_back({RuleState::met, {}, Msg::ev_no_replicas, {}});
+      assessment.rules.back().statements.push_back(
+          {RuleState::met, {}, Msg::evidence_no_replicas, {}});
     } else {
       assessment.rules.push_back(judge_rule(entry.rule, assessment, sorted, needs));
     }

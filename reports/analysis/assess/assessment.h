@@ -68,7 +68,7 @@ enum class NeedKind {
   disk,            // a disk below DRBD fails
   process_dies,    // the service's processes die
   process_hangs,   // the service hangs
-  stale_takeover,  // pair: the holder of the data is lost while the replica is behind
+  stale_failover,  // pair: the holder of the data is lost while the replica is behind
   quorum_pair      // pair: replica and diskless quorum member are lost together
 };
 
@@ -91,7 +91,7 @@ struct FaultNeed {
   NeedKind kind;
   std::string node;  // or kServiceNode
   std::string peer;  // of a link or a pair
-  bool is_pair() const { return kind == NeedKind::stale_takeover || kind == NeedKind::quorum_pair; }
+  bool is_pair() const { return kind == NeedKind::stale_failover || kind == NeedKind::quorum_pair; }
   std::string id() const;  // "link:prod:mirror"
   Text title() const;
 };

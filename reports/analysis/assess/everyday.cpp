@@ -157,7 +157,7 @@ RuleResult judge_everyday(const std::vector<const AssessedRun*>& readable, const
     if (is_shown) continue;
     may_hide = may_hide || ended_badly;
     add(RuleState::untested,
-        {ended_badly ? Msg::ev_left_out : Msg::ev_no_run, {std::vector{title}}}, {});
+        {ended_badly ? Msg::evidence_left_out : Msg::evidence_no_run, {std::vector{title}}}, {});
   }
   result.is_waived = result.state == RuleState::untested && !may_hide;
   return result;

@@ -50,10 +50,11 @@ std::optional<Statement> judge_watchdog(const std::vector<const AssessedRun*>& c
       continue;
     const FaultResult& fault = run->run.report.faults.front();
     if (!fault.reset_at || !fault.effect_at)
-      return Statement{RuleState::not_met, {}, {Msg::ev_no_self_fence, {node.name}}, ref_of(*run)};
+      return Statement{
+          RuleState::not_met, {}, {Msg::evidence_no_self_fence, {node.name}}, ref_of(*run)};
     const DurationValue after{to_ms(*fault.reset_at - *fault.effect_at)};
     if (judge_safety(AssessRule::one_primary, *run, {}).state == RuleState::met)
-      answer = {RuleState::met, {}, {Msg::ev_self_fenced, {node.name, after}}, ref_of(*run)};
+      answer = {RuleState::met, {}, {Msg::evidence_self_fenced, {node.name, after}}, ref_of(*run)};
   }
   return answer;
 }
@@ -67,15 +68,16 @@ std::vector<Statement> judge_power(const std::vector<const AssessedRun*>& counte
     if (watchdog && (watchdog->state == RuleState::met || !can_be_fenced(*node)))
       statements.push_back(*watchdog);
     else if (node->power.kind == PowerConfig::Kind::none)
-      statements.push_back({RuleState::not_met, {}, {Msg::ev_no_power, {node->name}}, {}});
+      statements.push_back({RuleState::not_met, {}, {Msg::evidence_no_power, {node->name}}, {}});
     else if (says_unfenceable(*node))
-      statements.push_back({RuleState::not_met, {}, {Msg::ev_not_fenceable, {node->name}}, {}});
+      statements.push_back(
+          {RuleState::not_met, {}, {Msg::evidence_not_fenceable, {node->name}}, {}});
     else if (const AssessedRun* run = fenced_in(counted, *node))
       statements.push_back(
-          {RuleState::met, {}, {Msg::ev_fenced, {node->name, kind}}, ref_of(*run)});
+          {RuleState::met, {}, {Msg::evidence_fenced, {node->name, kind}}, ref_of(*run)});
     else
       statements.push_back(
-          {RuleState::untested, {}, {Msg::ev_power_unproven, {node->name, kind}}, {}});
+          {RuleState::untested, {}, {Msg::evidence_power_unproven, {node->name, kind}}, {}});
   }
   return statements;
 }
@@ -86,14 +88,15 @@ Statement judge_quorum_of(const AssessedRun& run, const std::string& node) {
   const QuorumSupport support =
       it == versions.end() ? QuorumSupport::unknown : quorum_support(it->second);
   if (support == QuorumSupport::unknown)
-    return {RuleState::untested, {}, {Msg::ev_drbd_unknown, {node}}, ref_of(run)};
+    return {RuleState::untested, {}, {Msg::evidence_drbd_unknown, {node}}, ref_of(run)};
   if (support == QuorumSupport::none)
-    return {RuleState::not_met, {}, {Msg::ev_drbd_old, {node, it->second}}, ref_of(run)};
+    return {RuleState::not_met, {}, {Msg::evidence_drbd_old, {node, it->second}}, ref_of(run)};
   const auto quorum = quorum_option(run.run.environment, node);
-  if (!quorum) return {RuleState::untested, {}, {Msg::ev_quorum_unrecorded, {node}}, ref_of(run)};
+  if (!quorum)
+    return {RuleState::untested, {}, {Msg::evidence_quorum_unrecorded, {node}}, ref_of(run)};
   if (!is_drbd_quorum(*quorum, run.cluster.drbd ? run.cluster.drbd->nodes.size() : 0))
-    return {RuleState::not_met, {}, {Msg::ev_quorum_off, {node, *quorum}}, ref_of(run)};
-  return {RuleState::met, {}, {Msg::ev_quorum_on, {node, it->second, *quorum}}, ref_of(run)};
+    return {RuleState::not_met, {}, {Msg::evidence_quorum_off, {node, *quorum}}, ref_of(run)};
+  return {RuleState::met, {}, {Msg::evidence_quorum_on, {node, it->second, *quorum}}, ref_of(run)};
 }
 
 // A run that shows quorum off outweighs one that shows it on; one that recorded nothing says
@@ -110,7 +113,7 @@ bool outweighs(RuleState a, RuleState b) {
 Statement judge_node_quorum(const std::vector<const AssessedRun*>& counted,
                             const std::vector<const AssessedRun*>& readable,
                             const std::string& node) {
-  Statement answer{RuleState::untested, {}, {Msg::ev_drbd_unknown, {node}}, {}};
+  Statement answer{RuleState::untested, {}, {Msg::evidence_drbd_unknown, {node}}, {}};
   for (const auto* runs : {&counted, &readable})
     if (answer.state == RuleState::untested)
       for (const AssessedRun* run : *runs) {
@@ -158,22 +161,23 @@ const FaultResult* quorum_cut(const AssessedRun& run, const Cluster& cluster) {
 Statement judge_quorum_cut(const std::vector<const AssessedRun*>& counted,
                            const std::vector<const AssessedRun*>& readable,
                            const Cluster& cluster) {
-  Statement answer{RuleState::untested, {}, {Msg::ev_quorum_unproven, {}}, {}};
+  Statement answer{RuleState::untested, {}, {Msg::evidence_quorum_unproven, {}}, {}};
   for (const AssessedRun* run : readable) {
     const FaultResult* const fault = quorum_cut(*run, cluster);
     if (fault == nullptr) continue;
     const bool counts = contains(counted, run);
     const RuleState one_primary = judge_safety(AssessRule::one_primary, *run, {}).state;
     if (one_primary == RuleState::not_met)
-      return {RuleState::not_met, {}, {Msg::ev_quorum_failed, {fault->node}}, ref_of(*run)};
+      return {RuleState::not_met, {}, {Msg::evidence_quorum_failed, {fault->node}}, ref_of(*run)};
     if (answer.state == RuleState::met) continue;
     if (counts && one_primary == RuleState::met)
-      answer = {RuleState::met, {}, {Msg::ev_quorum_proven, {fault->node}}, ref_of(*run)};
+      answer = {RuleState::met, {}, {Msg::evidence_quorum_proven, {fault->node}}, ref_of(*run)};
     else if (!answer.run)
-      answer = {RuleState::untested,
-                {},
-                {counts ? Msg::ev_quorum_unjudged : Msg::ev_quorum_uncounted, {fault->node}},
-                ref_of(*run)};
+      answer = {
+          RuleState::untested,
+          {},
+          {counts ? Msg::evidence_quorum_unjudged : Msg::evidence_quorum_uncounted, {fault->node}},
+          ref_of(*run)};
   }
   return answer;
 }
@@ -187,7 +191,7 @@ std::vector<Statement> judge_quorum(const std::vector<const AssessedRun*>& count
   const std::size_t members = cluster.drbd ? cluster.drbd->nodes.size() : 0;
   if (members < kQuorumMembers)
     statements.push_back(
-        {RuleState::not_met, {}, {Msg::ev_quorum_voters, {std::to_string(members)}}, {}});
+        {RuleState::not_met, {}, {Msg::evidence_quorum_voters, {std::to_string(members)}}, {}});
   statements.push_back(judge_quorum_cut(counted, readable, cluster));
   return statements;
 }

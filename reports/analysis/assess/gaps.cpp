@@ -45,15 +45,15 @@ bool meets(const Assessment& assessment, AssessRule rule, std::size_t need) {
 // A part is named once for each kind of it: a node, its disk, the service on it.
 std::string key_of(const Cluster& cluster, const FaultNeed& need) {
   return component_of(need) + "/" +
-         say(Language::english, {Msg::ev_other_fault, {roles_of(cluster, need)}});
+         say(Language::english, {Msg::evidence_other_fault, {roles_of(cluster, need)}});
 }
 
 // Its power is not proven to be cut.
 bool is_open(const RuleResult& result, const Node& node) {
   return std::ranges::any_of(result.statements, [&](const Statement& statement) {
     const Msg id = statement.text.id;
-    const bool power =
-        id == Msg::ev_no_power || id == Msg::ev_not_fenceable || id == Msg::ev_power_unproven;
+    const bool power = id == Msg::evidence_no_power || id == Msg::evidence_not_fenceable ||
+                       id == Msg::evidence_power_unproven;
     return power && std::get<std::string>(statement.text.values.front()) == node.name;
   });
 }
@@ -65,9 +65,10 @@ bool quorum_is_on(const RuleResult& fencing) {
       return contains(ids, statement.text.id);
     });
   };
-  return said({Msg::ev_quorum_on}) &&
-         !said({Msg::ev_drbd_unknown, Msg::ev_drbd_old, Msg::ev_quorum_unrecorded,
-                Msg::ev_quorum_off, Msg::ev_quorum_voters, Msg::ev_quorum_failed});
+  return said({Msg::evidence_quorum_on}) &&
+         !said({Msg::evidence_drbd_unknown, Msg::evidence_drbd_old, Msg::evidence_quorum_unrecorded,
+                Msg::evidence_quorum_off, Msg::evidence_quorum_voters,
+                Msg::evidence_quorum_failed});
 }
 
 // The cause of a loss comes first, except that "stop" leads if the copies cannot be trusted.

@@ -167,10 +167,10 @@ const std::vector<NeedEntry>& assessment_needs() {
        Msg::need_process_hangs,
        Msg::need_process_hangs_about,
        {FaultTrait::process_hangs}},
-      {NeedKind::stale_takeover,
+      {NeedKind::stale_failover,
        "stale-takeover",
-       Msg::need_stale_takeover,
-       Msg::need_stale_takeover_about,
+       Msg::need_stale_failover,
+       Msg::need_stale_failover_about,
        {FaultTrait::node_dies}},
       {NeedKind::quorum_pair, "quorum-pair", Msg::need_quorum_pair, Msg::need_quorum_pair_about,
        kNodeLost}};
@@ -224,7 +224,7 @@ Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster) {
   needs.push_back({NeedKind::process_dies, service, {}});
   needs.push_back({NeedKind::process_hangs, service, {}});
   for (const std::string& name : data)
-    if (name != holder) needs.push_back({NeedKind::stale_takeover, holder, name});
+    if (name != holder) needs.push_back({NeedKind::stale_failover, holder, name});
   if (!cluster.drbd) return needs;
   for (const std::string& member : cluster.drbd->nodes)
     if (!contains(data, member))

@@ -85,7 +85,7 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
       return {option(Msg::opt_restart, Msg::opt_restart_cost)};
     case NeedKind::process_hangs:
       return {option(Msg::opt_watchdog_service, Msg::opt_watchdog_service_cost)};
-    case NeedKind::stale_takeover:
+    case NeedKind::stale_failover:
     case NeedKind::quorum_pair:
       break;
   }

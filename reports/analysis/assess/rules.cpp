@@ -17,16 +17,17 @@ Statement judge_check(const CheckType& type, const AssessedRun& run, const Text&
   const CheckResult* check = find_by(run.run.report.checks, &CheckResult::name, name);
   if (check == nullptr) {
     const bool canary = type.invariant == Invariant::data;
-    return statement(RuleState::untested, canary ? Msg::ev_no_canary : Msg::ev_check_missing,
+    return statement(RuleState::untested,
+                     canary ? Msg::evidence_no_canary : Msg::evidence_check_missing,
                      {inner(title), name}, run);
   }
   if (check->verdict == Verdict::unknown)
-    return statement(RuleState::untested, Msg::ev_check_unknown,
+    return statement(RuleState::untested, Msg::evidence_check_unknown,
                      {inner(title), name, inner(check->message)}, run);
   if (check->verdict == Verdict::fail)
-    return statement(RuleState::not_met, Msg::ev_check_broken,
+    return statement(RuleState::not_met, Msg::evidence_check_broken,
                      {inner(title), name, inner(check->message)}, run);
-  return statement(RuleState::met, Msg::ev_check_held, {inner(title), name}, run);
+  return statement(RuleState::met, Msg::evidence_check_held, {inner(title), name}, run);
 }
 
 // Two Primaries, or two pods that write to the same files.
@@ -43,17 +44,17 @@ Statement judge_service_loss(const AssessedRun& run, const Text& title) {
   const RpoResult& rpo = run.run.report.rpo;
   // Broken files are lost ones, or stuck for good.
   if (const std::uint64_t lost = std::max(rpo.lost, rpo.broken); lost > 0)
-    return statement(RuleState::not_met, Msg::ev_lost,
+    return statement(RuleState::not_met, Msg::evidence_lost,
                      {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}, run);
   if (rpo.acknowledged == 0)
-    return statement(RuleState::untested, Msg::ev_no_ledger, {inner(title)}, run);
+    return statement(RuleState::untested, Msg::evidence_no_ledger, {inner(title)}, run);
   if (rpo.unaudited > 0 || rpo.stuck > 0)
-    return statement(RuleState::untested, Msg::ev_not_audited,
+    return statement(RuleState::untested, Msg::evidence_not_audited,
                      {inner(title), CountValue{rpo.acknowledged}, CountValue{rpo.unaudited},
                       CountValue{rpo.stuck}},
                      run);
-  return statement(RuleState::met, Msg::ev_none_lost, {inner(title), CountValue{rpo.acknowledged}},
-                   run);
+  return statement(RuleState::met, Msg::evidence_none_lost,
+                   {inner(title), CountValue{rpo.acknowledged}}, run);
 }
 
 // `by_operator`: whether being served again by the operator is enough.
@@ -62,23 +63,24 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
   const RtoResult& rto = report.rto;
   const OutageValue outage = report.rto.outage();
   if (!rto.problem.empty() || !rto.lower_ms)
-    return statement(RuleState::untested, Msg::ev_outage_unknown,
+    return statement(RuleState::untested, Msg::evidence_outage_unknown,
                      {inner(title), inner(rto.problem)}, run);
   if (was_blind_in_fault(report))
-    return statement(RuleState::untested, Msg::ev_outage_unknown,
+    return statement(RuleState::untested, Msg::evidence_outage_unknown,
                      {inner(title), inner(blind_text(report.blind))}, run);
   if (!rto.outage_observed)
-    return rto.upper_ms ? statement(RuleState::met, Msg::ev_served, {inner(title), outage}, run)
-                        : statement(RuleState::untested, Msg::ev_outage_unknown,
-                                    {inner(title), std::string("-")}, run);
+    return rto.upper_ms
+               ? statement(RuleState::met, Msg::evidence_served, {inner(title), outage}, run)
+               : statement(RuleState::untested, Msg::evidence_outage_unknown,
+                           {inner(title), std::string("-")}, run);
   switch (rto.recovered_by) {
     case RecoveredBy::itself:
-      return statement(RuleState::met, Msg::ev_by_itself, {inner(title), outage}, run);
+      return statement(RuleState::met, Msg::evidence_by_itself, {inner(title), outage}, run);
     case RecoveredBy::operator_steps:
-      return statement(by_operator ? RuleState::met : RuleState::not_met, Msg::ev_by_operator,
+      return statement(by_operator ? RuleState::met : RuleState::not_met, Msg::evidence_by_operator,
                        {inner(title), outage}, run);
     case RecoveredBy::undo:
-      return statement(RuleState::not_met, Msg::ev_by_undo,
+      return statement(RuleState::not_met, Msg::evidence_by_undo,
                        {inner(title), OutageValue{rto.lower_ms, rto.upper_ms, true},
                         DurationValue{held_ms(report, run.scenario)}},
                        run);
@@ -86,7 +88,7 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
     case RecoveredBy::nobody:
       break;
   }
-  return statement(RuleState::not_met, Msg::ev_not_back, {inner(title), outage}, run);
+  return statement(RuleState::not_met, Msg::evidence_not_back, {inner(title), outage}, run);
 }
 
 Statement judge_target(const AssessedRun& run, const Text& title, const AssessSettings& settings) {
@@ -94,30 +96,32 @@ Statement judge_target(const AssessedRun& run, const Text& title, const AssessSe
   const OutageValue outage = run.run.report.rto.outage();
   const auto allowed = settings.target_ms ? settings.target_ms : run.run.report.rto_allowed_ms;
   if (!rto.problem.empty() || !rto.lower_ms)
-    return statement(RuleState::untested, Msg::ev_outage_unknown,
+    return statement(RuleState::untested, Msg::evidence_outage_unknown,
                      {inner(title), inner(rto.problem)}, run);
   if (!allowed)
-    return statement(RuleState::untested, Msg::ev_no_target, {inner(title), outage}, run);
+    return statement(RuleState::untested, Msg::evidence_no_target, {inner(title), outage}, run);
   const std::vector<TextValue> values{inner(title), outage, DurationValue{*allowed}};
-  if (*rto.lower_ms > *allowed) return statement(RuleState::not_met, Msg::ev_within, values, run);
+  if (*rto.lower_ms > *allowed)
+    return statement(RuleState::not_met, Msg::evidence_within, values, run);
   if (rto.upper_ms && *rto.upper_ms <= *allowed)
-    return statement(RuleState::met, Msg::ev_within, values, run);
-  return statement(RuleState::untested, Msg::ev_within_unknown, values, run);
+    return statement(RuleState::met, Msg::evidence_within, values, run);
+  return statement(RuleState::untested, Msg::evidence_within_unknown, values, run);
 }
 
 Statement judge_redundancy(const AssessedRun& run, const Text& title) {
   const RunReport& report = run.run.report;
   const CheckResult* check = find_by(report.checks, &CheckResult::name, kConverged.name);
   if (check == nullptr || check->verdict == Verdict::unknown)
-    return statement(RuleState::untested, Msg::ev_redundancy_unknown, {inner(title)}, run);
+    return statement(RuleState::untested, Msg::evidence_redundancy_unknown, {inner(title)}, run);
   if (check->verdict == Verdict::fail)
-    return statement(RuleState::not_met, Msg::ev_not_redundant,
+    return statement(RuleState::not_met, Msg::evidence_not_redundant,
                      {inner(title), inner(check->message)}, run);
   const auto& restored = report.rto.redundancy_ms;
-  if (!restored) return statement(RuleState::met, Msg::ev_redundant_end, {inner(title)}, run);
+  if (!restored) return statement(RuleState::met, Msg::evidence_redundant_end, {inner(title)}, run);
   if (restored->upper <= 0)
-    return statement(RuleState::met, Msg::ev_redundant_kept, {inner(title)}, run);
-  return statement(RuleState::met, Msg::ev_redundant, {inner(title), time_value(*restored)}, run);
+    return statement(RuleState::met, Msg::evidence_redundant_kept, {inner(title)}, run);
+  return statement(RuleState::met, Msg::evidence_redundant, {inner(title), time_value(*restored)},
+                   run);
 }
 
 }  // namespace

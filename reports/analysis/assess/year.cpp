@@ -40,7 +40,7 @@ std::optional<YearEvent> event_of(const FaultNeed& need, const Cluster& cluster)
       return YearEvent::service_crashes;
     case NeedKind::process_hangs:
       return YearEvent::service_hangs;
-    case NeedKind::stale_takeover:
+    case NeedKind::stale_failover:
     case NeedKind::quorum_pair:
       break;
   }
@@ -72,8 +72,8 @@ std::optional<Downtime> mean(const std::vector<Downtime>& all) {
 }
 
 // Moving the service back is a second outage, and part of what the event costs.
-Downtime way_back(const RunReport& report) {
-  const double ms = report.rto.way_back ? likely_ms(*report.rto.way_back).value_or(0) : 0;
+Downtime failback(const RunReport& report) {
+  const double ms = report.rto.failback ? likely_ms(*report.rto.failback).value_or(0) : 0;
   return {ms, ms};
 }
 
@@ -135,7 +135,7 @@ class Costing {
     return Downtime{of(step.downloads), of(step.uploads)};
   }
 
-  // The mean of `runs`; each is the sum of the steps that `is_meant`, and the way back.
+  // The mean of `runs`; each is the sum of the steps that `is_meant`, and the failback.
   template <typename IsMeant>
   void charge(YearPart& part, const Runs& runs, Needs needs, bool may_wait,
               IsMeant is_meant) const {
@@ -154,7 +154,7 @@ class Costing {
         has_moved = has_moved || !step.taken_over_by.empty();
       }
       if (steps.empty() || (!is_whole && part.event != YearEvent::line_drops)) continue;
-      Downtime sum = has_moved ? way_back(report) : Downtime();
+      Downtime sum = has_moved ? failback(report) : Downtime();
       for (const Downtime& one : steps) sum += one;
       // The steps of a sweep are so many events; those of another run are one.
       costs.push_back(part.event == YearEvent::line_drops

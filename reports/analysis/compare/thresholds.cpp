@@ -57,12 +57,12 @@ Text why_unproven(Msg who, const SuiteReport& report) {
   const ThresholdReport& threshold = *report.threshold;
   const SearchEnd end = threshold.result.end;
   const TextValue side = inner(Text(who));
-  if (report.dirty) return {Msg::th_dirty, {side}};
-  if (end == SearchEnd::open) return {Msg::th_open, {side}};
-  if (end == SearchEnd::incomplete) return {Msg::th_incomplete, {side}};
-  if (end == SearchEnd::noisy) return {Msg::th_noisy, {side}};
+  if (report.dirty) return {Msg::threshold_dirty, {side}};
+  if (end == SearchEnd::open) return {Msg::threshold_open, {side}};
+  if (end == SearchEnd::incomplete) return {Msg::threshold_incomplete, {side}};
+  if (end == SearchEnd::noisy) return {Msg::threshold_noisy, {side}};
   if (!threshold.result.confirmed)
-    return {Msg::th_unconfirmed,
+    return {Msg::threshold_unconfirmed,
             {side, plain_number(static_cast<std::uint64_t>(threshold.repeat))}};
   return {};
 }
@@ -78,23 +78,23 @@ CompareOutcome judge(const Limits& base, const Limits& candidate, const CompareS
   if (unit > 0 && std::isfinite(most)) shift.upper_percent = most / unit;
   shift.better = std::isfinite(most) && most < 0;
   if (std::isfinite(least) && least >= 0 && least >= settings.tolerance.percent * unit) {
-    shift.note = Msg::th_note_breaks;
+    shift.note = Msg::threshold_note_breaks;
     return CompareOutcome::regression;
   }
   if (std::isinf(candidate.held)) {
-    shift.note = Msg::th_note_both;
+    shift.note = Msg::threshold_note_both;
     return CompareOutcome::unknown;
   }
   // If the base never broke, its limit is unknown; the candidate only has to hold as far.
   if (std::isinf(base.failed) && candidate.held >= base.held) {
-    shift.note = Msg::th_note_as_far;
+    shift.note = Msg::threshold_note_as_far;
     return CompareOutcome::no_regression;
   }
   if (std::isfinite(most) && most <= settings.ruled_out().percent * unit) {
-    if (shift.better) shift.note = Msg::th_note_better;
+    if (shift.better) shift.note = Msg::threshold_note_better;
     return CompareOutcome::no_regression;
   }
-  shift.note = std::isfinite(most) ? Msg::th_note_coarse : Msg::th_note_less_far;
+  shift.note = std::isfinite(most) ? Msg::threshold_note_coarse : Msg::threshold_note_less_far;
   return CompareOutcome::unknown;
 }
 
@@ -138,7 +138,7 @@ ScenarioComparison compare_two(const ComparedThreshold& base, const ComparedThre
     result.reasons.push_back(labelled(shift.vary, shift.note));
   if (other && !settings.accept_scenario_changes) {
     result.outcome = CompareOutcome::unknown;
-    result.reasons.insert(result.reasons.begin(), Msg::th_other);
+    result.reasons.insert(result.reasons.begin(), Msg::threshold_other);
   }
   if (result.outcome == CompareOutcome::unknown) shift.better = false;
   result.threshold = std::move(shift);
@@ -169,7 +169,7 @@ ScenarioComparison one_sided(const ComparedThreshold& one, bool base) {
   shift.fault = one.report.threshold->fault;
   (base ? shift.base : shift.candidate) = side_of(one.report);
   result.threshold = std::move(shift);
-  result.reasons.emplace_back(base ? Msg::th_candidate_none : Msg::th_base_none);
+  result.reasons.emplace_back(base ? Msg::threshold_candidate_none : Msg::threshold_base_none);
   return result;
 }
 

@@ -27,7 +27,7 @@ namespace ernstfall {
 enum class NightOutcome { good, slower, idle, inconclusive, unwell, violated, dirty };
 inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
     {NightOutcome::good, "good", Msg::ni_word_good},
-    {NightOutcome::slower, "slower", Msg::tr_word_slower},
+    {NightOutcome::slower, "slower", Msg::trend_word_slower},
     {NightOutcome::idle, "idle", Msg::ni_word_idle},
     {NightOutcome::inconclusive, "inconclusive", Msg::verdict_inconclusive},
     {NightOutcome::unwell, "unwell", Msg::ni_word_unwell},

@@ -74,7 +74,7 @@ void take_largest(OverviewScenario& row, const std::vector<const RunReport*>& co
 // "fault -> noticed by DRBD", with the arrow of the page.
 Text overview_phase_text(const MeasureId& measure) {
   Text text = measure.words();
-  if (text.id == Msg::su_phase) text.id = Msg::ov_phase;
+  if (text.id == Msg::suite_phase) text.id = Msg::overview_phase;
   return text;
 }
 

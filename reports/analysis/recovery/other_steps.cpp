@@ -74,7 +74,7 @@ std::vector<Milestone> node_reachable(const StepSearch& search) {
 Text hold_of(const RecoveryInput& run) {
   if (run.scenario.faults.empty()) return {};
   Nanos hold = run.scenario.faults.front().hold;
-  // Waiting for a takeover or a runbook lengthens it.
+  // Waiting for a failover or a runbook lengthens it.
   if (!run.facts.faults.empty()) {
     const FaultFacts& fault = run.facts.faults.front();
     if (fault.confirmed_at && fault.undo_begin_at)

@@ -60,17 +60,17 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   const TextValue victim = inner(victim_text(report));
   const bool attended_known =
       report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
-  const bool no_takeover = report.rto.recovered_by != RecoveredBy::operator_steps;
-  if (no_takeover && report.attended && cluster.serves_from_pods())
+  const bool no_failover = report.rto.recovered_by != RecoveredBy::operator_steps;
+  if (no_failover && report.attended && cluster.serves_from_pods())
     report.next_steps.push_back(advice_of("pod-follows-volume").change);
-  else if (no_takeover)
+  else if (no_failover)
     report.next_steps.push_back(
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
             : advice_of("runbook").change);
   for (const DrbdManager& manager : kDrbdManagers)
     if (settings.contains(fmt::format("node: {} unit {}", survivor, manager.unit))) {
-      report.next_steps.push_back({no_takeover ? Msg::next_manager_log : Msg::next_manager_alone,
+      report.next_steps.push_back({no_failover ? Msg::next_manager_log : Msg::next_manager_alone,
                                    {std::string(manager.name), survivor}});
       return;
     }
@@ -221,7 +221,7 @@ const OperatorFacts* failed_runbook_step(const RunFacts& facts) {
 }
 
 Text title_of(const Alternative& alternative) {
-  return {Msg::h_instead, {plain_number(alternative.first), plain_number(alternative.last)}};
+  return {Msg::heading_instead, {plain_number(alternative.first), plain_number(alternative.last)}};
 }
 
 std::vector<Text> steps_in_one_list(const RunReport& report) {

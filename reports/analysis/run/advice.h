@@ -13,7 +13,7 @@ bool takes_node_away(const RunReport& report);
 // A promotion of the other copy would have helped.
 bool promotion_helps(const RunReport& report, const Cluster& cluster);
 
-// The first step of the takeover that failed; nullptr: none did.
+// The first step of the failover that failed; nullptr: none did.
 const OperatorFacts* failed_runbook_step(const RunFacts& facts);
 Text title_of(const Alternative& alternative);
 // next_steps for a flat list, in which the alternative has to say that it is one.

@@ -112,8 +112,8 @@ void take_rto(RunReport& report, const RtoMeasurement& rto, const RunFacts& fact
 void take_operator(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
   if (input.scenario.attended && report.rto.recovered_by == RecoveredBy::operator_steps)
     report.rto.reaction_ms = to_ms(input.scenario.attended->reaction.count());
-  if (const auto back = measure_way_back(input.history, input.scenario, facts))
-    report.rto.way_back = {back->lower_ms, back->upper_ms, back->outage_observed};
+  if (const auto back = measure_failback(input.history, input.scenario, facts))
+    report.rto.failback = {back->lower_ms, back->upper_ms, back->outage_observed};
 }
 
 void take_rpo(RunReport& report, const RpoMeasurement& rpo, const RunFacts& facts) {

@@ -146,8 +146,8 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
         story, {Msg::why_past_ingress,
                 {DurationValue{report.past_ingress->answered_ms}, report.past_ingress->node}});
   story = sentences(story, breakdown(report));
-  if (rto.way_back && rto.way_back->observed)
-    story = sentences(story, {Msg::why_way_back, {*rto.way_back}});
+  if (rto.failback && rto.failback->observed)
+    story = sentences(story, {Msg::why_way_back, {*rto.failback}});
   if (rto.outages > 1 && !facts.first_restore_at())
     story = sentences(story, {Msg::why_several_outages, {plain_number(rto.outages)}});
   return story;
@@ -181,8 +181,8 @@ Text series_story(const RunReport& report) {
     story = sentences(story, Msg::series_no_reset);
   if (!report.series.ended_because.empty())
     story = sentences(story, {Msg::series_ended, {inner(report.series.ended_because)}});
-  if (report.rto.way_back && report.rto.way_back->observed)
-    story = sentences(story, {Msg::why_way_back, {*report.rto.way_back}});
+  if (report.rto.failback && report.rto.failback->observed)
+    story = sentences(story, {Msg::why_way_back, {*report.rto.failback}});
   return story;
 }
 

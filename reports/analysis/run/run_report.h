@@ -73,7 +73,7 @@ struct RtoResult {
   std::optional<TimeNs> ended_by_test_at;
   std::optional<double> ended_by_test_ms;
   std::optional<double> reaction_ms;    // it includes the operator's, which the scenario assumes
-  std::optional<OutageValue> way_back;  // the runbook's; none: it was not taken
+  std::optional<OutageValue> failback;  // the runbook's; none: it was not taken
 
   bool exceeds(const std::optional<double>& limit_ms) const {
     return limit_ms && lower_ms > limit_ms;

@@ -21,7 +21,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t kMaxRunsInSuite = 2000;
 
 Text load_text(const Scenario& scenario) {
-  if (scenario.loads.empty() && !scenario.household) return Msg::su_load_none;
+  if (scenario.loads.empty() && !scenario.household) return Msg::suite_load_none;
   Text all;
   if (const auto& household = scenario.household)
     for (const FileKind kind : household->kinds()) {
@@ -30,7 +30,7 @@ Text load_text(const Scenario& scenario) {
     }
   for (const LoadSpec& load : scenario.loads) {
     if (!all.empty()) all += ", ";
-    all += {Msg::su_load,
+    all += {Msg::suite_load,
             {load.load, short_number(load.rate_hz), FigureValue{format_bytes(load.size_bytes)}}};
   }
   return all;
@@ -40,16 +40,17 @@ Text broken_text(const Scenario& scenario) {
   Text parts;
   const auto add = [&parts](const Text& part) { parts = clauses(parts, part); };
   const Expectations& expect = scenario.expect;
-  if (expect.rto_max) add({Msg::su_b_rto, {duration_value(*expect.rto_max)}});
-  add({Msg::su_b_lost, {plain_number(expect.lost_max.value_or(0))}});
-  if (expect.redundancy_max) add({Msg::su_b_redundancy, {duration_value(*expect.redundancy_max)}});
+  if (expect.rto_max) add({Msg::suite_b_rto, {duration_value(*expect.rto_max)}});
+  add({Msg::suite_b_lost, {plain_number(expect.lost_max.value_or(0))}});
+  if (expect.redundancy_max)
+    add({Msg::suite_b_redundancy, {duration_value(*expect.redundancy_max)}});
   const Threshold& threshold = *scenario.threshold;
   if (threshold.error_rate_percent)
-    add({Msg::su_b_errors, {short_number(*threshold.error_rate_percent)}});
-  if (threshold.latency) add({Msg::su_b_latency, {duration_value(*threshold.latency)}});
+    add({Msg::suite_b_errors, {short_number(*threshold.error_rate_percent)}});
+  if (threshold.latency) add({Msg::suite_b_latency, {duration_value(*threshold.latency)}});
   if (scenario.household)
     add({Msg::hh_broken_when, {duration_value(scenario.household->second_copy_max)}});
-  add(Msg::su_b_other);
+  add(Msg::suite_b_other);
   return parts;
 }
 
@@ -95,7 +96,7 @@ SuiteRunResult as_logged(const SuiteRun& logged) {
   result.level = logged.level;
   result.interrupted = logged.interrupted || !logged.ended;
   result.outcome = TrialOutcome::unclear;
-  result.why = logged.ended ? logged.why : Text(Msg::su_run_not_ended);
+  result.why = logged.ended ? logged.why : Text(Msg::suite_run_not_ended);
   return result;
 }
 

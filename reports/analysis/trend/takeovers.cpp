@@ -1,24 +1,24 @@
-// takeovers: real takeovers next to what rehearsals predicted, and what all runs cost per month.
+// failovers: real failovers next to what rehearsals predicted, and what all runs cost per month.
 #include <algorithm>
 
 #include "reports/analysis/trend/trend.h"
 
 namespace ernstfall {
 
-std::vector<TrendTakeover> takeovers_of(const std::vector<RunSummary>& runs) {
-  std::vector<TrendTakeover> takeovers;
+std::vector<TrendFailover> failovers_of(const std::vector<RunSummary>& runs) {
+  std::vector<TrendFailover> failovers;
   const RunSummary* prediction = nullptr;
   for (const RunSummary& run : runs) {
     if (run.rehearsal && run.rehearsal->predicted_outage_ms) prediction = &run;
     if (!run.takeover_ms) continue;
-    TrendTakeover& takeover = takeovers.emplace_back();
-    takeover.run = run;
+    TrendFailover& failover = failovers.emplace_back();
+    failover.run = run;
     if (prediction == nullptr) continue;
-    takeover.predicted_ms = prediction->rehearsal->predicted_outage_ms;
-    takeover.predicted_utc = prediction->started_utc;
+    failover.predicted_ms = prediction->rehearsal->predicted_outage_ms;
+    failover.predicted_utc = prediction->started_utc;
   }
-  std::ranges::reverse(takeovers);
-  return takeovers;
+  std::ranges::reverse(failovers);
+  return failovers;
 }
 
 std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs) {

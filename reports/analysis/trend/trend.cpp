@@ -209,7 +209,7 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
   trend.thresholds = newest_thresholds(thresholds);
   for (auto run = runs.rbegin(); run != runs.rend(); ++run)
     if (run->rehearsal) trend.rehearsals.push_back(*run);
-  trend.takeovers = takeovers_of(runs);
+  trend.failovers = failovers_of(runs);
   trend.months = months_of(runs);
   return trend;
 }

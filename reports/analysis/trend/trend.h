@@ -67,7 +67,7 @@ struct TrendGap {
 };
 
 // A run in which another node took over, and the latest prediction before it, if there is one.
-struct TrendTakeover {
+struct TrendFailover {
   RunSummary run;
   std::optional<double> predicted_ms;
   std::string predicted_utc;
@@ -90,7 +90,7 @@ struct TrendReport {
   std::vector<TrendGap> gaps;             // the newest first
   std::vector<PastThreshold> thresholds;  // the newest search of each scenario
   std::vector<RunSummary> rehearsals;     // the newest first
-  std::vector<TrendTakeover> takeovers;   // the newest first
+  std::vector<TrendFailover> failovers;   // the newest first
   std::vector<TrendMonth> months;         // the newest first
 };
 
@@ -98,7 +98,7 @@ struct TrendReport {
 TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& runs,
                      const std::vector<NightReport>& nights,
                      const std::vector<PastThreshold>& thresholds, const std::string& now_utc);
-std::vector<TrendTakeover> takeovers_of(const std::vector<RunSummary>& runs);
+std::vector<TrendFailover> failovers_of(const std::vector<RunSummary>& runs);
 std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs);
 // The least favourable bound in ms, infinity when it never recovered; none: not measured.
 std::optional<double> worst_outage(const RunSummary& run);

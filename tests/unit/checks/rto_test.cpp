@@ -264,7 +264,7 @@ TEST(Rto, WritesDecideWhenAllRecoverTogether) {
   EXPECT_EQ(measure(history, scenario_with(5)).probe->name, "webdav.write");
 }
 
-// DRBD without quorum refuses writes and goes on reading; the takeover then interrupts reads too.
+// DRBD without quorum refuses writes and goes on reading; the failover then interrupts reads too.
 TEST(Rto, AShortOutageThatEndsLaterDoesNotHideALongOne) {
   HistoryBuilder out;
   const SourceId write = out.source("webdav.write", "", 10, 2);

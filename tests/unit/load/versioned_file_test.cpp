@@ -11,7 +11,7 @@ class VersionedFileTest : public load_testing::LedgerTest {
  protected:
   void start_file(Nanos pause = std::chrono::milliseconds(2)) {
     ASSERT_TRUE(make_service_folder(*http_, *cluster_.service, load_testing::kRunId,
-                                    start_patience(cluster_, spec_.timeout), {}));
+                                    retry_limits(cluster_, spec_.timeout), {}));
     file_ = *VersionedFile::start(*history_, *http_, *cluster_.service, load_testing::kRunId,
                                   "versions", spec_, pause);
   }

@@ -60,7 +60,7 @@ TEST(Remedy, AScriptRefusesAnotherNode) {
   EXPECT_THAT(said.err, HasSubstr("this script is for curie"));
 }
 
-TEST(Remedy, TheWayBackIsInTheOppositeOrderWhileTheServiceIsStopped) {
+TEST(Remedy, TheRollbackIsInTheOppositeOrderWhileTheServiceIsStopped) {
   const Step step = step_for("durable-uploads", four_nodes());
   std::vector<std::string> lines;
   for (const StepCommand& command : step.commands(true))

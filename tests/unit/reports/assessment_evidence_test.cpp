@@ -176,7 +176,7 @@ TEST(Assess, RunThatCannotBeReadLeavesItsFaultUntested) {
 }
 
 // Cut off from somebody else, the replica hears every write: then it is not behind.
-TEST(Assess, StaleTakeoverNeedsTheReplicaToBeBehind) {
+TEST(Assess, StaleFailoverNeedsTheReplicaToBeBehind) {
   std::vector<AssessedRun> runs = recovering_runs();
   AssessedRun& run = mocks::run_of(runs, "stale-takeover-prod-mirror");
   run.scenario.faults.front().params["from"].text = "prod";

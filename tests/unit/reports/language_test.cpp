@@ -32,9 +32,9 @@ std::multiset<std::string> places_of(std::string_view text) {
 }
 
 TEST(Messages, OneIsSingular) {
-  EXPECT_EQ(Text(Msg::ov_counted, {CountValue{1}, CountValue{1}}), "1 of 1 run counts.");
-  EXPECT_EQ(Text(Msg::ov_counted, {CountValue{0}, CountValue{11}}), "0 of 11 runs count.");
-  EXPECT_EQ(say(Language::german, {Msg::ov_counted, {CountValue{1}, CountValue{1000}}}),
+  EXPECT_EQ(Text(Msg::overview_counted, {CountValue{1}, CountValue{1}}), "1 of 1 run counts.");
+  EXPECT_EQ(Text(Msg::overview_counted, {CountValue{0}, CountValue{11}}), "0 of 11 runs count.");
+  EXPECT_EQ(say(Language::german, {Msg::overview_counted, {CountValue{1}, CountValue{1000}}}),
             "1 von 1.000 Läufen zählt.");
 }
 

@@ -275,7 +275,7 @@ TEST_F(RunsFolder, WhatWasAcceptedStaysKnownAndAnEarlierFileWorks) {
   EXPECT_EQ(problem, "");
 }
 
-TEST_F(RunsFolder, TheTrendPutsATakeoverBesideThePredictionBeforeIt) {
+TEST_F(RunsFolder, TheTrendPutsAFailoverBesideThePredictionBeforeIt) {
   const auto write_with = [this](const std::string& name, int day, const char* patch) {
     write_run(name, day);
     auto result = nlohmann::json::parse(read_file(root() / name / "result.json").value());
@@ -302,10 +302,10 @@ TEST_F(RunsFolder, TheTrendPutsATakeoverBesideThePredictionBeforeIt) {
   const TrendReport trend = trend_of("home", recall().runs, {}, {}, "2026-11-20T00:00:00Z");
   ASSERT_THAT(trend.rehearsals, SizeIs(2));
   EXPECT_EQ(trend.rehearsals[0].rehearsal->could_take_over, true);
-  ASSERT_THAT(trend.takeovers, SizeIs(2));
-  EXPECT_EQ(trend.takeovers[0].run.takeover_ms, 31'000);
-  EXPECT_EQ(trend.takeovers[0].predicted_utc, "2026-11-12T02:00:00.000Z");
-  EXPECT_EQ(trend.takeovers[1].predicted_ms, std::nullopt);
+  ASSERT_THAT(trend.failovers, SizeIs(2));
+  EXPECT_EQ(trend.failovers[0].run.takeover_ms, 31'000);
+  EXPECT_EQ(trend.failovers[0].predicted_utc, "2026-11-12T02:00:00.000Z");
+  EXPECT_EQ(trend.failovers[1].predicted_ms, std::nullopt);
   ASSERT_THAT(trend.months, SizeIs(1));
   EXPECT_EQ(trend.months[0].outage_ms, 4 * 41'000);
   EXPECT_THAT(render(trend, {Format::html}), HasSubstr("29.0"));

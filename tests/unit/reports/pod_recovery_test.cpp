@@ -31,7 +31,7 @@ class PodRecovery : public ::testing::Test {
     const auto found = std::ranges::find(report_.phases, &step, &PhaseSpan::until);
     return found == report_.phases.end() ? PhaseSpan() : *found;
   }
-  mocks::SyntheticRun run_ = mocks::takeover({.started_s = 58, .answers_s = 60});
+  mocks::SyntheticRun run_ = mocks::failover({.started_s = 58, .answers_s = 60});
   mocks::HistoryBuilder out_;
   RunReport report_;
 };

@@ -11,8 +11,8 @@
 namespace ernstfall {
 namespace {
 
+using mocks::Failover;
 using mocks::seconds_ns;
-using mocks::Takeover;
 using ::testing::Contains;
 using ::testing::Field;
 using ::testing::HasSubstr;
@@ -34,7 +34,7 @@ Prediction prediction(const RunReport& report, std::string_view name) {
 }
 
 TEST(Predict, WithDefaultsDrbdNoticesAsItShouldAndTheDefaultsAreNamedAsSuch) {
-  const Prediction notice = prediction(report_of(mocks::takeover(), {}), "DRBD notices");
+  const Prediction notice = prediction(report_of(mocks::failover(), {}), "DRBD notices");
   EXPECT_EQ(notice.lower_ms, 500);
   EXPECT_EQ(notice.upper_ms, 23'062.5);
   EXPECT_EQ(notice.verdict, Prediction::Verdict::as_predicted);
@@ -45,32 +45,32 @@ TEST(Predict, WithDefaultsDrbdNoticesAsItShouldAndTheDefaultsAreNamedAsSuch) {
 // Planted: it takes longer, or less, than the settings allow.
 TEST(Predict, ADeviationBeyondTheBoundsIsAFinding) {
   const Prediction late =
-      prediction(report_of(mocks::takeover(), kPingEverySecond), "DRBD notices");
+      prediction(report_of(mocks::failover(), kPingEverySecond), "DRBD notices");
   EXPECT_EQ(late.upper_ms, 2'812.5);
   EXPECT_EQ(late.verdict, Prediction::Verdict::later);
   EXPECT_THAT(late.finding, HasSubstr("at most 2.8 s"));
   EXPECT_THAT(late.inputs, Contains(Field(&Prediction::Input::from, "mirror: drbdsetup show")));
   Settings patient = kPingEverySecond;
   patient["node: mirror drbd-options resource \"r0\" connection net ping-timeout"] = "300";
-  const Prediction early = prediction(report_of(mocks::takeover(), patient), "DRBD notices");
+  const Prediction early = prediction(report_of(mocks::failover(), patient), "DRBD notices");
   EXPECT_EQ(early.lower_ms, 30'000);
   EXPECT_EQ(early.verdict, Prediction::Verdict::sooner);
   EXPECT_FALSE(early.finding.empty());
-  EXPECT_THAT(render(report_of(mocks::takeover(), kPingEverySecond)), HasSubstr("! DRBD notices"));
+  EXPECT_THAT(render(report_of(mocks::failover(), kPingEverySecond)), HasSubstr("! DRBD notices"));
 }
 
 TEST(Predict, OnlyWhatIsSurelyOutsideIsAFinding) {
-  Takeover plan;
+  Failover plan;
   // 2.5 s by the settings, of which Linux may make an eighth more.
   plan.noticed_s = plan.cut_s + 2.8;
-  EXPECT_EQ(prediction(report_of(mocks::takeover(plan), kPingEverySecond), "DRBD notices").verdict,
+  EXPECT_EQ(prediction(report_of(mocks::failover(plan), kPingEverySecond), "DRBD notices").verdict,
             Prediction::Verdict::as_predicted);
 }
 
 TEST(Predict, WithoutAListenerThereIsNoMeasurementAndNoFinding) {
-  Takeover plan;
+  Failover plan;
   plan.stream = false;
-  const RunReport report = report_of(mocks::takeover(plan), kPingEverySecond);
+  const RunReport report = report_of(mocks::failover(plan), kPingEverySecond);
   const Prediction notice = prediction(report, "DRBD notices");
   EXPECT_EQ(notice.verdict, Prediction::Verdict::not_measured);
   EXPECT_THAT(notice.why, HasSubstr("not seen"));
@@ -78,7 +78,7 @@ TEST(Predict, WithoutAListenerThereIsNoMeasurementAndNoFinding) {
 }
 
 TEST(Predict, APromotionThatNobodyAskedForInTimeIsNotPredicted) {
-  const Prediction asked = prediction(report_of(mocks::takeover(), {}), "DRBD promotes");
+  const Prediction asked = prediction(report_of(mocks::failover(), {}), "DRBD promotes");
   EXPECT_EQ(asked.upper_ms, 40'000);
   EXPECT_EQ(asked.verdict, Prediction::Verdict::as_predicted);
   const Prediction late = prediction(report_of(mocks::kill_prod(), {}), "DRBD promotes");
@@ -118,9 +118,9 @@ constexpr const char* kTaintManager = "NoExecuteTaintManager is deleting pod clo
 
 mocks::SyntheticRun with_kubernetes(double not_ready_s, double evicted_s,
                                     const std::string& evicts = kTaintManager) {
-  Takeover plan;
+  Failover plan;
   plan.answers_s = 80;
-  mocks::SyntheticRun run = mocks::takeover(plan);
+  mocks::SyntheticRun run = mocks::failover(plan);
   mocks::HistoryBuilder more;
   more.history = run.history;
   more.run_event(0.1, kinds::kVersions, R"({"k3s@load":"v1.28.4+k3s1"})");
@@ -151,11 +151,11 @@ TEST(Predict, KubernetesGraceAndToleration) {
 }
 
 mocks::SyntheticRun killed_unit(double started_s, const std::string& restart) {
-  Takeover plan;
+  Failover plan;
   plan.stream = false;
   plan.answers_s = started_s + 0.5;
   plan.started_s = started_s;
-  mocks::SyntheticRun run = mocks::takeover(plan);
+  mocks::SyntheticRun run = mocks::failover(plan);
   for (Event& event : run.history.events)
     if (event.kind.rfind("fault.", 0) == 0)
       event.text.replace(event.text.find("node.power-off"), 14, "unit.kill");

@@ -14,17 +14,17 @@
 namespace ernstfall {
 namespace {
 
+using mocks::Failover;
+using mocks::failover;
 using mocks::seconds_ns;
-using mocks::Takeover;
-using mocks::takeover;
 using ::testing::Contains;
 using ::testing::HasSubstr;
 using ::testing::IsEmpty;
 using ::testing::Not;
 using Clock = std::function<std::int64_t(TimeNs)>;
 
-RunReport report_of(const Takeover& plan) {
-  const mocks::SyntheticRun run = takeover(plan);
+RunReport report_of(const Failover& plan) {
+  const mocks::SyntheticRun run = failover(plan);
   return assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
 }
 
@@ -67,7 +67,7 @@ TEST(Advice, SaysNothingOfAQuorumThatIsThere) {
 }
 
 // With a second, longer outage from 112 s to 132 s, after the power is back.
-RunReport with_a_way_back(mocks::SyntheticRun run) {
+RunReport with_a_failback(mocks::SyntheticRun run) {
   for (Sample& sample : run.history.samples)
     if (sample.started > seconds_ns(112) && sample.started < seconds_ns(132) &&
         run.history.sources.at(sample.source).name.starts_with("webdav."))
@@ -75,23 +75,23 @@ RunReport with_a_way_back(mocks::SyntheticRun run) {
   return assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
 }
 
-TEST(Recovery, ALongWayBackDoesNotHideThatATakeoverWorked) {
-  const RunReport taken_over = with_a_way_back(takeover());
+TEST(Recovery, ALongFailbackDoesNotHideThatAFailoverWorked) {
+  const RunReport taken_over = with_a_failback(failover());
   EXPECT_GT(taken_over.rto.lower_ms, 19'000) << "it is still the longest outage";
   EXPECT_EQ(taken_over.rto.recovered_by, RecoveredBy::itself);
   for (const Text& step : taken_over.next_steps)
     EXPECT_THAT(step.english(), Not(HasSubstr("promot")));
   const RunReport waited =
-      with_a_way_back(mocks::kill_prod({.power_on_s = 25, .service_up_s = 30}));
+      with_a_failback(mocks::kill_prod({.power_on_s = 25, .service_up_s = 30}));
   EXPECT_GT(waited.rto.lower_ms, 19'000);
   EXPECT_EQ(waited.rto.recovered_by, RecoveredBy::undo);
 }
 
 TEST(Recovery, NorDoesAResyncThatBeginsBeforeTheUndoIsProven) {
-  mocks::SyntheticRun run = takeover();
+  mocks::SyntheticRun run = failover();
   for (Event& event : run.history.events)
     if (event.kind == kinds::kFaultUndone) event.at = seconds_ns(115);
-  EXPECT_EQ(with_a_way_back(run).rto.recovered_by, RecoveredBy::itself);
+  EXPECT_EQ(with_a_failback(run).rto.recovered_by, RecoveredBy::itself);
 }
 
 TEST(Advice, IsNeverRecoveredNotRecovered) {
@@ -115,7 +115,7 @@ const Boundary& boundary(const RunReport& report, const StepType& step) {
   return kNone;
 }
 
-std::vector<std::pair<const StepType*, double>> truth(const Takeover& plan) {
+std::vector<std::pair<const StepType*, double>> truth(const Failover& plan) {
   return {{&step::kEffect, plan.cut_s},         {&step::kDrbd, plan.noticed_s},
           {&step::kPromoted, plan.promoted_s},  {&step::kMounted, plan.mounted_s},
           {&step::kStarted, plan.started_s},    {&step::kAnswers, plan.answers_s},
@@ -123,7 +123,7 @@ std::vector<std::pair<const StepType*, double>> truth(const Takeover& plan) {
 }
 
 // Every step is where it was, by its own bounds, and the bounds say something.
-std::vector<std::string> wrong_steps(const RunReport& report, const Takeover& plan) {
+std::vector<std::string> wrong_steps(const RunReport& report, const Failover& plan) {
   std::vector<std::string> wrong;
   for (const auto& [type, at] : truth(plan)) {
     const Boundary& found = boundary(report, *type);
@@ -152,7 +152,7 @@ const std::vector<Clock>& clocks() {
 
 TEST(Recovery, EveryStepIsWhereItWasWhateverTheClocksDo) {
   for (std::size_t i = 0; i < clocks().size(); ++i) {
-    Takeover plan;
+    Failover plan;
     plan.clock = clocks()[i];
     const RunReport report = report_of(plan);
     EXPECT_THAT(wrong_steps(report, plan), IsEmpty()) << "clock " << i;
@@ -162,7 +162,7 @@ TEST(Recovery, EveryStepIsWhereItWasWhateverTheClocksDo) {
 TEST(Recovery, TheSamePhasesInTheSameOrderWhateverTheClocksDo) {
   const RunReport calm = report_of({});
   for (const Clock& clock : clocks()) {
-    Takeover plan;
+    Failover plan;
     plan.clock = clock;
     const RunReport report = report_of(plan);
     ASSERT_EQ(report.phases.size(), calm.phases.size());
@@ -180,7 +180,7 @@ TEST(Recovery, TheSamePhasesInTheSameOrderWhateverTheClocksDo) {
 // Planted defect: the readings say that the clocks are right, as one who trusts NTP would have it.
 TEST(Recovery, IgnoringTheOffsetIsCaught) {
   for (const double off : {300.0, -30.0}) {
-    Takeover plan;
+    Failover plan;
     plan.clock = [off](TimeNs) { return seconds_ns(off); };
     plan.claimed = [](TimeNs) { return std::int64_t{0}; };
     EXPECT_THAT(wrong_steps(report_of(plan), plan), Not(IsEmpty())) << off;
@@ -189,14 +189,14 @@ TEST(Recovery, IgnoringTheOffsetIsCaught) {
 
 TEST(Recovery, APlantedDelayLandsInItsPhase) {
   constexpr double kLate = 17;
-  const std::vector<double Takeover::*> steps{&Takeover::noticed_s, &Takeover::promoted_s,
-                                              &Takeover::mounted_s, &Takeover::started_s,
-                                              &Takeover::answers_s};
+  const std::vector<double Failover::*> steps{&Failover::noticed_s, &Failover::promoted_s,
+                                              &Failover::mounted_s, &Failover::started_s,
+                                              &Failover::answers_s};
   const std::vector<const StepType*> types{&step::kDrbd, &step::kPromoted, &step::kMounted,
                                            &step::kStarted, &step::kAnswers};
   for (std::size_t late = 0; late < steps.size(); ++late) {
     for (const Clock& clock : clocks()) {
-      Takeover plan;
+      Failover plan;
       plan.clock = clock;
       for (std::size_t i = late; i < steps.size(); ++i) plan.*steps[i] += kLate;
       const RunReport report = report_of(plan);
@@ -219,7 +219,7 @@ TEST(Recovery, APlantedDelayLandsInItsPhase) {
 }
 
 TEST(Recovery, WhatWasNotSeenIsAGapThatSaysWhy) {
-  Takeover plan;
+  Failover plan;
   plan.stream = false;
   plan.journal = false;
   const RunReport report = report_of(plan);
@@ -231,7 +231,7 @@ TEST(Recovery, WhatWasNotSeenIsAGapThatSaysWhy) {
 }
 
 TEST(Recovery, StepsWithinTheUncertaintyAreUnordered) {
-  Takeover plan;
+  Failover plan;
   plan.mounted_s = plan.promoted_s + 0.002;
   const RunReport report = report_of(plan);
   EXPECT_THAT(boundary(report, step::kPromoted).unordered_with, Contains(&step::kMounted));
@@ -244,7 +244,7 @@ TEST(Recovery, StepsWithinTheUncertaintyAreUnordered) {
 }
 
 TEST(Recovery, AStepOfAClockIsTold) {
-  Takeover plan;
+  Failover plan;
   plan.clock = clocks()[3];
   const RunReport report = report_of(plan);
   bool told = false;
@@ -260,7 +260,7 @@ TEST(Recovery, AStepOfAClockIsTold) {
 
 // As on a lab machine that measured its time stamp counter wrong: one rate, in one line.
 TEST(Recovery, AnotherRateOfAClockIsToldOnce) {
-  Takeover plan;
+  Failover plan;
   plan.clock = [](TimeNs at) { return at * 19 / 10; };
   const RunReport report = report_of(plan);
   bool told = false;

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/core/lists.h"
-#include "reports/analysis/ladder/ladder.h"
+#include "reports/analysis/plan/plan_report.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_assessment.h"
 #include "tests/unit/reports/assessment_testing.h"
@@ -97,7 +97,7 @@ TEST(Everyday, AResetWhileTheStandbyIsAwayIsShownAndNotJudged) {
   EXPECT_EQ(assessment.everyday.back().harm.english(), "prod was reset while it served");
 }
 
-TEST(Year, ASweepCountsByItsMeanAndARebootForItsOwnNodeWithTheWayBack) {
+TEST(Year, ASweepCountsByItsMeanAndARebootForItsOwnNodeWithTheFailback) {
   AssessedRun drops = everyday_run("net.drop");
   add_step(drops, "mirror", 0, 3);
   add_step(drops, "mirror", 0, 9);
@@ -107,7 +107,7 @@ TEST(Year, ASweepCountsByItsMeanAndARebootForItsOwnNodeWithTheWayBack) {
   AssessedRun reboots = everyday_run("node.reboot");
   add_step(reboots, "mirror", 0, 5);
   add_step(reboots, "prod", 20, 20).taken_over_by = "mirror";
-  reboots.run.report.rto.way_back = seconds(10);
+  reboots.run.report.rto.failback = seconds(10);
   const Assessment assessment = ha_with(reboots);
   EXPECT_DOUBLE_EQ(upload_minutes(assessment, "reboots:mirror"), 12 * 5 / 60.0);
   EXPECT_DOUBLE_EQ(upload_minutes(assessment, "reboots:prod"), 12 * 30 / 60.0);
@@ -150,24 +150,24 @@ struct Outcome {
 
 // The first is the cluster as it is; returns the number of the best step.
 std::ptrdiff_t best_of(const std::vector<Outcome>& outcomes, std::string* page = nullptr) {
-  Ladder ladder;
+  PlanReport report;
   for (const Outcome& outcome : outcomes) {
     std::vector<AssessedRun> runs = mocks::homelab_runs();
     AssessedRun& run = mocks::run_of(runs, "data-power-prod");
     if (outcome.is_measured) add_step(run, "prod", outcome.minutes * 60, outcome.minutes * 60);
     run.run.report.rpo.lost = outcome.lost;
-    ladder.end = assess(runs);
-    if (!ladder.start) {
-      ladder.start = ladder.end;
+    report.end = assess(runs);
+    if (!report.start) {
+      report.start = report.end;
       continue;
     }
-    Rung& rung = ladder.rungs.emplace_back();
-    rung.step.remedy.title = {"A step", "Ein Schritt"};
-    rung.assessment = ladder.end;
+    PlanStep& planned = report.steps.emplace_back();
+    planned.step.remedy.title = {"A step", "Ein Schritt"};
+    planned.assessment = report.end;
   }
-  if (page != nullptr) *page = render(ladder, {Format::html});
-  const Rung* best = best_stage(ladder).value_or(Stage()).rung;
-  return best == nullptr ? 0 : best - ladder.rungs.data() + 1;
+  if (page != nullptr) *page = render(report, {Format::html});
+  const PlanStep* best = best_stage(report).value_or(Stage()).planned;
+  return best == nullptr ? 0 : best - report.steps.data() + 1;
 }
 
 TEST(BestStop, IsTheEarliestWithClearlyFewerMinutesButNeverTradesLostUploads) {

@@ -120,7 +120,7 @@ TEST_P(HealLockTest, GivesBackTheLocksThatTheRunHeld) {
   EXPECT_TRUE(read_journal(run())->lock_owner.empty());
 }
 
-TEST_F(HealTest, TheRunbooksWayBackComesAfterTheFault) {
+TEST_F(HealTest, TheRunbooksFailbackComesAfterTheFault) {
   sim_["prod"].on = false;
   plan_power_on(sim_["prod"].boot_id());
   journal("confirmed", {{"id", 0}});
@@ -324,7 +324,7 @@ TEST_F(HealClusterTest, ARunOfAnotherClusterIsLeftAlone) {
 }
 
 // Planted: what no look at the nodes' marks can prove.
-TEST_F(HealClusterTest, AWayBackAndAResidueStayOpenAndAreNamed) {
+TEST_F(HealClusterTest, AFailbackAndAResidueStayOpenAndAreNamed) {
   for (const auto stage : {UndoEntry::Stage::restore, UndoEntry::Stage::residue}) {
     UndoEntry entry;
     entry.id = stage == UndoEntry::Stage::restore ? 8 : 9;

@@ -1,4 +1,4 @@
-// recovery_test: the resync, the way back, the repair and accepted differences, through `heal`.
+// recovery_test: the resync, the failback, the repair and accepted differences, through `heal`.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -60,7 +60,7 @@ class AfterTheUndo : public ::testing::Test {
                          "== marks\n== mounts\n" +
                          (name == primary ? "/dev/drbd0 /srv/cloud ext4 rw\n" : "");
   }
-  void owe_way_back() {
+  void owe_failback() {
     primary_is("mirror");
     UndoEntry back;
     back.id = kRunbookUndoId;
@@ -114,7 +114,7 @@ class AfterTheUndo : public ::testing::Test {
 };
 
 TEST_F(AfterTheUndo, AStalledResyncLeavesTheServiceWhereItIs) {
-  owe_way_back();
+  owe_failback();
   prod_resyncs(7000, 0);
   EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("has made no progress")));
   EXPECT_THAT(steps_, IsEmpty());
@@ -123,7 +123,7 @@ TEST_F(AfterTheUndo, AStalledResyncLeavesTheServiceWhereItIs) {
 }
 
 TEST_F(AfterTheUndo, AnUnfinishedResyncIsPendingUntilTheNextHeal) {
-  owe_way_back();
+  owe_failback();
   prod_resyncs(400'000, 1000);
   options_.may_wait = [] { return false; };
   EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("7 % of 389.6 MiB")));
@@ -134,11 +134,11 @@ TEST_F(AfterTheUndo, AnUnfinishedResyncIsPendingUntilTheNextHeal) {
   EXPECT_FALSE(state().has_open_undo());
 }
 
-TEST_F(AfterTheUndo, TheWayBackGuardsItselfAndIsTakenOnce) {
+TEST_F(AfterTheUndo, TheFailbackGuardsItselfAndIsTakenOnce) {
   const auto go_back = [this] {
-    return take_way_back(*sim_.set, folder_.path(), journal_, 0s, [](const auto&...) {}, {});
+    return take_failback(*sim_.set, folder_.path(), journal_, 0s, [](const auto&...) {}, {});
   };
-  owe_way_back();
+  owe_failback();
   prod_resyncs(2000, 1000);
   EXPECT_FALSE(go_back());
   EXPECT_THAT(steps_, IsEmpty());
@@ -147,8 +147,8 @@ TEST_F(AfterTheUndo, TheWayBackGuardsItselfAndIsTakenOnce) {
   EXPECT_EQ(steps_.size(), 2U);
 }
 
-TEST_F(AfterTheUndo, ALineThatDropsOnTheWayBackStopsIt) {
-  owe_way_back();
+TEST_F(AfterTheUndo, ALineThatDropsOnTheFailbackStopsIt) {
+  owe_failback();
   after_step_ = [this] {
     sim_["prod"].state_text = sim::replicas_text({{"r0", "Secondary", "UpToDate", "DUnknown"}});
   };
@@ -156,8 +156,8 @@ TEST_F(AfterTheUndo, ALineThatDropsOnTheWayBackStopsIt) {
   EXPECT_THAT(steps_, ElementsAre("stop on mirror"));
 }
 
-TEST_F(AfterTheUndo, AStopDoesNotLeaveTheWayBackHalfDone) {
-  owe_way_back();
+TEST_F(AfterTheUndo, AStopDoesNotLeaveTheFailbackHalfDone) {
+  owe_failback();
   after_step_ = [this] { stop_.request_stop(); };
   heal();
   EXPECT_THAT(steps_, ElementsAre("stop on mirror", "promote on prod"));
@@ -166,7 +166,7 @@ TEST_F(AfterTheUndo, AStopDoesNotLeaveTheWayBackHalfDone) {
 TEST_F(AfterTheUndo, OnlyAGoodStandbyTakesOver) {
   const auto allowed = [this](const char* disk, const Argv& command) {
     sim_["mirror"].state_text = sim::replicas_text({{"r0", "Secondary", disk, "DUnknown"}});
-    return check_takeover(*sim_.set, {{"promote", "mirror", command}}, {"prod"}, {}).has_value();
+    return check_failover(*sim_.set, {{"promote", "mirror", command}}, {"prod"}, {}).has_value();
   };
   const Argv forced{"drbdadm", "primary", "--force", "r0"};
   EXPECT_TRUE(allowed("UpToDate", forced));
@@ -176,7 +176,7 @@ TEST_F(AfterTheUndo, OnlyAGoodStandbyTakesOver) {
 }
 
 TEST_F(AfterTheUndo, BrokenUploadsAreRepairedWhereTheServiceIsWithoutWaitingForTheResync) {
-  owe_way_back();
+  owe_failback();
   prod_resyncs(600'000, 1000);
   uploads_break(true);
   after_step_ = [this] { service_.set_read_only(false); };

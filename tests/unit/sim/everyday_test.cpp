@@ -1,4 +1,4 @@
-// everyday_test: sweeps, the way back after a failover, and a whole plan on a simulated twin.
+// everyday_test: sweeps, the failback after a failover, and a whole plan on a simulated twin.
 #include <gmock/gmock.h>
 
 #include "harness/core/files.h"
@@ -71,7 +71,7 @@ TEST(SimulatedRun, FailsBackAfterAFailoverOnlyIfTheRunbookSaysSo) {
       const RunReport report = simulation.run(simulation.scenario("kill-prod")).value();
       EXPECT_EQ(report.rto.recovered_by, RecoveredBy::itself);
       EXPECT_EQ(simulation.model.prod.primary, says_so);
-      EXPECT_EQ(report.rto.way_back.has_value(), says_so);
+      EXPECT_EQ(report.rto.failback.has_value(), says_so);
     });
 }
 
@@ -120,17 +120,17 @@ class Planning : public Simulation {
     request_.without = pluck(shipped.all, &Remedy::name);
   }
 
-  Ladder plan() {
+  PlanReport plan() {
     const PlanSubject subject{cluster, load_remedies(request_.remedies).value(),
                               variables_of(cluster, {}).value()};
-    Ladder ladder = list_steps(request_, subject).value();
+    PlanReport report = list_steps(request_, subject).value();
     PlanTwin twin(subject, std::make_unique<SimulatedMachines>(model, told), cluster,
                   subject.variables, "twin");
     as_harness([&] {
-      const Status measured = measure_steps(request_, subject, ladder, twin);
+      const Status measured = measure_steps(request_, subject, report, twin);
       EXPECT_TRUE(measured) << to_string(measured.error());
     });
-    return ladder;
+    return report;
   }
 
   std::vector<std::string> told;
@@ -153,24 +153,24 @@ class Planning : public Simulation {
 TEST(SimulatedPlan, DropsAStepThatDisturbsTheServerAndResumesWithoutNewRuns) {
   in_simulated_time(1, [] {
     Planning home;
-    const Ladder ladder = home.plan();
-    std::vector<RungState> states = pluck(ladder.rungs, &Rung::state);
+    const PlanReport report = home.plan();
+    std::vector<StepState> states = pluck(report.steps, &PlanStep::state);
     states.resize(4);
-    EXPECT_THAT(states, ElementsAre(RungState::helps, RungState::harms, RungState::left_out,
-                                    RungState::nothing));
+    EXPECT_THAT(states, ElementsAre(StepState::helps, StepState::harms, StepState::left_out,
+                                    StepState::nothing));
     EXPECT_THAT(home.told, ElementsAre("flush", "trap", "reset", "flush", "placebo"));
-    EXPECT_EQ(exit_code_for(ladder), ExitCode::violated);
+    EXPECT_EQ(exit_code_for(report), ExitCode::violated);
 
     // Flushing makes uploads wait at each drop, and is the best stop all the same: it ends the loss.
-    const Year& before = ladder.start.value().year;
-    const Year& after = ladder.rungs.front().assessment.value().year;
+    const Year& before = report.start.value().year;
+    const Year& after = report.steps.front().assessment.value().year;
     EXPECT_GT(after.sum().uploads_ms, before.sum().uploads_ms);
     EXPECT_EQ(before.with_loss(), 1U);
     EXPECT_EQ(after.with_loss(), 0U);
-    EXPECT_EQ(best_stage(ladder).value().rung, ladder.rungs.data());
+    EXPECT_EQ(best_stage(report).value().planned, report.steps.data());
 
     home.told.clear();
-    EXPECT_EQ(home.plan().rungs[1].state, RungState::harms);
+    EXPECT_EQ(home.plan().steps[1].state, StepState::harms);
     EXPECT_THAT(home.told, IsEmpty());
   });
 }

@@ -65,7 +65,7 @@ TEST(Figures, AnOutageThatTheUndoEndedIsABoundWhateverTheHold) {
     });
 }
 
-TEST(Figures, TheFaultStaysUntilATakeoverButWithinTheOwnersBudget) {
+TEST(Figures, TheFaultStaysUntilAFailoverButWithinTheOwnersBudget) {
   const auto run = [](const std::string& keys, const auto& expect) {
     in_simulated_time(1, [&] {
       Simulation simulation({.takeover_after = 340s}, keys);
@@ -81,7 +81,7 @@ TEST(Figures, TheFaultStaysUntilATakeoverButWithinTheOwnersBudget) {
   run("", [](const RtoResult& rto) { EXPECT_NEAR(rto.ended_by_test_ms.value(), 45'000, 4000); });
 }
 
-TEST(Figures, ATakeoverThatHasBegunIsAwaitedWhoeverBeganIt) {
+TEST(Figures, AFailoverThatHasBegunIsAwaitedWhoeverBeganIt) {
   in_simulated_time(1, [] {
     Simulation simulation({.service_start = 80s, .takeover_after = 20s});
     EXPECT_EQ(simulation.run(simulation.scenario("kill-prod")).value().rto.recovered_by,
@@ -89,13 +89,13 @@ TEST(Figures, ATakeoverThatHasBegunIsAwaitedWhoeverBeganIt) {
   });
 }
 
-TEST(Figures, TheWayBackIsAnOutageOfItsOwn) {
+TEST(Figures, TheFailbackIsAnOutageOfItsOwn) {
   in_simulated_time(1, [] {
     Simulation simulation({.service_start = 9s});
     const RtoResult rto = simulation.run(simulation.scenario("kill-prod-attended")).value().rto;
     EXPECT_EQ(rto.reaction_ms, 15'000);
-    EXPECT_LE(rto.way_back.value().lower_ms, length_ms(simulation.model.outages.at(1)));
-    EXPECT_NEAR(rto.way_back.value().upper_ms.value(), length_ms(simulation.model.outages.at(1)),
+    EXPECT_LE(rto.failback.value().lower_ms, length_ms(simulation.model.outages.at(1)));
+    EXPECT_NEAR(rto.failback.value().upper_ms.value(), length_ms(simulation.model.outages.at(1)),
                 1000);
   });
 }

@@ -144,7 +144,7 @@ TEST(SimulatedNights, TheKeeperHealsAKilledNightAndTheNextOneSaysSo) {
   });
 }
 
-TEST(SimulatedNights, AWayBackThatMissesTheWindowIsTakenInTheNextOne) {
+TEST(SimulatedNights, AFailbackThatMissesTheWindowIsTakenInTheNextOne) {
   in_simulated_time(1, [] {
     Nights nights({.crash_resync = 48min}, "guards: {windows: [\"02:55-03:20\"]}");
     nights.cluster.drbd->line_bits_per_s = 1e9;  // the price is far too low

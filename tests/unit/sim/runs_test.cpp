@@ -12,7 +12,7 @@ namespace {
 
 using ::testing::IsEmpty;
 
-TEST(SimulatedRun, TheWayBackWaitsForAResyncOf48Minutes) {
+TEST(SimulatedRun, TheFailbackWaitsForAResyncOf48Minutes) {
   in_simulated_time(1, [] {
     Simulation simulation({.crash_resync = 48min});
     const RunReport report = simulation.run(simulation.scenario("kill-prod-attended")).value();

@@ -105,7 +105,7 @@ void judge_heal(Simulation& simulation) {
       << "the keeper leaves a node without power";
   if (simulation.last_run.empty()) return;
   simulation.model.other_resource_behind_since.reset();
-  // `heal` is a new order: it finishes a takeover that has left users without service.
+  // `heal` is a new order: it finishes a failover that has left users without service.
   if (simulation.model.mirror.primary && !simulation.model.mirror.mounted)
     simulation.stopped_at.reset();
   auto healed = simulation.heal(simulation.last_run);

@@ -161,7 +161,7 @@ TEST(SimulatedCapacity, EndsAtTheFirstFailureAndBlamesNoIdleNode) {
   });
 }
 
-TEST(SimulatedCapacity, AfterATakeoverThePageOfLimitsNamesTheLine) {
+TEST(SimulatedCapacity, AfterAFailoverThePageOfLimitsNamesTheLine) {
   in_simulated_time(1, [] {
     Home home;
     const Scenario ramp = home.scenario("capacity-mirror-attended");

@@ -1,5 +1,5 @@
-// ladder: compares the runs before and after a step.
-#include "reports/analysis/ladder/ladder.h"
+// plan_report: compares the runs before and after a step.
+#include "reports/analysis/plan/plan_report.h"
 
 #include <algorithm>
 #include <array>
@@ -11,7 +11,6 @@
 #include "reports/analysis/statistics.h"
 
 namespace ernstfall {
-namespace ladder_figures {
 namespace {
 
 constexpr double kSameWithinMs = 3000;
@@ -39,16 +38,17 @@ std::vector<double> sorted_uploads_ms(const std::vector<FaultFigures>& all) {
 }
 
 // Upload times scatter from run to run, so even the two closest runs have to differ by a third.
-void judge_uploads(Rung& rung, const std::vector<double>& before_ms,
+void judge_uploads(PlanStep& planned, const std::vector<double>& before_ms,
                    const std::vector<double>& after_ms) {
-  rung.upload_before_ms = median(before_ms);
-  rung.upload_ms = median(after_ms);
-  rung.upload = Change::unknown;
-  if (!rung.upload_before_ms || !rung.upload_ms) return;
+  planned.upload_before_ms = median(before_ms);
+  planned.upload_ms = median(after_ms);
+  planned.upload = Change::unknown;
+  if (!planned.upload_before_ms || !planned.upload_ms) return;
   const bool overlap = compare(before_ms.back(), after_ms.front(), 0) !=
                        compare(before_ms.front(), after_ms.back(), 0);
-  rung.upload = overlap ? Change::same
-                        : compare(*rung.upload_before_ms, *rung.upload_ms, kSameUploadWithinMs);
+  planned.upload =
+      overlap ? Change::same
+              : compare(*planned.upload_before_ms, *planned.upload_ms, kSameUploadWithinMs);
 }
 
 // A run from before an earlier step would charge this one with what that has cost.
@@ -95,30 +95,31 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
   return change;
 }
 
-RungState state_of(const Rung& rung) {
-  const auto any = [&rung](const auto& holds) { return std::ranges::any_of(rung.faults, holds); };
+StepState state_of(const PlanStep& planned) {
+  const auto any = [&planned](const auto& holds) {
+    return std::ranges::any_of(planned.faults, holds);
+  };
   const auto any_is = [&](Change wanted) {
-    return rung.upload == wanted || any([wanted](const FaultChange& fault) {
+    return planned.upload == wanted || any([wanted](const FaultChange& fault) {
              return contains(std::array{fault.outage, fault.loss, fault.one_copy}, wanted);
            });
   };
   if (any([](const FaultChange& fault) {
         return fault.after.is_harmful && !(fault.before && fault.before->is_harmful);
       }))
-    return RungState::harms;
+    return StepState::harms;
   if (any([](const FaultChange& fault) { return fault.loss == Change::worse; }))
-    return RungState::harms;
-  if (any_is(Change::better)) return RungState::helps;
-  if (rung.faults.empty() || any([](const FaultChange& fault) {
+    return StepState::harms;
+  if (any_is(Change::better)) return StepState::helps;
+  if (planned.faults.empty() || any([](const FaultChange& fault) {
         return fault.loss == Change::unknown ||
                (fault.outage == Change::unknown && !fault.after.is_pair);
       }))
-    return RungState::unclear;
-  return any_is(Change::worse) ? RungState::worse : RungState::nothing;
+    return StepState::unclear;
+  return any_is(Change::worse) ? StepState::worse : StepState::nothing;
 }
 
 }  // namespace
-}  // namespace ladder_figures
 
 FaultFigures figures_of(const AssessedRun& run) {
   const RunReport& report = run.run.report;
@@ -134,7 +135,7 @@ FaultFigures figures_of(const AssessedRun& run) {
   // `rto` is that of the probe that decides; a sweep's longest outage is that of any step.
   // A resync can stop uploads a second time, and a step's sum includes that.
   for (const Impact& step : report.impacts)
-    if ((everyday_kind(run) || !ladder_figures::is_open(figures.outage)) &&
+    if ((everyday_kind(run) || !is_open(figures.outage)) &&
         likely_ms(step.uploads) > likely_ms(figures.outage))
       figures.outage = step.uploads;
   if (everyday_kind(run)) figures.outage.ended_by_test_ms.reset();
@@ -150,7 +151,6 @@ FaultFigures figures_of(const AssessedRun& run) {
 }
 
 Change change_of(const OutageValue& before, const OutageValue& after) {
-  using namespace ladder_figures;
   if (!before.lower_ms || !after.lower_ms) return Change::unknown;
   if (is_open(before) && !is_open(after))
     return *after.lower_ms <= *before.lower_ms ? Change::better : Change::unknown;
@@ -162,56 +162,55 @@ Change change_of(const OutageValue& before, const OutageValue& after) {
                  kSameWithinMs);
 }
 
-std::string_view rung_state_name(RungState state) {
+std::string_view step_state_name(StepState state) {
   static constexpr std::array<std::string_view, 10> kNames{
       "unproven", "in-place", "left-out", "does-not-fit", "failed",
       "unclear",  "nothing",  "helps",    "worse",        "harms"};
   return kNames.at(static_cast<std::size_t>(state));
 }
 
-bool Rung::is_recommended() const {
-  return contains(std::array{RungState::unproven, RungState::unclear, RungState::nothing,
-                             RungState::helps, RungState::worse},
+bool PlanStep::is_recommended() const {
+  return contains(std::array{StepState::unproven, StepState::unclear, StepState::nothing,
+                             StepState::helps, StepState::worse},
                   state);
 }
 
-void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
-                const std::vector<AssessedRun>& after) {
-  using namespace ladder_figures;
+void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
+                     const std::vector<AssessedRun>& after) {
   const std::vector<FaultFigures> earlier = one_for_each_scenario(before);
   const std::vector<FaultFigures> now = one_for_each_scenario(after);
   const auto scenario = [](const FaultFigures& one) { return one.run.scenario; };
   std::vector<FaultFigures> compared;
-  rung.faults.clear();
+  planned.faults.clear();
   for (const FaultFigures& figures : now) {
     const FaultFigures* was = find_by(earlier, scenario, scenario(figures));
     if (was == nullptr) was = find_by(earlier, scenario, figures.sibling);
     if (was != nullptr) compared.push_back(*was);
-    rung.faults.push_back(change_between(was, figures));
+    planned.faults.push_back(change_between(was, figures));
   }
-  judge_uploads(rung, uploads_before_step_ms(compared, earlier), sorted_uploads_ms(now));
-  rung.state = state_of(rung);
+  judge_uploads(planned, uploads_before_step_ms(compared, earlier), sorted_uploads_ms(now));
+  planned.state = state_of(planned);
 }
 
-const Assessment* Ladder::newest() const {
+const Assessment* PlanReport::newest() const {
   if (end) return &*end;
   const Assessment* found = start ? &*start : nullptr;
-  for (const Rung& rung : rungs)
-    if (rung.assessment && rung.is_recommended()) found = &*rung.assessment;
+  for (const PlanStep& planned : steps)
+    if (planned.assessment && planned.is_recommended()) found = &*planned.assessment;
   return found;
 }
 
-std::vector<std::string> Ladder::needed_by(const Rung& rung) const {
+std::vector<std::string> PlanReport::needed_by(const PlanStep& planned) const {
   std::vector<std::string> names;
-  for (const Rung& other : rungs)
-    if (other.is_recommended() && contains(other.step.remedy.needs, rung.step.remedy.name))
+  for (const PlanStep& other : steps)
+    if (other.is_recommended() && contains(other.step.remedy.needs, planned.step.remedy.name))
       names.push_back(other.step.remedy.name);
   return names;
 }
 
 const NeedResult* worst_single_fault(const Assessment& assessment) {
   const auto length = [](const NeedResult* result) {
-    return std::pair(ladder_figures::is_open(result->worst), result->worst.lower_ms);
+    return std::pair(is_open(result->worst), result->worst.lower_ms);
   };
   const NeedResult* worst = nullptr;
   for (const NeedResult& result : assessment.needs)
@@ -221,16 +220,17 @@ const NeedResult* worst_single_fault(const Assessment& assessment) {
   return worst;
 }
 
-std::vector<Stage> stages_of(const Ladder& ladder) {
-  if (!ladder.start) return {};
-  std::vector<Stage> stages{{nullptr, &*ladder.start}};
-  for (const Rung& rung : ladder.rungs)
-    if (rung.assessment && rung.is_recommended()) stages.push_back({&rung, &*rung.assessment});
+std::vector<Stage> stages_of(const PlanReport& report) {
+  if (!report.start) return {};
+  std::vector<Stage> stages{{nullptr, &*report.start}};
+  for (const PlanStep& planned : report.steps)
+    if (planned.assessment && planned.is_recommended())
+      stages.push_back({&planned, &*planned.assessment});
   return stages;
 }
 
-std::optional<Stage> best_stage(const Ladder& ladder) {
-  if (!ladder.end) return std::nullopt;
+std::optional<Stage> best_stage(const PlanReport& report) {
+  if (!report.end) return std::nullopt;
   // An event that was not measured makes a sum look smaller than it is.
   const auto rank = [](const Stage& stage) {
     const Year& year = stage.assessment->year;
@@ -242,23 +242,23 @@ std::optional<Stage> best_stage(const Ladder& ladder) {
     return sum.downloads_ms + sum.uploads_ms;
   };
   std::optional<Stage> best;
-  for (const Stage& stage : stages_of(ladder))
+  for (const Stage& stage : stages_of(report))
     if (!best || rank(stage) < rank(*best) ||
-        (rank(stage) == rank(*best) && ms(stage) < ladder_figures::kWorthAStep * ms(*best)))
+        (rank(stage) == rank(*best) && ms(stage) < kWorthAStep * ms(*best)))
       best = stage;
   return best;
 }
 
-ExitCode exit_code_for(const Ladder& ladder) {
-  const auto any = [&ladder](RungState state) {
-    return contains(ladder.rungs, &Rung::state, state);
+ExitCode exit_code_for(const PlanReport& report) {
+  const auto any = [&report](StepState state) {
+    return contains(report.steps, &PlanStep::state, state);
   };
-  if (any(RungState::harms)) return ExitCode::violated;
-  if (any(RungState::failed) || any(RungState::unproven)) return ExitCode::inconclusive;
-  if (!ladder.is_whole) return any(RungState::unclear) ? ExitCode::inconclusive : ExitCode::pass;
-  if (!ladder.end || ladder.end->cluster_class == ClusterClass::unknown)
+  if (any(StepState::harms)) return ExitCode::violated;
+  if (any(StepState::failed) || any(StepState::unproven)) return ExitCode::inconclusive;
+  if (!report.is_whole) return any(StepState::unclear) ? ExitCode::inconclusive : ExitCode::pass;
+  if (!report.end || report.end->cluster_class == ClusterClass::unknown)
     return ExitCode::inconclusive;
-  return ladder.end->cluster_class == ClusterClass::ha ? ExitCode::pass : ExitCode::violated;
+  return report.end->cluster_class == ClusterClass::ha ? ExitCode::pass : ExitCode::violated;
 }
 
 }  // namespace ernstfall

@@ -1,16 +1,15 @@
-// ladder_year: compares the year of each stage with that of the stage before.
-#include "reports/pages/ladder_year.h"
+// plan_year: compares the year of each stage with that of the stage before.
+#include "reports/pages/plan_year.h"
 
 #include <algorithm>
 #include <cmath>
 
 #include "harness/core/lists.h"
-#include "reports/pages/ladder_words.h"
+#include "reports/pages/plan_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/year.h"
 
 namespace ernstfall {
-namespace ladder_year {
 namespace {
 
 constexpr std::size_t kChangesBesideABar = 2;
@@ -45,31 +44,31 @@ std::vector<PartChange> changes_of(const Year& before, const Year& after) {
 }
 
 Text from_to(const Text& before, const Text& after) {
-  return {Msg::la_from_to, {inner(before), inner(after)}};
+  return {Msg::plan_from_to, {inner(before), inner(after)}};
 }
 
 // What a step brings that is no minutes.
-Text other_gain(const Ladder& ladder, const Rung& rung, bool is_only_gain) {
-  for (const FaultChange& fault : rung.faults)
+Text other_gain(const PlanReport& report, const PlanStep& planned, bool is_only_gain) {
+  for (const FaultChange& fault : planned.faults)
     if (is_only_gain && fault.outage == Change::better && fault.before)
       return labelled(fault.after.title,
                       from_to(DurationValue{likely_ms(fault.before->outage).value_or(0)},
                               DurationValue{likely_ms(fault.after.outage).value_or(0)}));
-  for (const FaultChange& fault : rung.faults)
+  for (const FaultChange& fault : planned.faults)
     if (fault.one_copy == Change::better && fault.before && fault.before->one_copy &&
         fault.after.one_copy)
-      return labelled(Msg::la_one_copy,
+      return labelled(Msg::plan_one_copy,
                       from_to(DurationValue{likely_ms(*fault.before->one_copy).value_or(0)},
                               DurationValue{likely_ms(*fault.after.one_copy).value_or(0)}));
-  const std::vector<std::string> later = ladder.needed_by(rung);
-  return later.empty() ? Text() : Text(Msg::la_needed_by, {join(later, ", ")});
+  const std::vector<std::string> later = report.needed_by(planned);
+  return later.empty() ? Text() : Text(Msg::plan_needed_by, {join(later, ", ")});
 }
 
-Text what_changes(const Ladder& ladder, const Stage& before, const Stage& stage) {
+Text what_changes(const PlanReport& report, const Stage& before, const Stage& stage) {
   const Year& year = stage.assessment->year;
   Text text;
   if (year.with_loss() != before.assessment->year.with_loss())
-    text = labelled(Msg::la_loss_window,
+    text = labelled(Msg::plan_loss_window,
                     from_to(lost_in_year(before.assessment->year).text, lost_in_year(year).text));
   std::vector<PartChange> changes = changes_of(before.assessment->year, year);
   changes.resize(std::min(changes.size(), kChangesBesideABar));
@@ -78,55 +77,53 @@ Text what_changes(const Ladder& ladder, const Stage& before, const Stage& stage)
                                   from_to(minutes_text(longer_ms(change.was())),
                                           minutes_text(longer_ms(change.after->a_year())))));
   if (changes.size() < kChangesBesideABar)
-    text = clauses(text, other_gain(ladder, *stage.rung, text.empty()));
-  return text.empty() ? Text(Msg::la_same_minutes) : text;
+    text = clauses(text, other_gain(report, *stage.planned, text.empty()));
+  return text.empty() ? Text(Msg::plan_same_minutes) : text;
 }
 
 }  // namespace
-}  // namespace ladder_year
 
-Bars year_picture(const Ladder& ladder) {
-  Bars bars{Msg::la_picture, {}};
+Bars year_picture(const PlanReport& report) {
+  Bars bars{Msg::plan_picture, {}};
   bars.has_long_names = true;
-  const std::vector<Stage> stages = stages_of(ladder);
-  const auto best = best_stage(ladder);
+  const std::vector<Stage> stages = stages_of(report);
+  const auto best = best_stage(report);
   for (std::size_t i = 0; i < stages.size(); ++i) {
     const Stage& stage = stages[i];
     const double ms = stage.assessment->year.sum().uploads_ms;
-    Text who = i == 0 ? Text(Msg::la_as_it_is) : rung_title(ladder, *stage.rung);
-    if (best && best->rung == stage.rung) who = with_note(who, Msg::la_best_mark);
-    bars.bars.push_back(
-        {who,
-         ms,
-         {Msg::la_minutes, {inner(minutes_text(ms))}},
-         i == 0 ? Text() : ladder_year::what_changes(ladder, stages[i - 1], stage)});
+    Text who = i == 0 ? Text(Msg::plan_as_it_is) : plan_step_title(report, *stage.planned);
+    if (best && best->planned == stage.planned) who = with_note(who, Msg::plan_best_mark);
+    bars.bars.push_back({who,
+                         ms,
+                         {Msg::plan_minutes, {inner(minutes_text(ms))}},
+                         i == 0 ? Text() : what_changes(report, stages[i - 1], stage)});
   }
   return bars;
 }
 
-Text best_stop_text(const Ladder& ladder) {
-  const auto best = best_stage(ladder);
-  if (!best || !ladder.start) return {};
-  const Downtime was = ladder.start->year.sum();
+Text best_stop_text(const PlanReport& report) {
+  const auto best = best_stage(report);
+  if (!best || !report.start) return {};
+  const Downtime was = report.start->year.sum();
   const Downtime then = best->assessment->year.sum();
   Text text =
-      best->rung == nullptr
-          ? Text(Msg::la_best_none)
-          : Text(Msg::la_best,
-                 {inner(rung_title(ladder, *best->rung)), inner(minutes_text(then.downloads_ms)),
-                  inner(minutes_text(then.uploads_ms)), inner(minutes_text(was.downloads_ms)),
-                  inner(minutes_text(was.uploads_ms))});
+      best->planned == nullptr
+          ? Text(Msg::plan_best_none)
+          : Text(Msg::plan_best,
+                 {inner(plan_step_title(report, *best->planned)),
+                  inner(minutes_text(then.downloads_ms)), inner(minutes_text(then.uploads_ms)),
+                  inner(minutes_text(was.downloads_ms)), inner(minutes_text(was.uploads_ms))});
   if (best->assessment->cluster_class != ClusterClass::ha)
-    text = sentences(text, best->rung == stages_of(ladder).back().rung ? Msg::la_best_not_ha
-                                                                       : Msg::la_best_short);
+    text =
+        sentences(text, best->planned == stages_of(report).back().planned ? Msg::plan_best_not_ha
+                                                                          : Msg::plan_best_short);
   return text;
 }
 
-Table changed_parts(const Ladder& ladder, const Rung& rung) {
-  using namespace ladder_year;
+Table changed_parts(const PlanReport& report, const PlanStep& planned) {
   Table table{{}, {{Msg::year_title}, {Msg::year_downloads, true}, {Msg::year_uploads, true}}};
-  const std::vector<Stage> stages = stages_of(ladder);
-  const auto stage = std::ranges::find(stages, &rung, &Stage::rung);
+  const std::vector<Stage> stages = stages_of(report);
+  const auto stage = std::ranges::find(stages, &planned, &Stage::planned);
   if (stage == stages.end()) return table;
   const auto add = [&table](const Text& title, const Downtime& was, const Downtime& now) {
     table.rows.push_back({title,

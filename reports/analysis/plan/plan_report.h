@@ -1,4 +1,4 @@
-// ladder: the steps from a cluster as it is to `ha`, and what each brought on a twin.
+// plan_report: the steps from a cluster as it is to `ha`, and what each brought on a twin.
 #pragma once
 
 #include "harness/remedy/steps.h"
@@ -35,7 +35,7 @@ struct FaultChange {
   Change one_copy = Change::unknown;
 };
 
-enum class RungState {
+enum class StepState {
   unproven,  // not measured yet
   in_place,  // on the real cluster
   left_out,  // by the owner, or with a remedy that it needs
@@ -47,11 +47,11 @@ enum class RungState {
   worse,
   harms,
 };
-std::string_view rung_state_name(RungState state);  // "in-place"
+std::string_view step_state_name(StepState state);  // "in-place"
 
-struct Rung {
+struct PlanStep {
   Step step;
-  RungState state = RungState::unproven;
+  StepState state = StepState::unproven;
   std::string detail = {};   // left_out: the remedy that it lacks; failed: the error
   std::string folder = {};   // of its files, below the plan's
   bool is_outdated = false;  // the real cluster has an earlier version of it
@@ -65,10 +65,10 @@ struct Rung {
   bool is_recommended() const;  // the owner gets its files
 };
 // Compares each run in `after` with its scenario's in `before`, or else with that of its sibling.
-void judge_rung(Rung& rung, const std::vector<AssessedRun>& before,
-                const std::vector<AssessedRun>& after);
+void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
+                     const std::vector<AssessedRun>& after);
 
-struct Ladder {
+struct PlanReport {
   std::string cluster;
   std::string not_asked;  // why it is not known which steps are in place; empty: it is
   double target_ms = 0;
@@ -78,24 +78,24 @@ struct Ladder {
   std::optional<TwinOf> twin;
   std::map<std::string, std::string> twin_versions;
   std::optional<Assessment> start;
-  std::vector<Rung> rungs;
+  std::vector<PlanStep> steps;
   std::optional<Assessment> end;  // a whole one, of the twin with every step
   bool is_whole = true;           // false: only some remedies were asked for
 
   const Assessment* newest() const;  // nullptr: nothing is measured
-  std::vector<std::string> needed_by(const Rung& rung) const;
+  std::vector<std::string> needed_by(const PlanStep& planned) const;
 };
 // The single fault that cut users off for longest; nullptr: none was measured.
 const NeedResult* worst_single_fault(const Assessment& assessment);
 // The cluster as it is, and after each step that is recommended and measured.
 struct Stage {
-  const Rung* rung = nullptr;  // nullptr: as it is
+  const PlanStep* planned = nullptr;  // nullptr: as it is
   const Assessment* assessment = nullptr;
 };
-std::vector<Stage> stages_of(const Ladder& ladder);
+std::vector<Stage> stages_of(const PlanReport& report);
 // Safe data and fewer lost uploads come before minutes. None until the plan is whole.
-std::optional<Stage> best_stage(const Ladder& ladder);
+std::optional<Stage> best_stage(const PlanReport& report);
 
-ExitCode exit_code_for(const Ladder& ladder);
+ExitCode exit_code_for(const PlanReport& report);
 
 }  // namespace ernstfall

@@ -1,0 +1,72 @@
+// plan_words: a step's title, and its result in a few words.
+#include "reports/pages/plan_words.h"
+
+#include <array>
+
+#include "harness/core/lists.h"
+#include "harness/lang/messages.h"
+
+namespace ernstfall {
+namespace {
+
+bool has_a_price(const PlanStep& planned) {
+  return planned.upload == Change::worse ||
+         std::ranges::any_of(planned.faults, [](const FaultChange& fault) {
+           return contains(std::array{fault.outage, fault.one_copy}, Change::worse);
+         });
+}
+
+// A node that is missing has no address either.
+std::vector<std::string> lacking(const Step& step) {
+  std::vector<std::string> names = step.lacks;
+  for (const std::string& name : step.lacks) std::erase(names, name + "_address");
+  return names;
+}
+
+Cell step_state_cell(const PlanStep& planned) {
+  switch (planned.state) {
+    case StepState::in_place:
+      return {Msg::plan_in_place, Tone::good};
+    case StepState::left_out:
+      return planned.detail.empty() ? Text(Msg::plan_left_out)
+                                    : Text(Msg::plan_lacks_step, {planned.detail});
+    case StepState::does_not_fit:
+      if (planned.step.lacks.empty())
+        return Text(Msg::plan_excluded, {join(planned.step.excluded_by, ", ")});
+      return Text(Msg::plan_does_not_fit,
+                  {join(pluck(lacking(planned.step), source_of_variable), ", ")});
+    case StepState::failed:
+      return with_notes({Msg::plan_failed, Tone::bad}, {planned.detail});
+    case StepState::unclear:
+      return {Msg::plan_unclear, Tone::unclear};
+    case StepState::nothing:
+      return {Msg::plan_nothing, Tone::between};
+    case StepState::helps:
+      return {has_a_price(planned) ? Msg::plan_helps_at_a_price : Msg::plan_helps, Tone::good};
+    case StepState::worse:
+      return {Msg::plan_worse, Tone::bad};
+    case StepState::harms:
+      return {Msg::plan_harms, Tone::alarm};
+    case StepState::unproven:
+      break;
+  }
+  return {Msg::plan_unproven, Tone::unclear};
+}
+
+}  // namespace
+
+Text plan_step_title(const PlanReport& report, const PlanStep& planned) {
+  Text title(fmt::format("{}. ", &planned - report.steps.data() + 1));
+  return title += planned.step.remedy.title;
+}
+
+Cell plan_step_result(const PlanReport& report, const PlanStep& planned) {
+  Cell cell = step_state_cell(planned);
+  const std::vector<std::string> later = report.needed_by(planned);
+  if ((planned.state == StepState::nothing || planned.state == StepState::worse) && !later.empty())
+    cell.text = clauses(cell.text, {Msg::plan_needed_by, {join(later, ", ")}});
+  if (planned.is_outdated) cell.text = clauses(cell.text, Msg::plan_outdated);
+  return cell;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,143 @@
+// plan_test: what a step brought, from the runs before and after it.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "reports/analysis/plan/plan_report.h"
+#include "reports/render.h"
+#include "tests/mocks/synthetic_assessment.h"
+#include "tests/unit/reports/assessment_testing.h"
+
+namespace ernstfall::plan_test {
+namespace {
+
+using testing::AllOf;
+using testing::HasSubstr;
+using testing::Not;
+
+AssessedRun power_cut(double outage_s, double upload_ms = 200) {
+  AssessedRun run = mocks::quiet_run({NeedKind::data_power, "prod", {}}, mocks::homelab_cluster());
+  mocks::outage(run, RecoveredBy::itself, outage_s * 1000, outage_s * 1000);
+  ProbeLatency& latency = run.run.report.latencies.emplace_back();
+  latency.probe = "webdav.write";
+  latency.before.p50 = {upload_ms, upload_ms};
+  return run;
+}
+
+AssessedRun ended_by_test(double outage_s, double held_s) {
+  AssessedRun run = power_cut(outage_s);
+  run.run.report.rto.ended_by_test_ms = held_s * 1000;
+  return run;
+}
+
+AssessedRun losing(AssessedRun run) {
+  run.run.report.rpo.lost = 40;
+  run.run.report.rpo.seconds = 30;
+  return run;
+}
+
+PlanStep judged(const AssessedRun& before, const AssessedRun& after) {
+  PlanStep planned;
+  planned.step.remedy.name = planned.folder = "step";
+  planned.step.remedy.title = {"A <step>", "Ein Schritt"};
+  judge_plan_step(planned, {before}, {after});
+  return planned;
+}
+
+TEST(PlanReport, OnlyAClearDifferenceCounts) {
+  EXPECT_EQ(judged(power_cut(30), power_cut(15)).state, StepState::helps);
+  EXPECT_EQ(judged(power_cut(30), power_cut(25)).state, StepState::nothing);
+  EXPECT_EQ(judged(power_cut(2), power_cut(0.5)).state, StepState::nothing);
+  EXPECT_EQ(judged(power_cut(15), power_cut(30)).state, StepState::worse);
+  EXPECT_EQ(judged(power_cut(30), power_cut(30, 2000)).state, StepState::worse);
+}
+
+TEST(PlanReport, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
+  AssessedRun first = power_cut(30, 40);
+  first.run.folder = "as-it-is/1";
+  AssessedRun durable = power_cut(30, 240);
+  durable.run.folder = "durable/1";
+  durable.run.report.scenario = "another";
+  PlanStep planned;
+  judge_plan_step(planned, {first, durable}, {power_cut(30, 240)});
+  EXPECT_EQ(planned.upload_before_ms, 240);
+  EXPECT_EQ(planned.state, StepState::nothing);
+}
+
+TEST(PlanReport, OneRunWithSlowUploadsIsNoPrice) {
+  AssessedRun slow = power_cut(30, 500);
+  slow.run.report.scenario = "another";
+  PlanStep planned;
+  judge_plan_step(planned, {power_cut(30, 150)}, {power_cut(30, 160), slow});
+  EXPECT_EQ(planned.upload_ms, 330);
+  EXPECT_EQ(planned.upload, Change::same);
+  judge_plan_step(planned, {power_cut(30, 150)}, {power_cut(30, 400), slow});
+  EXPECT_EQ(planned.upload, Change::worse);
+}
+
+TEST(PlanReport, SparingUploadsASecondOutageHelps) {
+  AssessedRun twice = power_cut(30);
+  twice.run.report.impacts.emplace_back().uploads = {55e3, 55e3, true};
+  EXPECT_EQ(judged(twice, power_cut(25)).state, StepState::helps);
+}
+
+TEST(PlanReport, HowLongTheTestHeldItsFaultIsNoGain) {
+  EXPECT_EQ(judged(ended_by_test(100, 95), ended_by_test(50, 45)).state, StepState::nothing);
+  EXPECT_EQ(judged(ended_by_test(50, 45), power_cut(40)).state, StepState::helps);
+  EXPECT_EQ(judged(ended_by_test(50, 45), power_cut(70)).faults[0].outage, Change::unknown);
+}
+
+TEST(PlanReport, HarmOutweighsAnyGain) {
+  AssessedRun unsafe = power_cut(5);
+  unsafe.run.report.cluster_class = ClusterClass::unsafe;
+  AssessedRun dirty = power_cut(5);
+  dirty.run.report.verdict = RunVerdict::dirty;
+  for (const AssessedRun& after : {unsafe, dirty, losing(power_cut(5))}) {
+    PlanReport report;
+    report.steps = {judged(power_cut(60), after)};
+    EXPECT_EQ(report.steps[0].state, StepState::harms);
+    EXPECT_EQ(exit_code_for(report), ExitCode::violated);
+    EXPECT_THAT(render_instructions(report, Language::english), Not(HasSubstr("## 1.")));
+  }
+}
+
+TEST(PlanReport, WhatWasNotMeasuredIsNoGainAndNoNothing) {
+  AssessedRun unread = power_cut(30);
+  unread.run.report.rpo.unaudited = 3;
+  EXPECT_EQ(judged(losing(power_cut(30)), unread).state, StepState::unclear);
+  AssessedRun inconclusive = power_cut(5);
+  inconclusive.run.report.aborted = "stopped";
+  inconclusive.run.report.verdict = RunVerdict::inconclusive;
+  EXPECT_EQ(judged(power_cut(30), inconclusive).state, StepState::unclear);
+}
+
+TEST(PlanReport, ABarWithTheSameMinutesNamesTheOutageThatGotShorter) {
+  PlanReport report;
+  report.start = assessment_testing::assess(mocks::homelab_runs());
+  report.steps = {judged(power_cut(55), power_cut(23))};
+  report.steps[0].assessment = report.start;
+  EXPECT_THAT(render(report, {Format::html}), HasSubstr("55.0 s → 23.0 s"));
+}
+
+TEST(PlanReport, ThePageShowsThePriceBesideTheGainAndWhereTheStepsEnd) {
+  PlanReport report;
+  report.target_ms = 60'000;
+  report.start = assessment_testing::assess(mocks::homelab_runs());
+  report.steps = {judged(losing(power_cut(30)), power_cut(30, 2000))};
+  EXPECT_EQ(exit_code_for(report), ExitCode::inconclusive);
+  report.end = report.start;
+  EXPECT_EQ(exit_code_for(report), ExitCode::violated);
+  report.end = assessment_testing::assess(mocks::recovering_runs());
+  EXPECT_EQ(exit_code_for(report), ExitCode::pass);
+  EXPECT_THAT(render(report, {Format::html}),
+              AllOf(HasSubstr("A &lt;step&gt;"), HasSubstr("helps, at a price"),
+                    HasSubstr("2000 ms (before: 200 ms)"), HasSubstr("before: the last 30.0 s"),
+                    HasSubstr("without them it is BACKUP-LIKE")));
+  report.steps[0].step.scripts = {{"prod", "1-prod-a.sh", ""}};
+  EXPECT_THAT(render_instructions(report, Language::english),
+              AllOf(HasSubstr("## 1."), HasSubstr("`sh step/step.sh apply`"),
+                    HasSubstr("`sh step/step.sh undo`")));
+  EXPECT_THAT(render(report, {Format::markdown, Language::german}), HasSubstr("Ein Schritt"));
+}
+
+}  // namespace
+}  // namespace ernstfall::plan_test
