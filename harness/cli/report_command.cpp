@@ -3,114 +3,14 @@
 // result.
 
 #include "harness/cli/options.h"
-#include "harness/core/files.h"
-#include "harness/core/json.h"
-#include "reports/analysis/archive/load.h"
-#include "reports/analysis/compare/compare_results.h"
-#include "reports/analysis/overview/overview.h"
-#include "reports/analysis/suite/suite_report.h"
+#include "harness/workflows/report_again.h"
 
 namespace ernstfall::cli {
-namespace {
-
-namespace fs = std::filesystem;
-
-struct ReportArguments {
-  std::vector<std::string> runs = {"runs/latest"};
-  std::string folder;  // for an overview
-  Output output;       // without a format, the files are written as well
-};
-
-struct RecheckArguments {
-  std::string run = "runs/latest";
-  bool json = false;
-};
-
-Result<fs::path> run_folder_of(const std::string& run) {
-  std::error_code ec;
-  const auto folder = fs::canonical(run, ec);
-  if (ec) return fail_at(Errc::usage, run, "no such run folder");
-  return folder;
-}
-
-template <typename Report>
-Status report_many(const Report& report, const fs::path& folder, const std::string& stem,
-                   const Output& output) {
-  if (output.format == "junit") return fail(Errc::usage, "--format junit: only for a single run");
-  fs::path page;
-  if (output.format.empty()) {
-    ERNSTFALL_TRY(page, write_report(folder, stem, report, output.language));
-  }
-  output.print(report);
-  if (!page.empty()) output.print_path(page);
-  return {};
-}
-
-Status report_run(const fs::path& folder, const Output& output) {
-  ERNSTFALL_TRY(const LoadedRun run, load_run(folder, catalogue()));
-  if (output.format.empty())
-    ERNSTFALL_CHECK(write_reports(folder, run.report, run.history, output.language));
-  if (output.format == "junit")
-    fmt::print("{}", render_junit(run.report));
-  else
-    output.print(run.report, &run.history);
-  if (output.format.empty()) output.print_path(folder / "report.html");
-  return {};
-}
-
-Status report(const ReportArguments& arguments) {
-  const std::vector<fs::path> paths(arguments.runs.begin(), arguments.runs.end());
-  if (paths.size() > 1 || is_folder_of_runs(paths.front())) {
-    ERNSTFALL_TRY(const OverviewInput input, read_overview(paths, catalogue()));
-    fs::path folder = arguments.folder;
-    if (folder.empty()) folder = paths.size() == 1 ? paths.front() : "overview";
-    return report_many(overview_of(input, catalogue()), folder, "overview", arguments.output);
-  }
-  if (!arguments.folder.empty())
-    return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");
-  ERNSTFALL_TRY(const fs::path folder, run_folder_of(paths.front()));
-  if (!is_suite_folder(folder)) return report_run(folder, arguments.output);
-  ERNSTFALL_TRY(const SuiteReport suite, load_suite(folder, catalogue()));
-  return report_many(suite, folder, suite.file_stem(), arguments.output);
-}
-
-Result<ExitCode> recheck(const RecheckArguments& arguments) {
-  const auto& [name, json] = arguments;
-  ERNSTFALL_TRY(const fs::path folder, run_folder_of(name));
-  if (is_suite_folder(folder))
-    return fail_at(Errc::usage, name, "a suite: recheck its runs, or render it with `report`");
-  ERNSTFALL_TRY(const RunReport now, load_report(folder, catalogue()));
-  const auto stored = read_file(folder / "result.json");
-  std::vector<std::string> differences;
-  if (stored)
-    differences = compare_results(*stored, render_json(now));
-  else
-    differences.push_back("there is no stored result to compare with: " +
-                          to_string(stored.error()));
-  if (json) {
-    const nlohmann::json document{{"schema_version", 1},
-                                  {"run", folder.string()},
-                                  {"verdict", run_verdict_name(now.verdict)},
-                                  {"same", differences.empty()},
-                                  {"differences", differences},
-                                  {"result", nlohmann::json::parse(render_json(now))}};
-    fmt::print("{}\n", dump_json(document, 2));
-  } else {
-    Output{.verbose = true}.print(now);
-    fmt::print("\n{}\n", differences.empty()
-                             ? "recomputed from the history: the same as the stored result"
-                             : "recomputed from the history, these differ:");
-    for (const std::string& difference : differences) fmt::print("  {}\n", difference);
-  }
-  return exit_code_for(now.verdict);
-}
-
-}  // namespace
 
 void add_report(CLI::App& app, Context& context) {
-  const auto [command, options] = add_command<ReportArguments>(
-      app, context, "report", report,
-      "rebuild the report of a run or suite, or an overview of several");
+  const auto [command, options] =
+      add_command<ReportRequest>(app, context, "report", report_again,
+                                 "rebuild the report of a run or suite, or an overview of several");
   command
       ->add_option("run", options->runs,
                    "a run or suite; for an overview, several runs or their folder")
@@ -124,8 +24,8 @@ void add_report(CLI::App& app, Context& context) {
                       "folder for an overview (default: the folder of runs; if several, overview)");
 
   const auto [again, what] =
-      add_command<RecheckArguments>(app, context, "recheck", recheck,
-                                    "recompute a run's result and compare it with the stored one");
+      add_command<RecheckRequest>(app, context, "recheck", recheck_run,
+                                  "recompute a run's result and compare it with the stored one");
   again->add_option("run", what->run, "run folder")->capture_default_str();
   add_json_option(*again, what->json);
 }

@@ -108,4 +108,12 @@ std::string find_unhealed_run(const fs::path& runs_root, const std::string& clus
   return runs.empty() ? std::string() : runs.front().string();
 }
 
+std::filesystem::path run_to_heal(const std::filesystem::path& folder, const Cluster& cluster) {
+  if (!is_suite_folder(folder)) return folder;
+  const std::string owed = find_unhealed_run(folder, cluster.name);
+  std::error_code ec;
+  const auto latest = std::filesystem::canonical(folder / "latest", ec);
+  return !owed.empty() ? std::filesystem::path(owed) : ec ? folder : latest;
+}
+
 }  // namespace ernstfall

@@ -48,4 +48,7 @@ std::vector<std::filesystem::path> unhealed_runs(const std::filesystem::path& ru
 // The first of them; empty when there is none.
 std::string find_unhealed_run(const std::filesystem::path& runs_root, const std::string& cluster);
 
+// For a suite, the run with a pending undo, else its last run.
+std::filesystem::path run_to_heal(const std::filesystem::path& folder, const Cluster& cluster);
+
 }  // namespace ernstfall

@@ -23,15 +23,6 @@ struct HealArguments {
   bool json = false;
 };
 
-// For a suite, the run with a pending undo, else its last run.
-std::filesystem::path run_of(const std::filesystem::path& folder, const Cluster& cluster) {
-  if (!is_suite_folder(folder)) return folder;
-  const std::string owed = find_unhealed_run(folder, cluster.name);
-  std::error_code ec;
-  const auto latest = std::filesystem::canonical(folder / "latest", ec);
-  return !owed.empty() ? std::filesystem::path(owed) : ec ? folder : latest;
-}
-
 Result<HealReport> heal(const HealArguments& options) {
   HealOptions heal_options;
   heal_options.say = [](std::string_view text) { fmt::print(stderr, "{}\n", text); };
@@ -51,7 +42,7 @@ Result<HealReport> heal(const HealArguments& options) {
   if (ec) return fail_at(Errc::usage, options.run, "no such run folder");
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(folder / "cluster.yaml"));
   ERNSTFALL_CHECK(enter_namespace_of(cluster));
-  return heal_run(run_of(folder, cluster), heal_options, stop_on_signals());
+  return heal_run(run_to_heal(folder, cluster), heal_options, stop_on_signals());
 }
 
 void print(const HealReport& report, const HealArguments& options) {

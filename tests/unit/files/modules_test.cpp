@@ -80,6 +80,12 @@ TEST(Modules, NameWhatTheyInclude) {
     EXPECT_EQ(modules.named[name], modules.included[name]) << folder / "CMakeLists.txt";
 }
 
+TEST(Modules, TheCommandLineActsOnlyThroughWorkflows) {
+  EXPECT_THAT(read_modules().included.at("cli"),
+              testing::Each(testing::Not(testing::AnyOf("remote", "process", "http", "inject",
+                                                        "run", "suite", "init", "notify"))));
+}
+
 TEST(Modules, DependOnEachOtherOneWay) {
   Uses open = read_modules().included;
   // Who needs nobody that is left is taken away, until those remain that need each other.

@@ -1,5 +1,5 @@
 // new_file: never overwrites.
-#include "harness/cli/new_file.h"
+#include "harness/workflows/new_file.h"
 
 #include <fcntl.h>
 #include <unistd.h>
@@ -8,7 +8,7 @@
 
 #include "harness/core/files.h"
 
-namespace ernstfall::cli {
+namespace ernstfall {
 
 Error is_there(const std::string& path) {
   return {Errc::refused,
@@ -24,4 +24,4 @@ Status write_new_file(const std::string& path, const std::string& text) {
   return write_file_atomic(path, text);
 }
 
-}  // namespace ernstfall::cli
+}  // namespace ernstfall

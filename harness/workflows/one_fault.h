@@ -7,7 +7,7 @@
 
 #include "harness/core/result.h"
 
-namespace ernstfall::cli {
+namespace ernstfall {
 
 struct FaultOptions {
   std::string fault;
@@ -20,4 +20,4 @@ struct FaultOptions {
 // for a parameter without a value.
 Result<nlohmann::ordered_json> fault_of(const FaultOptions& options);
 
-}  // namespace ernstfall::cli
+}  // namespace ernstfall

@@ -1,7 +1,7 @@
 // one_fault: options to a step.
-#include "harness/cli/one_fault.h"
+#include "harness/workflows/one_fault.h"
 
-namespace ernstfall::cli {
+namespace ernstfall {
 
 Result<nlohmann::ordered_json> fault_of(const FaultOptions& options) {
   nlohmann::ordered_json fault{
@@ -15,4 +15,4 @@ Result<nlohmann::ordered_json> fault_of(const FaultOptions& options) {
   return fault;
 }
 
-}  // namespace ernstfall::cli
+}  // namespace ernstfall

@@ -5,11 +5,11 @@
 
 #include "harness/core/result.h"
 
-namespace ernstfall::cli {
+namespace ernstfall {
 
 // Errc::refused, with the option that names another one, when there is a file already.
 Error is_there(const std::string& path);
 // Fails if the file exists.
 Status write_new_file(const std::string& path, const std::string& text);
 
-}  // namespace ernstfall::cli
+}  // namespace ernstfall
