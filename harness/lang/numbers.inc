@@ -14,4 +14,5 @@ MESSAGE(outage_open, "at least {0}, not recovered", "mindestens {0}, nicht wiede
 MESSAGE(outage_ended_by_test, "at least {0} (the test ended it; back {1} later)", "mindestens {0} (vom Test beendet; {1} später zurück)")
 MESSAGE(at_least, "at least {0}", "mindestens {0}")
 MESSAGE(outage_none_seen, "no outage seen (at most {0})", "kein Ausfall beobachtet (höchstens {0})")
+MESSAGE(outage_at_most, "at most {0}", "höchstens {0}")
 MESSAGE(outage_none, "not at all", "gar nicht")

@@ -37,6 +37,8 @@ std::string outage_in(Language language, const OutageValue& outage) {
   if (outage.has_bound())
     return say(language, {Msg::outage_ended_by_test,
                           {DurationValue{*outage.ended_by_test_ms}, outage.after_test()}});
+  if (*outage.lower_ms <= 0 && *outage.upper_ms > 0)
+    return say(language, {Msg::outage_at_most, {DurationValue{*outage.upper_ms}}});
   return figure_in(language, interval(*outage.lower_ms, *outage.upper_ms));
 }
 

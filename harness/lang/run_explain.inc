@@ -55,6 +55,7 @@ MESSAGE(why_refuses_journal, "A file system on {0} aborted its journal and still
 MESSAGE(why_not_well, "The cluster was unhealthy before the fault ({0}), so this run proves nothing.", "Der Cluster war vor der Störung nicht in Ordnung ({0}); dieser Lauf beweist daher nichts.")
 MESSAGE(why_no_fault, "No fault was injected, so this run proves nothing.", "Es wurde keine Störung ausgelöst; dieser Lauf beweist daher nichts.")
 MESSAGE(why_not_seen, "The fault was not seen to take effect, so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet; dieser Lauf beweist daher nichts.")
+MESSAGE(why_ended_early, "The fault took effect, but may not have lasted as long as the scenario asks.", "Die Störung hat gewirkt, aber vielleicht nicht so lange angehalten, wie das Szenario verlangt.")
 MESSAGE(why_not_seen_because, "The fault was not seen to take effect ({0}), so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet ({0}); dieser Lauf beweist daher nichts.")
 MESSAGE(why_not_judged, "{0} could not be judged: {1}.", "{0} ließ sich nicht beurteilen: {1}.")
 MESSAGE(why_lost, "{0}.", "{0}.")

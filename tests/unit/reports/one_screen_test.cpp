@@ -111,6 +111,8 @@ TEST(Figures, HaveNoBoundOfZero) {
   OutageValue time{1000, 2000, true};
   time.ended_by_test_ms = 0;
   EXPECT_EQ(Text(time).english(), "1.5 s ± 0.5 s");
+  time.lower_ms = 0;
+  EXPECT_EQ(Text(time).english(), "at most 2.0 s");
 }
 
 }  // namespace

@@ -7,6 +7,7 @@
 #include <nlohmann/json.hpp>
 
 #include "reports/analysis/recovery/timeline.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_takeover.h"
@@ -48,7 +49,7 @@ std::string advice_for(const std::string& drbd, const std::string& quorum, std::
     if (!quorum.empty())
       input.settings["node: " + node + " drbd-options resource \"r0\" options quorum"] = quorum;
   std::string text;
-  for (const Text& step : assemble(input).next_steps) text += step.english() + "\n";
+  for (const Text& step : steps_in_one_list(assemble(input))) text += step.english() + "\n";
   return text;
 }
 

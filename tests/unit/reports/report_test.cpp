@@ -134,7 +134,7 @@ TEST(PowerControl, AVictimWithoutOneCannotBeFencedByAClusterManager) {
   mocks::SyntheticRun run = mocks::kill_prod();
   const auto fencing_step = [&] {
     const RunReport report = assembled(run);
-    for (const Text& step : report.next_steps)
+    for (const Text& step : report.alternative.steps)
       if (step.english().find("power first") != std::string::npos) return step.english();
     return std::string("no such step");
   };
