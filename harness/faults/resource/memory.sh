@@ -27,7 +27,7 @@ apply() {
   cat >"$keep/hog" <<'EOF'
 . ./memory_hog.pl
 EOF
-  start_hog Environment=MALLOC_MMAP_THRESHOLD_=131072 -- perl "$keep/hog" "$level"
+  start_hog Environment=MALLOC_MMAP_THRESHOLD_=131072 -- perl "$keep/hog" "$level" "$keep/confirmed"
 }
 
 confirm() {
@@ -35,6 +35,7 @@ confirm() {
   hog_runs
   [ "$(used)" -ge $((level - 3)) ] || no "$(used) % of the memory are in use"
   say "$(used) % of the memory are in use"
+  : >"$keep/confirmed"
 }
 
 undo() { stop_hog; }
