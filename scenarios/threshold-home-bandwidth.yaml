@@ -25,7 +25,8 @@ threshold:
   repeat: 2
   settle: 10s
 
-household: {up_to: video}
+# On a slow line the kernel stalls an upload now and then, and a proxy cuts it off. One good video would prove little.
+household: {up_to: video, videos: 5}
 
 # The household's uploads judge a level. These write little, so that they do not move the limit.
 probes:

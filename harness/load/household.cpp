@@ -32,9 +32,10 @@ std::string_view upload_end(const Status& sent) {
 void upload_like_household(UserFiles& files, const HouseholdLoad& load, std::uint64_t free_bytes,
                            Deadline until, const RecordFields& record,
                            const std::stop_token& stop) {
-  for (bool is_first = true; is_first || !until.expired(); is_first = false) {
+  int rounds_due = load.up_to == FileKind::video ? load.videos : 1;
+  for (int round = 0; round < rounds_due || !until.expired(); ++round) {
     for (const FileKind kind : load.kinds()) {
-      if (kind == FileKind::video && !is_first) continue;
+      if (kind == FileKind::video && round >= rounds_due) continue;
       nlohmann::json fields{{"kind", file_kind_name(kind)}};
       Status sent = load.bytes_of(kind) <= free_bytes / 2
                         ? upload_and_time(files, load, kind, fields)
@@ -50,6 +51,8 @@ void upload_like_household(UserFiles& files, const HouseholdLoad& load, std::uin
       if (!sent) fields["why"] = to_string(sent.error());
       record(fields);
       if (!cleared) return;
+      // One failure settles the level, and more videos would only disturb users for longer.
+      if (!sent) rounds_due = std::min(rounds_due, round + 1);
     }
     if (!sleep_until(until.at_most(kHouseholdPause), stop)) return;
   }

@@ -6,8 +6,9 @@
 
 namespace ernstfall {
 
-// Goes round until `until`, and always finishes a round. Only the first has a video. `free_bytes` are
-// those before the fault. Records the fields of kinds::kHouseholdUpload.
+// Goes round until `until`, and always finishes a round. The first `load.videos` rounds have a video,
+// however long they take. `free_bytes` are those before the fault. Records the fields of
+// kinds::kHouseholdUpload.
 void upload_like_household(UserFiles& files, const HouseholdLoad& load, std::uint64_t free_bytes,
                            Deadline until, const RecordFields& record, const std::stop_token& stop);
 

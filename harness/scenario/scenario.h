@@ -207,6 +207,7 @@ inline constexpr int kMostSearchSteps = 10'000;
 // Uploads of each kind while the fault is in effect; see harness/load/household.h.
 struct HouseholdLoad : Household {
   FileKind up_to = FileKind::video;
+  int videos = 1;
 
   std::span<const FileKind> kinds() const {
     return {kFileKinds.data(), static_cast<std::size_t>(up_to) + 1};

@@ -9,6 +9,9 @@ void household_load_keys(yaml::Keys& keys, HouseholdLoad& load) {
   Argv names;
   for (const FileKind kind : kFileKinds) names.emplace_back(file_kind_name(kind));
   keys.choice("up_to", load.up_to, names, "or `photo` or `small`: the largest kind to upload");
+  if (!keys.writing() || load.videos > 1)
+    keys.integer("videos", load.videos, 1, 20,
+                 "how many videos in a row must succeed; the fault is held until they have");
   household_keys(keys, load);
 }
 

@@ -53,10 +53,11 @@ UserLoadCost user_load_cost(const Scenario& scenario) {
   }
   if (const auto& load = scenario.household) {
     const Nanos hold = scenario.faults.empty() ? scenario.baseline : scenario.faults.front().hold;
-    const auto rounds = static_cast<std::uint64_t>(hold / kHouseholdPause) + 1;
-    cost.time = load->second_copy_max;
+    const auto videos = static_cast<std::uint64_t>(load->videos);
+    const auto rounds = static_cast<std::uint64_t>(hold / kHouseholdPause) + videos;
+    cost.time = load->videos * load->second_copy_max;
     for (const FileKind kind : load->kinds())
-      cost.bytes += load->bytes_of(kind) * (kind == FileKind::video ? 1 : rounds);
+      cost.bytes += load->bytes_of(kind) * (kind == FileKind::video ? videos : rounds);
   }
   return cost;
 }

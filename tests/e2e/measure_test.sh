@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # measure_test: searches and ramps on the owner's cluster with a volume of 200 GiB, each held against curl.
-# usage: measure_test PROGRAM [--lab NAME --topology FILE --output FOLDER] [capacity] [takeover] ["space KIND"] ["memory KIND"] ["line KIND"] [twin]
+# usage: measure_test PROGRAM [--lab NAME --topology FILE --output FOLDER] [capacity] [failover] ["space KIND"] ["memory KIND"] ["line KIND"] [twin]
 # With --output, what is measured already is not measured again.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
@@ -40,29 +40,41 @@ search() { # SCENARIO KIND
   read -r held failed < <(jq -r '.threshold | [.last_held.value, .first_failed.value | values | floor] | @tsv' "${results[-1]}")
 }
 
-both_sides() { # FUNCTION KIND
-  check "curl stores a $2 at $held" "$1" "$2" "$held"
-  [ -z "$failed" ] || check "but not at $failed" refuses "$1" "$2" "$failed"
+in_a_row() { # TIMES COMMAND...
+  for _ in $(seq "$1"); do "${@:2}" || return; done
 }
 
-upload_then() { # KIND SHELL-TEXT: what prod does afterwards
+# Just beyond a limit only some uploads fail, so that side gets more tries.
+both_sides() { # FUNCTION KIND
+  check "curl stores a $2 at $held, three times" in_a_row 3 "$1" "$2" "$held"
+  [ -z "$failed" ] || check "but not reliably at $failed" refuses in_a_row 15 "$1" "$2" "$failed"
+}
+
+with_space() { # KIND BYTES
+  plant prod "fallocate -l \$((\$(df -B1 --output=avail /srv/cloud | tail -n 1) - $2)) /srv/cloud/own-fill"
   local status=0
   ask -T "$work/$1" "$dav/own" || status=1
-  plant prod "$2"
+  plant prod 'rm /srv/cloud/own-fill'
   ask -X DELETE "$dav/own"
   plant prod 'sync -f /srv/cloud'
   return $status
 }
 
-with_space() { # KIND BYTES
-  plant prod "fallocate -l \$((\$(df -B1 --output=avail /srv/cloud | tail -n 1) - $2)) /srv/cloud/own-fill"
-  upload_then "$1" 'rm /srv/cloud/own-fill'
-}
-
+# The node frees the memory by itself, because it may stop answering meanwhile.
 with_memory() { # KIND PERCENT
-  plant prod "mkdir -p /run/own && mount -t tmpfs -o size=100% own /run/own &&
-    fallocate -l \$(awk '/^MemTotal/ {all = \$2} /^MemAvailable/ {printf \"%dK\", \$2 - all * (100 - $2) / 100}' /proc/meminfo) /run/own/fill"
-  upload_then "$1" 'umount /run/own'
+  local status=0
+  node prod "mkdir -p /run/own && mount -t tmpfs -o size=100% own /run/own &&
+    systemd-run -q --collect --unit own-fill -p OOMScoreAdjust=1000 perl -e '
+      open my \$fill, \"+>\", \"/run/own/fill\" or die; unlink \"/run/own/fill\"; alarm 150; sleep 2;
+      syswrite \$fill, \"x\" x 65536 for 1 .. shift() / 64; sleep' \\
+      \$(awk '/^MemTotal/ {all = \$2} /^MemAvailable/ {printf \"%d\", \$2 - all * (100 - $2) / 100}' /proc/meminfo)" || bad "the memory could not be taken"
+  sleep 20 # as long as a shortage lasts before the user comes
+  ask -m 120 -T "$work/$1" "$dav/own" || status=1
+  [ $status = 1 ] || check "the shortage lasted" on_node prod 'systemctl is-active own-fill'
+  check "the memory is free again" eventually 300 on_node prod 'systemctl stop own-fill; umount /run/own; ! mountpoint /run/own'
+  check "and the service works" eventually 600 ask -m 5 -T /etc/passwd "$dav/own"
+  ask -X DELETE "$dav/own"
+  return $status
 }
 
 # The second copy exists when mirror's own DRBD has written as much as the file has.
@@ -109,7 +121,7 @@ capacity() {
   for way in downloads uploads; do check "$way agree with curl" agrees prod $way; done
 }
 
-takeover() {
+failover() {
   check "capacity-mirror-attended" measure capacity-mirror-attended || return
   check "the page names the line" json_has "$page" '[.capacity[] | select(.node == "mirror") | .ran_out[0].resource] == ["line", "line"]' '[.capacity[].ran_out]'
   "$program" lab power prod off --lab "$lab"
@@ -129,6 +141,6 @@ twin() {
     '.capacity | map([.of, .from_twin, .carries_over]) == [["downloads", true, false], ["uploads", true, true]]' '[.capacity[].ran_out]'
 }
 
-[ $# -gt 0 ] || set -- capacity "space video" "space photo" "memory video" "memory photo" "line video" "line photo" takeover
+[ $# -gt 0 ] || set -- capacity "space video" "space photo" "memory video" "memory photo" "line video" "line photo" failover
 for case in "$@"; do $case; done
 finish

@@ -117,6 +117,15 @@ TEST(SimulatedHousehold, TimesEachKindUntilItsSecondCopy) {
   });
 }
 
+TEST(SimulatedHousehold, SendsEveryVideoThatIsAskedForUnlessOneFails) {
+  in_simulated_time(1, [] {
+    Home home("household: {video: 50MB}\n");
+    EXPECT_EQ(home.with("household: {videos: 3}").household.at(2).copied, 3U);
+    home.loses_bytes = 1;
+    EXPECT_EQ(home.with("household: {videos: 3}").household.at(2).uploads, 1U);
+  });
+}
+
 TEST(SimulatedHousehold, NeverPassesWithoutProof) {
   const std::vector<std::pair<void (*)(Home&), Verdict>> defects{
       {[](Home& home) { home.loses_bytes = 1; }, Verdict::fail},
