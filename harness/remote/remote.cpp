@@ -112,8 +112,7 @@ std::string RemoteCommand::name() const {
   constexpr std::size_t kHeadBytes = 256;
   Argv names;
   for (const std::string& line : split(stdin_text.substr(0, kHeadBytes), '\n'))
-    if (starts_with_any(line, {": step ", ": script "}))
-      names.push_back(words_of(line).back());
+    if (starts_with_any(line, {": step ", ": script "})) names.push_back(words_of(line).back());
   return join(names, " ");
 }
 

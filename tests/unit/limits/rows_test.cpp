@@ -241,8 +241,8 @@ TEST(LimitRanges, ALevelOutlastsTheWritebackAndThePriceCountsEveryRun) {
   const WholePrice price =
       whole_price(search, price_of(search, remedy_test::four_nodes(), {}, {})).value();
   EXPECT_EQ(price.runs, 8U);
-  EXPECT_EQ(price.outage, 8 * std::chrono::minutes(3 + 2));
-  EXPECT_GT(price.bytes, 8 * 200e6);
+  EXPECT_EQ(price.outage, 8 * std::chrono::minutes(3 + 5 * 2)) << "five videos, two minutes each";
+  EXPECT_GT(price.bytes, 8 * 5 * 200e6);
 }
 
 }  // namespace

@@ -185,15 +185,20 @@ TEST_F(LedgerSlots, EveryWriteIsInTheHistoryBeforeItIsSent) {
 }
 
 TEST_F(LedgerSlots, SlotsThatCannotBeSentAreMissedAndNotInvented) {
+  // A slot for which this machine came too late is missed as well, but was never tried.
+  const auto tried = [&] {
+    return std::ranges::count_if(recorded().samples, [](const Sample& sample) {
+      return !sample.detail.starts_with("this machine was late");
+    });
+  };
   for (const bool full : {false, true}) {
     std::atomic<int> submitted = 0;
     SilentEngine engine([&](const HttpRequest&) { ++submitted; });
     engine.is_full = full;
-    const std::size_t before = recorded().samples.size();
+    const auto before = tried();
     const std::size_t records_before = recorded().ledger.size();
     const auto ledger = start(engine);
-    ASSERT_TRUE(eventually(std::chrono::seconds(60),
-                           [&] { return recorded().samples.size() >= before + 10; }));
+    ASSERT_TRUE(eventually(std::chrono::seconds(60), [&] { return tried() >= before + 10; }));
     const History history = recorded();
     for (const Sample& sample : history.samples) {
       EXPECT_EQ(sample.outcome, Outcome::missed);
@@ -203,7 +208,7 @@ TEST_F(LedgerSlots, SlotsThatCannotBeSentAreMissedAndNotInvented) {
     for (std::size_t i = records_before; i < history.ledger.size(); ++i)
       refused += history.ledger[i].step == LedgerStep::refused ? 1 : 0;
     if (full) {
-      EXPECT_GE(refused, 9U);
+      EXPECT_GE(refused, 10U);
     } else {
       EXPECT_EQ(refused, 0U);
       EXPECT_EQ(submitted, 13);
