@@ -73,7 +73,10 @@ EOF
   sed -e '/connect to .*bus\|world-inaccessible/d' -e '2,${/: Failed with result\|ernstfall: rehearsal/d}' -e "s|$root||g" -e "s/$prefix//g" | grep . | head -n 2 | perl "$room/quotable.pl" "$room" | one_line 2
 }
 last_words() {
-  { grep -aiE 'fatal|panic' "$log" || grep -aiE 'error|fail|cannot|could not|no such' "$log" || grep -a . "$log" | tail -n 2
+  cat >"$room/reason.pl" <<'EOF'
+. ./reason.pl
+EOF
+  { perl "$room/reason.pl" "$log" "$room/harmless-log"
     journalctl -q -o cat -p warning -n 20 -u "$prefix*"; } | quotable
 }
 find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer

@@ -7,6 +7,7 @@ hide_names() { : >"$room/hide-names"; }
 
 # Prints "killed" if a part did not end in its time.
 stop_service() { # NEXT-ROUND
+  { head -c 500K "$log"; tail -c 500K "$log"; } >"$room/harmless-log"
   tac "$room/units" | while read -r unit; do
     read -r signal seconds <"$room/stop-$unit"
     limit=$(($(date +%s) + seconds))

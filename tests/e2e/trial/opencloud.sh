@@ -25,7 +25,7 @@ opencloud_users() {
 }
 opencloud_unprepared() {
   trial 1 --image "$registry/cloud:2"
-  says 'does not start.*service account'
+  says 'does not start: The service account'
 }
 opencloud_loses_a_user() {
   trial 1 --image "$registry/cloud:2" --all-users --before-start "$preparation" --before-start 'rm -r "$(ls -d /srv/cloud/data/storage/users/users/*/album | head -n 1)"'
