@@ -24,8 +24,10 @@ probes:
 load:
   - {load: ledger.webdav, rate_max: 2Hz, size: 4KiB}
 
+# A standby that is too busy holds up uploads, while the status page still answers.
 stop_when:
   service_down_for: 1s
+  service_error_rate: {above: 5%, over: 30s}
 
 expect:
   rto_max: 0s

@@ -43,6 +43,17 @@ outgrows_room() {
   says 'copy-on-write file is full'
   check "the page names the setting" grep -qF -- '--room (now 16MiB' "$runs/latest/report.html"
 }
+ends_when_uploads_fail() {
+  dead_man=60s begin_harness try-upgrade --command 'cloud-version old' --migrated-when never --migration-max 3min
+  reaches new:
+  plant prod 'find /srv/cloud/files/einstein -type d -exec chmod u-w {} +'
+  reaches undo
+  plant prod 'find /srv/cloud/files/einstein -type d -exec chmod u+w {} +'
+  wait "$harness"
+  check "the guard ended the trial" grep -q service_error_rate "$result"
+  trial_has '.verdict == "unknown"'
+  check "mirror is a standby again, and nothing is left" is_standby_again
+}
 unit_deletes() {
   remember_outside
   version 1 deletes
