@@ -29,6 +29,17 @@ const std::string& name_of_measurement(const Measurement& one) {
   return one.scenario.name;
 }
 
+Error why_not_offered(const std::string& name, const Argv& missing, const Cluster& cluster,
+                      const LimitsRequest& request) {
+  std::vector<Misfit> misfits;
+  (void)load_scenarios_for(cluster, request.scenarios, &misfits);
+  for (const Misfit& misfit : misfits)
+    if (misfit.scenario.name == name) return misfit.why;
+  return fail(Errc::usage, "--only {}: no such measurement is missing{}", name,
+              yaml::suggestion(name, missing))
+      .value();
+}
+
 struct Agenda {
   Argv names;
   std::string text;  // with the prices
@@ -43,8 +54,7 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
   const Argv missing = pluck(survey.missing, name_of_measurement);
   for (const std::string& name : request.only)
     if (!contains(missing, name) && !contains(scenarios, &Scenario::name, name))
-      return fail(Errc::usage, "--only {}: no such measurement is missing{}", name,
-                  yaml::suggestion(name, missing));
+      return tl::unexpected(why_not_offered(name, missing, cluster, request));
   Agenda agenda;
   const PriceList prices(request.runs, cluster);
   WholePrice sum;

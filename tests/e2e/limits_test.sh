@@ -31,6 +31,9 @@ reads() {
   check "the volume has what df says" json_has "$page.json" \
     ".limits[] | select(.resource == \"data-volume\") | .node == \"prod\" and .today == $(df_of avail /srv/cloud)"
   check "the line names its search" json_has "$page.json" '.limits[] | select(.resource == "line") | .today == 20e6 and (.command | test("threshold-home-bandwidth"))'
+  mkdir "$work/misfit" && sed 's/to: 98%/to: 99%/' "$top/scenarios/threshold-memory-prod.yaml" >"$work/misfit/too-full.yaml"
+  check "a search that does not fit says why" grep -q 'too-full.yaml.*98' \
+    <("$program" limits --lab "$lab" --runs "$output" --scenarios "$work/misfit" --measure --only too-full --dry-run 2>&1)
 }
 
 judges() {

@@ -60,14 +60,11 @@ with_space() { # KIND BYTES
   return $status
 }
 
-# The node frees the memory by itself, because it may stop answering meanwhile.
 with_memory() { # KIND PERCENT
   local status=0
-  node prod "mkdir -p /run/own && mount -t tmpfs -o size=100% own /run/own &&
-    systemd-run -q --collect --unit own-fill -p OOMScoreAdjust=1000 perl -e '
-      open my \$fill, \"+>\", \"/run/own/fill\" or die; unlink \"/run/own/fill\"; alarm 150; sleep 2;
-      syswrite \$fill, \"x\" x 65536 for 1 .. shift() / 64; sleep' \\
-      \$(awk '/^MemTotal/ {all = \$2} /^MemAvailable/ {printf \"%d\", \$2 - all * (100 - $2) / 100}' /proc/meminfo)" || bad "the memory could not be taken"
+  "$program" lab ssh prod --lab "$lab" -- 'cat >/run/fill.pl' <"$top/tests/e2e/fill_memory.pl"
+  plant prod "mkdir -p /run/own && mount -t tmpfs -o size=100% own /run/own &&
+    systemd-run --collect --unit own-fill -p OOMScoreAdjust=1000 perl /run/fill.pl /run/own/fill $2"
   sleep 20 # as long as a shortage lasts before the user comes
   ask -m 120 -T "$work/$1" "$dav/own" || status=1
   [ $status = 1 ] || check "the shortage lasted" on_node prod 'systemctl is-active own-fill'
