@@ -99,7 +99,7 @@ baseline: 10s      # the service must be healthy for this long before anything i
 stable: 5s         # and afterwards, to count as recovered
 settle_max: 10min  # until every replica has all data again
 resync_max: 24h    # instead, while a resync makes progress
-
+{}
 faults:
   - {}
 
@@ -110,7 +110,11 @@ probes:
 expect:
   rto_max: {}  # users may be cut off for this long
 {})",
-      as_yaml(wanted.title), as_yaml(wanted.title), wanted.allowed, as_yaml(fault), probes,
+      as_yaml(wanted.title), as_yaml(wanted.title), wanted.allowed,
+      has_user ? "outlast_page_cache: true  # upload for long enough to see how far back a loss "
+                 "reaches\n"
+               : "",
+      as_yaml(fault), probes,
       has_user ? "\n# Every write that the service acknowledged is looked for at the end.\nload:\n"
                  "  - {load: ledger.webdav, size: 4KiB}\n"
                : "",

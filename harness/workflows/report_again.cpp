@@ -8,11 +8,14 @@
 #include "reports/analysis/compare/compare_results.h"
 #include "reports/analysis/overview/overview.h"
 #include "reports/analysis/suite/suite_report.h"
+#include "reports/json/night.h"
 
 namespace ernstfall {
 namespace {
 
 namespace fs = std::filesystem;
+
+constexpr std::string_view kJunitIsForRuns = "--format junit: only for a single run";
 
 Result<fs::path> run_folder_of(const std::string& run) {
   std::error_code ec;
@@ -24,7 +27,7 @@ Result<fs::path> run_folder_of(const std::string& run) {
 template <typename Report>
 Status report_many(const Report& report, const fs::path& folder, const std::string& stem,
                    const Output& output) {
-  if (output.format == "junit") return fail(Errc::usage, "--format junit: only for a single run");
+  if (output.format == "junit") return fail(Errc::usage, kJunitIsForRuns);
   fs::path page;
   if (output.format.empty()) {
     ERNSTFALL_TRY(page, write_report(folder, stem, report, output.language));
@@ -59,6 +62,13 @@ Status report_again(const ReportRequest& arguments) {
   if (!arguments.folder.empty())
     return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");
   ERNSTFALL_TRY(const fs::path folder, run_folder_of(paths.front()));
+  if (const auto text = read_file(folder / "night.json")) {
+    if (arguments.output.format == "junit") return fail(Errc::usage, kJunitIsForRuns);
+    // Its file is the record of what was notified, so it is not written again.
+    ERNSTFALL_TRY(const NightReport night, parse_night(*text, folder));
+    arguments.output.print(night);
+    return {};
+  }
   if (!is_suite_folder(folder)) return report_run(folder, arguments.output);
   ERNSTFALL_TRY(const SuiteReport suite, load_suite(folder, catalogue()));
   return report_many(suite, folder, suite.file_stem(), arguments.output);

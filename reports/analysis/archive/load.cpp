@@ -10,6 +10,7 @@
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "probes/checks/observer.h"
+#include "reports/analysis/archive/folders.h"
 
 namespace ernstfall {
 namespace {
@@ -36,6 +37,9 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   std::error_code ec;
   if (!fs::is_directory(run_folder, ec))
     return fail_at(Errc::usage, run_folder.string(), "no such run folder");
+  if (folder_kind(run_folder) == FolderKind::other)
+    return fail_at(Errc::usage, run_folder.string(),
+                   "expected the folder of a run, such as runs/latest");
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
   ERNSTFALL_TRY(Scenario scenario, load_scenario(run_folder / "scenario.yaml", catalogue));
   ERNSTFALL_TRY(const Json meta, read_json(run_folder / "meta.json"));

@@ -53,6 +53,7 @@ Text breakdown(const RunReport& report) {
   };
   std::vector<Part> parts;
   bool repaired = false;
+  bool is_mounted = false;
   // The time until the test stepped in is not the cluster's.
   const TimeNs from = report.rto.ended_by_test_at.value_or(*report.rto.down_at);
   TimeNs told = from;  // up to here
@@ -63,7 +64,9 @@ Text breakdown(const RunReport& report) {
                            has_phase_after(report, phase, step::kScheduled);
     if (phase.until == &step::kBaseline || (phase.until == &step::kRedundant && !pod_waits))
       continue;
-    if (phase.beside) continue;
+    // A node that has just booted tells of its promotion late, and nobody waited for that.
+    if (phase.beside || (phase.until == &step::kPromoted && is_mounted)) continue;
+    is_mounted = is_mounted || phase.until == &step::kMounted;
     const TimeNs end = std::min(phase.end, *report.rto.up_at);
     const TimeNs ns = end - told;
     if (ns <= 0) continue;
