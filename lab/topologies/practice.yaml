@@ -1,8 +1,8 @@
-# Three nodes with names of their own, which no shipped scenario knows.
-lab: abc
+# Three nodes with names of their own, to practise on as if they were a real cluster.
+lab: practice
 network: 10.77.0.0/24
 drbd: {resource: r0, primary: atlas, secondary: borg, protocol: C, size: 96MiB}
-service: {name: cloud.abc.test, user: marie, ingress: curie}
+service: {name: cloud.practice.test, user: marie, ingress: curie}
 nodes:
   atlas: {address: 10.77.0.21, memory: 640MiB, roles: [drbd-primary, service]}
   borg:  {address: 10.77.0.22, memory: 640MiB, roles: [drbd-secondary]}

@@ -1,5 +1,5 @@
 # An account that may read what `ernstfall check` and `ernstfall init` ask the API for, and nothing else: no secrets.
-# docs/how-to/own-cluster.md says how its key gets to the node.
+# docs/reference/access.md says how its key gets to the node.
 apiVersion: v1
 kind: Namespace
 metadata: {name: ernstfall}

@@ -4,11 +4,11 @@
 # usage: own_cluster_test PROGRAM [--lab NAME] [--all]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
-topology=$top/tests/e2e/topologies/abc.yaml
+topology=$top/lab/topologies/practice.yaml
 bring_lab_up
 . "$top/tests/e2e/as_owner.sh"
 
-check "init ends with warnings at most" init root --url https://cloud.abc.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" || exit 1
+check "init ends with warnings at most" init root --url https://cloud.practice.test/ --ca "$files/ca.pem" --user marie --password-file "$files/password" || exit 1
 ernstfall list scenarios --cluster "$cluster" --json >"$work/scenarios.json"
 check "at least 40 of the shipped scenarios fit" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits)] | length >= 40' '[.scenarios[] | select(.fits | not) | .why]'
 check "and what the others lack is said" json_has "$work/scenarios.json" '[.scenarios[] | select(.fits | not)] | length > 0 and all(.why | test("cluster home has no "))'
