@@ -88,7 +88,7 @@ MESSAGE(bf_found, "{0} of {1} acknowledged files {0|is|are} still listed but of 
 MESSAGE(bf_kept, "kept as evidence in the folder {0}", "als Beleg im Ordner {0} aufbewahrt")
 MESSAGE(bf_none, "every file that is listed could be read", "jede aufgeführte Datei ließ sich lesen")
 MESSAGE(found_empty, "empty", "leer")
-MESSAGE(found_wrong, "corrupted", "verfälscht")
+MESSAGE(found_wrong, "wrong", "verfälscht")
 MESSAGE(found_unreadable, "unreadable", "nicht lesbar")
 MESSAGE(found_stuck, "stuck in processing (425)", "in der Verarbeitung hängen geblieben (425)")
 
