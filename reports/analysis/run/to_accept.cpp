@@ -40,8 +40,9 @@ bool take_limit(const CheckResult& check, const RunReport& report, AcceptedOutco
     entry.rto_max = with_room(std::max(*report.rto.upper_ms, *report.rto_allowed_ms));
   } else if ((check.name == kRpo.name || check.name == kBrokenFiles.name) &&
              check.verdict == Verdict::fail) {
-    entry.lost_max = static_cast<std::uint64_t>(
-        std::ceil(static_cast<double>(std::max(report.rpo.lost, report.lost_allowed)) * kRoom));
+    entry.lost_max = static_cast<std::uint64_t>(std::ceil(
+        static_cast<double>(std::max({report.rpo.lost, report.rpo.broken, report.lost_allowed})) *
+        kRoom));
   } else if (check.message.id == Msg::stale_after_fault) {
     entry.lost_max = 1;
   } else if (check.name == kConverged.name && report.redundancy_allowed_ms &&

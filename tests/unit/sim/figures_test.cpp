@@ -196,7 +196,7 @@ TEST(BrokenFiles, FailByTheirOwnNameAndOnlyTheLatestAreKept) {
       };
       const RunReport report = simulation.run(simulation.scenario("disconnect-drbd")).value();
       EXPECT_EQ(verdict_of(report, "broken-files"), Verdict::fail);
-      EXPECT_EQ(to_accept(report, "2026-11-23").value().lost_max, 2U) << "they count as lost";
+      EXPECT_EQ(to_accept(report, "2026-11-23").value().lost_max, 2U) << "the same limit applies";
       EXPECT_EQ(report.cluster_class, ClusterClass::backup_like);
       EXPECT_THAT(report.why.english(), HasSubstr(words));
       EXPECT_THAT(render(report, {Format::console}), HasSubstr("--resume"));
