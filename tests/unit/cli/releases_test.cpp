@@ -130,6 +130,13 @@ INSTANTIATE_TEST_SUITE_P(Of, Releases, ::testing::Values("2dfb1ce", "16dba31", "
                          [](const auto& one) { return std::string(one.param); });
 
 class SecondRelease : public Releases {};
+TEST_P(SecondRelease, ItsNightAndItsRunsReadWell) {
+  EXPECT_THAT(run({"report", at("runs/20261224T161320Z-night")}).out, HasSubstr("block-drbd"));
+  EXPECT_THAT(run({"report", at("lab")}).err, HasSubstr("expected the folder of a run"));
+  EXPECT_THAT(run({"report", at("runs/kill-prod"), "--format", "md"}).out,
+              AllOf(HasSubstr("2.0 s mounting"), testing::Not(HasSubstr("waiting for promotion"))));
+}
+
 TEST_P(SecondRelease, ItsMemoryStillOpens) {
   Json proof;
   for (const Json& scenario : remembered_scenarios("home"))
@@ -140,13 +147,6 @@ TEST_P(SecondRelease, ItsMemoryStillOpens) {
 INSTANTIATE_TEST_SUITE_P(Of, SecondRelease, ::testing::Values("16dba31"));
 
 class ThirdRelease : public Releases {};
-TEST_P(SecondRelease, ItsNightAndItsRunsReadWell) {
-  EXPECT_THAT(run({"report", at("runs/20261224T161320Z-night")}).out, HasSubstr("block-drbd"));
-  EXPECT_THAT(run({"report", at("lab")}).err, HasSubstr("expected the folder of a run"));
-  EXPECT_THAT(run({"report", at("runs/kill-prod"), "--format", "md"}).out,
-              AllOf(HasSubstr("2.0 s mounting"), testing::Not(HasSubstr("waiting for promotion"))));
-}
-
 TEST_P(ThirdRelease, ItsMemoryStillOpens) {
   EXPECT_EQ(remembered_scenarios("homelab")[0]["proof"]["outage_ms"]["upper"], 340.037642);
 }
