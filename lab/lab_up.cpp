@@ -296,7 +296,9 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
     if (!memory) ERNSTFALL_CHECK(guests.stop_service(deadline, stop));
     ERNSTFALL_CHECK(save_all(name, stop, options.say));
   }
-  return guests.start_service(Deadline::after(kSetupMax), stop);
+  ERNSTFALL_CHECK(guests.start_service(Deadline::after(kSetupMax), stop));
+  options.say(name + " is up");
+  return {};
 }
 
 }  // namespace ernstfall

@@ -129,13 +129,14 @@ lab_test(long 700 rehearsal_interrupted rehearsal ${two_machines} "killed_at exa
          "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data network_cut mirror_restarts
          prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies mirror_restarts same_data)
 lab_test(long 700 trial_defects trial ${two_machines} units names_if_asked migration_fails takes_no_uploads outgrows_room unit_deletes
-         ends_when_uploads_fail shuts_the_gate "unit_killed_after fetch"
-         "unit_killed_after old" "unit_killed_after stop" "unit_killed_after new" "unit_killed_after upload")
+         ends_when_uploads_fail shuts_the_gate "unit_killed_after new-version"
+         "unit_killed_after old-start" "unit_killed_after old-stop" "unit_killed_after new-start" "unit_killed_after upload")
 set(with_registry --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/registry.yaml)
 lab_test(long 700 trial_pods trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
-         "pod_killed_after new")
+         "pod_killed_after new-start")
 lab_test(long 1600 trial_opencloud trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real)  # skipped without two versions of OpenCloud
+set_tests_properties(e2e.trial_opencloud PROPERTIES RUN_SERIAL TRUE)  # it compares times
 lab_test(long 450 rehearsal_storage rehearsal --topology ${CMAKE_SOURCE_DIR}/tests/e2e/topologies/storage.yaml "file_system xfs"
          finds_altered_file reset "file_system btrfs" has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data)
 lab_test(long 450 libvirt libvirt)

@@ -97,8 +97,8 @@ void draft_units(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
     if (std::vector<std::string>& units = draft.cluster.service->units;
         !contains(units, listener->unit))
       units.push_back(listener->unit);
-    draft.notes["service.units"] =
-        fmt::format("assumed: it listens on port {} of {}", listener->port, one.name);
+    draft.notes["service.units"] = fmt::format("assumed: {} listens on port {} of {}",
+                                               listener->unit, listener->port, one.name);
   }
 }
 
@@ -136,9 +136,9 @@ Status draft_service(const std::vector<SurveyedNode>& surveyed, const DraftChoic
   service.password = choice.password;
   draft.url_is_assumed = choice.url.empty();
   if (!draft.url_is_assumed) return {};
-  draft.notes["service.url"] = possible.size() > 1
-                                   ? "assumed: the only one that answers as a cloud does"
-                                   : "assumed: the only one in Ingresses and certificates";
+  draft.notes["service.url"] = fmt::format(
+      "assumed: {} is the only one {}", service.url,
+      possible.size() > 1 ? "that answers as a cloud does" : "in Ingresses and certificates");
   if (!service.user.empty())
     draft.notes["service.user"] =
         "commented out: the password goes only to a URL that you confirm, here or with --url";
@@ -167,7 +167,8 @@ void draft_time_scale(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
         std::ceil(std::max(one.survey_took / kUsualSurvey, one.round_trip / kUsualRoundTrip));
     if (scale <= draft.cluster.time_scale) continue;
     draft.cluster.time_scale = scale;
-    draft.notes["time_scale"] = "proposed: " + one.name + " answers slowly";
+    draft.notes["time_scale"] = fmt::format(
+        "proposed: wait {} times as long for nodes, since {} answers slowly", scale, one.name);
   }
 }
 

@@ -69,7 +69,7 @@ void draft_other_units(const std::vector<SurveyedNode>& nodes, Draft& draft) {
         add_once(draft.other_units, unit);
   if (draft.other_units.empty() || !service || !service->has_client()) return;
   service->units = std::exchange(draft.other_units, {});
-  draft.notes["service.units"] = "assumed: what uses the volume";
+  draft.notes["service.units"] = "assumed: the volume is used by " + join(service->units, ", ");
 }
 
 }  // namespace
@@ -88,7 +88,8 @@ void draft_volume_users(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   if (service->pods || !service->units.empty()) return;
   if (workloads.size() == 1 && !workloads.front().is_cron_job()) {
     service->pods = workloads.front().pods;
-    draft.notes["service.pods"] = "assumed: the only pods on the volume";
+    draft.notes["service.pods"] =
+        "assumed: the only pods on the volume are " + workloads.front().pods.selector;
   } else if (!draft.notes.contains("service.units")) {
     draft.notes["service.units"] =
         "not found: name the service's `units` or `pods`, so that runs can restart it";

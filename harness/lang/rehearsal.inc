@@ -3,7 +3,7 @@
 MESSAGE(reh_same_generation, "both replicas are of generation {0}", "beide Replikate gehören zur Generation {0}")
 MESSAGE(reh_other_generation, "{0} on the standby, {1} on the Primary", "{0} auf dem Standby, {1} auf dem Primary")
 MESSAGE(reh_verified, "the online verify of {0} found no difference", "das Online-Verify vom {0} fand keinen Unterschied")
-MESSAGE(reh_not_verified, "no clean online verify in the last five weeks; schedule `drbdadm verify {0}`", "kein fehlerfreies Online-Verify in den letzten fünf Wochen; `drbdadm verify {0}` einplanen")
+MESSAGE(reh_not_verified, "no clean online verify in the last five weeks; schedule `drbdadm verify {0}`, which needs the option verify-alg", "kein fehlerfreies Online-Verify in den letzten fünf Wochen; `drbdadm verify {0}` einplanen, was die Option verify-alg braucht")
 MESSAGE(reh_turned_off, "turned off in the scenario", "im Szenario abgeschaltet")
 MESSAGE(reh_blocks_differ, "the {0} at byte {1} differ, although DRBD says UpToDate", "die {0} ab Byte {1} unterscheiden sich, obwohl DRBD UpToDate meldet")
 MESSAGE(reh_blocks_busy, "{0} of {1} kept changing; the rest is equal", "{0} von {1} änderten sich laufend; der Rest ist gleich")

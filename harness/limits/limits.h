@@ -127,7 +127,9 @@ struct LimitsReport {
   std::string rules_test;
   Nanos page_cache{};  // the longest that a node keeps a write in memory
   std::vector<PastCapacity> capacity;
-  Argv commands;  // that measure all that is missing
+  // Together they measure all that is missing; empty: nothing is left for this one.
+  std::string twin_command;
+  std::string in_place_command;
 
   std::string file_stem() const { return "limits-" + cluster; }
   std::string rules_file() const { return file_stem() + ".rules.yaml"; }

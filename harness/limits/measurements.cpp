@@ -122,10 +122,10 @@ std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluste
   std::ranges::stable_partition(all, &Measurement::suits_twin);
   add_ramps(all, report, cluster, scenarios);
   if (contains(all, &Measurement::suits_twin, true))
-    report.commands.push_back(command_line({"limits", "--measure"}, options));
+    report.twin_command = command_line({"limits", "--measure"}, options);
   if (contains(all, &Measurement::suits_twin, false))
-    report.commands.push_back(
-        command_line({"limits", "--measure", "--in-place", "--dry-run"}, options));
+    report.in_place_command =
+        command_line({"limits", "--measure", "--in-place", "--dry-run"}, options);
   return all;
 }
 

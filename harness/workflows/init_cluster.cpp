@@ -60,7 +60,8 @@ void find_service(Draft& draft) {
   const std::string host = host_of_url(service.url);
   if (resolve_to_literal(host)) return;
   service.resolve_address = draft.users_reach;
-  draft.notes["service.resolve"] = "DNS does not know " + host + " here";
+  draft.notes["service.resolve"] =
+      "DNS does not know " + host + " here, so requests go to " + draft.users_reach;
 }
 
 // Where several URLs could be the service's: those with a cloud's status page. Sends no credentials.
@@ -94,8 +95,8 @@ void propose_timeout(const ServiceFacts& facts, Draft& draft) {
   if (facts.login != 207 || wanted <= kUsual) return;
   draft.cluster.service->timeout = std::min(wanted, kLongest);
   draft.notes["service.timeout"] =
-      fmt::format("proposed: how long users wait for an answer; listing the user's folder took {}",
-                  format_duration(facts.login_took));
+      fmt::format("proposed: wait {} for an answer, since listing the user's folder took {}",
+                  format_duration(std::min(wanted, kLongest)), format_duration(facts.login_took));
 }
 
 // OpenCloud, ownCloud and Nextcloud have a status page. For other services, use the front page.

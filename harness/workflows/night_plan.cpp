@@ -3,12 +3,20 @@
 
 #include "harness/cluster/window.h"
 #include "harness/core/clock.h"
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/workflows/night_run.h"
 #include "harness/workflows/remembered.h"
 #include "reports/analysis/cost/price_list.h"
 
 namespace ernstfall {
+namespace {
+
+std::string outage_words(Nanos outage) {
+  return outage == Nanos() ? "nobody is cut off" : "users cut off for " + format_duration(outage);
+}
+
+}  // namespace
 
 Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
   if (cluster.guards.windows.empty()) return std::optional<Nanos>();
@@ -41,10 +49,11 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
         why_not_now(turn, settings.budget, spent,
                     open ? std::optional(*open - spent.time - rehearsal.time) : std::nullopt);
     if (!due && !turn.rehearses()) why = NotRun::not_due;
-    fmt::print("{:<34} {:<12} {} {:<14} users cut off {:<14} last proof {}\n", turn.scenario->name,
-               why ? not_run_name(*why) : "runs", turn.measured ? "takes" : "about",
-               format_duration(turn.cost.time), format_duration(turn.cost.outage),
-               turn.last_proof.empty() ? "never" : turn.last_proof);
+    fmt::print("{:<34} {:<12} last verdict: {}\n    takes {}{}; {}\n", turn.scenario->name,
+               why ? not_run_name(*why) : "runs",
+               turn.last_proof.empty() ? "never" : split(turn.last_proof, 'T').front(),
+               turn.measured ? "" : "about ", format_duration(turn.cost.time),
+               outage_words(turn.cost.outage));
     if (const Price price = prices.of(*turn.scenario);
         price.one_copy_max != Nanos() || price.loses_unflushed_writes)
       fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
@@ -57,8 +66,8 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
     sum.time += turn.cost.time;
     sum.outage += turn.cost.outage;
   }
-  fmt::print("altogether {}, users cut off for {}\n", format_duration(spent.time + rehearsal.time),
-             format_duration(spent.outage + rehearsal.outage));
+  fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
+             outage_words(spent.outage + rehearsal.outage));
   if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nights\n",
                nights_for_all(turns, settings.budget));

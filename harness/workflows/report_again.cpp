@@ -62,7 +62,7 @@ Status report_again(const ReportRequest& arguments) {
   if (!arguments.folder.empty())
     return fail(Errc::usage, "--output: only for several runs; a run's report goes in its folder");
   ERNSTFALL_TRY(const fs::path folder, run_folder_of(paths.front()));
-  if (const auto text = read_file(folder / "night.json")) {
+  if (const auto text = read_file(folder / kNightFile)) {
     if (arguments.output.format == "junit") return fail(Errc::usage, kJunitIsForRuns);
     // Its file is the record of what was notified, so it is not written again.
     ERNSTFALL_TRY(const NightReport night, parse_night(*text, folder));

@@ -110,6 +110,7 @@ void print_json(const std::vector<FileFinding>& findings) {
 
 // One line per node: an owner wants to see before a run how its power would be cut.
 void print_power(const Cluster& cluster) {
+  fmt::print("  Nothing was switched. A run would cut power like this:\n");
   for (const Node& node : cluster.nodes) {
     const auto power = make_power(node);
     fmt::print("  {}: power control: {}\n", node.name, power ? (*power)->describe() : "none");

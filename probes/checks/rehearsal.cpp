@@ -4,6 +4,7 @@
 #include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
+#include "harness/lang/rehearsal_steps.h"
 #include "harness/lang/stored.h"
 
 namespace ernstfall {
@@ -14,7 +15,6 @@ using nlohmann::json;
 
 struct StepKind {
   const char* name;
-  Msg title;
   int level;  // of evidence; 0: none
   bool required;
   Msg defect = {};
@@ -22,15 +22,14 @@ struct StepKind {
 };
 constexpr int kBlocksLevel = 3;
 constexpr std::array<StepKind, 8> kSteps{{
-    {"generation", Msg::reh_step_generation, 1, false, Msg::reh_bad_generation,
-     Msg::reh_fix_replica},
-    {"verify", Msg::reh_step_verify, 2, false},
-    {"blocks", Msg::reh_step_blocks, kBlocksLevel, false, Msg::reh_bad_blocks, Msg::reh_fix_blocks},
-    {"copy", Msg::reh_step_copy, 0, true},
-    {"mount", Msg::reh_step_mount, 4, true, Msg::reh_bad_mount, Msg::reh_fix_mount},
-    {"files", Msg::reh_step_files, 4, true, Msg::reh_bad_files, Msg::reh_fix_replica},
-    {"service", Msg::reh_step_service, 0, true, Msg::reh_bad_service, Msg::reh_fix_service},
-    {"fsck", Msg::reh_step_fsck, 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
+    {"generation", 1, false, Msg::reh_bad_generation, Msg::reh_fix_replica},
+    {"verify", 2, false},
+    {"blocks", kBlocksLevel, false, Msg::reh_bad_blocks, Msg::reh_fix_blocks},
+    {"copy", 0, true},
+    {"mount", 4, true, Msg::reh_bad_mount, Msg::reh_fix_mount},
+    {"files", 4, true, Msg::reh_bad_files, Msg::reh_fix_replica},
+    {"service", 0, true, Msg::reh_bad_service, Msg::reh_fix_service},
+    {"fsck", 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
 }};
 
 int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
@@ -98,12 +97,12 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
   Text open;
   for (const StepKind& kind : kSteps) {
     const json& fields = json_at(steps, {kind.name});
-    auto& step = result.steps.emplace_back(rehearsal_step(kind.name, kind.title, fields));
+    auto& step = result.steps.emplace_back(rehearsal_step(kind.name, fields));
     if (step.verdict == Verdict::fail) step.advice = kind.advice;
     const bool required = kind.required && json_at(fields, {"wanted"}) != false;
     if (step.verdict == Verdict::fail) defects.push_back(with_note(kind.defect, step.what));
     if (step.verdict == Verdict::unknown && required && open.empty())
-      open = fields.is_null() && facts.aborted ? *facts.aborted : labelled(kind.title, step.what);
+      open = fields.is_null() && facts.aborted ? *facts.aborted : labelled(step.title, step.what);
   }
   result.evidence_level = evidence_level(result.steps);
   const UtcValue when{format_utc(std::chrono::system_clock::time_point(
@@ -167,9 +166,9 @@ nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault) 
   return steps;
 }
 
-RehearsalResult::Step rehearsal_step(std::string_view name, const Text& title,
-                                     const nlohmann::json& fields) {
-  RehearsalResult::Step step{name, title, Verdict::unknown, Msg::reh_not_reached};
+RehearsalResult::Step rehearsal_step(std::string_view name, const nlohmann::json& fields) {
+  RehearsalResult::Step step{name, rehearsal_step_title(name), Verdict::unknown,
+                             Msg::reh_not_reached};
   if (fields.is_null()) return step;
   for (const Verdict verdict : {Verdict::pass, Verdict::fail})
     if (json_text_at(fields, {"verdict"}) == verdict_name(verdict)) step.verdict = verdict;

@@ -49,8 +49,7 @@ struct RehearsalResult {
 
 // What was recorded, by step; what the rehearsal cost is under "".
 nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault);
-RehearsalResult::Step rehearsal_step(std::string_view name, const Text& title,
-                                     const nlohmann::json& fields);
+RehearsalResult::Step rehearsal_step(std::string_view name, const nlohmann::json& fields);
 
 std::vector<RehearsalResult> judge_rehearsals(const History& history, const RunFacts& facts,
                                               const DrbdTimeline& drbd);

@@ -11,33 +11,30 @@ namespace {
 
 struct StepKind {
   const char* name;
-  Msg title;
   std::optional<Msg> defect = {};
   bool is_downtime = false;
 };
 constexpr std::array<StepKind, 11> kSteps{{
-    {"copy", Msg::reh_step_copy},
-    {"mount", Msg::try_step_mount},
-    {"fetch", Msg::try_step_fetch},
-    {"old", Msg::try_step_old},
-    {"stock", Msg::try_step_stock},
-    {"stop", Msg::try_step_stop, {}, true},
-    {"prepare", Msg::try_step_prepare, Msg::try_bad_prepare, true},
-    {"new", Msg::try_step_new, Msg::try_bad_new, true},
-    {"migration", Msg::try_step_migration, Msg::try_bad_migration},
-    {"contents", Msg::try_step_contents, Msg::try_bad_contents},
-    {"upload", Msg::try_step_upload, Msg::try_bad_upload},
+    {"copy"},
+    {"mount"},
+    {"fetch"},
+    {"old"},
+    {"stock"},
+    {"stop", {}, true},
+    {"prepare", Msg::try_bad_prepare, true},
+    {"new", Msg::try_bad_new, true},
+    {"migration", Msg::try_bad_migration},
+    {"contents", Msg::try_bad_contents},
+    {"upload", Msg::try_bad_upload},
 }};
 constexpr double kNoticeableMigrationMs = 3000;
 
 // False at the first step that did not pass.
 bool take_steps(TrialResult& result, const nlohmann::json& steps, const RunFacts& facts) {
   std::vector<StepKind> kinds(kSteps.begin(), kSteps.end());
-  if (json_at(steps, {"generation", "verdict"}) == "fail")
-    kinds = {{"generation", Msg::reh_step_generation}};
+  if (json_at(steps, {"generation", "verdict"}) == "fail") kinds = {{"generation"}};
   for (const StepKind& kind : kinds) {
-    auto& step = result.steps.emplace_back(
-        rehearsal_step(kind.name, kind.title, json_at(steps, {kind.name})));
+    auto& step = result.steps.emplace_back(rehearsal_step(kind.name, json_at(steps, {kind.name})));
     if (step.verdict == Verdict::pass) continue;
     if (!steps.contains(kind.name) && facts.aborted) step.what = *facts.aborted;
     result.summary = {Msg::try_open, {inner(step.title), inner(step.what)}};
@@ -61,11 +58,10 @@ void go_ahead(TrialResult& result, const nlohmann::json& steps) {
   result.verdict = Verdict::pass;
   result.downtime_ms = downtime_ms;
   result.migration_ms = migration_ms;
-  result.rollback = result.steps
-                        .emplace_back(rehearsal_step("rollback", Msg::try_step_rollback,
-                                                     json_at(steps, {"rollback"})))
-                        .verdict;
-  result.summary = {Msg::try_works, {DurationValue{downtime_ms}}};
+  result.rollback =
+      result.steps.emplace_back(rehearsal_step("rollback", json_at(steps, {"rollback"}))).verdict;
+  result.summary = {result.all_users ? Msg::try_works : Msg::try_works_for_one,
+                    {DurationValue{downtime_ms}}};
   if (migration_ms >= kNoticeableMigrationMs)
     result.summary =
         sentences(result.summary, {Msg::try_leave_running, {DurationValue{migration_ms}}});

@@ -3,7 +3,7 @@ what:
   en: Uploads are on both disks before they are acknowledged
   de: Uploads liegen auf beiden Datenträgern, bevor sie bestätigt werden
 change:
-  en: make the service flush before it answers, or mount ext4 with dirsync,nodelalloc and give OpenCloud OC_ASYNC_UPLOADS=false
+  en: make the service flush before it answers, or mount ext4 with dirsync,nodelalloc; OpenCloud also needs OC_ASYNC_UPLOADS=false
   de: den Dienst vor der Antwort auf den Datenträger schreiben lassen, oder ext4 mit dirsync,nodelalloc einhängen und für OpenCloud OC_ASYNC_UPLOADS=false setzen
 cost:
   en: >-

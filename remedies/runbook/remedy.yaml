@@ -3,8 +3,8 @@ what:
   en: A runbook for the failover
   de: Ein Runbook für die Übernahme
 change:
-  en: write a runbook that promotes the standby, and rehearse it as an attended scenario, which can reach data-ha
-  de: ein Runbook schreiben, das den Standby hochstuft, und es als beaufsichtigtes Szenario üben; das kann data-ha erreichen
+  en: write a runbook with the commands for a failover, and test it
+  de: ein Runbook mit den Befehlen für die Übernahme schreiben und es testen
 cost:
   en: Somebody has to be awake, and has to make sure that the old Primary is off.
   de: Jemand muss wach sein und sicherstellen, dass der alte Primary aus ist.

@@ -1,4 +1,5 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
+#include "harness/core/lists.h"
 #include "reports/pages/limits_words.h"
 #include "reports/pages/user_load.h"
 #include "reports/render.h"
@@ -27,9 +28,11 @@ Finding limits_finding(const LimitsReport& report) {
       limits_that(report, [](const Limit& row) { return row.state() != Headroom::unknown; });
   if (known.count == 0) return {Tone::unclear, Msg::lim_word_unknown, Msg::lim_none_known};
   const Limit& first = report.limits.front();
-  const Text meaning(Msg::lim_tightest, {inner(first.name()), first.node,
-                                         inner(with_note(used_text(first), days_left_text(first))),
-                                         known, CountValue{report.limits.size()}});
+  const Text meaning(
+      Msg::lim_tightest,
+      {inner(first.name()), first.node,
+       inner(with_note({Msg::lim_share_used, {inner(used_text(first))}}, days_left_text(first))),
+       known, CountValue{report.limits.size()}});
   if (first.is_short())
     return {Tone::bad,
             first.state() == Headroom::tight ? Msg::lim_word_tight : Msg::lim_word_exceeded,
@@ -77,7 +80,7 @@ Section past_capacity_section(const LimitsReport& report) {
 Section limits_in_brief(const LimitsReport& report, bool all) {
   Conclusions list;
   for (const Limit& row : report.limits) {
-    if (!all && !row.is_short() && !row.broke_early &&
+    if (!all && !row.is_short() && !row.broke_early && row.resource != Resource::data_volume &&
         (!row.limit || list.conclusions.size() >= kLimitsOnConsole))
       continue;
     Conclusion one{state_cell(row).tone, row.used_share() ? used_text(row) : Msg::unknown,
@@ -92,7 +95,10 @@ Section limits_in_brief(const LimitsReport& report, bool all) {
     for (const Text& note : notes_of_limit(row)) one.lines.emplace_back(note);
     list.conclusions.push_back(std::move(one));
   }
-  return {Msg::lim_headroom_used, {std::move(list)}};
+  const CountValue hidden{report.limits.size() - list.conclusions.size()};
+  return {
+      Msg::lim_headroom_used,
+      {std::move(list), Paragraph{hidden.count > 0 ? Text(Msg::lim_more_rows, {hidden}) : Text()}}};
 }
 
 Section limit_bars(const LimitsReport& report) {
@@ -151,14 +157,18 @@ Section alerts_section(const LimitsReport& report, const View& view) {
   return section;
 }
 
-Section limits_to_measure(const LimitsReport& report, bool of_each_row) {
-  Items commands;
-  for (const std::string& command : report.commands)
-    commands.items.emplace_back(command).is_command = true;
-  for (const Limit& row : report.limits)
-    if (of_each_row && !row.command.empty())
-      commands.items.emplace_back(row.command).is_command = true;
-  return {Msg::lim_to_measure, {std::move(commands)}};
+Section limits_to_measure(const LimitsReport& report, const View& view) {
+  Section section{view.brief() ? Text() : Msg::lim_to_measure};
+  const auto add = [&section](const Text& title, const Argv& commands) {
+    Items list{title, {}};
+    for (const std::string& command : commands)
+      if (!command.empty()) list.items.emplace_back(command).is_command = true;
+    section.parts.emplace_back(std::move(list));
+  };
+  add(Msg::lim_measure_twin, {report.twin_command});
+  add(Msg::lim_measure_in_place, {report.in_place_command});
+  if (view.brief() && view.all) add(Msg::lim_measure_one, pluck(report.limits, &Limit::command));
+  return section;
 }
 
 }  // namespace
@@ -175,7 +185,7 @@ Document page_of(const LimitsReport& report, const View& view) {
   page.sections.push_back(past_capacity_section(report));
   page.sections.push_back(alerts_section(report, view));
   if (!view.brief()) page.sections.push_back(limits_table(report));
-  page.sections.push_back(limits_to_measure(report, view.brief() && view.all));
+  page.sections.push_back(limits_to_measure(report, view));
   page.footer = Msg::lim_footer;
   page.wide = true;
   return page;

@@ -1,4 +1,7 @@
 // night: a night's page: what is new first, then what ran, then what did not.
+#include <map>
+
+#include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/run_words.h"
@@ -61,13 +64,30 @@ Section ran_section(const NightReport& night) {
   return section;
 }
 
-Section not_run_section(const NightReport& night) {
+// Most scenarios share one reason, which the console says once.
+Items not_run_by_reason(const NightReport& night) {
+  std::map<std::pair<NotRun, std::string>, std::vector<std::string>> groups;
+  for (const NightPassedOver& one : night.passed_over)
+    groups[{one.reason, one.detail}].push_back(one.scenario);
+  Items list;
+  for (const auto& [why, scenarios] : groups)
+    list.items.push_back(with_notes(with_note(not_run_text(why.first), join(scenarios, ", ")),
+                                    recorded_lines(why.second)));
+  return list;
+}
+
+Table not_run_table(const NightReport& night) {
   Table table{{}, {{Msg::fact_scenario}, {Msg::suite_col_why}}};
   table.caption = Msg::ni_not_run_caption;
   for (const NightPassedOver& one : night.passed_over)
     table.rows.push_back(
         {one.scenario, with_notes(not_run_text(one.reason), recorded_lines(one.detail))});
-  Section section{Msg::ni_not_run, {std::move(table)}};
+  return table;
+}
+
+Section not_run_section(const NightReport& night, const View& view) {
+  Section section{Msg::ni_not_run,
+                  {view.brief() ? Part(not_run_by_reason(night)) : Part(not_run_table(night))}};
   if (night.nights_for_all > 7)
     section.parts.emplace_back(Paragraph{Text(
         Msg::ni_too_many_nights, {CountValue{static_cast<std::uint64_t>(night.nights_for_all)}})});
@@ -76,7 +96,7 @@ Section not_run_section(const NightReport& night) {
 
 }  // namespace
 
-Document page_of(const NightReport& night, const View& /*view*/) {
+Document page_of(const NightReport& night, const View& view) {
   Document page;
   page.title = night_name(night);
   page.about = {{{}, UtcValue{night.started_utc}}};
@@ -90,7 +110,7 @@ Document page_of(const NightReport& night, const View& /*view*/) {
     head.parts.emplace_back(Paragraph{standing_acceptance(run)});
   for (const Text& line : recorded_lines(night.why)) head.parts.emplace_back(Paragraph{line});
   page.sections = {std::move(head), news_section(night), ran_section(night),
-                   not_run_section(night)};
+                   not_run_section(night, view)};
   page.footer = Msg::ni_footer;
   page.wide = true;
   return page;

@@ -279,15 +279,25 @@ Section about(const RunReport& report) {
   return {Msg::heading_run, {std::move(facts)}};
 }
 
+// Any other limit has a line of its own among the checks.
+Text missed_limits(const RunReport& report) {
+  const Text missed =
+      sentences(report.rto.exceeds(report.rto_allowed_ms) ? Msg::run_missed_outage : Text(),
+                report.rpo.lost > report.lost_allowed ? Msg::run_missed_loss : Text());
+  return missed.empty() ? Msg::run_means_violated : missed;
+}
+
 Text verdict_meaning(const RunReport& report) {
   Text meaning = report.verdict == RunVerdict::pass       ? Msg::run_means_pass
-                 : report.verdict == RunVerdict::violated ? Msg::run_means_violated
+                 : report.verdict == RunVerdict::violated ? missed_limits(report)
                  : report.verdict == RunVerdict::dirty    ? Msg::run_means_dirty
                                                           : Msg::run_means_inconclusive;
   if (report.cluster_class == ClusterClass::unknown) return meaning;
+  const Text explained = report.cluster_class == ClusterClass::backup_like
+                             ? Msg::run_means_backup_like
+                             : class_text(report.cluster_class);
   return sentences(meaning,
-                   {Msg::run_means_class,
-                    {class_word(report.cluster_class), inner(class_text(report.cluster_class))}});
+                   {Msg::run_means_class, {class_word(report.cluster_class), inner(explained)}});
 }
 
 // The verdict is explained in place, so that the screen needs no manual.

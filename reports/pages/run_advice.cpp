@@ -5,6 +5,21 @@
 #include "reports/analysis/run/advice.h"
 
 namespace ernstfall {
+namespace {
+
+Items first_steps(const RunReport& report) {
+  const std::vector<Text>& all = report.next_steps;
+  const bool has_cost = all.front().id == Msg::next_with_cost;
+  const Text first = has_cost ? all.front().parts().front() : all.front();
+  const Text title =
+      with_note(Msg::heading_first_step, has_cost || all.size() > 1 ? Msg::run_more : Text());
+  if (report.outage_step == 0) return {title, {first}};
+  return {title,
+          {labelled(Msg::run_against_loss, first),
+           labelled(Msg::run_against_outage, all.at(report.outage_step))}};
+}
+
+}  // namespace
 
 void add_advice(const RunReport& report, const View& view, Section& section) {
   const std::vector<Text>& all = report.next_steps;
@@ -15,10 +30,7 @@ void add_advice(const RunReport& report, const View& view, Section& section) {
   }
   // Where the data is in danger, the later steps are as urgent as the first.
   if (view.one_screen && report.cluster_class != ClusterClass::unsafe && !report.is_rehearsal()) {
-    const bool has_cost = all.front().id == Msg::next_with_cost;
-    Items first{Msg::heading_first_step, {has_cost ? all.front().parts().front() : all.front()}};
-    if (has_cost || all.size() > 1) first.items.emplace_back(Msg::run_more);
-    section.parts.emplace_back(std::move(first));
+    section.parts.emplace_back(first_steps(report));
     return;
   }
   const std::vector<Text>& instead = report.alternative.steps;

@@ -130,7 +130,8 @@ Cards::Card redundancy_card(const RunReport& report, const View& view) {
   const auto roughly = [](const std::optional<double>& ms) {
     return FigureValue{format_roughly(Millis(static_cast<std::int64_t>(ms.value_or(0))))};
   };
-  if (const Aftermath& price = report.aftermath; card.limit.empty() && price.one_copy_max_ms > 0)
+  if (const Aftermath& price = report.aftermath;
+      card.limit.empty() && price.one_copy_max_ms > 0 && card.value.id != Msg::never_lost)
     card.limit = {Msg::run_predicted,
                   {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;

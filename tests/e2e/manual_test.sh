@@ -18,8 +18,9 @@ type_in() { # COMMANDS
     sed -E "s|$work/home/||; s|runs/[0-9T]+Z-[a-z-]+/report|runs/latest/report|"
 }
 
-# Figures, units and the order of rows change from run to run, but the words do not. Only a slow machine gets a time_scale.
-words() { grep -v time_scale | grep -owE '[A-Za-z]{4,}' | sort -u; }
+# Figures, units and the order of rows change from run to run, but the words do not. Only a slow machine gets a time_scale
+# or a longer timeout.
+words() { grep -vE 'time_scale|service.timeout' | grep -owE '[A-Za-z]{4,}' | sort -u; }
 is_fresh() { ! comm -23 <(words <<<"$1") <(words <"$work/said") | grep . >&3; }
 
 read_block() { # up to its end, into $block

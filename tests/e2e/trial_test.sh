@@ -18,7 +18,7 @@ trial_has() { check "$1" json_has "$result" ".trial | $1" .trial; }
 not_recorded() { check "\"$1\" is nowhere in the run's folder or output" test -z "$(grep -rlF "$1" "$runs/latest/" "$result" "$work/log")"; }
 kill_trial() { # STEP OPTION...: in the step after this one
   begin_harness try-upgrade "${@:2}"
-  reaches "$1:"
+  reaches "${1/-/ }:"
   sleep 0.5
   kill_harness
   recovers

@@ -146,6 +146,12 @@ Status up(const LabOptions& options, bool named, const ClusterCopies* copies) {
   return lab_up(up, {});
 }
 
+Status take_down(const LabOptions& options) {
+  ERNSTFALL_CHECK(lab_down(options.lab, options.purge));
+  say(options.lab + (options.purge ? " is removed" : " is down, and its disks are kept"));
+  return {};
+}
+
 Status kernel(const LabOptions& options) {
   ERNSTFALL_TRY(const std::string text, lab_kernel(options.topology, say, stop_on_signals()));
   fmt::print("{}", text);
@@ -207,7 +213,7 @@ void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
     return kernel(*options);
   })->add_option("--topology", options->topology, "topology file, or the name of a shipped one");
   CLI::App* down = add("down", "stop a lab, keeping its disks and snapshot",
-                       [=](CLI::App*) { return lab_down(options->lab, options->purge); });
+                       [=](CLI::App*) { return take_down(*options); });
   down->add_flag("--purge", options->purge, "also delete the disks and snapshot");
   add("status", "show a lab's machines and their state", [=](CLI::App*) {
     return status(*options);

@@ -29,4 +29,4 @@ if (-e "$room/hide-names") {
   }) for grep { /^stock-/ } readdir $folder;
   $text =~ s/(?<!\w)\Q$_\E(?!\w)/***/g for sort { length $b <=> length $a } keys %names;
 }
-print $text;
+print join(' | ', grep { /\S/ } split /\n/, $text), "\n";

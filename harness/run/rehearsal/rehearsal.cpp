@@ -7,6 +7,7 @@
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/kubernetes/objects.h"
+#include "harness/lang/rehearsal_steps.h"
 #include "harness/lang/stored.h"
 #include "harness/run/rehearsal/replicas.h"
 #include "harness/run/trial/trial.h"
@@ -44,7 +45,7 @@ void record_rehearsal_step(RunContext& run, const std::string& standby, std::str
   numbers["step"] = step;
   numbers["verdict"] = result ? "pass" : result.error().code == Errc::corrupt ? "fail" : "unknown";
   run.event(kinds::kRehearsalStep, put_message("what", text, std::move(numbers)));
-  run.progress.note(fmt::format("{}: {}", step, text.english()));
+  run.progress.note(labelled(rehearsal_step_title(step), text).english());
 }
 
 Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_token stop)
@@ -244,7 +245,8 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
            [this](const std::string& secret) {
              if (secret.size() >= kShortestSecret) add_once(secrets_, secret);
            },
-       .record = std::bind_front(&Rehearsal::record, this)});
+       .record = std::bind_front(&Rehearsal::record, this),
+       .announce = [this](const std::string& text) { run_.progress.note(text); }});
   return {};
 }
 

@@ -4,6 +4,7 @@
 
 #include "embedded/run.h"
 #include "harness/lang/messages.h"
+#include "harness/lang/rehearsal_steps.h"
 #include "harness/run/trial/stock.h"
 #include "harness/run/trial/versions.h"
 
@@ -24,7 +25,10 @@ class Trial {
         {"prepare", &Trial::prepare},   {"new", &Trial::start},
         {"migration", &Trial::migrate}, {"contents", &Trial::compare},
         {"upload", &Trial::upload},     {"rollback", &Trial::roll_back}};
+    int number = 0;
     for (const auto& [name, step] : steps) {
+      site_.announce(fmt::format("step {} of {} ({}) ...", ++number, steps.size(),
+                                 rehearsal_step_title(name).english()));
       const Result<Text> result = (this->*step)();
       site_.record(name, result, std::exchange(numbers_, {}));
       if (!result) return;

@@ -24,6 +24,7 @@ struct Site {
   std::function<Status()> start;           // what was prepared, until the test user reads a file
   std::function<void(const std::string&)> keep_secret;
   std::function<void(std::string_view step, const Result<Text>&, nlohmann::json numbers)> record;
+  std::function<void(const std::string&)> announce = {};  // a step can take hours
 
   // For a migration or a command, as the scripts take it.
   std::string seconds_max() const {

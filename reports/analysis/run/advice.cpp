@@ -236,6 +236,7 @@ std::vector<Text> steps_in_one_list(const RunReport& report) {
 
 void drop_advice(RunReport& report) {
   report.next_steps.clear();
+  report.outage_step = 0;
   report.alternative = {};
   report.steps_seek_verdict = false;
 }
@@ -271,12 +272,14 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   if (has_failed(report, kUndisturbed)) {
     report.next_steps.push_back(Msg::series_advice);
   } else if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
+    const std::size_t first = report.next_steps.size();
     if (const OperatorFacts* failed = failed_runbook_step(facts))
       report.next_steps.push_back({Msg::next_mend_runbook, {failed->step}});
     else if (promotion_helps(report, cluster) || outvoted(report, cluster))
       suggest_recovery(report, cluster, settings);
     else
       suggest_for_area(report);
+    if (report.next_steps.size() > first) report.outage_step = first;
   }
   if (outvoted(report, cluster) && !report.storage.refusing.empty())
     report.next_steps.push_back({Msg::next_suspend, {inner(victim_text(report))}});

@@ -356,6 +356,7 @@ struct RunReport {
   std::vector<ClassReason> class_reasons;
   Text why;                      // one or two plain sentences
   std::vector<Text> next_steps;  // what would close the gap
+  std::size_t outage_step = 0;   // the first against the outage, if steps against a loss precede it
   Alternative alternative;
   bool steps_seek_verdict = false;  // they lead to a conclusive run, not to a better cluster
 

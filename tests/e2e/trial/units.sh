@@ -45,7 +45,7 @@ outgrows_room() {
 }
 ends_when_uploads_fail() {
   dead_man=60s begin_harness try-upgrade --command 'cloud-version old' --migrated-when never --migration-max 3min
-  reaches new:
+  reaches 'new start:'
   plant prod 'find /srv/cloud/files/einstein -type d -exec chmod u-w {} +'
   reaches undo
   plant prod 'find /srv/cloud/files/einstein -type d -exec chmod u+w {} +'

@@ -34,6 +34,7 @@ TEST(TrialVerdict, DowntimeIsStopPreparationAndStart) {
   EXPECT_EQ(result.verdict, Verdict::pass);
   EXPECT_EQ(result.downtime_ms, 12'000);
   EXPECT_THAT(result.summary.english(), HasSubstr("Do not restart it for another 4.0 s"));
+  EXPECT_THAT(result.summary.english(), HasSubstr("as far as the test user can see"));
   EXPECT_THAT(result.notes.at(0).english(), HasSubstr("Only the test user's"));
 }
 

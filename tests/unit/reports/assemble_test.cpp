@@ -153,8 +153,7 @@ TEST(Assemble, AVolumeThatDiedWithoutQuorumCouldHaveWaitedOrBeenReplaced) {
   run.history = out.history;
   const RunReport report = assembled(run);
   EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("on-no-quorum suspend-io")));
-  EXPECT_THAT(report.next_steps,
-              testing::Contains(HasSubstr("write a runbook that promotes the standby")));
+  EXPECT_THAT(report.next_steps, testing::Contains(HasSubstr("write a runbook with the commands")));
 }
 
 TEST(Assemble, AnOperatorDoesNotReplaceANodeThatIsThere) {

@@ -30,14 +30,25 @@ std::string screen_of(const RunReport& report) {
 TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
   const RunReport report = assembled(mocks::kill_prod());
   EXPECT_THAT(screen_of(report),
-              AllOf(HasSubstr("VIOLATED The cluster missed a limit"),
-                    HasSubstr("BACKUP-LIKE: the second copy did not shorten"),
+              AllOf(HasSubstr("VIOLATED Users were cut off for too long. For this"),
+                    HasSubstr("BACKUP-LIKE: it has a second copy"),
                     HasSubstr("≥ 1 min 02.0 s (until the test ended it)"),
                     HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
                     Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
   const std::vector<std::string> lines = split(render(report, {.one_screen = true}), '\n');
   EXPECT_LE(lines.size(), 28U);
   for (const std::string& line : lines) EXPECT_LE(display_width(line), 80U) << line;
+}
+
+TEST(OneScreen, NamesAndAdvisesOnBothMissedLimits) {
+  const mocks::SyntheticRun run = mocks::kill_prod();
+  RunReport report = assembled(run);
+  report.rpo.lost = 3;
+  drop_advice(report);
+  suggest(report, {}, run.cluster, {});
+  EXPECT_THAT(screen_of(report), AllOf(HasSubstr("too long. Acknowledged writes were lost."),
+                                       HasSubstr("Against the loss: "),
+                                       HasSubstr("Against the outage: write a runbook")));
 }
 
 TEST(OneScreen, NeverHidesACheckThatNothingElseTellsOf) {

@@ -25,7 +25,7 @@ drbd: {resource: r0, nodes: [atlas, borg], mount: /srv/cloud, disk: /dev/mapper/
 
 service:
   url: "https://cloud.abc.test/"
-  units: [apache2.service]  # assumed: it listens on port 443 of atlas
+  units: [apache2.service]  # assumed: apache2.service listens on port 443 of atlas
   # The shipped scenarios upload files, so they need a user of their own:
   # user: probe
   # password: {env: CLOUD_PASSWORD}   # never in this file
