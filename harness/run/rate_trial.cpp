@@ -9,6 +9,7 @@
 #include "harness/core/text.h"
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
+#include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
 #include "harness/load/ledger.h"
 #include "harness/run/traffic.h"
@@ -352,7 +353,8 @@ Result<Scenario> fit_rates(const NodeSet& nodes, const Scenario& scenario,
   LiveTrial trial(cluster, run_id, history.clock());
   const auto fit = [&]() -> Result<Scenario> {
     ERNSTFALL_CHECK(trial.start(nodes.world(), scenario, stop, say));
-    ERNSTFALL_TRY(const ServiceCapacity capacity, find_capacity(questions, trial, stop));
+    ERNSTFALL_TRY(const ServiceCapacity capacity,
+                  find_capacity(questions, trial, stop, is_rehearsal(scenario)));
     ERNSTFALL_TRY(const std::vector<double> rates_hz, rates_within(questions, capacity));
     const nlohmann::json found = rates_json(questions, capacity, rates_hz);
     ERNSTFALL_CHECK(history.record(run, kinds::kRates, found));

@@ -5,6 +5,7 @@
 #include <cmath>
 #include <nlohmann/json.hpp>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 
@@ -22,6 +23,8 @@ constexpr double kStep = 1.7;
 constexpr int kStepsDown = 2;
 // Share of the measured capacity; the rest is headroom for users and slow moments.
 constexpr double kUsedShare = 0.75;
+// Under lasting load, a request to OpenCloud was seen to cost well over twice as much as one alone.
+constexpr double kSparingShare = 0.25;
 constexpr Nanos kShortestStep = milliseconds(1500);
 constexpr Nanos kLongestStep = seconds(10);
 // A hiccup of a fast service, or of this machine, is no overload.
@@ -56,7 +59,8 @@ class Ramp {
        const std::stop_token& stop)
       : questions_(questions), trial_(trial), stop_(stop) {}
 
-  Result<ServiceCapacity> run() {
+  Result<ServiceCapacity> run(bool spare_users) {
+    found_.spares_users = spare_users;
     ERNSTFALL_TRY(const bool answers, ask_each_alone());
     if (!answers) return found_;
     const double first = std::min(1.0, kFirstWork / work_);
@@ -112,7 +116,7 @@ class Ramp {
       ERNSTFALL_TRY(const bool carries, carries_share(share));
       if (!carries) return carried;
       carried = share;
-      if (share >= 1) return carried;
+      if (share >= 1 || found_.spares_users) return carried;
       share = std::min(1.0, kStep * share);
     }
   }
@@ -212,8 +216,10 @@ Status refuse_fixed(const std::vector<ServiceQuestion>& questions,
 }  // namespace
 
 Result<ServiceCapacity> find_capacity(const std::vector<ServiceQuestion>& questions,
-                                      ServiceTrial& trial, const std::stop_token& stop) {
-  return Ramp(questions, trial, stop).run();
+                                      ServiceTrial& trial, const std::stop_token& stop,
+                                      bool spare_users) {
+  return Ramp(questions, trial, stop)
+      .run(spare_users && !contains(questions, &ServiceQuestion::fixed, true));
 }
 
 Result<std::vector<double>> rates_within(const std::vector<ServiceQuestion>& questions,
@@ -227,7 +233,8 @@ Result<std::vector<double>> rates_within(const std::vector<ServiceQuestion>& que
   if (capacity.finding == ServiceCapacity::Finding::less &&
       fixed > capacity.carried * all * (1 + 1e-9))
     ERNSTFALL_CHECK(refuse_fixed(questions, capacity));
-  const double left = std::max(0.0, kUsedShare * capacity.carried * all - fixed);
+  const double used = capacity.spares_users ? kSparingShare : kUsedShare;
+  const double left = std::max(0.0, used * capacity.carried * all - fixed);
   for (std::size_t i = 0; i < questions.size(); ++i) {
     if (questions[i].fixed) continue;
     const double fitted = rates[i] * left / (all - fixed);
@@ -240,6 +247,7 @@ Result<std::vector<double>> rates_within(const std::vector<ServiceQuestion>& que
 std::string describe_limit(const std::vector<ServiceQuestion>& questions,
                            const ServiceCapacity& capacity) {
   const TogetherAnswers& beyond = capacity.beyond;
+  if (beyond.trouble == Trouble::none) return "the rest is left to its users";
   const std::string& source = questions.at(beyond.question).source;
   if (beyond.trouble == Trouble::failing) return fmt::format("{} fails: {}", source, beyond.said);
   return fmt::format("{} takes {}, and {} when nothing else is asked", source,

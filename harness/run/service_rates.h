@@ -66,9 +66,13 @@ struct ServiceCapacity {
   double carried = 1;           // share of the rates; unknown: the lowest one that was tried
   std::vector<Nanos> alone;     // latency of each request on its own
   TogetherAnswers beyond = {};  // what was seen above that share; unknown: at it
+  bool spares_users = false;    // it may carry more, which was not tried
 };
+// With `spare_users`, a slow service is not pressed to its limit, and most of it is left to its users.
+// Fixed rates still have to be tried in full.
 Result<ServiceCapacity> find_capacity(const std::vector<ServiceQuestion>& questions,
-                                      ServiceTrial& trial, const std::stop_token& stop);
+                                      ServiceTrial& trial, const std::stop_token& stop,
+                                      bool spare_users = false);
 
 inline constexpr double kLowestFittedHz = 0.2;
 

@@ -95,7 +95,8 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
   const auto setting = [&step](const char* name) {
     return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
   };
-  if (result.steps.back().verdict == Verdict::unknown)
+  const bool was_stopped = facts.aborted && !steps.contains(result.steps.back().name);
+  if (result.steps.back().verdict == Verdict::unknown && !was_stopped)
     result.notes.push_back(
         {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
   return result;

@@ -103,6 +103,12 @@ TEST_F(RateTrial, ASlowServiceIsAskedAsItCanCarryAndIsSteadyThen) {
   EXPECT_TRUE(is_steady(*fitted, 3s));
 }
 
+TEST_F(RateTrial, ARehearsalSparesASlowService) {
+  service_.set_one_worker(100ms);
+  scenario_.faults = {{"drbd.rehearse", "mirror", {}}};
+  EXPECT_LT(sum_hz(fit().value()), 1.5);
+}
+
 // What the fit is for: the same service, asked as often as a fast one.
 TEST_F(RateTrial, WithoutFittingASlowServiceFails) {
   service_.set_one_worker(100ms);

@@ -108,6 +108,29 @@ double sum(const std::vector<double>& rates) {
   return all;
 }
 
+TEST(SparingRates, LeaveMostOfASlowServiceToItsUsers) {
+  const std::vector<ServiceQuestion> questions{{"webdav.write", 1}, {"ledger.webdav", 2}};
+  const auto busy_share = [&questions](Nanos each, bool spare_users) {
+    PlannedService service(questions, each);
+    const auto rates =
+        rates_within(questions, find_capacity(questions, service, {}, spare_users).value()).value();
+    EXPECT_TRUE(!spare_users || service.shares.size() == 1) << "it is not pressed any further";
+    return (rates[0] + rates[1]) * std::chrono::duration<double>(each).count();
+  };
+  for (const Nanos each : {250ms, 430ms}) {
+    EXPECT_GT(busy_share(each, false), 0.35);
+    EXPECT_LT(busy_share(each, true), 0.2);
+  }
+  EXPECT_DOUBLE_EQ(busy_share(10ms, true), 0.03);
+}
+
+TEST(SparingRates, RefuseNoFixedRateThatTheServiceCarries) {
+  const std::vector<ServiceQuestion> questions{{"webdav.write", 3, true}};
+  PlannedService service(questions, 430ms, 4);
+  EXPECT_THAT(rates_within(questions, find_capacity(questions, service, {}, true).value()).value(),
+              ElementsAre(3));
+}
+
 TEST(ServiceRates, AFastServiceKeepsEveryRateAndLosesTwoSeconds) {
   PlannedService service(questions(), 10ms);
   const auto found = find_capacity(questions(), service, {});
