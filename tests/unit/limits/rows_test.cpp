@@ -46,7 +46,7 @@ TEST(LimitRows, ADiskEndsWhereTheKubeletEvictsAndTheTightestComesFirst) {
   EXPECT_EQ(report.limits.front().headroom(), 70);
   EXPECT_EQ(exit_code_for(report), ExitCode::violated)
       << "88 % of the disk, but 92 % of what may be used";
-  EXPECT_THAT(render(report), HasSubstr("TIGHT   The tightest is root disk / on atlas, at 92 %"));
+  EXPECT_THAT(render(report), HasSubstr("TIGHT   The tightest is root disk / on atlas: 92 % used"));
   EXPECT_THAT(
       render_night_metrics({}, {}, report.limits),
       HasSubstr(R"(limit_is_tight{cluster="",node="atlas",resource="root-disk",place="/"} 1)"));
