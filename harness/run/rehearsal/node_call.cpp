@@ -31,6 +31,13 @@ Result<Argv> call_node(const NodeSet& nodes, const CalledNode& node, std::string
               elide(split(trim(result.err), '\n').back(), kMaxReasonBytes));
 }
 
+Result<Nanos> as_duration(const Result<Argv>& said) {
+  ERNSTFALL_CHECK(said);
+  const auto ms = said->empty() ? std::nullopt : parse_number<std::int64_t>(said->back());
+  if (!ms) return fail(Errc::protocol, "the node does not say how long it took");
+  return std::chrono::milliseconds(*ms);
+}
+
 Result<nlohmann::json> as_json(const Result<Argv>& said) {
   ERNSTFALL_CHECK(said);
   if (said->empty()) return nlohmann::json();

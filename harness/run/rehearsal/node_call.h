@@ -14,6 +14,8 @@ namespace ernstfall {
 // failover too. Any other error leaves that open. The arguments may hold secrets.
 using NodeCall = std::function<Result<Argv>(std::string_view script, const Argv& call)>;
 
+// Its last line, in milliseconds.
+Result<Nanos> as_duration(const Result<Argv>& said);
 // Null if it printed nothing.
 Result<nlohmann::json> as_json(const Result<Argv>& said);
 

@@ -217,13 +217,12 @@ Status Rehearsal::prepare_service() const {
 }
 
 // It is up when the user has logged in and read the run's oldest file.
-Status Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
+Result<Nanos> Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
   const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
   const OwedFiles::File& file = files.all().front();
-  ERNSTFALL_CHECK(on_copy(embedded::rehearsal_service_sh,
-                          {"start_service", std::to_string(limit), param("port").text, served.host,
-                           served.login, served.folder + file.name, file.sha256}));
-  return {};
+  return as_duration(on_copy(embedded::rehearsal_service_sh,
+                             {"start_service", std::to_string(limit), param("port").text,
+                              served.host, served.login, served.folder + file.name, file.sha256}));
 }
 
 Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& files) {
@@ -272,12 +271,10 @@ bool Rehearsal::start_service(const OwedFiles& files) {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
     ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
     ERNSTFALL_CHECK(prepare_service());
-    const TimeNs began = run_.clock.now();
-    ERNSTFALL_CHECK(start_prepared(served, files));
-    const TimeNs took = run_.clock.now() - began;
-    numbers["took_ns"] = took;
+    ERNSTFALL_TRY(const Nanos took, start_prepared(served, files));
+    numbers["took_ns"] = took.count();
     const std::size_t claims = other_claims(*containers_);
-    return with_note({Msg::reh_service_up, {DurationValue{to_ms(took)}}},
+    return with_note({Msg::reh_service_up, {duration_value(took)}},
                      claims > 0 ? Text(Msg::reh_other_claims, {CountValue{claims}}) : Text());
   }();
   record("service", up, numbers);

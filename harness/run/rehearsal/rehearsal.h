@@ -31,7 +31,7 @@ class Rehearsal {
   void take_steps();
   Status search_storage(OwedFiles& files) const;
   Status prepare_service() const;
-  Status start_prepared(const ServedFiles& served, const OwedFiles& files) const;
+  Result<Nanos> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
   bool start_service(const OwedFiles& files);
   Status ask_service(OwedFiles& files) const;

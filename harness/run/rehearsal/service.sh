@@ -8,6 +8,11 @@ root=$room/root log=$room/log
 # An upgrade trial starts the service several times, and its units need other names each time.
 prefix=$mark-service-$(cat "$room/round" 2>/dev/null)
 inside() { nsenter --net="$room/net" "$@"; }
+# Steps time themselves, because the way to this node and back is no part of a real start. This starts no process.
+read_clock() { # sets $now_ms
+  read -r now_ms _ </proc/uptime
+  now_ms=$((${now_ms%.*} * 1000 + 1${now_ms#*.} * 10 - 1000))
+}
 
 overlay() { # LOWER TARGET
   local layer
@@ -109,15 +114,26 @@ is_running() {
     *) unless_it_called_others defect "it ended: $(last_words)" ;;
   esac
 }
+# Looking takes processor time from the service, so a slow node looks less often.
+pause_after() { # MILLISECONDS that the look took: sets $pause_ms
+  pause_ms=$(($1 < 50 ? 200 : $1 > 500 ? 2000 : 4 * $1))
+  sleep "${pause_ms}e-3"
+}
+# Prints the milliseconds until it served.
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS, then as for find_endpoint
-  seconds=$1 limit=$(($(date +%s) + $1)) answer=
+  read_clock
+  seconds=$1 began=$now_ms pause_ms=0 answer=
   shift
   systemctl start --no-block $(cat "$room/units") || no "systemd does not take the unit"
-  while [ "$(date +%s)" -lt $limit ]; do
+  while read_clock; [ $((now_ms - began)) -lt $((seconds * 1000)) ]; do
+    looked=$now_ms
     [ "$answer" = good ] || find_endpoint "$@"
-    if is_running && [ "$answer" = good ]; then return 0; fi
-    sleep 0.2
+    read_clock
+    # On average it was ready in the middle of the last pause.
+    if is_running && [ "$answer" = good ]; then say $((now_ms - began - pause_ms / 2)); return; fi
+    read_clock
+    pause_after $((now_ms - looked))
   done
   case $answer in
     '' | good | 425 | 50[234]) unless_it_called_others no "it was still starting after $seconds s (start_max)" ;;

@@ -109,7 +109,7 @@ class PodVersions final : public Versions {
     }
     for (const json& spec : json_at(pod_.object, {"spec", "containers"}))
       ERNSTFALL_CHECK(add(spec));
-    ERNSTFALL_TRY(const Nanos serving, time_of(site_.start));
+    ERNSTFALL_TRY(const Nanos serving, site_.start());
     return before + until_ready(chosen_->container(), serving);
   }
 
@@ -216,9 +216,8 @@ class PodVersions final : public Versions {
   }
 
   Result<Nanos> run_to_end() const {
-    return time_of([this] {
-      return site_.copy(embedded::trial_versions_sh, {"run_last_unit", site_.seconds_max()});
-    });
+    return as_duration(
+        site_.copy(embedded::trial_versions_sh, {"run_last_unit", site_.seconds_max()}));
   }
 
   const Site& site_;

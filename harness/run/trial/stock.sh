@@ -14,7 +14,7 @@ issue_token() { # NUMBER NAME-FOR-SHELL NAME-FOR-CURL
   tr "\0" "\n" <"$process/environ" | grep -E "^[A-Za-z_][A-Za-z0-9_]*=" | {
     while read -r variable; do export "$variable"; done
     "$process/exe" auth-app create --user-name='"$2"'
-  }'
+  }' >/dev/null
   issued=$(sed -n 's/^ token: //p' "$log")
   [ -n "$issued" ] || no "OpenCloud issued no token: $(last_words)"
   keep_login "$1" "user = \"$3:$issued\""

@@ -3,6 +3,7 @@
 #include "harness/run/trial/trial.h"
 
 #include "embedded/run.h"
+#include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/rehearsal_steps.h"
 #include "harness/run/trial/stock.h"
@@ -69,9 +70,9 @@ class Trial {
   }
 
   Result<Text> stop_old() {
-    const auto began = steady_now();
-    ERNSTFALL_TRY(const Argv killed, call({"stop_service", "new"}));
-    return took(killed.empty() ? Msg::try_stopped : Msg::try_killed, steady_now() - began);
+    const Result<Argv> said = call({"stop_service", "new"});
+    ERNSTFALL_TRY(const Nanos time, as_duration(said));
+    return took(contains(*said, "killed") ? Msg::try_killed : Msg::try_stopped, time);
   }
 
   Result<Text> prepare() {
@@ -91,11 +92,10 @@ class Trial {
       ERNSTFALL_TRY(const Nanos time, run_command(site_, command));
       all += time;
     }
-    ERNSTFALL_TRY(const Argv said,
-                  call({"await_migration", site_.seconds_max(), site_.request.migrated_when}));
-    const auto ms = parse_number<std::int64_t>(join(said, ""));
-    if (!ms) return fail(Errc::protocol, "the standby does not say how long it took");
-    all += std::chrono::milliseconds(*ms);
+    ERNSTFALL_TRY(
+        const Nanos background,
+        as_duration(call({"await_migration", site_.seconds_max(), site_.request.migrated_when})));
+    all += background;
     const Text text = took(Msg::try_background, all);
     return all > Nanos() ? text : Text(Msg::try_no_background);
   }
@@ -128,9 +128,8 @@ class Trial {
 }  // namespace
 
 Result<Nanos> run_command(const Site& site, const std::string& command) {
-  return time_of([&] {
-    return site.copy(embedded::trial_versions_sh, {"run_command", site.seconds_max(), command});
-  });
+  return as_duration(
+      site.copy(embedded::trial_versions_sh, {"run_command", site.seconds_max(), command}));
 }
 
 void try_upgrade(const Site& site) {

@@ -21,7 +21,7 @@ struct Site {
   std::string mark;
   ServedFiles served;
   std::vector<ConfinedContainer> running;  // on the Primary; none: the service is made of units
-  std::function<Status()> start;           // what was prepared, until the test user reads a file
+  std::function<Result<Nanos>()> start;    // what was prepared, until the test user reads a file
   std::function<void(const std::string&)> keep_secret;
   std::function<void(std::string_view step, const Result<Text>&, nlohmann::json numbers)> record;
   std::function<void(const std::string&)> announce = {};  // a step can take hours

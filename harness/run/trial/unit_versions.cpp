@@ -25,7 +25,7 @@ class UnitVersions final : public Versions {
   Result<Nanos> run_before_start(const std::string& command) override {
     return run_command(site_, command);
   }
-  Result<Nanos> start() override { return time_of(site_.start); }
+  Result<Nanos> start() override { return site_.start(); }
 
  private:
   std::string target() const {

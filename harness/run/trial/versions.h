@@ -22,13 +22,6 @@ class Versions {
 std::unique_ptr<Versions> unit_versions(const Site& site);
 std::unique_ptr<Versions> pod_versions(const Site& site);
 
-template <typename Work>
-Result<Nanos> time_of(const Work& work) {
-  const auto began = steady_now();
-  ERNSTFALL_CHECK(work());
-  return steady_now() - began;
-}
-
 // In the target's unit, or in its running container.
 Result<Nanos> run_command(const Site& site, const std::string& command);
 

@@ -5,20 +5,26 @@
 
 hide_names() { : >"$room/hide-names"; }
 
-# Prints "killed" if a part did not end in its time.
+# Prints "killed" if a part did not end in its time, and then the milliseconds that all of them took.
 stop_service() { # NEXT-ROUND
   { head -c 500K "$log"; tail -c 500K "$log"; } >"$room/harmless-log"
-  tac "$room/units" | while read -r unit; do
+  took_ms=0
+  for unit in $(tac "$room/units"); do
     read -r signal seconds <"$room/stop-$unit"
-    limit=$(($(date +%s) + seconds))
     systemctl kill --signal="$signal" "$unit" 2>/dev/null
+    read_clock
+    began=$now_ms
     while [ "$(systemctl show --value -p SubState "$unit")" = running ]; do
-      [ "$(date +%s)" -lt $limit ] || { say killed; break; }
+      read_clock
+      [ $((now_ms - began)) -lt $((seconds * 1000)) ] || { say killed; break; }
       sleep 0.1
     done
     systemctl stop "$unit"
+    read_clock
+    took_ms=$((took_ms + now_ms - began))
     [ ! -d "$room/containers/${unit%.service}" ] || "$keep/runc" --root "$room/containers" delete --force "${unit%.service}"
   done
+  say $took_ms
   # It has worked without them.
   cp "$room/calls" "$room/harmless-calls"
   : >"$room/units"
@@ -44,11 +50,20 @@ prepare_version() { # TARGET-UNIT COMMAND, then as for prepare_units; without a 
   exec_settings "$room/new-command" >>"/run/systemd/system/$target"
 }
 
-judge_ending() { # STATUS SECONDS
-  case $1 in
-    0) ;;
-    124) no "it had not ended after $2 s (--migration-max)" ;;
-    *) unless_it_called_others defect "$(last_words | grep . || say "it ended with status $1")" ;;
+timed() { # SECONDS COMMAND...: sets $ended to its status, and $took_ms
+  read_clock
+  took_ms=$now_ms
+  timeout "$@"
+  ended=$?
+  read_clock
+  took_ms=$((now_ms - took_ms))
+}
+# After `timed`. Prints the milliseconds of a command that has ended well.
+judge_ending() { # SECONDS
+  case $ended in
+    0) say "$took_ms" ;;
+    124) no "it had not ended after $1 s (--migration-max)" ;;
+    *) unless_it_called_others defect "$(last_words | grep . || say "it ended with status $ended")" ;;
   esac
 }
 # The unit that was written last is a job, and no part of the service. It may need those before the target, such as a database.
@@ -57,10 +72,9 @@ run_last_unit() { # SECONDS
   sed -i '$d' "$room/units"
   say Type=oneshot >>"/run/systemd/system/$job"
   awk -v target="$(cat "$room/target" 2>/dev/null)" '$0 == target {exit} 1' "$room/units" | xargs -r systemctl start
-  timeout "$1" systemctl start "$job"
-  ended=$?
+  timed "$1" systemctl start "$job"
   case $(systemctl show -p Result -p ExecMainStatus "$job") in *oom-kill* | *Status=137*) no "it ran out of memory" ;; esac
-  judge_ending $ended "$1"
+  judge_ending "$1"
 }
 # With the user, environment and files of the target. What it prints is in $log.
 run_command() { # SECONDS TEXT
@@ -69,8 +83,8 @@ run_command() { # SECONDS TEXT
   script=$(mktemp "$room/command-XXXXXX")
   write_script "$script" "$2"
   if [ -e "$keep/runc" ]; then
-    timeout "$1" "$keep/runc" --root "$room/containers" exec "${target%.service}" /bin/sh -es <"$script" >"$log" 2>&1
-    judge_ending $? "$1"
+    timed "$1" "$keep/runc" --root "$room/containers" exec "${target%.service}" /bin/sh -es <"$script" >"$log" 2>&1
+    judge_ending "$1"
   else
     { sed -E '1,/^\[Service\]/d; /^(Exec|RemainAfterExit)/d' "/run/systemd/system/$target"; exec_settings "$script"; } |
       write_unit "$prefix${script##*/}.service" ''
@@ -109,18 +123,20 @@ check_migration() {
 }
 # Prints for how many milliseconds it went on.
 await_migration() { # SECONDS TEXT-IN-LOG
-  began=$(date +%s%3N) seen='' now=''
-  last=$began
-  while [ $(($(date +%s%3N) - began)) -lt $(($1 * 1000)) ]; do
+  read_clock
+  began=$now_ms last=$now_ms seen='' now=''
+  while [ $((now_ms - began)) -lt $(($1 * 1000)) ]; do
     if [ -n "$2" ]; then
       ! grep -aqF -- "$2" "$log" || { check_migration; say $((last - began)); return; }
       sleep 0.5
-      last=$(date +%s%3N)
+      read_clock
+      last=$now_ms
     else
       watch_a_second
-      if opencloud_is_migrating; then seen='' last=$(date +%s%3N); fi
+      read_clock
+      if opencloud_is_migrating; then seen='' last=$now_ms; fi
       if [ "$busy" -gt "$(cat "$room/idle")" ]; then
-        case $seen in *1) last=$(date +%s%3N) ;; esac
+        case $seen in *1) last=$now_ms ;; esac
       elif [ ${#seen} -ge $quiet_seconds ]; then
         check_migration; say $((last - began)); return
       fi
