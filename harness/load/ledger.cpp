@@ -67,8 +67,10 @@ class WebdavLedger final : public Ledger {
     return {};
   }
 
+  void stop_writing() override { schedule_->stop(); }
+
   void stop() override {
-    schedule_->stop();
+    stop_writing();
     (void)book_->wait_until_idle(Deadline::after(spec_.timeout + kLastWriteMargin));
   }
 
@@ -83,6 +85,7 @@ class WebdavLedger final : public Ledger {
                       read_max_, request, [this](std::uint64_t seq) { return body_of(seq); }};
     audit.patience = patience_;
     audit.say = say;
+    if (spec_.spares_service) audit.in_flight_max = 1;
     const Status read_back = audit.run(book_->entries_to_audit(), deadline, stop);
     // A record of a write that the history could not take is as bad as one that was not audited.
     const Status recorded = book_->close();

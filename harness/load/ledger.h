@@ -42,7 +42,9 @@ class Ledger {
                                                const std::stop_token& stop);
   virtual ~Ledger() = default;  // stops writing; no audit
 
-  // No write is begun after this; waits for those in flight (at most their timeout).
+  // No write is begun after this.
+  virtual void stop_writing() = 0;
+  // Likewise, and waits for those in flight (at most their timeout).
   virtual void stop() = 0;
   // Reads back every entry that was acknowledged or may be there, and records what it found. 5xx,
   // 425 and no answer are asked again, at most until the deadline; what nothing is known about by

@@ -120,7 +120,7 @@ class Audit {
     }
   }
 
-  std::size_t limit() const { return away_ ? 1 : LedgerAudit::kMaxInFlight; }
+  std::size_t limit() const { return away_ ? 1 : plan_.in_flight_max; }
 
   // While the service is away, the control and the files are asked in turn: the control may be the
   // one that cannot be read, or stored.

@@ -54,6 +54,7 @@ struct LedgerAudit {
   Nanos longest_pause = std::chrono::seconds(4);
   // A file that is refused while others are read may still come back within this time.
   Nanos patience = kPatience;
+  std::size_t in_flight_max = kMaxInFlight;
   // What it waits for, when it takes long.
   Say say = {};
   Nanos first_word = std::chrono::seconds(5);

@@ -297,7 +297,7 @@ class LiveTrial final : public ServiceTrial {
 };
 
 void take_rates(const std::vector<ServiceQuestion>& questions, const std::vector<double>& rates_hz,
-                Scenario& scenario) {
+                bool spares_users, Scenario& scenario) {
   std::size_t next = 0;
   for (ProbeSpec& probe : scenario.probes) {
     if (!asks_service(probe)) continue;
@@ -308,8 +308,11 @@ void take_rates(const std::vector<ServiceQuestion>& questions, const std::vector
           std::max(scenario.baseline, Nanos(std::llround(kBaselinePeriods * 1e9 / probe.rate_hz)));
     ++next;
   }
-  for (LoadSpec& load : scenario.loads)
-    if (asks_service(load)) load.rate_hz = rates_hz[next++];
+  for (LoadSpec& load : scenario.loads) {
+    if (!asks_service(load)) continue;
+    load.spares_service = spares_users && rates_hz[next] < load.rate_hz;
+    load.rate_hz = rates_hz[next++];
+  }
 }
 
 void say_lowered(const std::vector<ServiceQuestion>& questions, const std::vector<double>& rates_hz,
@@ -360,7 +363,7 @@ Result<Scenario> fit_rates(const NodeSet& nodes, const Scenario& scenario,
     ERNSTFALL_CHECK(history.record(run, kinds::kRates, found));
     say_lowered(questions, rates_hz, capacity, say);
     Scenario fitted = scenario;
-    take_rates(questions, rates_hz, fitted);
+    take_rates(questions, rates_hz, capacity.spares_users, fitted);
     return fitted;
   };
   Result<Scenario> fitted = fit();

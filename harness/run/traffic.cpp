@@ -40,6 +40,7 @@ Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, con
     ERNSTFALL_TRY(auto file, VersionedFile::start(board_, *http_, *nodes_.cluster().service,
                                                   run_id_, writer_name(spec, i) + ".versions", spec,
                                                   VersionedFile::pause_for(spec)));
+    if (spec.spares_service) sparing_.push_back(versioned_files_.size());
     versioned_files_.push_back(std::move(file));
   }
   return {};
@@ -60,6 +61,13 @@ void Traffic::stop_load() {
   for (const auto& file : versioned_files_) file->stop();
   for (const auto& ledger : ledgers_) ledger->stop();
   for (const auto& canary : canaries_) canary->stop();
+}
+
+void Traffic::stop_sparing_loads() {
+  for (const std::size_t index : sparing_) {
+    versioned_files_[index]->stop();
+    ledgers_[index]->stop_writing();
+  }
 }
 
 void Traffic::pause_canary() {

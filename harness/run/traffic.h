@@ -34,6 +34,8 @@ class Traffic {
                                                 const std::string& run_id, LiveBoard& board,
                                                 const std::stop_token& stop, const Say& say = {});
   void stop_load();
+  // Only those with LoadSpec::spares_service.
+  void stop_sparing_loads();
   void ease_probes(bool eased) { probes_->ease(eased); }
   // Suspends block canary writes until resume_canary(), while the volume is moved.
   void pause_canary();
@@ -68,6 +70,7 @@ class Traffic {
   std::vector<std::unique_ptr<Ledger>> ledgers_;
   std::vector<std::unique_ptr<VersionedFile>> versioned_files_;
   std::vector<std::unique_ptr<BlockCanary>> canaries_;
+  std::vector<std::size_t> sparing_;  // indices of ledgers, and of their versioned files
 };
 
 }  // namespace ernstfall

@@ -109,6 +109,7 @@ struct LoadSpec {
   Params params = {};      // load-specific
   bool on_volume = false;  // writes to the replicated volume, and not to the service
   std::string place = {};
+  bool spares_service = false;  // slowed down for a rehearsal: ends early, and is read back singly
 };
 
 // After the runbook's last step, the fault stays until users are served, at most this long; scaled.

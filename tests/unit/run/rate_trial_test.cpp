@@ -109,6 +109,26 @@ TEST_F(RateTrial, ARehearsalSparesASlowService) {
   EXPECT_LT(sum_hz(fit().value()), 1.5);
 }
 
+TEST_F(RateTrial, OnlyALoadThatWasSlowedForARehearsalEndsEarly) {
+  const auto ends_early = [this] {
+    const Scenario fitted = fit().value();
+    const auto traffic = Traffic::start(*sim_.set, fitted, "run", board_, {}).value();
+    traffic->stop_sparing_loads();
+    sleep_until(Deadline::after(10s), {});
+    const std::uint64_t before = board_.acknowledged_writes();
+    const std::size_t probed = service_.requests();
+    sleep_until(Deadline::after(30s), {});
+    EXPECT_GT(service_.requests(), probed) << "the probes go on";
+    return board_.acknowledged_writes() == before;
+  };
+  service_.set_one_worker(100ms);
+  EXPECT_FALSE(ends_early());
+  scenario_.faults = {{"drbd.rehearse", "mirror", {}}};
+  EXPECT_TRUE(ends_early());
+  service_.set_one_worker({});
+  EXPECT_FALSE(ends_early());
+}
+
 // What the fit is for: the same service, asked as often as a fast one.
 TEST_F(RateTrial, WithoutFittingASlowServiceFails) {
   service_.set_one_worker(100ms);
