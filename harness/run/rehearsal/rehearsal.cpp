@@ -154,7 +154,7 @@ void Rehearsal::examine_copy(const std::stop_token& stop) {
 void Rehearsal::take_steps() {
   const TimeNs copied_at = run_.clock.now();
   // Later files are not in the copy, and the probes still see what users would.
-  run_.traffic->stop_sparing_loads();
+  if (run_.traffic) run_.traffic->stop_sparing_loads();
   const auto how = on_copy(embedded::rehearsal_copy_sh, {"method"});
   if (!how) return record("copy", tl::unexpected(how.error()));
   const bool detached = contains(*how, "detached");
