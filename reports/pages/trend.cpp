@@ -148,7 +148,6 @@ Text time_if_known(const std::optional<double>& ms) {
 Section newest_rows(Msg title, Table table, const View& view) {
   constexpr std::size_t kMostBriefRows = 5;
   table.rows.resize(std::min(table.rows.size(), view.brief() ? kMostBriefRows : kMostNights));
-  table.caption = title;
   return {title, {std::move(table)}};
 }
 
@@ -317,12 +316,12 @@ Document page_of(const TrendReport& trend, const View& view) {
   page.finding = trend_finding(trend);
   page.sections = {standing(trend),
                    shifts(trend),
+                   charts(trend, view.language),
                    newest_rows(Msg::trend_rehearsals, rehearsals_table(trend), view),
                    newest_rows(Msg::trend_failovers, failovers_table(trend), view),
                    newest_rows(Msg::trend_months, months_table(trend), view),
                    nights_that_fell_short(trend),
-                   limits(trend),
-                   charts(trend, view.language)};
+                   limits(trend)};
   page.footer = Msg::trend_footer;
   page.wide = true;
   return page;
