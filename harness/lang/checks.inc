@@ -84,7 +84,7 @@ MESSAGE(rpo_and_unread, "{0}; {1} more never read back", "{0}; nie zurückgelese
 MESSAGE(found_lost, "lost", "verloren")
 MESSAGE(rpo_ledger_young, "the test had written nothing earlier, so the loss may reach further back", "ältere gab es nicht; der Verlust kann also weiter zurückreichen")
 MESSAGE(bf_count, "{0} {1}", "{0} {1}")
-MESSAGE(bf_found, "{0} of {1} acknowledged files {0|is|are} still listed but of no use: {2}", "{0} von {1} bestätigten Dateien {0|ist|sind} noch aufgeführt, aber unbrauchbar: {2}")
+MESSAGE(bf_found, "{0} acknowledged {0|file is|files are} still listed but of no use ({1})", "{0} bestätigte {0|Datei ist|Dateien sind} noch aufgeführt, aber unbrauchbar ({1})")
 MESSAGE(bf_kept, "kept in the test user's folder {0}", "im Ordner {0} des Testbenutzers aufbewahrt")
 MESSAGE(bf_none, "every file that is listed could be read", "jede aufgeführte Datei ließ sich lesen")
 MESSAGE(found_empty, "empty", "leer")

@@ -80,6 +80,7 @@ MESSAGE(lim_to_measure, "Limits that are not measured yet", "Noch nicht gemessen
 MESSAGE(lim_measure_twin, "To measure more limits in a lab like your cluster, without disturbing users", "Weitere Grenzen in einem Labor wie Ihrem Cluster messen, ohne zu stören")
 MESSAGE(lim_measure_in_place, "To see the plan for measuring on your cluster, which would disturb users", "Der Plan für Messungen im Cluster selbst, die Benutzer stören würden")
 MESSAGE(lim_measure_one, "To measure a single limit, with faults that disturb users", "Eine einzelne Grenze messen, mit Störungen, die Benutzer bemerken")
+MESSAGE(lim_measure_this, "To measure it, with faults that disturb users", "Zum Messen, mit Störungen, die Benutzer bemerken")
 MESSAGE(lim_missing, "What is missing", "Was fehlt")
 MESSAGE(lim_footer, "Ernstfall only read the nodes and Prometheus. A resource is tight from 90 % of its limit, or with less than 14 days left.", "Ernstfall hat die Knoten und Prometheus nur gelesen. Eine Ressource ist ab 90 % ihrer Grenze knapp, oder wenn weniger als 14 Tage bleiben.")
 MESSAGE(lim_night_short, "{0} on {1} is running out of headroom; see `ernstfall limits`.", "{0} auf {1} wird knapp; siehe `ernstfall limits`.")

@@ -59,6 +59,7 @@ MESSAGE(why_ended_early, "The fault took effect, but may not have lasted as long
 MESSAGE(why_not_seen_because, "The fault was not seen to take effect ({0}), so this run proves nothing.", "Die Wirkung der Störung wurde nicht beobachtet ({0}); dieser Lauf beweist daher nichts.")
 MESSAGE(why_not_judged, "{0} could not be judged: {1}.", "{0} ließ sich nicht beurteilen: {1}.")
 MESSAGE(why_lost, "{0}.", "{0}.")
+MESSAGE(why_among_lost, "Among them, {0}.", "Darunter: {0}.")
 MESSAGE(why_outage_and_data, "{0} {1}", "{0} {1}")
 MESSAGE(why_blocks_end, "DRBD itself lost the last {0} of {1} acknowledged blocks, and the volume stayed in use without them.", "DRBD selbst hat die letzten {0} von {1} bestätigten Blöcken verloren, und das Volume lief ohne sie weiter.")
 MESSAGE(why_blocks_order, "DRBD lost {0} acknowledged {0|block|blocks} and kept later ones, so the volume is inconsistent.", "DRBD hat {0} {0|bestätigten Block|bestätigte Blöcke} verloren und spätere behalten; das Volume ist daher inkonsistent.")
@@ -68,6 +69,7 @@ MESSAGE(rto_soak, "a soak has many faults, so there is no single starting point"
 MESSAGE(the_node, "the node", "der Knoten")
 
 MESSAGE(next_runbook_at_hand, "keep the runbook at hand: with it, the outage was {0} ({1})", "das Runbook griffbereit halten: mit ihm waren Benutzer {0} abgeschnitten ({1})")
+MESSAGE(next_try_runbook, "fail over by hand with the cluster file's runbook; the scenario kill-prod-attended tries it", "mit dem Runbook der Cluster-Datei von Hand umschalten; das Szenario kill-prod-attended erprobt es")
 MESSAGE(next_quorum, "give DRBD a quorum: a third, diskless node makes automatic promotion of {0} safe without fencing, even when {1} is unreachable", "DRBD ein Quorum geben: ein dritter Knoten ohne Datenträger macht das automatische Hochstufen von {0} sicher, auch ohne Fencing und wenn {1} nicht erreichbar ist")
 MESSAGE(next_drbd_nine, "move to DRBD 9 (8.4 has no quorum) and give DRBD a quorum: a third, diskless node makes automatic promotion of {0} safe without fencing, even when {1} is unreachable", "auf DRBD 9 umsteigen (8.4 kennt kein Quorum) und DRBD ein Quorum geben: ein dritter Knoten ohne Datenträger macht das automatische Hochstufen von {0} sicher, auch ohne Fencing und wenn {1} nicht erreichbar ist")
 MESSAGE(next_quorum_on, "switch DRBD's quorum on (quorum majority): with its {2} members it makes automatic promotion of {0} safe without fencing, even when {1} is unreachable", "das DRBD-Quorum einschalten (quorum majority): mit seinen {2} Mitgliedern macht es das automatische Hochstufen von {0} sicher, auch ohne Fencing und wenn {1} nicht erreichbar ist")

@@ -47,8 +47,8 @@ bool hold_baseline(RunContext& run) {
     sleep_until(Deadline::after(run.fitted.baseline), run.stop);
   }
   if (!watches_service(run.scenario)) return !run.stopped();
-  run.phase("baseline",
-            fmt::format("the steady state must hold for {}", format_duration(run.fitted.baseline)));
+  run.phase("baseline", fmt::format("the service must be healthy for {}",
+                                    format_duration(run.fitted.baseline)));
   outlast_page_cache(run);
   const Nanos slack = run.cluster.scaled(std::chrono::seconds(20));
   const Deadline steady_by = Deadline::after(run.fitted.baseline + slack);

@@ -8,7 +8,7 @@ namespace {
 
 std::string outage_words(const Price& price) {
   if (const auto& outage = price.earlier.outage)
-    return outage->count() == 0 ? "not in earlier runs"
+    return outage->count() == 0 ? "no outage in earlier runs"
                                 : fmt::format("up to {} in earlier runs", format_roughly(*outage));
   if (price.is_rehearsal || price.faults_last.count() == 0) return "not expected";
   return fmt::format("unknown before the first run; the fault lasts up to {}",

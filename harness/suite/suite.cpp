@@ -144,7 +144,7 @@ Result<std::string> suite_cost(const Scenario& scenario) {
   const Threshold& threshold = *scenario.threshold;
   ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(threshold));
   const ThresholdSearch search(levels.size(), threshold.repeat);
-  return fmt::format("{} from {} to {} in {} levels: at most {} runs, each of {} or more",
+  return fmt::format("`{}` from {} to {} in {} levels: at most {} runs, each of {} or more",
                      threshold.vary, levels.front().text, levels.back().text, levels.size(),
                      search.most_trials(), format_duration(each + threshold.settle));
 }

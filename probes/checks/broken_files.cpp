@@ -40,8 +40,7 @@ CheckResult judge(const CheckContext& context) {
   std::vector<Text> kinds;
   for (const auto& [found_as, count] : counts)
     kinds.push_back({Msg::bf_count, {CountValue{count}, inner(found_text(found_as))}});
-  result.message = {Msg::bf_found,
-                    {CountValue{broken.size()}, CountValue{rpo.acknowledged}, std::move(kinds)}};
+  result.message = {Msg::bf_found, {CountValue{broken.size()}, std::move(kinds)}};
   if (!facts.evidence_folder.empty())
     result.message = clauses(result.message, {Msg::bf_kept, {facts.evidence_folder}});
   return result;

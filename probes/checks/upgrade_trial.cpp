@@ -92,6 +92,9 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
   for (const auto& count : json_at(steps, {"contents", "counts"}).items())
     result.counts[count.key()] = json_integer_at(count.value(), {}).value_or(0);
   if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);
+  const Text& last = result.steps.back().what;
+  if (result.verdict == Verdict::fail && last.has(Msg::try_lost) && !last.has(Msg::with_note))
+    result.notes.emplace_back(Msg::try_names_hint);
   const auto setting = [&step](const char* name) {
     return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
   };

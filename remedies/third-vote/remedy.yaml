@@ -3,8 +3,8 @@ what:
   en: A third vote
   de: Eine dritte Stimme
 change:
-  en: give Corosync a third vote, from corosync-qnetd on a node without data
-  de: Corosync eine dritte Stimme geben, durch corosync-qnetd auf einem Knoten ohne Daten
+  en: prepare an automatic failover by setting up Corosync, with a third vote from a node without data
+  de: für ein automatisches Failover Corosync einrichten, mit einer dritten Stimme von einem Knoten ohne Daten
 cost:
   en: Corosync on both nodes with data, and a small daemon on a third.
   de: Corosync auf beiden Knoten mit Daten und ein kleiner Dienst auf einem dritten.

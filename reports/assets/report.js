@@ -94,14 +94,16 @@
   }
 
   // ---- phases ----
+  // A phase is named after the step that ends it, except for the baseline.
+  function phaseName(p) { return p.is_baseline ? p.name : say('until') + ' ' + p.name; }
   function drawPhases(parent) {
     const svg = svgPanel(parent, 48);
-    el(svg, 'text', {x: 10, y: 11, class: 'quiet'}, say('phases: until …'));
+    el(svg, 'text', {x: 10, y: 11, class: 'quiet'}, say('phases'));
     phases.forEach((p, i) => {
       if (!visible(p.begin, p.end)) return;
       const a = clampX(x(p.begin)), b = clampX(x(p.end));
       el(svg, 'rect', {x: a, y: 18, width: Math.max(b - a, 1), height: 24, fill: css(i % 2 ? '--phase-a' : '--phase-b')});
-      const label = fit(p.name, b - a - 10);
+      const label = fit(phaseName(p), b - a - 10);
       if (b - a > 24 && label) el(svg, 'text', {x: a + 5, y: 34}, label);
     });
     if (data.down !== null && data.down !== undefined) {
@@ -310,7 +312,7 @@
     item(first, fixed(ms / 1000, 2) + ' s', '');
     if (faults.length) item(first, duration(ms - faults[0].begin), say(ms >= faults[0].begin ? 'after the fault' : 'before the fault'));
     const phase = phases.find(p => ms >= p.begin && ms < p.end);
-    if (phase) item(first, say('until') + ' ' + phase.name, '(' + duration(phase.end - phase.begin) + ')');
+    if (phase) item(first, phaseName(phase), '(' + duration(phase.end - phase.begin) + ')');
     const second = div(readout);
     for (const p of probes) {
       if (!p.service) continue;

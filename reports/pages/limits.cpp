@@ -132,7 +132,9 @@ Section limits_table(const LimitsReport& report) {
          with_notes(level_words(row, row.today), {peak_text(row)}),
          with_notes(level_words(row, row.limit), {row.limit ? origin_text(row) : Text()}),
          with_notes(left ? amount_text(row, std::max(0.0, *left)) : Text(), {days_left_text(row)}),
-         with_notes(with_notes(row.effect, notes_of_limit(row)), {row.command})});
+         with_notes(
+             with_notes(row.effect, notes_of_limit(row)),
+             {row.command.empty() ? Text() : labelled(Msg::lim_measure_this, row.command)})});
   }
   return {Msg::lim_every_resource, {std::move(table)}};
 }

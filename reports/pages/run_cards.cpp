@@ -135,7 +135,12 @@ Cards::Card redundancy_card(const RunReport& report, const View& view) {
     card.limit = {Msg::run_predicted,
                   {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;
-  if (report.rto.redundancy_ms) show_bound(time_value(*report.rto.redundancy_ms), view, card);
+  if (report.rto.redundancy_ms) {
+    const OutageValue time = time_value(*report.rto.redundancy_ms);
+    show_bound(time, view, card);
+    if (view.one_screen && time.has_bound())
+      card.line = {Msg::card_after_test_end, {DurationValue{*time.ended_by_test_ms}}};
+  }
   card.tone =
       tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
   return card;
@@ -168,7 +173,7 @@ Section run_figures(const RunReport& report, const View& view) {
       cards.cards.push_back(std::move(card));
   cards.cards.push_back(redundancy_card(report, view));
   if (report.alarm) cards.cards.push_back(alarm_card(*report.alarm));
-  return {{}, {std::move(cards)}};
+  return {report.is_rehearsal() ? Msg::heading_production : Text(), {std::move(cards)}};
 }
 
 }  // namespace ernstfall

@@ -237,6 +237,7 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
   }
   for (const PhaseSpan& phase : report.phases)
     head["phases"].push_back({{"name", say(language, phase.until->words)},
+                              {"is_baseline", phase.until == &step::kBaseline},
                               {"begin", to_ms(phase.begin)},
                               {"end", to_ms(phase.end)},
                               {"proof", say(language, phase.proof)}});

@@ -153,8 +153,7 @@ Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
       fault, program, {drbd.resource, drbd.disk, fmt::format("{:.0f}", fault.param("room").number)},
       fmt::format(
           "copy {} on {}, mount and check the copy, and start the service on it in a private "
-          "network; replication goes on, but a disk outside device-mapper is detached twice, "
-          "briefly",
+          "network; replication goes on with LVM, and pauses twice for a moment with other disks",
           drbd.resource, node),
       "a copy of " + drbd.resource + " is there");
   for (const std::string& peer : drbd.nodes)

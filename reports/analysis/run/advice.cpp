@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "harness/cluster/pods_runbook.h"
 #include "harness/core/text.h"
 #include "harness/drbd/managers.h"
 #include "harness/drbd/options.h"
@@ -67,7 +68,8 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
     report.next_steps.push_back(
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
-            : advice_of("runbook").change);
+        : has_runbook(cluster) ? Text(Msg::next_try_runbook)
+                               : advice_of("runbook").change);
   for (const DrbdManager& manager : kDrbdManagers)
     if (settings.contains(fmt::format("node: {} unit {}", survivor, manager.unit))) {
       report.next_steps.push_back({no_failover ? Msg::next_manager_log : Msg::next_manager_alone,

@@ -195,6 +195,23 @@ Text disturbance_story(const RunReport& report) {
   return {Msg::series_disturbed, {inner(check->message)}};
 }
 
+Text files_story(const RunReport& report) {
+  const RpoResult& rpo = report.rpo;
+  Text story;
+  for (const CheckResult& check : report.checks) {
+    const bool tells_broken = check.name == kBrokenFiles.name && rpo.broken > 0;
+    const bool tells_lost = rpo.lost > 0
+                                ? check.name == kRpo.name
+                                : check.name == kStaleReads.name && !check.evidence.empty();
+    // Only a stuck file is broken without being lost.
+    const bool is_subset = tells_broken && !story.empty() && rpo.stuck == 0;
+    if (tells_broken || tells_lost)
+      story = sentences(story,
+                        {is_subset ? Msg::why_among_lost : Msg::why_lost, {inner(check.message)}});
+  }
+  return story;
+}
+
 // Whether the losses point at DRBD or at the service.
 Text blocks_story(const RunReport& report) {
   if (!report.blocks) return {};
@@ -241,13 +258,7 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
   const Text outage =
       sentences(disturbance_story(report),
                 report.is_series() ? series_story(report) : recovery_story(report, facts, cluster));
-  Text data;
-  for (const CheckResult& check : report.checks)
-    if ((check.name == kBrokenFiles.name && report.rpo.broken > 0) ||
-        (report.rpo.lost > 0 ? check.name == kRpo.name
-                             : check.name == kStaleReads.name && !check.evidence.empty()))
-      data = sentences(data, {Msg::why_lost, {inner(check.message)}});
-  data = sentences({data, blocks_story(report), open_questions(report)});
+  const Text data = sentences({files_story(report), blocks_story(report), open_questions(report)});
   return data.empty() ? outage : Text(Msg::why_outage_and_data, {inner(outage), inner(data)});
 }
 

@@ -20,6 +20,7 @@ no_way_back() {
 loses_files() {
   version 1 loses
   trial_has '.counts | .missing == 1 and .changed == 1'
+  check "the page says how to see which" grep -qF -- --show-names "$runs/latest/report.html"
   not_recorded diary
 }
 names_if_asked() {

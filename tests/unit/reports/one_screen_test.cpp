@@ -51,6 +51,13 @@ TEST(OneScreen, NamesAndAdvisesOnBothMissedLimits) {
                                        HasSubstr("Against the outage: write a runbook")));
 }
 
+TEST(OneScreen, DoesNotAskForARunbookThatIsThere) {
+  mocks::SyntheticRun run = mocks::kill_prod();
+  run.cluster.runbook.emplace().steps.emplace_back();
+  EXPECT_THAT(screen_of(assembled(run)), AllOf(HasSubstr("with the cluster file's runbook"),
+                                               Not(HasSubstr("write a runbook"))));
+}
+
 TEST(OneScreen, NeverHidesACheckThatNothingElseTellsOf) {
   RunReport report = assembled(mocks::kill_prod());
   report.checks.push_back({"converged", Verdict::fail, "mirror is Inconsistent", {}});

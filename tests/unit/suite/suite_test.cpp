@@ -204,7 +204,7 @@ TEST_F(Suite, FindsTheDelayAtWhichAServiceBreaks) {
   EXPECT_LE(state.runs.size(),
             2 * std::log2(static_cast<double>(levels.size() - 1)) + scenario_.threshold->repeat);
   EXPECT_THAT(suite_cost(scenario_).value(),
-              HasSubstr("delay from 10ms to 1s in 50 levels: at most 14 runs, each of"));
+              HasSubstr("`delay` from 10ms to 1s in 50 levels: at most 14 runs, each of"));
 }
 
 TEST_F(Suite, AThresholdStoppedAfterEachRunComesToTheSame) {
