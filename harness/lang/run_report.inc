@@ -162,7 +162,7 @@ MESSAGE(rates_unknown, "{0}; the service's capacity is unknown: it answered badl
 MESSAGE(run_rates, "Request rates: {0}", "Anfrageraten: {0}")
 MESSAGE(fact_rates, "request rates", "Anfrageraten")
 
-MESSAGE(card_by, "measured by {0} every {1}; {2}", "gemessen mit {0}, alle {1}; {2}")
+MESSAGE(card_by, "measured by {0} every {1}", "gemessen mit {0}, alle {1}")
 MESSAGE(card_of, "of {0}", "von {0} bestätigten")
 MESSAGE(card_read_back, "every acknowledged write read back and hashed", "jeder bestätigte Schreibvorgang zurückgelesen und per Hashwert verglichen")
 MESSAGE(card_not_read, "nothing was read back from the disk", "nichts wurde vom Datenträger zurückgelesen")

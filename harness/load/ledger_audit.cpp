@@ -322,12 +322,13 @@ class Audit {
       refused += item.last == AuditAnswer::away || item.last == AuditAnswer::broken ? 1 : 0;
     }
     if (missing == 0) return;
-    plan_.say(fmt::format(
-        "{} of {} writes are not read back yet ({} refused, {} still being processed){}; asking "
-        "again for up to {}",
-        missing, items_.size(), refused, processing,
-        away_ ? ", because the service does not answer" : "",
-        format_duration(deadline_.remaining())));
+    plan_.say(
+        fmt::format("{} of {} attempted writes are still to be checked ({} refused, {} still being "
+                    "processed){}; asking "
+                    "again for up to {}",
+                    missing, items_.size(), refused, processing,
+                    away_ ? ", because the service does not answer" : "",
+                    format_duration(deadline_.remaining())));
   }
 
   // The deadline is there, or nothing is left to ask.

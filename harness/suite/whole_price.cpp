@@ -21,10 +21,13 @@ WholePrice& WholePrice::operator+=(const WholePrice& more) {
   return *this;
 }
 
-std::string WholePrice::words() const {
-  return fmt::format("{} in about {}; users may be cut off for {} of that; up to {} are sent",
-                     runs == 1 ? "one run" : fmt::format("up to {} runs", runs),
-                     format_roughly(time), format_roughly(outage), format_bytes(bytes));
+std::string WholePrice::words(bool on_twin) const {
+  const std::string duration =
+      fmt::format("{} in about {}", runs == 1 ? "one run" : fmt::format("up to {} runs", runs),
+                  format_roughly(time));
+  if (on_twin) return duration;
+  return fmt::format("{}; users may be cut off for {} of that; up to {} are sent", duration,
+                     format_roughly(outage), format_bytes(bytes));
 }
 
 Result<WholePrice> whole_price(const Scenario& scenario, const Price& each) {

@@ -12,7 +12,7 @@ struct WholePrice {
   std::uint64_t bytes = 0;
 
   WholePrice& operator+=(const WholePrice& more);
-  std::string words() const;
+  std::string words(bool on_twin = false) const;  // a twin has no users to cut off
 };
 // `each` is the price of one run.
 Result<WholePrice> whole_price(const Scenario& scenario, const Price& each);

@@ -56,6 +56,9 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
     if (!contains(missing, name) && !contains(scenarios, &Scenario::name, name))
       return tl::unexpected(why_not_offered(name, missing, cluster, request));
   Agenda agenda;
+  if (uses_twin(request))
+    agenda.text = fmt::format(
+        "These run on a twin, which is a lab like {}. Your users notice nothing.\n", cluster.name);
   const PriceList prices(request.runs, cluster);
   WholePrice sum;
   Argv not_on_twin;
@@ -68,17 +71,17 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
       ERNSTFALL_TRY(const WholePrice price, whole_price(*fitted, prices.of(*fitted)));
       sum += price;
       agenda.names.push_back(name);
-      agenda.text += fmt::format("{}{}\n  {}\n", name,
-                                 one.resumes.empty() ? "" : " (begun already)", price.words());
+      agenda.text +=
+          fmt::format("{}{}\n  {}\n", name, one.resumes.empty() ? "" : " (begun already)",
+                      price.words(uses_twin(request)));
     } else {
       agenda.text += to_string(fitted.error()) + "\n";
     }
   }
-  agenda.text += agenda.names.empty()
-                     ? "nothing is left to measure here\n"
-                     : fmt::format("in all, on {}{}:\n  {}\n",
-                                   uses_twin(request) ? "a twin, which spares the users of " : "",
-                                   cluster.name, sum.words());
+  agenda.text += agenda.names.empty() ? "nothing is left to measure here\n"
+                                      : fmt::format("in all, on {}{}:\n  {}\n",
+                                                    uses_twin(request) ? "the twin of " : "",
+                                                    cluster.name, sum.words(uses_twin(request)));
   if (!not_on_twin.empty())
     agenda.text += fmt::format(
         "a twin's memory, processors and disks are not yours, so these need --in-place:\n  {}\n",

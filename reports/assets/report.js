@@ -257,7 +257,7 @@
     if (plot) { plot.destroy(); plot = null; }
     host.textContent = '';
     const service = probes.filter(p => p.service), others = probes.filter(p => !p.service && p.name.startsWith('node.'));
-    drawPhases(host);
+    if (phases.length) drawPhases(host);
     drawStrips(host, service, say('what users got'));
     drawLatency(host);
     drawLanes(host);

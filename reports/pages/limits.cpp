@@ -1,5 +1,7 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
 #include "harness/core/lists.h"
+#include "harness/limits/searches.h"
+#include "probes/checks/household.h"
 #include "reports/pages/limits_words.h"
 #include "reports/pages/user_load.h"
 #include "reports/render.h"
@@ -116,6 +118,14 @@ Cell warning_cell(const FirstWarning& warning) {
                     {warning.alert});
 }
 
+// The way that spares the users comes first.
+std::vector<Text> how_to_measure(const LimitsReport& report, const Limit& row) {
+  if (row.command.empty()) return {};
+  const bool suits_twin = carries_over_from_twin(row.resource) && !report.twin_command.empty();
+  return {suits_twin ? labelled(Msg::lim_measure_this_on_twin, report.twin_command) : Text(),
+          labelled(Msg::lim_measure_this, row.command)};
+}
+
 Section limits_table(const LimitsReport& report) {
   Table table{{},
               {{Msg::lim_col_state, false, Column::verdict},
@@ -132,9 +142,7 @@ Section limits_table(const LimitsReport& report) {
          with_notes(level_words(row, row.today), {peak_text(row)}),
          with_notes(level_words(row, row.limit), {row.limit ? origin_text(row) : Text()}),
          with_notes(left ? amount_text(row, std::max(0.0, *left)) : Text(), {days_left_text(row)}),
-         with_notes(
-             with_notes(row.effect, notes_of_limit(row)),
-             {row.command.empty() ? Text() : labelled(Msg::lim_measure_this, row.command)})});
+         with_notes(with_notes(row.effect, notes_of_limit(row)), how_to_measure(report, row))});
   }
   return {Msg::lim_every_resource, {std::move(table)}};
 }

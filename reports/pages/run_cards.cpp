@@ -44,9 +44,8 @@ Cards::Card outage_card(const RunReport& report, const View& view) {
   card.limit = allowed(report.rto_allowed_ms);
   card.tone = within(rto, report.rto_allowed_ms);
   if (!rto.probe.empty())
-    card.note = {
-        Msg::card_by,
-        {rto.probe, DurationValue{rto.probe_period_ms}, inner(how_recovered(rto.recovered_by))}};
+    card.note = clauses({Msg::card_by, {rto.probe, DurationValue{rto.probe_period_ms}}},
+                        rto.outage_observed ? how_recovered(rto.recovered_by) : Text());
   if (rto.reaction_ms) {
     const Text assumed(Msg::card_reaction, {DurationValue{*rto.reaction_ms}});
     card.line = with_note(card.value, assumed);
