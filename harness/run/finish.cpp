@@ -48,6 +48,14 @@ void keep_evidence(RunContext& run, Deadline deadline) {
   run.progress.note("some files are broken, and stay in the folder " + run_folder(kEvidence));
 }
 
+void end_watch(RunContext& run) {
+  run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
+  run.event(kinds::kWatchEnded);
+  run.traffic->stop_probes();
+  run.streams.stop();
+  run.progress.watch(nullptr);
+}
+
 }  // namespace
 
 // What is left is journalled as an undo of its own: the run is dirty until `heal` finds no difference
@@ -86,13 +94,12 @@ void collect(RunContext& run) {
   run.traffic->stop_load();
   // Under a rate limit the probes would use up what the read-back needs.
   run.traffic->ease_probes(std::ranges::any_of(run.board->views(), &SourceView::was_turned_away));
+  // Beside the probes, the read-back would overload a slow service that a rehearsal is to spare.
+  const bool reads_alone = run.traffic->spares_service();
+  if (reads_alone) end_watch(run);
   if (const auto audit = run.traffic->audit(run.within(kAuditMax), run.stop, run.say); !audit)
     run.progress.warn("audit: " + to_string(audit.error()));
-  run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
-  run.event(kinds::kWatchEnded);
-  run.traffic->stop_probes();
-  run.streams.stop();
-  run.progress.watch(nullptr);
+  if (!reads_alone) end_watch(run);
   const Thread logs(
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
   // Files cannot be removed from a dead volume: try once, leave the rest to heal.

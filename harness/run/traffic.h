@@ -36,6 +36,7 @@ class Traffic {
   void stop_load();
   // Only those with LoadSpec::spares_service.
   void stop_sparing_loads();
+  bool spares_service() const { return !sparing_.empty(); }
   void ease_probes(bool eased) { probes_->ease(eased); }
   // Suspends block canary writes until resume_canary(), while the volume is moved.
   void pause_canary();

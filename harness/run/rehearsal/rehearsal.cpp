@@ -103,6 +103,8 @@ void Rehearsal::record(std::string_view step, const Result<Text>& result, nlohma
 }
 
 void Rehearsal::flush_primary() {
+  // Later files are not in the copy, and the probes still see what users would.
+  if (run_.traffic) run_.traffic->stop_sparing_loads();
   deadline_ = run_.within(step_.hold);
   flushed_at_ = run_.clock.now();
   flushed_ = on(primary_)(embedded::rehearsal_replicas_sh, {"flush", run_.cluster.drbd->mount});
@@ -153,8 +155,6 @@ void Rehearsal::examine_copy(const std::stop_token& stop) {
 
 void Rehearsal::take_steps() {
   const TimeNs copied_at = run_.clock.now();
-  // Later files are not in the copy, and the probes still see what users would.
-  if (run_.traffic) run_.traffic->stop_sparing_loads();
   const auto how = on_copy(embedded::rehearsal_copy_sh, {"method"});
   if (!how) return record("copy", tl::unexpected(how.error()));
   const bool detached = contains(*how, "detached");
