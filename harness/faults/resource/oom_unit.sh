@@ -7,6 +7,26 @@
 slice() { echo "/sys/fs/cgroup$(dirname "$(cat "$keep/cgroup")")"; }
 kills() { awk '$1 == "oom_kill" {print $2}' "$(slice)/memory.events" 2>/dev/null; }
 dropins() { echo "/run/systemd/system.control/$(cat "$keep/id").d"; }
+delay_file() { echo "$(dropins)/zz-ernstfall-restart-delay.conf"; }
+
+# A restart before systemd knows the limit would begin without one, and could meet it inside exec, which a user-mode kernel
+# does not survive.
+delay_restart() {
+  case $(prop Restart) in '' | no) return 0 ;; esac
+  prop RestartUSec >"$keep/restart-delay"
+  mkdir -p "$(dropins)" && printf '[Service]\nRestartSec=1h\n' >"$(delay_file)" && systemctl daemon-reload ||
+    no "the restart of $unit cannot be delayed"
+}
+is_delayed() {
+  [ -e "$(delay_file)" ] || { [ -s "$keep/restart-delay" ] && [ "$(prop RestartUSec)" != "$(cat "$keep/restart-delay")" ]; }
+}
+# systemd counts the unit's own delay from its end, so a restart that is due begins now.
+allow_restart() {
+  is_delayed || return 0
+  rm -f "$(delay_file)"
+  rmdir "$(dropins)" "$(dirname "$(dropins)")" 2>/dev/null
+  systemctl daemon-reload
+}
 
 ready() {
   unit_ready
@@ -35,10 +55,12 @@ apply() {
   [ -s "$keep/kills" ] || no "the kernel counts no OOM kills in $(slice)"
   limit=65536
   mv "$keep/limits.new" "$keep/limits"
+  delay_restart
   begin
   [ ! -e "$c/memory.swap.max" ] || echo 0 >"$c/memory.swap.max"
   timeout $((60 * time_scale)) sh -c 'echo "$1" >"$2"' sh "$limit" "$c/memory.max" 2>/dev/null
   timeout $((60 * time_scale)) systemctl set-property --runtime -- "$unit" MemoryMax="$limit" MemorySwapMax=0 || no "systemctl does not limit the memory of $unit"
+  allow_restart
 }
 
 confirm() {
@@ -61,6 +83,7 @@ undo() {
       rmdir "$d" "${d%/*}" 2>/dev/null
       systemctl daemon-reload
     fi
+    allow_restart
     if c=$(cgroup); then # as when systemd never heard of the limit
       [ "$(cat "$c/memory.max")" = "$kernel" ] || echo "$kernel" >"$c/memory.max"
       [ -z "$kernel_swap" ] || [ "$(cat "$c/memory.swap.max")" = "$kernel_swap" ] || echo "$kernel_swap" >"$c/memory.swap.max"
@@ -73,6 +96,7 @@ undone() {
   if [ -s "$keep/limits" ]; then
     read -r max swap kernel kernel_swap <"$keep/limits"
     [ "$(prop MemoryMax) $(prop MemorySwapMax)" = "$max $swap" ] || no "$unit has the limits $(prop MemoryMax) and $(prop MemorySwapMax), not $max and $swap"
+    ! is_delayed || no "the restart of $unit is still delayed"
     for f in "$(dropins)/50-MemoryMax.conf" "$(dropins)/50-MemorySwapMax.conf"; do [ ! -e "$f" ] || no "$f is still there"; done
     if c=$(cgroup); then
       [ "$(cat "$c/memory.max")" = "$kernel" ] || no "the kernel still limits $unit to $(cat "$c/memory.max")"

@@ -36,7 +36,7 @@ if ($args =~ /^show -p (\S+) --value/) {
 elsif ($args =~ /^stop/) { put("$unit.ActiveState", "inactive") }
 elsif ($args =~ /^reset-failed/) { put("$unit.ActiveState", "inactive") if get("$unit.ActiveState", "") eq "failed" }
 elsif ($args =~ /^list-units/) { for my $f (glob "$W/*.ActiveState") { my ($u) = $f =~ m{.*/(.*)\.ActiveState}; print "$u loaded active running\n" if get("$u.ActiveState", "") eq "active" } }
-elsif ($args eq "daemon-reload") {}
+elsif ($args eq "daemon-reload") { put("web.service.RestartUSec", (grep { !/Memory/ } glob "$W/control/web.service.d/*") ? "1h" : "100ms") }
 else { die "what? $args" }
 )pl";
 
@@ -151,6 +151,32 @@ TEST_F(OutOfMemory, AUnitThatComesBackByItselfIsGivenItsMemoryBack) {
   EXPECT_TRUE(bench.confirm(in_unit()).ok);
   EXPECT_TRUE(bench.fire(in_unit()).ok);
   EXPECT_EQ(bench.read("cg/system.slice/web.service/memory.max"), "max\n");
+}
+
+class OutOfMemoryWithRestart : public OutOfMemory {
+ protected:
+  OutOfMemoryWithRestart() {
+    bench.write("web.service.Restart", "on-failure\n");
+    bench.write("web.service.RestartUSec", "100ms\n");
+  }
+};
+
+TEST_F(OutOfMemoryWithRestart, TheRestartWaitsUntilSystemdKnowsTheLimit) {
+  bench.tool("timeout", "cat $W/web.service.RestartUSec >>$W/delays; shift; \"$@\"; sh $W/kernel");
+  hold(in_unit());
+  EXPECT_EQ(bench.read("delays"), "1h\n1h\n") << "at the kill, and when systemd is told";
+  EXPECT_EQ(bench.read("web.service.RestartUSec"), "100ms\n");
+  EXPECT_TRUE(bench.fire(in_unit()).ok);
+  EXPECT_FALSE(bench.has("control"));
+}
+
+TEST_F(OutOfMemoryWithRestart, ADelayThatWasLeftIsSeenAndUndone) {
+  bench.tool("timeout", "exit 1");
+  EXPECT_FALSE(bench.apply(in_unit()).ok);
+  EXPECT_THAT(bench.undone(in_unit()).err, HasSubstr("still delayed"));
+  EXPECT_TRUE(bench.fire(in_unit()).ok);
+  EXPECT_EQ(bench.read("web.service.RestartUSec"), "100ms\n");
+  EXPECT_FALSE(bench.has("control"));
 }
 
 TEST_F(OutOfMemory, PlantedNoKillOrSomebodyElsesIsNotConfirmed) {
