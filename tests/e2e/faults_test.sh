@@ -93,6 +93,7 @@ try_group() { # INDEX...; $tried: how many of them are decided
   say "$n of $total faults in $((SECONDS - begun)) s, exit $status"
   if ! grep -q 'every node is as it was' "$work/run.log" || [ $n -lt $total ]; then
     cat "$work/run.log" >&3
+    "$top/tests/e2e/ended_machines" "$program" "$lab" >&3 # a reset loses the consoles
     # The next fault must not pay for this one.
     "$program" heal "$work/runs/latest" >>"$work/heal.log" 2>&1 || "$program" lab reset --lab "$lab" >/dev/null 2>&1
     # One that was not even begun is tried again as the first of a group, and then it is its own fault.
