@@ -56,6 +56,8 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::stop_toke
       primary_(primary_in(run.plan.state)),
       stop_(std::move(stop)),
       deadline_(run.within(step_.hold)) {
+  // The baseline's files are enough for the copy, and from here on the Primary has our work, too.
+  if (run.traffic) run.traffic->stop_sparing_loads();
   run.phase("examine", fmt::format("the replicas on {} and {}", primary_, standby_));
   if (run.cluster.service)
     secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
@@ -103,8 +105,6 @@ void Rehearsal::record(std::string_view step, const Result<Text>& result, nlohma
 }
 
 void Rehearsal::flush_primary() {
-  // Later files are not in the copy, and the probes still see what users would.
-  if (run_.traffic) run_.traffic->stop_sparing_loads();
   deadline_ = run_.within(step_.hold);
   flushed_at_ = run_.clock.now();
   flushed_ = on(primary_)(embedded::rehearsal_replicas_sh, {"flush", run_.cluster.drbd->mount});
