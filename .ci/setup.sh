@@ -48,13 +48,12 @@ install_packages() { # SECTION...
   say "installed after $((SECONDS - began)) s"
 }
 
-# Every 20 s how far it is, and how long the rest takes at that rate.
+# No time is estimated, because a few of the steps take nearly all of it.
 tell_progress() {
   local began=$SECONDS done_steps all
-  while sleep 20; do
+  while sleep 30; do
     read -r done_steps all < <(sed -n 's/^\[\([0-9]*\)\/\([0-9]*\)\].*/\1 \2/p' build.log | tail -n 1) || continue
-    [ "$done_steps" -gt 0 ] || continue
-    say "building: $done_steps of $all steps after $((SECONDS - began)) s, about $(((SECONDS - began) * (all - done_steps) / done_steps)) s to go"
+    say "building: $done_steps of $all steps after $((SECONDS - began)) s"
   done
 }
 

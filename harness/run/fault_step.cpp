@@ -221,7 +221,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     }
   }
   if (end == StepEnd::held) {
-    run.progress.note("in effect, and seen to be");
+    run.progress.note("confirmed: the fault is in effect");
     const auto hold = [&](const std::stop_token& over) {
       rehearsal ? rehearsal->examine_copy(over) : hold_fault(run, planned, lane, over);
     };
@@ -234,10 +234,10 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                                    [](const Target& target) { return target.outcome.touched; });
   if (touched) {
     run.touched = true;
-    run.phase("undo", "taking " + planned.step.fault + " away");
+    run.phase("undo", "ending " + planned.step.fault);
   }
   if (!undo_together(run, targets)) return StepEnd::dirty;
-  if (touched) run.progress.note("undone, and seen to be");
+  if (touched) run.progress.note("confirmed: the fault is undone");
   return stop.stop_requested() ? StepEnd::stopped : end;
 }
 

@@ -33,7 +33,7 @@ look_from() { # FAULT: what the run says when its effect can be looked for
   case $1 in
     # They may be back as soon as it is confirmed.
     node.power-cycle | node.reboot | node.crash | unit.restart | k8s.pod-kill | k8s.pod-delete) echo 'inject  ' ;;
-    *) echo 'in effect, and seen to be' ;;
+    *) echo 'confirmed: the fault is in effect' ;;
   esac
 }
 scenario() { # INDEX...: as JSON, which is YAML
@@ -63,9 +63,9 @@ try_group() { # INDEX...; $tried: how many of them are decided
     n=$((n + 1))
     until_count "$(look_from "${faults[i]}")" $n || break
     seen_while_it_holds $n "$i" && : >"$work/seen.$i"
-    until_count 'in effect, and seen to be' $n || break
+    until_count 'confirmed: the fault is in effect' $n || break
     [ "$(count_of 'undo  ')" -ge $n ] || kill -USR1 $pid 2>/dev/null || true # seen: need not hold any longer
-    until_count 'undone, and seen to be' $n || break
+    until_count 'confirmed: the fault is undone' $n || break
     (eventually 60 not_seen "${observers[i]}" "${commands[i]}" && : >"$work/gone.$i") &
     gone[i]=$!
   done

@@ -31,7 +31,7 @@ test_kill_prod() {
   "$program" report "$run" >"$work/run.out" 2>>"$work/run.log" || die "no report"
   cat "$work/run.out"
   check "the fault was seen to take effect" result '.fault.confirmed_at != null' "$run"
-  check "the fault was undone, and seen to be" result '.fault.undone_at != null' "$run"
+  check "the undo was confirmed" result '.fault.undone_at != null' "$run"
   check "an outage of at least the 45 s without power" result '.rto.lower_ms > 40000' "$run"
   check "the outage's bounds are not further apart than four probe periods and a timeout" \
     result '.rto.upper_ms - .rto.lower_ms <= 4 * .rto.probe_period_ms + 4000' "$run"
