@@ -13,7 +13,8 @@
 namespace ernstfall {
 namespace {
 
-constexpr double kSameWithinMs = 3000;
+// DRBD tries to reconnect every ten seconds by default, so chance decides that much.
+constexpr double kSameOneCopyWithinMs = 10'000;
 constexpr double kSameUploadWithinMs = 100;
 // Single runs scatter, so a step has to save a twentieth of the minutes.
 constexpr double kWorthAStep = 0.95;
@@ -87,7 +88,7 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
   if (before == nullptr || !before->counts || !after.counts) return change;
   if (!after.is_pair) change.outage = change_of(before->outage, after.outage);
   if (before->one_copy && after.one_copy)
-    change.one_copy = change_of(*before->one_copy, *after.one_copy);
+    change.one_copy = change_of(*before->one_copy, *after.one_copy, kSameOneCopyWithinMs);
   if (before->loss_window_ms && after.loss_window_ms)
     change.loss = (before->lost > 0) == (after.lost > 0) ? Change::same
                   : after.lost == 0                      ? Change::better
@@ -150,7 +151,7 @@ FaultFigures figures_of(const AssessedRun& run) {
   return figures;
 }
 
-Change change_of(const OutageValue& before, const OutageValue& after) {
+Change change_of(const OutageValue& before, const OutageValue& after, double same_within_ms) {
   if (!before.lower_ms || !after.lower_ms) return Change::unknown;
   if (is_open(before) && !is_open(after))
     return *after.lower_ms <= *before.lower_ms ? Change::better : Change::unknown;
@@ -158,8 +159,10 @@ Change change_of(const OutageValue& before, const OutageValue& after) {
     return *after.lower_ms > *before.lower_ms ? Change::worse : Change::unknown;
   if (!before.upper_ms || !after.upper_ms) return Change::unknown;
   // How long the test held its fault says nothing about the cluster.
-  return compare(before.after_test().lower_ms.value_or(0), after.after_test().lower_ms.value_or(0),
-                 kSameWithinMs);
+  const OutageValue was = before.after_test();
+  const OutageValue is = after.after_test();
+  if (was.lower_ms <= is.upper_ms && is.lower_ms <= was.upper_ms) return Change::same;
+  return compare(was.lower_ms.value_or(0), is.lower_ms.value_or(0), same_within_ms);
 }
 
 std::string_view step_state_name(StepState state) {

@@ -24,8 +24,9 @@ struct FaultFigures {
 FaultFigures figures_of(const AssessedRun& run);
 
 enum class Change { unknown, same, better, worse };
-// Single runs scatter, so less than a third, or less than a few seconds, is the same.
-Change change_of(const OutageValue& before, const OutageValue& after);
+// Single runs scatter, so less than a third, or less than `same_within_ms`, is the same. So are two
+// times whose bounds overlap.
+Change change_of(const OutageValue& before, const OutageValue& after, double same_within_ms = 3000);
 
 struct FaultChange {
   std::optional<FaultFigures> before;  // none: the scenario did not fit the cluster then

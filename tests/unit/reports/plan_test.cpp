@@ -51,6 +51,24 @@ TEST(PlanReport, OnlyAClearDifferenceCounts) {
   EXPECT_EQ(judged(power_cut(30), power_cut(30, 2000)).state, StepState::worse);
 }
 
+TEST(PlanReport, TimesWhoseBoundsOverlapAreTheSame) {
+  AssessedRun vague = power_cut(4);
+  vague.run.report.rto.upper_ms = 12'000;
+  EXPECT_EQ(judged(power_cut(11), vague).state, StepState::nothing);
+  EXPECT_EQ(judged(vague, power_cut(11)).state, StepState::nothing);
+  EXPECT_EQ(judged(power_cut(20), vague).state, StepState::helps);
+}
+
+TEST(PlanReport, ALuckyReconnectIsNoGainButAShorterResyncIs) {
+  const auto restored_after = [](double ms) {
+    AssessedRun run = power_cut(8);
+    run.run.report.rto.redundancy_ms = Bounds{20'000 + ms, 20'000 + ms, 20'000};
+    return run;
+  };
+  EXPECT_EQ(judged(restored_after(9000), restored_after(2000)).state, StepState::nothing);
+  EXPECT_EQ(judged(restored_after(40'000), restored_after(9000)).state, StepState::helps);
+}
+
 TEST(PlanReport, AStepIsNotChargedWithTheSlowUploadsOfAnEarlierOne) {
   AssessedRun first = power_cut(30, 40);
   first.run.folder = "as-it-is/1";
