@@ -2,7 +2,7 @@
 # node: what the program of a fault finds on its node. The program has five functions, and plan_scripts() has one of them
 # called with the arguments of the plan, under `sh`, without `set -e`:
 #
-#   ready    read-only; says no when the fault cannot or must not be applied here
+#   ready    read-only; says no when the fault cannot or must not be applied here; "price TEXT" is shown before the run
 #   apply    may fail in the middle; whatever it adds carries the mark
 #   confirm  looks at the effect by other means than apply's own exit
 #   undo     right at any time, any number of times, also when apply never ran or ran in part; removes by mark, never by

@@ -44,8 +44,9 @@ std::string node_script(const NodeProgram& program, const std::string& calls,
 FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Argv args,
                        std::string intended, std::string effect) {
   const std::string& node = target.node.name;
-  const auto does = [&](const std::string& name, const std::string& calls) {
-    return ScriptAction{name, node, target.token, node_script(program, calls, name), args};
+  const auto does = [&](std::string words, const std::string& step, const std::string& calls) {
+    return ScriptAction{std::move(words), node, target.token, node_script(program, calls, step),
+                        args};
   };
   const auto sees = [&](std::string what, const std::string& calls) {
     return ScriptSees{std::move(what), node, target.token, node_script(program, calls), args};
@@ -53,9 +54,9 @@ FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Ar
   FaultPlan plan;
   plan.intended = std::move(intended);
   plan.preconditions = {sees("the fault can be applied", "ready \"$@\"")};
-  plan.apply = {does("apply", "apply \"$@\"")};
+  plan.apply = {does("begin the fault", "apply", "apply \"$@\"")};
   plan.confirm = {sees(std::move(effect), "confirm \"$@\"")};
-  const ScriptAction undo = does("undo", "take_turn\nundo \"$@\"");
+  const ScriptAction undo = does("end the fault", "undo", "take_turn\nundo \"$@\"");
   const ScriptSees undone = sees("nothing of the effect is left", "undone \"$@\"");
   plan.undo = {undo};
   plan.undone = {undone};

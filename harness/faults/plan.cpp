@@ -109,8 +109,9 @@ std::string describe(const Action& action) {
                                       format_duration(a.grace));
                  },
                  [](const ScriptAction& a) {
-                   return fmt::format("on {}: {}{}{}", a.node, a.name, a.args.empty() ? "" : ": ",
-                                      shell_quote(a.args));
+                   return fmt::format(
+                       "on {}: {}{}", a.node, a.name,
+                       a.args.empty() ? "" : " (arguments: " + shell_quote(a.args) + ")");
                  },
                  [](const UploadAction& a) {
                    return a.bytes == 0 ? std::string("delete the large file")

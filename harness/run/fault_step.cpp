@@ -221,7 +221,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     }
   }
   if (end == StepEnd::held) {
-    run.progress.note("confirmed: the fault is in effect");
+    run.progress.note(rehearsal ? "confirmed: the copy is there"
+                                : "confirmed: the fault is in effect");
     const auto hold = [&](const std::stop_token& over) {
       rehearsal ? rehearsal->examine_copy(over) : hold_fault(run, planned, lane, over);
     };
@@ -234,10 +235,11 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                                    [](const Target& target) { return target.outcome.touched; });
   if (touched) {
     run.touched = true;
-    run.phase("undo", "ending " + planned.step.fault);
+    run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
   }
   if (!undo_together(run, targets)) return StepEnd::dirty;
-  if (touched) run.progress.note("confirmed: the fault is undone");
+  if (touched)
+    run.progress.note(rehearsal ? "confirmed: the copy is gone" : "confirmed: the fault is undone");
   return stop.stop_requested() ? StepEnd::stopped : end;
 }
 

@@ -1,7 +1,7 @@
-// kubelet_limits: a line for the price, and the wait for a pressure taint to go.
+// kubelet_limits: the wait for a pressure taint to go.
 #include "harness/run/kubelet_limits.h"
 
-#include "harness/core/lists.h"
+#include "harness/core/text.h"
 #include "harness/core/units.h"
 
 namespace ernstfall {
@@ -21,14 +21,6 @@ std::set<std::string> pressure_taints(const ClusterState& state) {
 }
 
 }  // namespace
-
-void take_kubelet_limit(PlannedStep& planned, const std::string& node, const std::string& said) {
-  const bool crosses = said.starts_with("beyond-kubelet-limit ");
-  if (!crosses && !said.starts_with("within-kubelet-limit ")) return;
-  planned.crosses_kubelet_limit = planned.crosses_kubelet_limit || crosses;
-  add_once(planned.kubelet_notes,
-           fmt::format("{} on {}:{}", planned.step.fault, node, said.substr(said.find(' '))));
-}
 
 void wait_until_nodes_take_pods(const NodeSet& nodes, const PreflightResult& plan, const Say& say) {
   if (std::ranges::none_of(plan.faults, &PlannedStep::crosses_kubelet_limit)) return;

@@ -3,12 +3,12 @@
 
 #include <algorithm>
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
 #include "harness/run/bad_moment.h"
 #include "harness/run/guards.h"
 #include "harness/run/in_progress.h"
-#include "harness/run/kubelet_limits.h"
 #include "harness/run/recovery_settings.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/runbook_steps.h"
@@ -96,6 +96,15 @@ Status check_primary(const ClusterState& state, const Scenario& scenario, const 
   return {};
 }
 
+// The first word of what a fault's `ready` has said tells whether the rest belongs to the price.
+void take_price_note(PlannedStep& planned, const std::string& node, const std::string& said) {
+  const bool crosses = said.starts_with("beyond-kubelet-limit ");
+  if (!crosses && !said.starts_with("within-kubelet-limit ") && !said.starts_with("price ")) return;
+  planned.crosses_kubelet_limit = planned.crosses_kubelet_limit || crosses;
+  add_once(planned.price_notes,
+           fmt::format("{} on {}:{}", planned.step.fault, node, said.substr(said.find(' '))));
+}
+
 }  // namespace
 
 Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t seed,
@@ -126,7 +135,7 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
       if (!yes)
         return fail_at(Errc::refused, step.on_place.empty() ? step.fault : step.on_place,
                        "{} cannot be applied: {}", step.fault, to_string(yes.error()));
-      take_kubelet_limit(planned, target, yes->english());
+      take_price_note(planned, target, yes->english());
     }
     if (Power* power = nodes.power(target); power != nullptr) {
       ERNSTFALL_TRY(const bool on, power->is_on(deadline, stop));
@@ -311,14 +320,14 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
   for (const PlannedStep& planned : result.faults)
     for (const FaultPlan& plan : planned.plans) {
       const FaultStep& step = planned.step;
-      text += fmt::format(
-          "{} on {}, held for {}{}{}{}: {}\n", plan.fault, plan.node, format_duration(step.hold),
-          step.await_takeover ? " or until a failover" : "",
-          step.at ? ", at " + format_duration(*step.at) : "",
-          step.repeat > 1
-              ? fmt::format(", {} times with {} between", step.repeat, format_duration(step.pause))
-              : "",
-          plan.intended.english());
+      text += fmt::format("{} on {}, {} {}{}{}{}: {}\n", plan.fault, plan.node,
+                          rehearses(step) ? "for at most" : "held for", format_duration(step.hold),
+                          step.await_takeover ? " or until a failover" : "",
+                          step.at ? ", at " + format_duration(*step.at) : "",
+                          step.repeat > 1 ? fmt::format(", {} times with {} between", step.repeat,
+                                                        format_duration(step.pause))
+                                          : "",
+                          plan.intended.english());
       for (const Action& action : plan.apply) add("apply", describe(action));
       for (const Observation& seen : plan.confirm) add("confirm", describe(seen).english());
       for (const Action& action : plan.undo) add("undo", describe(action));

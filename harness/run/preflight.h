@@ -31,7 +31,7 @@ struct PlannedStep {
     bool operator==(const Target&) const = default;
   };
   std::vector<Target> planned_for = {};
-  std::vector<std::string> kubelet_notes = {};  // for the price
+  std::vector<std::string> price_notes = {};  // what only the nodes could tell
   bool crosses_kubelet_limit = false;
 };
 

@@ -29,7 +29,7 @@ Price price_with_failover(Scenario scenario, const Cluster& cluster, const Prefl
     step.end_when_recovered = true;
   }
   for (const PlannedStep& planned : plan.faults)
-    for (const std::string& note : planned.kubelet_notes) add_once(notes, note);
+    for (const std::string& note : planned.price_notes) add_once(notes, note);
   Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
   return price;

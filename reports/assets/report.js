@@ -90,7 +90,7 @@
   function shade(svg, height) {
     for (const f of faults)
       if (visible(f.begin, f.end))
-        el(svg, 'rect', {x: clampX(x(f.begin)), y: 0, width: Math.max(clampX(x(f.end)) - clampX(x(f.begin)), 1), height, fill: css('--shade')});
+        el(svg, 'rect', {x: clampX(x(f.begin)), y: 0, width: Math.max(clampX(x(f.end)) - clampX(x(f.begin)), 1), height, fill: css(data.is_harmless ? '--soft' : '--shade')});
   }
 
   // ---- phases ----

@@ -247,6 +247,13 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
                              {"text", mark_in(language, mark)},
                              {"severity", severity_name(mark.severity)}});
   if (language != Language::english) head["words"] = script_words(language);
+  // A rehearsal breaks nothing, so its span is neither red nor called a fault.
+  if (report.is_rehearsal()) {
+    head["is_harmless"] = true;
+    head["words"]["fault"] = say(language, Msg::reh_step_copy);
+    head["words"]["before the fault"] = say(language, Msg::reh_before_copy);
+    head["words"]["after the fault"] = say(language, Msg::reh_after_copy);
+  }
   std::string text = script_json(dump_json(head));
   text.pop_back();
   return text + ",\"probes\":" + probes_json(thin(history, grid)) + "}";

@@ -1,6 +1,7 @@
 // drbd_faults: faults of a DRBD resource, for DRBD 8.4 and 9.
 #include <algorithm>
 
+#include "harness/core/units.h"
 #include "harness/faults/catalog.h"
 #include "harness/faults/node_script.h"
 
@@ -153,9 +154,13 @@ Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
       fault, program, {drbd.resource, drbd.disk, fmt::format("{:.0f}", fault.param("room").number)},
       fmt::format(
           "copy {} on {}, mount and check the copy, and start the service on it in a private "
-          "network; replication goes on with LVM, and pauses twice for a moment with other disks",
+          "network",
           drbd.resource, node),
       "a copy of " + drbd.resource + " is there");
+  std::get<ScriptAction>(plan.apply.front()).name = fmt::format(
+      "take a snapshot of the disk; what is written to it stays in at most {} of memory",
+      format_bytes(static_cast<std::uint64_t>(fault.param("room").number)));
+  std::get<ScriptAction>(plan.undo.front()).name = "remove the snapshot and all that runs on it";
   for (const std::string& peer : drbd.nodes)
     if (peer != node)
       plan.preconditions.emplace_back(ScriptSees{

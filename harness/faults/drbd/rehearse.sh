@@ -28,11 +28,15 @@ ready() {
   no_upgrade
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; only a standby can rehearse"
   find_volume "$2"
-  ! swappable_name >/dev/null || return 0
+  if swappable_name >/dev/null; then
+    say "price replication goes on throughout, because $disk allows a snapshot while it is in use"
+    return
+  fi
   drbd_ready # attaching applies the configuration file
   # A majority does not count a peer that gave up its disk in good order; any other quorum does.
   rule=$(drbdsetup show "$res" | grep -E '^\s*quorum(\s+(all|[2-9])|-minimum-redundancy\s+(all|majority|[2-9]))' | tr -s ' \t' ' ')
   [ -z "$rule" ] || no "$disk would have to be detached for a moment, which could cost the Primary its quorum (${rule# })"
+  say "price $disk is detached twice for a moment, in which new writes reach only the Primary"
 }
 
 apply() {

@@ -172,7 +172,9 @@ Result<Text> judge_coverage(const Coverage& coverage, std::int64_t began_unix_s)
   const FigureValue used{format_bytes(coverage.used_bytes)};
   if (is_complete(coverage)) {
     const std::int64_t age_s = began_unix_s - oldest_unix_s(coverage);
-    if (age_s <= 0) return Text(Msg::reh_blocks_equal, {used});
+    // The file system's own count also has what it has not written yet.
+    const FigureValue compared{format_bytes(sum_of(coverage, &ComparedStretch::used_bytes))};
+    if (age_s <= 0) return Text(Msg::reh_blocks_equal, {compared});
     return Text(Msg::reh_blocks_round,
                 {CountValue{nights_spanned(to_ms(age_s * kNsPerSecond))}, used});
   }

@@ -47,10 +47,12 @@ class Lanes {
 void add_faults(const RunFacts& facts, Lanes& lanes) {
   for (const FaultFacts& fault : facts.faults) {
     const std::vector<TextValue> where{fault.fault, fault.node};
+    const Severity harm =
+        fault.traits.has_any({FaultTrait::rehearsal}) ? Severity::info : Severity::bad;
     if (fault.effect_from)
-      lanes.add(*fault.effect_from, kFaultLane, {Msg::mark_takes_effect, where}, Severity::bad);
+      lanes.add(*fault.effect_from, kFaultLane, {Msg::mark_takes_effect, where}, harm);
     else if (fault.applied_at)
-      lanes.add(*fault.applied_at, kFaultLane, {Msg::mark_applied, where}, Severity::bad);
+      lanes.add(*fault.applied_at, kFaultLane, {Msg::mark_applied, where}, harm);
     if (fault.confirmed_at)
       lanes.add(*fault.confirmed_at, kFaultLane, {Msg::mark_confirmed, {inner(fault.confirmed_by)}},
                 Severity::info);
