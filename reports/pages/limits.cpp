@@ -178,7 +178,25 @@ Section limits_to_measure(const LimitsReport& report, const View& view) {
   add(Msg::lim_measure_twin, {report.twin_command});
   add(Msg::lim_measure_in_place, {report.in_place_command});
   if (view.brief() && view.all) add(Msg::lim_measure_one, pluck(report.limits, &Limit::command));
+  if ((!view.brief() || view.all) &&
+      std::ranges::any_of(report.limits, [](const Limit& row) { return !row.command.empty(); }))
+    section.parts.emplace_back(Paragraph{Msg::lim_names, Weight::small});
   return section;
+}
+
+Section what_is_missing(const LimitsReport& report) {
+  Items gaps{{}, {report.unread.begin(), report.unread.end()}};
+  std::vector<Resource> seen;
+  std::vector<Text> without_limit;
+  for (const Limit& row : report.limits) {
+    if (row.limit || contains(seen, row.resource)) continue;
+    seen.push_back(row.resource);
+    without_limit.push_back(row.name());
+  }
+  if (!seen.empty())
+    gaps.items.emplace_back(Text(Msg::lim_without_limit, {std::move(without_limit)}));
+  gaps.items.insert(gaps.items.end(), report.missing.begin(), report.missing.end());
+  return {Msg::lim_missing, {std::move(gaps)}};
 }
 
 }  // namespace
@@ -188,10 +206,8 @@ Document page_of(const LimitsReport& report, const View& view) {
   page.title = {Msg::lim_title, {report.cluster}};
   page.about = {{{}, UtcValue{report.read_utc}}};
   page.finding = limits_finding(report);
-  Items gaps{{}, {report.unread.begin(), report.unread.end()}};
-  gaps.items.insert(gaps.items.end(), report.missing.begin(), report.missing.end());
   page.sections = {view.brief() ? limits_in_brief(report, view.all) : limit_bars(report),
-                   {Msg::lim_missing, {std::move(gaps)}}};
+                   what_is_missing(report)};
   page.sections.push_back(past_capacity_section(report));
   page.sections.push_back(alerts_section(report, view));
   if (!view.brief()) page.sections.push_back(limits_table(report));

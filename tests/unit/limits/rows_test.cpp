@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/core/lists.h"
+#include "harness/core/text.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/limits/measurements.h"
 #include "harness/limits/ranges.h"
@@ -50,6 +51,12 @@ TEST(LimitRows, ADiskEndsWhereTheKubeletEvictsAndTheTightestComesFirst) {
   EXPECT_THAT(
       render_night_metrics({}, {}, report.limits),
       HasSubstr(R"(limit_is_tight{cluster="",node="atlas",resource="root-disk",place="/"} 1)"));
+}
+
+TEST(LimitRows, WhatIsMissingNamesEachResourceWithoutALimitOnce) {
+  const std::string page = join(words_of(on_one_line(render(report_with()))), " ");
+  EXPECT_THAT(page, HasSubstr("no known limit yet: memory, processor, "));
+  EXPECT_THAT(page, Not(HasSubstr("processor, memory")));
 }
 
 TEST(LimitRows, APoolsMetadataAndTheFullestReplicaCount) {
