@@ -96,7 +96,8 @@ void node_keys(Keys& keys, Node& node) {
   keys.distinct_words(
       "roles", node.roles, yaml::plain_name(),
       "names; `role:NAME` in scenarios. Usual: `drbd-primary`, `drbd-secondary`, `ingress`, "
-      "`service`, `control`, `monitoring`");
+      "`control`, `monitoring`, and `service` for the node that runs it (with pods, every node "
+      "that may)");
   keys.texts("labels", node.labels, yaml::free_text(), yaml::free_text(),
              "name -> text, for people and for `label:NAME=TEXT` in scenarios");
   keys.boolean("protected", node.is_protected, "never the target of a fault");

@@ -187,6 +187,13 @@ bool is_told(const RunReport& report, const CheckResult& check) {
   return check.name == kRto.name || (check.name == kAvailability.name && !stays_down_unseen);
 }
 
+// The check counts the whole outage, and the headline only the part until the test ended it.
+Text message_with_bound(const RunReport& report, const CheckResult& check) {
+  const OutageValue outage = report.rto.outage();
+  if (check.name != kRto.name || !outage.has_bound() || !outage.upper_ms) return check.message;
+  return {Msg::rto_of_that_after_test, {inner(check.message), outage.after_test()}};
+}
+
 Section checks(const RunReport& report, const View& view) {
   Conclusions all;
   for (const CheckResult& check : report.checks) {
@@ -195,7 +202,7 @@ Section checks(const RunReport& report, const View& view) {
     for (const Evidence& item : check.evidence)
       evidence.rows.push_back({seconds_text(item.at, 3), item.source, item.text});
     all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
-                               check.message, std::move(evidence)});
+                               message_with_bound(report, check), std::move(evidence)});
   }
   return {view.one_screen ? Msg::heading_also_found : Msg::heading_checks, {std::move(all)}};
 }
@@ -293,11 +300,9 @@ Text verdict_meaning(const RunReport& report) {
                  : report.verdict == RunVerdict::dirty    ? Msg::run_means_dirty
                                                           : Msg::run_means_inconclusive;
   if (report.cluster_class == ClusterClass::unknown) return meaning;
-  const Text explained = report.cluster_class == ClusterClass::backup_like
-                             ? Msg::run_means_backup_like
-                             : class_text(report.cluster_class);
   return sentences(meaning,
-                   {Msg::run_means_class, {class_word(report.cluster_class), inner(explained)}});
+                   {Msg::run_means_class,
+                    {class_word(report.cluster_class), inner(class_text(report.cluster_class))}});
 }
 
 // The verdict is explained in place, so that the screen needs no manual.

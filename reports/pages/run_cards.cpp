@@ -134,14 +134,15 @@ Cards::Card redundancy_card(const RunReport& report, const View& view) {
     card.limit = {Msg::run_predicted,
                   {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
   card.note = Msg::card_all_synced;
-  if (report.rto.redundancy_ms) {
-    const OutageValue time = time_value(*report.rto.redundancy_ms);
-    show_bound(time, view, card);
-    if (view.one_screen && time.has_bound())
-      card.line = {Msg::card_after_test_end, {DurationValue{*time.ended_by_test_ms}}};
-  }
   card.tone =
       tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
+  if (!report.rto.redundancy_ms) return card;
+  const OutageValue time = time_value(*report.rto.redundancy_ms);
+  if (!time.has_bound()) return card;
+  show_bound(time, view, card);
+  if (view.one_screen) card.line = {Msg::card_after_test_end, {time.after_test()}};
+  // The cluster gets no credit for what the test gave back.
+  if (card.tone == Tone::good) card.tone = Tone::none;
   return card;
 }
 

@@ -40,6 +40,13 @@ TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
   for (const std::string& line : lines) EXPECT_LE(display_width(line), 80U) << line;
 }
 
+TEST(OneScreen, TellsTheClustersOwnTimeFromThatUntilTheTestEndedTheFault) {
+  RunReport report = assembled(mocks::kill_prod());
+  report.rto.redundancy_ms = Bounds{.lower = 52'000, .upper = 54'000, .ended_by_test = 47'000};
+  EXPECT_THAT(screen_of(report), HasSubstr("restored 6.0 s ± 1.0 s after the test ended"));
+  EXPECT_THAT(unwrapped(render(report)), HasSubstr("last 42.4 s ± 0.3 s came after the test"));
+}
+
 TEST(OneScreen, NamesAndAdvisesOnBothMissedLimits) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   RunReport report = assembled(run);
