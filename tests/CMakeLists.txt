@@ -146,6 +146,8 @@ lab_test(long 340 owner_takeover owner_takeover)  # skipped without ERNSTFALL_DR
 lab_test(long 220 pods_twin pods_twin)
 lab_test(long 1100 workloads workloads)
 lab_test(long 900 database database)
+# Each request is a new login, which takes longer than the probes wait while another lab boots.
+set_tests_properties(e2e.database PROPERTIES PROCESSORS 6)
 lab_test(long 1200 limits limits)
 set_tests_properties(e2e.limits e2e.workloads e2e.owner_takeover e2e.pods_twin PROPERTIES PROCESSORS 6)
 lab_test(long 7000 measure measure)
