@@ -7,6 +7,7 @@
   const host = document.getElementById('timeline');
   const readout = document.getElementById('readout');
   const probes = data.probes || [], marks = data.marks || [], phases = data.phases || [], faults = data.faults || [];
+  const shadeColor = data.is_harmless ? '--soft' : '--shade';
   const words = data.words || {};
   const say = text => words[text] || text;
   const comma = document.documentElement.lang === 'de';
@@ -90,7 +91,7 @@
   function shade(svg, height) {
     for (const f of faults)
       if (visible(f.begin, f.end))
-        el(svg, 'rect', {x: clampX(x(f.begin)), y: 0, width: Math.max(clampX(x(f.end)) - clampX(x(f.begin)), 1), height, fill: css(data.is_harmless ? '--soft' : '--shade')});
+        el(svg, 'rect', {x: clampX(x(f.begin)), y: 0, width: Math.max(clampX(x(f.end)) - clampX(x(f.begin)), 1), height, fill: css(shadeColor)});
   }
 
   // ---- phases ----
@@ -240,7 +241,7 @@
       hooks: {drawClear: [u => {
         const ctx = u.ctx;
         ctx.save();
-        ctx.fillStyle = css('--shade');
+        ctx.fillStyle = css(shadeColor);
         for (const f of faults) {
           const a = Math.max(u.valToPos(f.begin / 1000, 'x', true), u.bbox.left);
           const b = Math.min(u.valToPos(f.end / 1000, 'x', true), u.bbox.left + u.bbox.width);
@@ -352,6 +353,7 @@
   host.addEventListener('dblclick', () => zoom(full[0], full[1]));
   for (const button of document.querySelectorAll('[data-range]')) {
     if (!rangeOf(button.dataset.range)) { button.remove(); continue; }
+    if (data.is_harmless && button.dataset.range === 'fault') button.textContent = say('fault');
     button.addEventListener('click', () => { const r = rangeOf(button.dataset.range); zoom(r[0], r[1]); });
   }
   document.querySelector('.tools').hidden = false;
