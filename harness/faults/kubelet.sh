@@ -57,6 +57,6 @@ tell_kubelet_limit() { # LEFT LIMIT UNIT
   if [ "$1" -lt "$2" ]; then
     echo "beyond-kubelet-limit leaves $1 $3, and the kubelet wants $2: it may evict pods, delete their images, and take no pods for minutes"
   elif [ "$2" -gt 0 ]; then
-    echo "within-kubelet-limit leaves $1 $3; below $2 the kubelet would evict pods or delete images"
+    echo "price leaves $1 $3; below $2 the kubelet would evict pods or delete images"
   fi
 }
