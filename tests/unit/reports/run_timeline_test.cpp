@@ -89,6 +89,16 @@ TEST(TimelineData, EndsWhereTheWatchingEnded) {
   EXPECT_EQ(Json::parse(timeline_json(report, run.history))["duration"], before);
 }
 
+TEST(TimelineData, ARehearsalIsNotCalledAFault) {
+  const mocks::SyntheticRun run = mocks::kill_prod();
+  RunReport report = assembled(run);
+  EXPECT_FALSE(Json::parse(timeline_json(report, run.history)).contains("is_harmless"));
+  report.rehearsals.resize(report.faults.size());
+  const Json data = Json::parse(timeline_json(report, run.history));
+  EXPECT_TRUE(data.value("is_harmless", false));
+  EXPECT_EQ(data.at("words").at("after the fault"), "after the copy was made");
+}
+
 TEST(TimelineData, EndlessFlappingStaysBoundedAndKeepsTheFailures) {
   mocks::SyntheticRun run = mocks::kill_prod({.rate_hz = 200});
   std::size_t i = 0;

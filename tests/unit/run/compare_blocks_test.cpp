@@ -125,6 +125,14 @@ TEST_F(TwoDisks, ANightGoesRoundOnceAtMost) {
   EXPECT_EQ(numbers_["compared_bytes"], 3072 * kKib);
 }
 
+TEST_F(TwoDisks, OnlyWhatWasComparedIsCalledEqual) {
+  night();
+  Coverage coverage = load_coverage(file_).value();
+  coverage.used_bytes += 1024 * kKib;  // as a file system counts data that it has yet to write
+  EXPECT_THAT(judge_coverage(coverage, now_s_).value().english(),
+              StartsWith("all 3.0 MiB in use are equal"));
+}
+
 TEST_F(TwoDisks, AnOldComparisonOrAGrownDiskIsNoLongerWhole) {
   night();
   now_s_ += 40 * kNightS;
