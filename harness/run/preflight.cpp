@@ -99,7 +99,9 @@ Status check_primary(const ClusterState& state, const Scenario& scenario, const 
 // The first word of what a fault's `ready` has said tells whether the rest belongs to the price.
 void take_price_note(PlannedStep& planned, const std::string& node, const std::string& said) {
   const bool crosses = said.starts_with("beyond-kubelet-limit ");
-  if (!crosses && !said.starts_with("price ")) return;
+  const bool replicates = said.starts_with("keeps-replicating ");
+  if (!crosses && !replicates && !said.starts_with("price ")) return;
+  planned.keeps_replicating = planned.keeps_replicating || replicates;
   planned.crosses_kubelet_limit = planned.crosses_kubelet_limit || crosses;
   add_once(planned.price_notes,
            fmt::format("{} on {}:{}", planned.step.fault, node, said.substr(said.find(' '))));

@@ -33,6 +33,7 @@ struct PlannedStep {
   std::vector<Target> planned_for = {};
   std::vector<std::string> price_notes = {};  // what only the nodes could tell
   bool crosses_kubelet_limit = false;
+  bool keeps_replicating = false;  // although on other disks it would not
 };
 
 // One entry of a soak's schedule, and why it would be skipped if it began now.

@@ -31,6 +31,8 @@ Price price_with_failover(Scenario scenario, const Cluster& cluster, const Prefl
   for (const PlannedStep& planned : plan.faults)
     for (const std::string& note : planned.price_notes) add_once(notes, note);
   Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
+  if (price.is_rehearsal && std::ranges::all_of(plan.faults, &PlannedStep::keeps_replicating))
+    price.one_copy_max = Nanos();
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
   return price;
 }

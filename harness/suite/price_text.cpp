@@ -37,8 +37,8 @@ nlohmann::json ms_or_null(const std::optional<Nanos>& time) {
 
 std::string one_copy_words(const Price& price) {
   if (!price.one_copy_max) return "unknown";
-  if (price.is_rehearsal) return "moments at most";
   if (price.one_copy_max->count() == 0) return "none";
+  if (price.is_rehearsal) return "moments at most";
   return fmt::format("{} to {}",
                      price.one_copy_min.count() > 0 ? format_roughly(price.one_copy_min) : "up",
                      format_roughly(*price.one_copy_max));

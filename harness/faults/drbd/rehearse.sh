@@ -29,7 +29,7 @@ ready() {
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; only a standby can rehearse"
   find_volume "$2"
   if swappable_name >/dev/null; then
-    say "price replication goes on throughout, because $disk allows a snapshot while it is in use"
+    say "keeps-replicating replication goes on throughout, because $disk allows a snapshot while it is in use"
     return
   fi
   drbd_ready # attaching applies the configuration file

@@ -13,12 +13,13 @@ plain_disk() {
     systemctl daemon-reload && sync && drbdadm up r0'
   check "mirror replicates to a plain disk" eventually 120 is_standby_again
 }
-dry_run_says() { # TEXT
+dry_run_says() { # TEXT...
+  local text
   "$program" rehearse --lab "$lab" --runs "$runs" --dry-run >"$work/plan" 2>&1
-  check "the dry run says: $1" grep -q "$1" "$work/plan"
+  for text; do check "the dry run says: $text" grep -q "$text" "$work/plan"; done
 }
 detaches_briefly() {
-  dry_run_says 'is detached twice'
+  dry_run_says 'is detached twice' 'without a second copy  moments at most'
   could_take_over
   says 'except for a moment at each end' .rehearsals[0].steps.copy.what
   check "both gaps were measured" json_has "$result" '.rehearsals[0].pause_ms > 0' .rehearsals
@@ -26,7 +27,7 @@ detaches_briefly() {
 }
 
 healthy() {
-  dry_run_says 'replication goes on throughout'
+  dry_run_says 'replication goes on throughout' 'without a second copy  none'
   plant mirror 'dmesg >/run/dmesg-before'
   # Planted: while somebody holds the disk open, its page cache keeps what was read before the run's files were written.
   plant mirror 'systemd-run --unit=reader sh -c "exec </dev/mapper/data; cat >/dev/null; touch /run/read; exec sleep 900"
