@@ -85,7 +85,7 @@ MESSAGE(lim_measure_this_on_twin, "To measure it in a lab, without disturbing us
 MESSAGE(lim_measure_this, "To measure it on your cluster, which disturbs users", "Zum Messen im Cluster selbst, was Benutzer stört")
 MESSAGE(lim_missing, "What is missing", "Was fehlt")
 MESSAGE(lim_without_limit, "These have no known limit yet: {0}.", "Für diese ist noch keine Grenze bekannt: {0}.")
-MESSAGE(lim_footer, "Ernstfall only read the nodes and Prometheus. A resource is tight from 90 % of its limit, or with less than 14 days left.", "Ernstfall hat die Knoten und Prometheus nur gelesen. Eine Ressource ist ab 90 % ihrer Grenze knapp, oder wenn weniger als 14 Tage bleiben.")
+MESSAGE(lim_footer, "Ernstfall changed nothing to make this page. A resource is tight from 90 % of its limit, or with less than 14 days left.", "Für diese Seite hat Ernstfall nichts verändert. Eine Ressource ist ab 90 % ihrer Grenze knapp, oder wenn weniger als 14 Tage bleiben.")
 MESSAGE(lim_night_short, "{0} on {1} is running out of headroom; see `ernstfall limits`.", "{0} auf {1} wird knapp; siehe `ernstfall limits`.")
 MESSAGE(lim_night_title, "headroom is running out", "eine Ressource wird knapp")
 MESSAGE(lim_on_twin, "measured on a twin; it carries over as far as the twin has your service and your line", "auf einem Zwilling gemessen; übertragbar, soweit er Ihren Dienst und Ihre Leitung hat")

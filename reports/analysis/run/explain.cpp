@@ -107,8 +107,11 @@ Text undo_story(const RunReport& report, const RunFacts& facts, const Cluster& c
     first = {promoted_in_time ? Msg::why_takeover_unfinished : Msg::why_no_takeover,
              {survivor_of(report, cluster), waited}};
   const bool power = facts.faults.front().node_fate == NodeFate::off;
-  return sentences(first, {power ? Msg::why_served_after_power : Msg::why_served_after_undo,
-                           {rto.outage().after_test(), inner(victim_text(report))}});
+  OutageValue as_users_had_it = rto.outage();
+  as_users_had_it.ended_by_test_ms.reset();
+  return sentences(first,
+                   {power ? Msg::why_served_after_power : Msg::why_served_after_undo,
+                    {rto.outage().after_test(), inner(victim_text(report)), as_users_had_it}});
 }
 
 Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluster& cluster) {

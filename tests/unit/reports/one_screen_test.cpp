@@ -6,6 +6,7 @@
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "reports/analysis/run/advice.h"
+#include "reports/pages/run_cards.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/unit/reports/report_testing.h"
@@ -44,7 +45,21 @@ TEST(OneScreen, TellsTheClustersOwnTimeFromThatUntilTheTestEndedTheFault) {
   RunReport report = assembled(mocks::kill_prod());
   report.rto.redundancy_ms = Bounds{.lower = 52'000, .upper = 54'000, .ended_by_test = 47'000};
   EXPECT_THAT(screen_of(report), HasSubstr("restored 6.0 s ± 1.0 s after the test ended"));
+  EXPECT_THAT(screen_of(report), HasSubstr("In all, the outage lasted 1 min 44.4 s ± 0.3 s."));
   EXPECT_THAT(unwrapped(render(report)), HasSubstr("last 42.4 s ± 0.3 s came after the test"));
+}
+
+TEST(Figures, RedundancyThatTheTestGaveBackIsNoMerit) {
+  RunReport report = assembled(mocks::kill_prod());
+  const auto tone_with = [&report](const Bounds& restored_ms) {
+    report.rto.redundancy_ms = restored_ms;
+    const Section figures = run_figures(report, {});
+    for (const Cards::Card& card : std::get<Cards>(figures.parts.front()).cards)
+      if (card.label.id == Msg::run_redundancy) return card.tone;
+    return Tone::bad;
+  };
+  EXPECT_EQ(tone_with({.lower = 52'000, .upper = 54'000}), Tone::good);
+  EXPECT_EQ(tone_with({.lower = 52'000, .upper = 54'000, .ended_by_test = 47'000}), Tone::none);
 }
 
 TEST(OneScreen, NamesAndAdvisesOnBothMissedLimits) {
