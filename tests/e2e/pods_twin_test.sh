@@ -18,7 +18,7 @@ check "init ends with warnings at most" ends_with_a_result "$work" "$work/init.l
   --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password" \
   --name "$lab" --output "$work/home.yaml"
 check "init writes a valid cluster file" at_home validate "$work/home.yaml"
-check "its runbook ends the pod before the way back" grep -q 'end the pod' "$work/home.yaml"
+check "its runbook ends the pod before the way back" grep -q 'name: "end deployment/cloud".*--replicas=0' "$work/home.yaml"
 check "the copy comes up" at_home lab up --like "$work/home.yaml"
 
 mkdir "$work/scenarios"
