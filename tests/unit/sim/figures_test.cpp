@@ -34,7 +34,8 @@ TEST(Figures, TheLossWindowIsThePageCachesOrALowerBound) {
       EXPECT_EQ(report.rpo.is_lower_bound, !outlasts);
       EXPECT_NEAR(report.rpo.seconds.value(), outlasts ? 37 : 11, outlasts ? 0.5 : 1.5);
       EXPECT_THAT(render(report, {Format::console}),
-                  HasSubstr(outlasts ? ", all from the last 3" : ", from at least the last 1"));
+                  testing::ContainsRegex(outlasts ? " of [0-9,]+, all from the last 3"
+                                                  : " of [0-9,]+, from at least the last 1"));
     });
 }
 
