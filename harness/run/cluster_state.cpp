@@ -105,7 +105,12 @@ ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>&
     command.stdin_text = with_time_scale(embedded::state_sh, cluster.time_scale);
     const auto result = nodes.remote(name)->exec(command, deadline, stop);
     const std::lock_guard lock(mutex);
-    if (!result)
+    // The fingerprint is taken before any fault, so none explains the delay.
+    if (!result && result.error().code == Errc::timeout && depth == StateDepth::fingerprint)
+      state.unreachable[name] =
+          "did not report its state in time; if it is only slow, raise time_scale in the cluster "
+          "file";
+    else if (!result)
       state.unreachable[name] = result.error().what;
     else if (!result->ok())
       state.unreachable[name] = "its state cannot be read: " + result->summary();

@@ -128,7 +128,7 @@ Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& 
   const std::filesystem::path file = model.parent_path() / (wishes.name + ".yaml");
   ERNSTFALL_CHECK(write_file_atomic(file, text));
   fmt::print(stderr, "starting the twin, lab {}\n", wishes.name);
-  ERNSTFALL_TRY(Cluster twin, start_twin(wishes.name, file));
+  ERNSTFALL_TRY(Cluster twin, start_twin(wishes.name, file, cluster));
   twin.household = cluster.household;
   return twin;
 }

@@ -3,6 +3,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <cmath>
 
 #include "harness/core/files.h"
@@ -113,7 +114,8 @@ Result<nlohmann::json> ask_dry_run(Argv arguments) {
               "{}", trim(said.err));
 }
 
-Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology) {
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology,
+                           const Cluster& like) {
   if (!is_made_like(lab, topology)) {
     fmt::print(stderr, "the cluster of lab {} has changed since it was copied: a new copy\n", lab);
     ERNSTFALL_CHECK(lab_down(lab, true));
@@ -123,7 +125,10 @@ Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& 
                         std::chrono::minutes(30), Traced::no));
   fmt::print(stderr, "{}", said.err);
   if (!said.ok()) return fail(Errc::unreachable, "lab {} did not come up", lab);
-  return open_cluster({{}, lab});
+  ERNSTFALL_TRY(Cluster twin, open_cluster({{}, lab}));
+  // A lab's own scale only knows how fast it booted, not what the copied cluster's work needs.
+  twin.time_scale = std::max(twin.time_scale, like.time_scale);
+  return twin;
 }
 
 Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_file) {
@@ -150,7 +155,7 @@ Result<std::filesystem::path> write_twin(const std::filesystem::path& cluster_fi
 Result<Cluster> open_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(Cluster like, load_cluster(cluster_file));
   ERNSTFALL_TRY(const std::filesystem::path topology, write_twin(cluster_file));
-  ERNSTFALL_TRY(Cluster twin, start_twin(twin_name(like), topology));
+  ERNSTFALL_TRY(Cluster twin, start_twin(twin_name(like), topology, like));
   twin.guards.windows = std::move(like.guards.windows);
   twin.household = like.household;
   twin.notify = std::move(like.notify);

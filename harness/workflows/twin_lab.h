@@ -19,8 +19,10 @@ Result<ProcessResult> run_own(Argv arguments, Nanos at_most, Traced traced);
 // How a process that will enter a twin's network learns about the real nodes.
 Result<nlohmann::json> ask_dry_run(Argv arguments);
 
-// Starts a lab, anew if it was made from another topology, and enters its network.
-Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology);
+// Starts a lab, anew if it was made from another topology, and enters its network. Its
+// `time_scale` is at least that of `like`, the cluster that it copies.
+Result<Cluster> start_twin(const std::string& lab, const std::filesystem::path& topology,
+                           const Cluster& like);
 
 std::optional<double> round_trip_to_standby_ms(const NodeSet& nodes, const Variables& variables,
                                                const std::stop_token& stop);

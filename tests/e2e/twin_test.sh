@@ -18,12 +18,15 @@ bring_lab_up
 at_exit() { "$program" lab down --lab "$twin" --purge >/dev/null 2>&1; }
 mkdir -p "$work/scenarios"
 cp "$top/tests/e2e/nights/kill-web.yaml" "$work/scenarios"
+# More than any lab gives itself.
+sed -i 's/^time_scale:.*/time_scale: 11/' "$files/cluster-plain.yaml"
 
 options=(--yes)
 check "a night on the copy" from_home
 report=$(echo "$work"/runs/*-kill-web/report.md)
 check "says first that it is one" grep -q "^## A copy of $lab-plain" "$report"
 check "and what it has not" grep -q 'the service itself' "$report"
+check "it waits as long as the cluster file says" grep -qx 'time_scale: 11' "$work"/runs/*-kill-web/cluster.yaml
 check "the cluster had no fault" test "$(jq -r .cluster "$work"/runs/*-kill-web/result.json)" = "$twin"
 
 options=(--dry-run)

@@ -129,7 +129,7 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   // One that an earlier plan left running has its steps in it; its snapshot has none.
   if (LabStore::open(name)) ERNSTFALL_CHECK(lab_down(name, false));
   fmt::print(stderr, "plan: starting the twin, lab {}\n", name);
-  ERNSTFALL_TRY(Cluster twin, start_twin(name, file));
+  ERNSTFALL_TRY(Cluster twin, start_twin(name, file, subject.cluster));
   if (twin.runbook && !has_runbook(subject.cluster)) twin.runbook = {{}, {}, twin.runbook->repair};
   ERNSTFALL_TRY(Variables variables, twin_variables(subject, twin, lab));
   ERNSTFALL_TRY(const std::string original, read_file(model));
