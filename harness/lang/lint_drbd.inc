@@ -48,9 +48,9 @@ MESSAGE(lint_long_resync, "a crash of the Primary means a long resync", "auf ein
 MESSAGE(lint_long_resync_why, "There is only one good copy until the whole activity log is resynced; csums-alg sends only blocks that differ.", "Bis das ganze Activity Log abgeglichen ist, gibt es nur eine gute Kopie; csums-alg sendet nur abweichende Blöcke.")
 MESSAGE(lint_long_resync_what, "{0}: {1} min or more at {2} Mbit/s", "{0}: {1} min oder mehr bei {2} Mbit/s")
 MESSAGE(lint_long_resync_assumed, "{0}: {1} min or more if the line has {2} Mbit/s; set drbd.line_rate", "{0}: {1} min oder mehr, falls die Leitung {2} Mbit/s hat; drbd.line_rate angeben")
-MESSAGE(lint_verify, "the copies can never be compared", "die Kopien lassen sich nie vergleichen")
-MESSAGE(lint_verify_why, "Without verify-alg, a bad block on one side goes unnoticed until a failover.",
-        "Ohne verify-alg fällt ein verdorbener Block auf einer Seite erst nach dem Failover auf.")
+MESSAGE(lint_verify, "DRBD cannot compare its copies", "DRBD kann seine Kopien nicht vergleichen")
+MESSAGE(lint_verify_why, "Without verify-alg, only a rehearsal finds a bad block on one side before a failover does.",
+        "Ohne verify-alg findet vor einem Failover nur eine Probe einen verdorbenen Block auf einer Seite.")
 MESSAGE(lint_dual_primary, "two Primaries are allowed without fencing", "zwei Primaries sind ohne Fencing erlaubt")
 MESSAGE(lint_dual_primary_why, "Even a brief partition causes a split brain.", "Schon eine kurze Trennung führt zu einem Split-Brain.")
 MESSAGE(lint_ko_count, "DRBD never drops a hung peer", "ein hängender Peer wird nie aufgegeben")

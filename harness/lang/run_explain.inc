@@ -64,7 +64,7 @@ MESSAGE(why_outage_and_data, "{0} {1}", "{0} {1}")
 MESSAGE(why_blocks_end, "DRBD itself lost the last {0} of {1} acknowledged blocks, and the volume stayed in use without them.", "DRBD selbst hat die letzten {0} von {1} bestätigten Blöcken verloren, und das Volume lief ohne sie weiter.")
 MESSAGE(why_blocks_order, "DRBD lost {0} acknowledged {0|block|blocks} and kept later ones, so the volume is inconsistent.", "DRBD hat {0} {0|bestätigten Block|bestätigte Blöcke} verloren und spätere behalten; das Volume ist daher inkonsistent.")
 MESSAGE(why_blocks_lost, "DRBD itself lost {0} of {1} acknowledged blocks.", "DRBD selbst hat {0} von {1} bestätigten Blöcken verloren.")
-MESSAGE(why_blocks_kept, "DRBD did not lose them: all {0} test blocks that it acknowledged are intact, so the service acknowledged writes before they were on disk.", "DRBD hat sie nicht verloren: alle {0} von ihm bestätigten Testblöcke sind da; also hat der Dienst bestätigt, was noch nicht auf dem Datenträger war.")
+MESSAGE(why_blocks_kept, "DRBD did not lose them: it kept all {0} blocks that the test wrote directly to the volume, so the service acknowledged writes before they were on disk.", "DRBD hat sie nicht verloren: alle {0} Blöcke, die der Test direkt auf das Volume schrieb, sind da; also hat der Dienst bestätigt, was noch nicht auf dem Datenträger war.")
 MESSAGE(rto_soak, "a soak has many faults, so there is no single starting point", "ein Dauerlauf hat viele Störungen und daher keinen einzelnen Startzeitpunkt")
 MESSAGE(the_node, "the node", "der Knoten")
 

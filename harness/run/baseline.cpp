@@ -21,8 +21,9 @@ void outlast_page_cache(RunContext& run) {
   const Nanos left = wanted - Nanos(run.clock.now() - began) - run.fitted.baseline;
   if (left <= Nanos()) return;
   run.progress.note(
-      fmt::format("uploads run for {} first, which is longer than the page cache keeps them",
-                  format_duration(wanted)));
+      fmt::format("waiting up to {} more, so that uploads have run for longer than the page cache "
+                  "keeps them ({})",
+                  format_roughly(left), format_duration(wanted)));
   sleep_until(Deadline::after(left), run.stop);
 }
 

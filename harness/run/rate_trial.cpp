@@ -323,8 +323,8 @@ void say_lowered(const std::vector<ServiceQuestion>& questions, const std::vecto
       rates.push_back(fmt::format("{} {:g}Hz instead of {:g}Hz", questions[i].source, rates_hz[i],
                                   questions[i].rate_hz));
   if (say && !rates.empty())
-    say(fmt::format("the service is asked less often, as it can carry: {} ({})", join(rates, ", "),
-                    describe_limit(questions, capacity)));
+    say(fmt::format("the service is slow, so the test sends fewer requests: {} ({})",
+                    join(rates, ", "), describe_limit(questions, capacity)));
 }
 
 }  // namespace

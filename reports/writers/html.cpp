@@ -52,7 +52,7 @@ class DocumentHtml {
     html += fmt::format("</style></head><body{}><main>", document.wide ? " class=\"wide\"" : "") +
             header(document);
     for (const Section& one : document.sections) html += section(one);
-    html += "</main><footer>" + word(document.footer) + "</footer>";
+    html += "</main><footer>" + sentence(document.footer) + "</footer>";
     if (drawing != nullptr) html += scripts(*drawing);
     return html + "</body></html>\n";
   }
@@ -112,7 +112,7 @@ class DocumentHtml {
     std::string html;
     for (const auto& [name, value] : facts.facts)
       if (!value.empty())
-        html += fmt::format("<div><dt>{}</dt><dd>{}</dd></div>", word(name), word(value));
+        html += fmt::format("<div><dt>{}</dt><dd>{}</dd></div>", word(name), sentence(value));
     return html.empty() ? html : "<dl>" + html + "</dl>";
   }
 
@@ -122,7 +122,7 @@ class DocumentHtml {
     for (const Conclusion& one : all.conclusions) {
       const std::string head =
           fmt::format("{}<span class=\"name\">{}</span><span class=\"message\">{}</span>",
-                      badge(one.tone, one.word), word(one.name), word(one.message));
+                      badge(one.tone, one.word), word(one.name), sentence(one.message));
       const std::string body =
           one.evidence.rows.empty() ? (*this)(Items{{}, one.lines}) : table_of(one.evidence);
       if (body.empty())
@@ -159,20 +159,7 @@ class DocumentHtml {
 
  private:
   std::string word(const Text& text) const { return escape_html(say(l_, text)); }
-  // Text between backticks is code.
-  std::string sentence(const Text& text) const {
-    const std::string html = word(text);
-    std::string shown;
-    std::size_t from = 0;
-    while (true) {
-      const std::size_t begin = html.find('`', from);
-      const std::size_t end = begin == std::string::npos ? begin : html.find('`', begin + 1);
-      if (end == std::string::npos) return shown + html.substr(from);
-      shown += html.substr(from, begin - from) + "<code>" +
-               html.substr(begin + 1, end - begin - 1) + "</code>";
-      from = end + 1;
-    }
-  }
+  std::string sentence(const Text& text) const { return html_sentence(say(l_, text)); }
   std::string link(const Link& link) const {
     return fmt::format("<a href=\"{}\">{}</a>", escape_html(link.target), word(link.label));
   }
@@ -214,7 +201,7 @@ class DocumentHtml {
     return fmt::format(
         "<div class=\"scroll{}\"><table>{}{}<tbody>{}</tbody></table></div>",
         table.is_main ? " main" : "",
-        table.caption.empty() ? "" : "<caption>" + word(table.caption) + "</caption>",
+        table.caption.empty() ? "" : "<caption>" + sentence(table.caption) + "</caption>",
         titled ? "<thead><tr>" + head + "</tr></thead>" : "", rows);
   }
 
@@ -236,7 +223,7 @@ class DocumentHtml {
                                                  look_of(card.tone).sign);
       html += html_tag("div", "limit", sign + word(card.limit));
     }
-    if (!card.note.empty()) html += html_tag("div", "note", word(card.note));
+    if (!card.note.empty()) html += html_tag("div", "note", sentence(card.note));
     const std::string_view css = card.tone == Tone::none ? "plain" : look_of(card.tone).badge;
     return fmt::format("<div class=\"card {}\">{}</div>", css, html);
   }
@@ -257,7 +244,7 @@ class DocumentHtml {
     std::string links;
     for (const Link& one : cell.links) links += (links.empty() ? "" : ", ") + link(one);
     if (!links.empty()) html += (html.empty() ? "" : " ") + links;
-    for (const Text& note : cell.notes) html += html_tag("span", "note", word(note));
+    for (const Text& note : cell.notes) html += html_tag("span", "note", sentence(note));
     return html;
   }
 
@@ -268,7 +255,7 @@ class DocumentHtml {
     return fmt::format(
         "<div class=\"verdicts\"><span class=\"verdict {}\">{}</span>{}<span "
         "class=\"meaning\">{}</span></div>",
-        look_of(finding.tone).verdict, word(finding.word), also, word(finding.meaning));
+        look_of(finding.tone).verdict, word(finding.word), also, sentence(finding.meaning));
   }
 
   std::string header(const Document& document) const {

@@ -92,7 +92,7 @@ class DocumentMarkdown {
   }
 
  private:
-  std::string word(const Text& text) const { return escape_markdown(say(l_, text)); }
+  std::string word(const Text& text) const { return markdown_sentence(say(l_, text)); }
   // Nothing is escaped in it, so that it can be pasted from the file too.
   std::string code(const Text& command) const {
     const std::string text = on_one_line(say(l_, command));

@@ -3,11 +3,49 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <array>
+#include <cctype>
 
 #include "reports/document.h"
 
 namespace ernstfall {
+namespace {
+
+using Markup = std::string (*)(std::string_view);
+
+std::string with_code_spans(std::string_view text, Markup plain, Markup code) {
+  std::string shown;
+  while (true) {
+    const std::size_t begin = text.find('`');
+    const std::size_t end = begin == std::string_view::npos ? begin : text.find('`', begin + 1);
+    if (end == std::string_view::npos) return shown + plain(text);
+    shown += plain(text.substr(0, begin)) + code(text.substr(begin + 1, end - begin - 1));
+    text.remove_prefix(end + 1);
+  }
+}
+
+// Nothing can be escaped in a code span, so one that might hold markup stays escaped text.
+std::string markdown_code(std::string_view text) {
+  const bool is_plain = !text.empty() && std::ranges::all_of(text, [](unsigned char c) {
+    return std::isalnum(c) != 0 ||
+           std::string_view(" ._-/:=,@%+").find(static_cast<char>(c)) != std::string_view::npos;
+  });
+  const std::string span = fmt::format("`{}`", text);
+  return is_plain ? span : escape_markdown(span);
+}
+
+}  // namespace
+
+std::string markdown_sentence(std::string_view text) {
+  return with_code_spans(text, escape_markdown, markdown_code);
+}
+
+std::string html_sentence(std::string_view text) {
+  return with_code_spans(text, escape_html, [](std::string_view code) {
+    return html_tag("code", "", escape_html(code));
+  });
+}
 
 // Escapes anything that would be markup or end a table cell.
 std::string escape_markdown(std::string_view text) {

@@ -10,6 +10,9 @@ namespace ernstfall {
 
 std::string escape_markdown(std::string_view text);  // also safe inside a table cell
 std::string escape_html(std::string_view text);      // also safe inside a quoted attribute
+// As above, but what stands between backticks is shown as code.
+std::string markdown_sentence(std::string_view text);
+std::string html_sentence(std::string_view text);
 // JSON that is safe in a script element, where `</script` and `<!--` mean something.
 std::string script_json(std::string_view json);
 // <name class="css">inner</name>; `inner` is HTML already.

@@ -33,7 +33,7 @@ TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
   EXPECT_THAT(screen_of(report),
               AllOf(HasSubstr("VIOLATED Users were cut off for too long. For this"),
                     HasSubstr("BACKUP-LIKE: it has a second copy"),
-                    HasSubstr("≥ 1 min 02.0 s (until the test ended it)"),
+                    HasSubstr("≥ 1 min 02.0 s (until the fault was undone)"),
                     HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
                     Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
   const std::vector<std::string> lines = split(render(report, {.one_screen = true}), '\n');

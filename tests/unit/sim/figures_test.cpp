@@ -63,7 +63,7 @@ TEST(Figures, AnOutageThatTheUndoEndedIsABoundWhateverTheHold) {
       EXPECT_THAT(report.why.english(), AllOf(HasSubstr("mirror did not take over within"),
                                               Not(HasSubstr("DRBD to notice"))));
       for (const Format format : {Format::console, Format::markdown, Format::html})
-        EXPECT_THAT(render(report, {format}), HasSubstr("the test ended it"));
+        EXPECT_THAT(render(report, {format}), HasSubstr("the test ended the fault"));
     });
 }
 
