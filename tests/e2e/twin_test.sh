@@ -4,6 +4,8 @@
 # usage: twin_test PROGRAM [--lab NAME]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+# The copy would need an image with OpenCloud, which cannot be made from within the first lab's network.
+unset ERNSTFALL_OPENCLOUD
 twin=$lab-plain-twin
 
 night() { # COMMAND...: through which it reaches the cluster
@@ -32,7 +34,7 @@ check "the cluster had no fault" test "$(jq -r .cluster "$work"/runs/*-kill-web/
 options=(--dry-run)
 before=$(machines)
 check "the next night takes the same copy" from_home
-check "which is still up" test "$(machines)" = "$before"
+check "which is still up" test "$(machines)" = "${before:-none}"
 check "so does one that cannot ask the cluster" night env
 check "and says so" grep -q 'cannot be asked now' "$work/night.log"
 check "DRBD is set otherwise" on_node prod 'sed -i "s/connect-int .*/connect-int 7;/" /etc/drbd.d/r0.res && drbdadm adjust r0'
