@@ -23,7 +23,7 @@ void outlast_page_cache(RunContext& run) {
   run.progress.note(
       fmt::format("waiting up to {} more, so that uploads have run for longer than the page cache "
                   "keeps them ({})",
-                  format_roughly(left), format_duration(wanted)));
+                  format_roughly(left + run.fitted.baseline), format_duration(wanted)));
   sleep_until(Deadline::after(left), run.stop);
 }
 
