@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "harness/core/hash.h"
+#include "harness/core/text.h"
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
 #include "harness/load/audit_evidence.h"
@@ -322,13 +323,16 @@ class Audit {
       refused += item.last == AuditAnswer::away || item.last == AuditAnswer::broken ? 1 : 0;
     }
     if (missing == 0) return;
-    plan_.say(
-        fmt::format("{} of {} attempted writes are still to be checked ({} refused, {} still being "
-                    "processed){}; asking "
-                    "again for up to {}",
-                    missing, items_.size(), refused, processing,
-                    away_ ? ", because the service does not answer" : "",
-                    format_duration(deadline_.remaining())));
+    std::vector<std::string> reasons;
+    if (refused > 0) reasons.push_back(fmt::format("{} refused", refused));
+    if (processing > 0) reasons.push_back(fmt::format("{} still being processed", processing));
+    if (away_) reasons.emplace_back("the service does not answer");
+    const std::string why =
+        reasons.empty() ? ""
+                        : fmt::format(" ({}); asking again for up to {}", join(reasons, ", "),
+                                      format_duration(deadline_.remaining()));
+    plan_.say(fmt::format("{} of {} attempted writes are still to be checked{}", missing,
+                          items_.size(), why));
   }
 
   // The deadline is there, or nothing is left to ask.

@@ -243,10 +243,9 @@ TEST_F(Audit, SaysWhatItWaitsFor) {
     return said_.empty() ? status(425) : status(200, "body");
   };
   EXPECT_THAT(steps(script, minutes(1)), ElementsAre(LedgerStep::found));
-  EXPECT_THAT(said_,
-              ElementsAre(testing::StartsWith(
-                  "1 of 1 attempted writes are still to be checked (0 refused, 1 still being "
-                  "processed); asking again for up to ")));
+  EXPECT_THAT(said_, ElementsAre(testing::StartsWith(
+                         "1 of 1 attempted writes are still to be checked (1 still being "
+                         "processed); asking again for up to ")));
 }
 
 TEST_F(Audit, AnEngineThatIsFullIsNotAskedInALoop) {
