@@ -52,7 +52,7 @@ class RampStep {
       const std::string name = std::to_string(begun_++);
       lock.unlock();
       const Status done =
-          uploads_ ? files_.upload(name, ramp_.size_bytes, answer_deadline())
+          uploads_ ? files_.upload(name, ramp_.size_bytes, HttpConnection::kept, answer_deadline())
                    : files_.download(kFileToDownload, ramp_.size_bytes, answer_deadline());
       lock.lock();
       if (done) ++answered_;
@@ -62,10 +62,15 @@ class RampStep {
     changed_.notify_all();
   }
 
+  // Each flush costs the server processor time, so it waits for a file of each client until the step ends.
+  bool is_flush_due() const {
+    return ended_ == clients_ || answered_ - flushed_ >= (ended_ == 0 ? clients_ : 1);
+  }
+
   void keep_flushing() {
     std::unique_lock lock(mutex_);
     while (true) {
-      changed_.wait(lock, [this] { return answered_ > flushed_ || ended_ == clients_; });
+      changed_.wait(lock, [this] { return is_flush_due(); });
       if (!status_ || answered_ == flushed_) return;
       const std::uint64_t covered = answered_;
       lock.unlock();
@@ -127,7 +132,8 @@ struct Ramp {
     ERNSTFALL_CHECK(files.remove_folder(answer_deadline()));
     ERNSTFALL_CHECK(files.make_folder(answer_deadline()));
     if (!uploads) {
-      ERNSTFALL_CHECK(files.upload(kFileToDownload, ramp.size_bytes, answer_deadline()));
+      ERNSTFALL_CHECK(
+          files.upload(kFileToDownload, ramp.size_bytes, HttpConnection::kept, answer_deadline()));
       ERNSTFALL_CHECK(files.check_size(kFileToDownload, ramp.size_bytes, answer_deadline()));
     }
     return files.flush(Copies::connected, answer_deadline());

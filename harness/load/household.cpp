@@ -13,7 +13,8 @@ Status upload_and_time(UserFiles& files, const HouseholdLoad& load, FileKind kin
   ERNSTFALL_CHECK(files.make_folder(Deadline::after(load.second_copy_max)));
   const RunClock clock;
   const Deadline deadline = Deadline::after(load.second_copy_max);
-  ERNSTFALL_CHECK(files.upload(file_kind_name(kind), load.bytes_of(kind), deadline));
+  ERNSTFALL_CHECK(
+      files.upload(file_kind_name(kind), load.bytes_of(kind), HttpConnection::fresh, deadline));
   fields["stored_ns"] = clock.now();
   ERNSTFALL_CHECK(files.check_size(file_kind_name(kind), load.bytes_of(kind), deadline));
   ERNSTFALL_CHECK(files.flush(Copies::two, deadline));

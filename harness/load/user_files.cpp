@@ -26,6 +26,10 @@ Status has_size(const HttpResponse& answer, std::uint64_t found, std::uint64_t w
   return fail(Errc::protocol, "HTTP {} with {} bytes instead of {}", answer.status, found, wanted);
 }
 
+bool was_closed_unanswered(const HttpResponse& answer) {
+  return answer.maybe_sent && answer.status == 0 && !answer.timed_out && !answer.our_fault;
+}
+
 class WebdavFiles final : public UserFiles {
  public:
   WebdavFiles(HttpEngine& http, const Cluster& cluster, Remote& server, const std::string& run_id,
@@ -51,8 +55,10 @@ class WebdavFiles final : public UserFiles {
     return remove_service_folder(http_, service_, folder_id_, deadline, stop_);
   }
 
-  Status upload(const std::string& name, std::uint64_t bytes, Deadline deadline) override {
+  Status upload(const std::string& name, std::uint64_t bytes, HttpConnection connection,
+                Deadline deadline) override {
     HttpRequest put = request("PUT", name);
+    put.fresh_connection = connection == HttpConnection::fresh;
     put.body = piece_.substr(0, bytes);
     put.repeat_body_to_bytes = bytes;
     ERNSTFALL_CHECK(send(std::move(put), deadline));
@@ -102,9 +108,18 @@ class WebdavFiles final : public UserFiles {
     return made;
   }
 
-  Result<HttpResponse> send(HttpRequest question, Deadline deadline, int also_good = 0) {
+  Result<HttpResponse> perform(HttpRequest question, Deadline deadline) {
     question.timeout = std::max(deadline.remaining(), Nanos(kNsPerMs));
-    ERNSTFALL_TRY(HttpResponse answer, http_.perform(std::move(question), stop_));
+    return http_.perform(std::move(question), stop_);
+  }
+
+  Result<HttpResponse> send(HttpRequest question, Deadline deadline, int also_good = 0) {
+    ERNSTFALL_TRY(HttpResponse answer, perform(question, deadline));
+    // A healthy server may close a kept connection at any moment, and a browser then asks again.
+    if (!question.fresh_connection && was_closed_unanswered(answer)) {
+      question.fresh_connection = true;
+      ERNSTFALL_TRY(answer, perform(std::move(question), deadline));
+    }
     if (answer.completed() && (answer.status / 100 == 2 || answer.status == also_good))
       return answer;
     const bool is_ours = answer.our_fault || is_turned_away(answer);

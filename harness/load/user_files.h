@@ -20,6 +20,7 @@ Result<MountedVolume> volume_on(const Cluster& cluster, const std::string& node,
                                 const std::stop_token& stop);
 
 enum class Copies { connected, two };  // `two` also waits for a standby that is away
+enum class HttpConnection { fresh, kept };
 
 // Errc::protocol: the service failed. Errc::timeout: it was too slow. Any other error says nothing
 // about the cluster. Thread-safe.
@@ -34,7 +35,8 @@ class UserFiles {
 
   virtual Status make_folder(Deadline deadline) = 0;
   virtual Status remove_folder(Deadline deadline) = 0;
-  virtual Status upload(const std::string& name, std::uint64_t bytes, Deadline deadline) = 0;
+  virtual Status upload(const std::string& name, std::uint64_t bytes, HttpConnection connection,
+                        Deadline deadline) = 0;
   // Waits while the service is still processing the file.
   virtual Status check_size(const std::string& name, std::uint64_t bytes, Deadline deadline) = 0;
   virtual Status download(const std::string& name, std::uint64_t bytes, Deadline deadline) = 0;

@@ -45,7 +45,10 @@ void measure_capacity(RunContext& run, UserFiles& files, const std::stop_token& 
                                   step.value("clients", 0), format_bytes(step.value("bytes", 0ULL)),
                                   format_duration(Nanos(step.value("took_ns", 0LL)))));
   };
+  // What the probes cost a busy node would be missing from its capacity.
+  run.traffic->ease_probes(true);
   raise_load(files, run.scenario.capacity.value(), run.volume, counters, record, stop);
+  run.traffic->ease_probes(false);
 }
 
 Status load_service(RunContext& run, const Argv& targets, Deadline until,

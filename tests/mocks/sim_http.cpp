@@ -31,6 +31,7 @@ class SimHttp final : public HttpEngine {
     const std::size_t path = request.url.find('/', request.url.find("//") + 2);
     mocks::HttpServer::Received sent{request.method, request.url.substr(path), request.headers,
                                      request.body};
+    sent.connection = request.fresh_connection ? ++connections_ : 1;
     sent.headers.push_back("Content-Length: " + std::to_string(request.body_bytes()));
     if (!request.user.empty())
       sent.headers.push_back("Authorization: " +
@@ -61,6 +62,7 @@ class SimHttp final : public HttpEngine {
   const RunClock clock_;
   const HttpScript script_;
   const HttpWitness witness_;
+  std::size_t connections_ = 1;  // the first is the one that is kept
   InFlight in_flight_;
 };
 

@@ -206,7 +206,7 @@ Result<std::unique_ptr<HttpEngine>> SimWorld::http(const RunClock& clock) const 
         return over_the_line(*this, [&] { return model.serve(request, deadline.time()); });
       },
       [this](const HttpRequest& request, const HttpResponse& response) {
-        // The audit's own upload is the one that keeps its connection.
+        // Only the audit's own upload and those of a ramp keep their connection.
         if (request.method == "PUT" && response.status == 201 && request.fresh_connection)
           acknowledged.push_back(request.url.substr(request.url.find("/remote.php")));
       });

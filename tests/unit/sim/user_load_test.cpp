@@ -22,6 +22,7 @@ class Home : public Simulation {
     world.mishaps.longest_command = 5min;
     cluster.drbd.value().line_bits_per_s = line_bits_per_s;
     model.in_front = [this](const Write& request) {
+      if (request.connection > 1) use_processor(processor_time.new_connection);
       return request.target.find("-files/") == std::string::npos ? std::nullopt
                                                                  : std::optional(serve(request));
     };
@@ -47,8 +48,20 @@ class Home : public Simulation {
   std::uint64_t loses_bytes = 0;
   double most_unflushed_bytes = 0;
   int requests = 0;
+  std::function<bool(const Write&)> closes_connection = [](const Write&) { return false; };
+  struct {
+    Nanos upload{};
+    Nanos flush{};
+    Nanos new_connection{};
+  } processor_time;
 
  private:
+  // Returns how long it takes until the server's one processor has done that, too.
+  Nanos use_processor(Nanos time) {
+    processor_free_at_ = std::max(processor_free_at_, steady_now()) + time;
+    return processor_free_at_ - steady_now();
+  }
+
   void cross_line(double bytes) {
     line_free_at_ = std::max(line_free_at_, steady_now()) +
                     Nanos(static_cast<std::int64_t>(8e9 * bytes / line_bits_per_s));
@@ -62,9 +75,11 @@ class Home : public Simulation {
       return {.headers = {fmt::format("Content-Length: {}", file_bytes_ - loses_bytes)}};
     if (request.method == "DELETE") return {204};
     if (request.method == "MKCOL") return {201};
+    if (closes_connection(request)) return {.fault = Answer::Fault::close};
     if (clients_ >= clients_max) return {refusal_status};
     ++clients_;
-    pass(500ms);
+    pass(std::max<Nanos>(500ms,
+                         use_processor(request.method == "PUT" ? processor_time.upload : 0ms)));
     --clients_;
     if (request.method == "GET") {
       if (model.mirror.primary) cross_line(static_cast<double>(file_bytes_));
@@ -94,11 +109,13 @@ class Home : public Simulation {
     if (order != "flush") return std::nullopt;
     if (argv.at(3) == "free")
       return says(fmt::format("{:.0f}", free_bytes), machine.primary ? 0 : 1);
+    use_processor(processor_time.flush);
     cross_line(std::exchange(unflushed_bytes_, 0));
     return says("", copy_exit_code);
   }
 
   SteadyTime line_free_at_;
+  SteadyTime processor_free_at_;
   double crossed_bytes_ = 0;
   double unflushed_bytes_ = 0;
   std::uint64_t file_bytes_ = 0;
@@ -158,6 +175,19 @@ TEST(SimulatedCapacity, UploadsEndAtTheLineAndNotAtThePageCache) {
   });
 }
 
+TEST(SimulatedCapacity, ItsOwnProbesFlushesAndConnectionsTakeLittleFromABusyProcessor) {
+  in_simulated_time(1, [] {
+    Home home;
+    home.line_bits_per_s = 1e9;
+    home.processor_time = {.upload = 400ms, .flush = 100ms, .new_connection = 50ms};
+    const RunReport report = home.with("capacity: {size: 50kB}");
+    const double undisturbed_bits_per_s = 8 * 50e3 / 0.4;
+    // Any one of the three at its full rate brings this down to 0.84 or less.
+    EXPECT_THAT(report.capacity.at(1).bits_per_s().value() / undisturbed_bits_per_s,
+                testing::AllOf(testing::Gt(0.86), testing::Le(1)));
+  });
+}
+
 TEST(SimulatedCapacity, EndsAtTheFirstFailureAndBlamesNoIdleNode) {
   in_simulated_time(1, [] {
     Home home;
@@ -167,6 +197,22 @@ TEST(SimulatedCapacity, EndsAtTheFirstFailureAndBlamesNoIdleNode) {
     EXPECT_THAT(downloads.reason().english(), HasSubstr("(HTTP 503). No node's counter"));
     home.clients_max = 0;
     EXPECT_EQ(home.with("capacity: {}").verdict, RunVerdict::violated);
+  });
+}
+
+TEST(SimulatedCapacity, AKeptConnectionThatIsClosedIsNoFailureUnlessANewOneIsClosedToo) {
+  in_simulated_time(1, [] {
+    Home home;
+    const auto ends = [&home] {
+      return pluck(home.with("capacity: {size: 10kB, clients_max: 4}").capacity,
+                   &CapacityResult::end);
+    };
+    home.closes_connection = [&home](const Write& request) {
+      return request.connection == 1 && home.requests % 5 == 0;
+    };
+    EXPECT_THAT(ends(), ElementsAre("kept-up", "kept-up"));
+    home.closes_connection = [](const Write&) { return true; };
+    EXPECT_THAT(ends(), ElementsAre("failed", "failed"));
   });
 }
 
