@@ -27,6 +27,13 @@ double count_at(const nlohmann::json& fields, const char* key) {
   return static_cast<double>(json_integer_at(fields, {key}).value_or(0));
 }
 
+// A full line never counts 100 %, so shares of different resources only compare by their own bounds.
+double share_of_bound(const ResourceUse& use) {
+  const auto* const counted =
+      std::ranges::find(kCountedResources, use.resource, &CountedResource::name);
+  return use.share / (counted == kCountedResources.end() ? kLineRunsOutAt : counted->runs_out_at);
+}
+
 std::vector<ResourceUse> uses_in(const nlohmann::json& step, const Cluster& cluster) {
   std::vector<ResourceUse> uses;
   const double line_rate = cluster.drbd ? cluster.drbd->line_bits_per_s : 0;
@@ -50,8 +57,9 @@ std::vector<ResourceUse> uses_in(const nlohmann::json& step, const Cluster& clus
                       {Msg::cap_line, {name, inner(megabits_text(carried))}},
                       carried >= kLineRunsOutAt * line_rate});
   }
-  std::ranges::stable_sort(
-      uses, {}, [](const ResourceUse& use) { return std::pair(!use.ran_out, -use.share); });
+  std::ranges::stable_sort(uses, {}, [](const ResourceUse& use) {
+    return std::pair(!use.ran_out, use.ran_out ? -share_of_bound(use) : -use.share);
+  });
   return uses;
 }
 

@@ -48,6 +48,7 @@ class Home : public Simulation {
   std::uint64_t loses_bytes = 0;
   double most_unflushed_bytes = 0;
   int requests = 0;
+  bool processors_are_full = false;
   std::function<bool(const Write&)> closes_connection = [](const Write&) { return false; };
   struct {
     Nanos upload{};
@@ -104,8 +105,8 @@ class Home : public Simulation {
       return says(fmt::format("== memory\n2e9 1e9 0\n{}== end\n",
                               machine.primary ? "== volume-0\n200e9 100e9 0 0 0 0 0\n" : ""));
     if (order == "counters")
-      return says(fmt::format("time s {0}\nprocessor ticks {0} {0}\ncard eth0 {1} 0 1000\n", now_s,
-                              crossed_bytes_));
+      return says(fmt::format("time s {0}\nprocessor ticks {0} {2}\ncard eth0 {1} 0 1000\n", now_s,
+                              crossed_bytes_, processors_are_full ? 0 : now_s));
     if (order != "flush") return std::nullopt;
     if (argv.at(3) == "free")
       return says(fmt::format("{:.0f}", free_bytes), machine.primary ? 0 : 1);
@@ -185,6 +186,17 @@ TEST(SimulatedCapacity, ItsOwnProbesFlushesAndConnectionsTakeLittleFromABusyProc
     // Any one of the three at its full rate brings this down to 0.84 or less.
     EXPECT_THAT(report.capacity.at(1).bits_per_s().value() / undisturbed_bits_per_s,
                 testing::AllOf(testing::Gt(0.86), testing::Le(1)));
+  });
+}
+
+TEST(SimulatedCapacity, AFullLineIsNamedBeforeTheProcessorsThatFeedIt) {
+  in_simulated_time(1, [] {
+    Home home;
+    home.processors_are_full = true;
+    const std::vector<ResourceUse> found =
+        home.with("capacity: {size: 500kB}").capacity.at(1).ran_out();
+    EXPECT_EQ(found.at(0).resource, "line");
+    EXPECT_LT(found.at(0).share, found.at(1).share);
   });
 }
 
