@@ -2,6 +2,7 @@
 #include "probes/checks/capacity.h"
 
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/messages.h"
 
@@ -29,9 +30,8 @@ double count_at(const nlohmann::json& fields, const char* key) {
 
 // A full line never counts 100 %, so shares of different resources only compare by their own bounds.
 double share_of_bound(const ResourceUse& use) {
-  const auto* const counted =
-      std::ranges::find(kCountedResources, use.resource, &CountedResource::name);
-  return use.share / (counted == kCountedResources.end() ? kLineRunsOutAt : counted->runs_out_at);
+  const CountedResource* counted = find_by(kCountedResources, &CountedResource::name, use.resource);
+  return use.share / (counted == nullptr ? kLineRunsOutAt : counted->runs_out_at);
 }
 
 std::vector<ResourceUse> uses_in(const nlohmann::json& step, const Cluster& cluster) {
