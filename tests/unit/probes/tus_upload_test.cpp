@@ -44,7 +44,7 @@ class TusUpload : public ProbeBench {
 TEST_F(TusUpload, EveryPieceArrivesInOrder) {
   const auto runner = start({upload(10'000, 4'096)});
   ASSERT_TRUE(runner.has_value()) << to_string(runner.error());
-  const Sample sample = sample_with([](const Sample&) { return true; });
+  const Sample sample = sample_with([](const Sample& s) { return was_asked(s.outcome); });
   EXPECT_EQ(sample.outcome, Outcome::ok) << sample.detail;
   EXPECT_EQ(sample.code, 204);
   (*runner)->stop();
