@@ -203,6 +203,22 @@ TEST_F(SuiteFolders, AFlappingServiceIsNoisy) {
               testing::AnyOf(HasSubstr("both held and broke"), HasSubstr("Not monotonic")));
 }
 
+TEST_F(SuiteFolders, TheRequiredRunsAreNoReasonForDoubtOnceTheyWereMade) {
+  begin(true);
+  int at_the_end = 0;
+  go([&at_the_end](double level) { return level == 64 && at_the_end++ == 0 ? 120 : 60; });
+  SuiteReport report = load();
+  const SearchResult& result = report.threshold->result;
+  ASSERT_EQ(result.end, SearchEnd::noisy);
+  ASSERT_TRUE(result.held && !result.failed);
+  LevelCount& count = report.threshold->levels[*result.held].count;
+  count.held = report.threshold->repeat;
+  EXPECT_THAT(render(report, {Format::markdown}),
+              AllOf(HasSubstr("Not confirmed"), testing::Not(HasSubstr("required"))));
+  --count.held;
+  EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("required"));
+}
+
 TEST_F(SuiteFolders, BrokenIsAlsoWhatGoesBeyondTheLimitsOfTheThreshold) {
   begin(true);
   Scenario once = scenario_at(scenario_, scenario_.threshold->to);
