@@ -33,11 +33,13 @@ search() { # SCENARIO KIND
   status=$?
   results=("$output"/*Z-"$name"-suite/threshold.json)
   [ -e "${results[0]}" ] || results=("$output"/*Z-"$1"-suite/threshold.json) # no video broke, so photos need no search
-  # The one level right at a limit may go either way. Only then is exit code 2 right.
+  # The one level right at a limit may go either way. Only then is exit code 2 right. If that is the harmful end, no worse
+  # level exists that could have failed, so curl is held against the end itself.
   check "$name is finished" json_has "${results[-1]}" '.threshold |
-    if .end == "noisy" then (.mixed | length) == 1 and .inversions == [] and .last_held and .first_failed and '$status' <= 2
+    if .end == "noisy" then (.mixed | length) == 1 and .inversions == [] and .last_held and (.first_failed or .mixed == [.to]) and '$status' <= 2
     else .confirmed and (.end == "found" or .end == "never-broke") and '$status' <= 1 end' .threshold.end || return
-  read -r held failed < <(jq -r '.threshold | [.last_held.value, .first_failed.value | values | floor] | @tsv' "${results[-1]}")
+  read -r held failed < <(jq -r '.threshold | .mixed as $mixed |
+    [.last_held.value, .first_failed.value // (.levels[] | select([.level] == $mixed) | .value) | values | floor] | @tsv' "${results[-1]}")
 }
 
 in_a_row() { # TIMES COMMAND...
