@@ -227,8 +227,9 @@ SearchResult ThresholdSearch::result() const {
     result.end = SearchEnd::always_broke;
   else
     result.end = SearchEnd::incomplete;
-  result.confirmed = result.end != SearchEnd::noisy && result.end != SearchEnd::incomplete &&
-                     enough(found.held) && enough(found.failed);
+  result.repeated = enough(found.held) && enough(found.failed);
+  result.confirmed =
+      result.repeated && result.end != SearchEnd::noisy && result.end != SearchEnd::incomplete;
   return result;
 }
 

@@ -57,8 +57,8 @@ struct SearchResult {
     std::size_t held;
   };
   std::vector<Inversion> inversions;  // the nearest pair of each worse level
-  // Every trial of the two levels agreed, and there were `repeat` of each that exists.
-  bool confirmed = false;
+  bool repeated = false;              // each of the two levels that exists had `repeat` trials
+  bool confirmed = false;             // and every trial agreed
   // Levels beyond the two that were tried after the search, or in it; 0: not checked.
   std::size_t checked_above = 0;  // worse than `failed`
   std::size_t checked_below = 0;  // milder than `held`

@@ -78,11 +78,8 @@ void add_confidence(const ThresholdReport& threshold, std::vector<Text>& remarks
     text = {Msg::suite_broke_times,
             {inner(text), plain_number(threshold.levels[*result.failed].count.broke),
              times(*result.failed), level_at(threshold, *result.failed)}};
-  const auto too_few = [&threshold](std::optional<std::size_t> level) {
-    return level && threshold.levels[*level].count.counted() < threshold.repeat;
-  };
   // A requirement that was met must not read as the reason for "not confirmed".
-  if (result.confirmed || too_few(result.held) || too_few(result.failed))
+  if (result.confirmed || !result.repeated)
     text = {Msg::suite_asked_for,
             {inner(text), plain_number(static_cast<std::uint64_t>(threshold.repeat))}};
   else

@@ -208,14 +208,12 @@ TEST_F(SuiteFolders, TheRequiredRunsAreNoReasonForDoubtOnceTheyWereMade) {
   int at_the_end = 0;
   go([&at_the_end](double level) { return level == 64 && at_the_end++ == 0 ? 120 : 60; });
   SuiteReport report = load();
-  const SearchResult& result = report.threshold->result;
+  SearchResult& result = report.threshold->result;
   ASSERT_EQ(result.end, SearchEnd::noisy);
-  ASSERT_TRUE(result.held && !result.failed);
-  LevelCount& count = report.threshold->levels[*result.held].count;
-  count.held = report.threshold->repeat;
+  result.repeated = true;
   EXPECT_THAT(render(report, {Format::markdown}),
               AllOf(HasSubstr("Not confirmed"), testing::Not(HasSubstr("required"))));
-  --count.held;
+  result.repeated = false;
   EXPECT_THAT(render(report, {Format::markdown}), HasSubstr("required"));
 }
 

@@ -170,6 +170,17 @@ TEST(Search, DoesNotVouchForTheNeighbourOfALevelThatWentBothWays) {
   EXPECT_EQ(search.result().held, 2U);
 }
 
+TEST(Search, ANoisyResultSaysWhetherItsLevelsHadTheirTrials) {
+  ThresholdSearch search(12, 2);
+  for (const auto& [level, outcome] : {std::pair{11U, kHeld}, {11U, kBroke}, {5U, kHeld}})
+    search.record(level, outcome);
+  ASSERT_EQ(search.result().held, 5U);
+  EXPECT_FALSE(search.result().repeated);
+  search.record(5, kHeld);
+  EXPECT_TRUE(search.result().repeated);
+  EXPECT_FALSE(search.result().confirmed);
+}
+
 TEST(Search, ALevelThatCannotBeTriedIsGoneAround) {
   const SearchResult result = run_search(65, 3, [](std::size_t level) {
                                 return level == 32 ? TrialOutcome::unclear : breaks_from(40)(level);
