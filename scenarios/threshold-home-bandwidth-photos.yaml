@@ -27,16 +27,17 @@ threshold:
 
 household: {up_to: photo}
 
-# The household's uploads judge a level. These write little, so that they do not move the limit.
+# The household's uploads judge a level. These write only every four seconds: once a second, they would take a sixth of
+# the slowest line that still carries a photo in time.
 probes:
   - {probe: webdav.read, rate_max: 2Hz, timeout: 2s}
   - {probe: http.get, rate_max: 2Hz, timeout: 2s, with: {path: "{health}"}}
-  - {probe: webdav.write, rate_max: 1Hz, timeout: 2s}
+  - {probe: webdav.write, rate_max: 0.25Hz, timeout: 2s}
   - {probe: drbd.state, on: "*"}
   - {probe: node.reach, on: "*", rate: 2Hz, timeout: 1s}
 
 load:
-  - {load: ledger.webdav, rate_max: 1Hz, size: 4KiB}
+  - {load: ledger.webdav, rate_max: 0.25Hz, size: 4KiB}
 
 expect:
   lost_max: 0
