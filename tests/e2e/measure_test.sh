@@ -133,6 +133,10 @@ failover() {
 # The lab stands for a real cluster.
 twin() {
   at_exit() { "$program" lab down --lab "$lab-plain-lim" --purge >/dev/null 2>&1; }
+  # The lab's network reaches no package archive, so the twin's image is made from outside first.
+  in_lab "$program" lab topology --like "$files/cluster-plain.yaml" >"$work/twin.yaml"
+  check "a twin comes up" "$program" lab up --lab "$lab-plain-lim" --topology "$work/twin.yaml" || return
+  at_exit
   local limits=(in_lab "$program" limits --cluster "$files/cluster-plain.yaml" --runs "$output")
   check "a ramp on the twin" ends_with_a_result "$output" "$work/twin.log" "${limits[@]}" --measure --only capacity-prod || return
   "${limits[@]}" --json >"$work/twin.json"
