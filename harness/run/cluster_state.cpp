@@ -20,6 +20,8 @@ using nlohmann::json;
 
 constexpr Nanos kAskReplicasMax = std::chrono::seconds(20);  // scaled
 constexpr Nanos kWriteMax = std::chrono::seconds(5);         // scaled
+// Scaled, and longer than state.sh waits for Kubernetes, or a silent API would look like a slow node.
+constexpr Nanos kAskAllMax = std::chrono::seconds(30);
 
 // Without counters and replication states: an online verify changes nothing that matters here.
 std::string other_resource_line(const std::string& name, const DrbdNodeState& state) {
@@ -131,6 +133,10 @@ ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline de
   return observe_nodes(nodes, names, depth, deadline, stop);
 }
 
+ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, const std::stop_token& stop) {
+  return observe_cluster(nodes, depth, Deadline::after(nodes.cluster().scaled(kAskAllMax)), stop);
+}
+
 ClusterState observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
                               const std::stop_token& stop) {
   return observe_nodes(nodes, {names.begin(), names.end()}, StateDepth::replicas,
@@ -190,8 +196,7 @@ std::map<std::string, std::string> versions_of(const ClusterState& state) {
 
 Result<std::map<std::string, std::string>> ask_versions(const NodeSet& nodes,
                                                         const std::stop_token& stop) {
-  const Deadline deadline = Deadline::after(nodes.cluster().scaled(std::chrono::seconds(20)));
-  const ClusterState state = observe_cluster(nodes, StateDepth::fingerprint, deadline, stop);
+  const ClusterState state = observe_cluster(nodes, StateDepth::fingerprint, stop);
   if (!state.unreachable.empty())
     return fail(Errc::unreachable, "{}: {}", state.unreachable.begin()->first,
                 state.unreachable.begin()->second);
@@ -209,10 +214,9 @@ std::vector<StateDifference> wait_until_same(const NodeSet& nodes, const json& b
                                              const std::stop_token& stop, const Say& say) {
   constexpr int kLooksWithoutHope = 3;
   constexpr Nanos kBetweenLooks = std::chrono::seconds(3);
-  const Nanos ask = nodes.cluster().scaled(std::chrono::seconds(30));
   bool said = false;
   for (int without_hope = 0;;) {
-    const ClusterState now = observe_cluster(nodes, StateDepth::proof, Deadline::after(ask), stop);
+    const ClusterState now = observe_cluster(nodes, StateDepth::proof, stop);
     std::vector<StateDifference> all = state_differences(before, now, &footprint);
     std::vector<StateDifference> ours = all;
     std::erase_if(ours, [](const StateDifference& one) { return !one.ours; });

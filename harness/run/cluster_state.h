@@ -48,6 +48,8 @@ enum class StateDepth { replicas, writes, health, fingerprint, proof };
 // All nodes at once, each in its own thread.
 ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, Deadline deadline,
                              const std::stop_token& stop);
+// The same, with the time that `fingerprint` and `proof` need even if Kubernetes does not answer.
+ClusterState observe_cluster(const NodeSet& nodes, StateDepth depth, const std::stop_token& stop);
 // DRBD alone, on these nodes.
 ClusterState observe_replicas(const NodeSet& nodes, const std::set<std::string>& names,
                               const std::stop_token& stop);

@@ -28,9 +28,7 @@ void wait_until_nodes_take_pods(const NodeSet& nodes, const PreflightResult& pla
   const Deadline deadline = Deadline::after(cluster.scaled(kPressureTaintMax));
   for (bool first = true; !deadline.expired(); first = false) {
     sleep_until(Deadline::after(kAskForTaintsEvery), {});
-    const ClusterState now =
-        observe_cluster(nodes, StateDepth::fingerprint,
-                        Deadline::after(cluster.scaled(std::chrono::seconds(30))), {});
+    const ClusterState now = observe_cluster(nodes, StateDepth::fingerprint, {});
     std::set<std::string> taints = pressure_taints(now);
     for (const std::string& earlier : pressure_taints(plan.state)) taints.erase(earlier);
     if (taints.empty() && now.unreachable.empty()) return;

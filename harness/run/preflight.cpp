@@ -46,6 +46,11 @@ std::string starting_kubernetes(const NodeState& node) {
   return {};
 }
 
+bool kubernetes_hangs(const NodeState& node) {
+  const auto said = node.sections.find("kubernetes");
+  return said != node.sections.end() && trim(said->second) == "the API does not answer in time";
+}
+
 Status check_health(const ClusterState& state, const Cluster& cluster) {
   for (const auto& [name, node] : state.nodes)
     if (!node.lock_owner.empty())
@@ -65,6 +70,10 @@ Status check_health(const ClusterState& state, const Cluster& cluster) {
   for (const auto& [name, node] : state.nodes)
     if (const std::string unit = starting_kubernetes(node); !unit.empty())
       trouble += "\n  " + name + ": Kubernetes is still starting (" + unit + ")";
+    else if (kubernetes_hangs(node))
+      trouble += "\n  " + name +
+                 ": the Kubernetes API does not answer in time; if the node is only slow, raise "
+                 "time_scale in the cluster file";
   if (trouble.empty())
     if (const std::string why = redundancy_trouble(state, cluster); !why.empty())
       trouble += "\n  not every replica is up to date: " + why;
@@ -252,8 +261,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
     return fail(Errc::unreachable,
                 "an earlier run may have left this cluster broken; first run: ernstfall heal {}",
                 shell_quote_word(run));
-  result.state = observe_cluster(nodes, StateDepth::fingerprint,
-                                 Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
+  result.state = observe_cluster(nodes, StateDepth::fingerprint, stop);
   if (Status healthy = check_health(result.state, cluster); !healthy) {
     if (healthy.error().code == Errc::unreachable &&
         !redundancy_trouble(result.state, cluster).empty())

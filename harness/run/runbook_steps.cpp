@@ -223,8 +223,7 @@ Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const Journa
                                               const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (!cluster.drbd) return repair_on(cluster, {});
-  const ClusterState state = observe_cluster(
-      nodes, StateDepth::proof, Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop);
+  const ClusterState state = observe_cluster(nodes, StateDepth::proof, stop);
   const std::string primary = primary_in(state);
   if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
   ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));

@@ -30,8 +30,12 @@ refused_writes() { # SECONDS: one mount of each device that is meant to take wri
 
 # Only what is wrong, on a control node: nodes that are not Ready, replicas that are missing, pods that do not end.
 kubernetes_trouble() {
-  all=$(kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp,TAINTS:.spec.taints[*].key' 2>&1) ||
-    { echo "the API does not answer: $(printf '%s\n' "$all" | tail -n 1)"; return; }
+  all=$(kube 20 get nodes,deployments,statefulsets,daemonsets,pods -A --no-headers -o custom-columns='KIND:.kind,NS:.metadata.namespace,NAME:.metadata.name,READY:.status.conditions[?(@.type=="Ready")].status,WANTED:.spec.replicas,HAS:.status.readyReplicas,EVERYWHERE:.status.desiredNumberScheduled,THERE:.status.numberReady,LEAVING:.metadata.deletionTimestamp,TAINTS:.spec.taints[*].key' 2>&1)
+  case $? in
+    0) ;;
+    124 | 143) echo 'the API does not answer in time'; return ;; # by the `timeout` of coreutils and of busybox
+    *) echo "the API does not answer: $(printf '%s\n' "$all" | tail -n 1)"; return ;;
+  esac
   printf '%s\n' "$all" | awk '
     $1 == "Node" && $4 != "True" {print "node " $3 " is not Ready"}
     ($1 == "Deployment" || $1 == "StatefulSet") && $6 + 0 < $5 + 0 {print $1 " " $2 "/" $3 " has " $6 + 0 " of " $5 " replicas"}

@@ -59,4 +59,11 @@ check "an agent starts late" on_node mirror "$late"
 "$program" run kill-pod --lab "$lab" --runs "$work/runs" --dry-run >"$work/late.out" 2>&1
 check "no run begins meanwhile" grep -q 'mirror: Kubernetes is still starting (k3s-agent.service)' "$work/late.out" || cat "$work/late.out"
 
+# Planted: an API that takes connections and never answers.
+plant load "pkill -STOP -x 'kube-apiserver|k3s-server'"
+"$program" run kill-prod --lab "$lab" --runs "$work/runs" --dry-run >"$work/hung.out" 2>&1
+check "no run begins while the API hangs" test $? -eq 69
+plant load "pkill -CONT -x 'kube-apiserver|k3s-server'"
+check "and it is the API that is named" grep -q 'load: the Kubernetes API does not answer in time' "$work/hung.out" || cat "$work/hung.out"
+
 finish

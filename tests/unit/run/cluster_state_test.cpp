@@ -4,6 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <regex>
+
+#include "embedded/run.h"
 #include "tests/mocks/moments.h"
 #include "tests/mocks/sim_nodes.h"
 
@@ -25,6 +28,17 @@ TEST_F(ClusterStateTest, ASlowNodePointsToTimeScaleOnlyBeforeAFault) {
   sim_["prod"].takes = std::chrono::hours(1);
   EXPECT_THAT(why_unread(StateDepth::fingerprint), HasSubstr("raise time_scale"));
   EXPECT_THAT(why_unread(StateDepth::proof), Not(HasSubstr("time_scale")));
+}
+
+TEST_F(ClusterStateTest, ANodeThatWaitsForKubernetesInVainIsNotCalledSlow) {
+  const std::string script(embedded::state_sh);
+  std::smatch waits;
+  ASSERT_TRUE(std::regex_search(script, waits, std::regex(R"(\bkube (\d+) get)")));
+  constexpr std::chrono::seconds kAllElse(5);
+  sim_["prod"].takes = std::chrono::seconds(std::stoi(waits[1])) + kAllElse;
+  for (const StateDepth depth : {StateDepth::fingerprint, StateDepth::proof})
+    EXPECT_THAT(observe_cluster(*sim_.set, depth, {}).unreachable, testing::IsEmpty());
+  EXPECT_TRUE(ask_versions(*sim_.set, {}));
 }
 
 TEST_F(ClusterStateTest, ANodeThatIsOffIsNotCalledSlow) {
