@@ -184,7 +184,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.boolean("disposable", cluster.disposable,
                "may be destroyed; otherwise `run` asks for `--yes`");
   keys.number("time_scale", cluster.time_scale, 1, 1000,
-              "multiplies deadlines, but not expectations");
+              "multiplies deadlines and an upgrade trial's waits, but not expectations");
   keys.mapping("nights", cluster.nights, nights_keys, {"what `ernstfall night` runs", "see below"});
   keys.named("nodes", cluster.nodes, "node", node_keys, required("name -> node, at least one"));
   keys.refuse_empty("nodes", "the cluster has no nodes");

@@ -7,6 +7,7 @@
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/core/parallel.h"
+#include "harness/core/units.h"
 #include "harness/drbd/events2.h"
 #include "harness/remote/ssh_settings.h"
 #include "harness/remote/sudo.h"
@@ -125,8 +126,10 @@ Result<SurveyedNode> survey(const SshAccess& ssh, double time_scale, const std::
   const auto result = remote->exec(command, survey_deadline(time_scale), stop);
   const Nanos took(clock.now());
   if (!result && result.error().code == Errc::timeout)
-    return fail_at(Errc::timeout, ssh.host, "{}; if the node is slow, try --time-scale {:g}",
-                   result.error().what, 4 * time_scale);
+    return fail_at(Errc::timeout, ssh.host,
+                   "its settings were not read after {}, and nothing was changed there; if the "
+                   "node is slow or busy, try --time-scale {:g}",
+                   format_duration(took), 4 * time_scale);
   ERNSTFALL_CHECK(result);
   const Answers answers{std::string_view(result->out)};
   if (!answers.whole())
