@@ -10,7 +10,7 @@ set(ernstfall_rows
   "reports"
   "limits"
   "lint init twin notify remedy analysis"
-  "cli_base launch inject run"
+  "cli_base launch inject run rehearsal"
   "probes load checks"
   "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")
@@ -73,7 +73,7 @@ endfunction()
 # The tests of these folders are compiled together as well: GoogleTest and JSON are read once per row. A folder in no row
 # is compiled by itself.
 set(ernstfall_test_rows
-  "faults run inject remote"
+  "faults run rehearsal inject remote"
   "probes load checks notify"
   "scenario suite cluster lint twin remedy init lab files core drbd process history")
 

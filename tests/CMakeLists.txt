@@ -39,6 +39,7 @@ ernstfall_tests(reports ernstfall_reports ernstfall_process)
 ernstfall_tests(faults ernstfall_faults ernstfall_process)
 ernstfall_tests(inject ernstfall_inject ernstfall_mocks)
 ernstfall_tests(run ernstfall_run ernstfall_reports ernstfall_mocks)
+ernstfall_tests(rehearsal ernstfall_rehearsal ernstfall_mocks)
 ernstfall_tests(lab ernstfall_lab)
 ernstfall_tests(files ernstfall_faults ernstfall_checks ernstfall_lab)
 # Whole runs in simulated time. The model is built like the product, because most of a seed's time is spent in it.

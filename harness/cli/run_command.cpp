@@ -29,7 +29,7 @@ void add_rehearse(CLI::App& app, Context& context) {
   options->files = {"rehearsal"};
   add_run_options(*command, *options, "read the nodes and print the plan, but change nothing");
   command->add_flag(
-      "--compare-all", options->compare_all,
+      "--compare-all", options->rehearsal.compare_all,
       "compare every block in use on both disks; only `guards.windows` ends it early");
   add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);

@@ -33,7 +33,7 @@ enum class FaultTrait : std::uint8_t {
   power_cut,       // by the node's power control, which is then known to work
   unit_killed,     // systemd's settings say when the unit starts again
   ends_by_itself,  // in one of its modes at least: its hold is a deadline
-  rehearsal,       // nothing fails: a failover is tried on a copy (harness/run/rehearsal)
+  rehearsal,       // nothing fails: a failover is tried on a copy (harness/rehearsal)
   passes,          // it is over before its undo, which only tidies up
   // Everyday events: `assess` asks for these, too.
   unit_restarted,  // in good order

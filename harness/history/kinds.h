@@ -46,7 +46,7 @@ inline constexpr std::string_view kBaseline =
 inline constexpr std::string_view kRedundancy =
     "run.redundancy-restored";  // {} observed by the runner
 // A lasting difference from the state before the run: {"node","section","was","is"}; see
-// harness/run/residue.h
+// harness/run/state/residue.h
 inline constexpr std::string_view kResidue = "run.residue";
 // Its section for unwritable volumes; "is" says which, and why.
 inline constexpr std::string_view kRefusedWrites = "refused-writes";

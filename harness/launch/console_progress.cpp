@@ -12,7 +12,7 @@
 #include "harness/core/units.h"
 #include "harness/launch/signals.h"
 #include "harness/launch/terminal.h"
-#include "harness/run/live_board.h"
+#include "harness/run/traffic/live_board.h"
 
 namespace ernstfall {
 namespace {

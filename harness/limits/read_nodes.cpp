@@ -6,7 +6,7 @@
 #include "harness/core/parallel.h"
 #include "harness/core/units.h"
 #include "harness/lint/gather.h"
-#include "harness/run/patience.h"
+#include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 namespace {

@@ -4,10 +4,10 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
-#include "harness/run/bad_moment.h"
-#include "harness/run/patience.h"
+#include "harness/run/guards/bad_moment.h"
 #include "harness/run/phases.h"
-#include "harness/run/volumes.h"
+#include "harness/run/state/volumes.h"
+#include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 

@@ -3,10 +3,9 @@
 #include "harness/core/parallel.h"
 #include "harness/core/threads.h"
 #include "harness/lang/stored.h"
-#include "harness/run/bad_moment.h"
-#include "harness/run/guards.h"
+#include "harness/run/guards/bad_moment.h"
+#include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
-#include "harness/run/rehearsal/rehearsal.h"
 #include "harness/suite/fault_reach.h"
 
 namespace ernstfall {
@@ -192,8 +191,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     targets.push_back({run.next_fault_id++, plan, {}, {}, {}});
     intended += (intended.empty() ? "" : "; ") + plan.intended.english();
   }
-  std::optional<Rehearsal> rehearsal;
-  if (rehearses(planned.step)) rehearsal.emplace(run, planned, stop);
+  std::unique_ptr<CopyExamination> rehearsal;
+  if (rehearses(planned.step)) rehearsal = run.options.rehearser->begin(run, planned, stop);
   run.phase("inject", intended);
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;

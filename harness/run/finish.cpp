@@ -3,8 +3,8 @@
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
-#include "harness/run/footprint.h"
 #include "harness/run/phases.h"
+#include "harness/run/state/footprint.h"
 #include "probes/service_folder.h"
 #include "probes/service_request.h"
 

@@ -3,8 +3,8 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
-#include "harness/run/patience.h"
 #include "harness/run/phases.h"
+#include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 namespace {

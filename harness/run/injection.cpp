@@ -9,7 +9,7 @@
 
 #include "harness/core/threads.h"
 #include "harness/lang/stored.h"
-#include "harness/run/guards.h"
+#include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
 
 namespace ernstfall {

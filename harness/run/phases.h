@@ -51,9 +51,6 @@ void settle(RunContext& run);           // until the service is stable and redun
 void restore(RunContext& run);          // the runbook's failback, if that is safe
 void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
 
-// rehearsal/compare_phase.cpp. Records what is known about the disks even if it may read nothing.
-void compare_disks(RunContext& run);
-
 // finish.cpp
 void verify(RunContext& run);
 void collect(RunContext& run);

@@ -10,9 +10,9 @@
 
 #include "harness/faults/fault.h"
 #include "harness/inject/executor.h"
-#include "harness/run/cluster_state.h"
+#include "harness/run/guards/harness_dependencies.h"
 #include "harness/run/soak.h"
-#include "harness/run/standpoint.h"
+#include "harness/run/state/cluster_state.h"
 #include "harness/scenario/scenario.h"
 #include "harness/suite/price.h"
 #include "harness/suite/sweep.h"

@@ -5,10 +5,10 @@
 #include "harness/core/units.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
-#include "harness/run/bad_moment.h"
-#include "harness/run/guards.h"
-#include "harness/run/patience.h"
+#include "harness/run/guards/bad_moment.h"
+#include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
+#include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 namespace {
@@ -74,7 +74,7 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
       serve_users(run);
       verify(run);
     }
-    compare_disks(run);
+    if (run.options.rehearser) run.options.rehearser->compare_disks(run);
   }
   collect(run);
   const bool interrupted = run.stopped();
@@ -95,6 +95,9 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());
+  for (const PlannedStep& planned : plan->faults)
+    if (rehearses(planned.step) && !options.rehearser)
+      return fail(Errc::internal, "this run was started without a rehearser");
   if (const auto& metric = resolved.stop_when.metric)
     ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
                                  cluster.scaled(kAskPrometheusMax)));

@@ -19,7 +19,7 @@
 #include "harness/inject/world.h"
 #include "harness/lang/text.h"
 #include "harness/run/progress.h"
-#include "harness/run/trial/request.h"
+#include "harness/run/rehearser.h"
 #include "harness/scenario/scenario.h"
 #include "harness/suite/price.h"
 
@@ -37,8 +37,7 @@ struct RunOptions {
   // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
-  bool compare_all = false;  // a rehearsal compares every block in use, however long that takes
-  std::optional<TrialRequest> trial = {};  // for a scenario that is_upgrade_trial()
+  std::shared_ptr<const Rehearser> rehearser = {};  // required by the fault drbd.rehearse
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
   std::function<std::uint64_t()> undo_requests = {};

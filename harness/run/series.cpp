@@ -9,7 +9,7 @@
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
 #include "harness/run/phases.h"
-#include "harness/run/timeouts.h"
+#include "harness/run/timing/timeouts.h"
 
 namespace ernstfall {
 namespace series {

@@ -6,7 +6,7 @@
 
 #include <vector>
 
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {

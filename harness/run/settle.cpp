@@ -3,10 +3,10 @@
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
-#include "harness/run/guards.h"
-#include "harness/run/kubelet_limits.h"
+#include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
-#include "harness/run/volumes.h"
+#include "harness/run/recovery/kubelet_limits.h"
+#include "harness/run/state/volumes.h"
 
 namespace ernstfall {
 namespace {

@@ -1,10 +1,10 @@
 // setup: opens, locks and arms a run, in the one order that leaves nothing behind after a crash.
 #include "harness/core/lists.h"
 #include "harness/history/kinds.h"
-#include "harness/run/in_progress.h"
+#include "harness/run/guards/in_progress.h"
 #include "harness/run/phases.h"
-#include "harness/run/rate_trial.h"
-#include "harness/run/volumes.h"
+#include "harness/run/state/volumes.h"
+#include "harness/run/traffic/rate_calibration.h"
 #include "harness/run/watchers/alarm.h"
 #include "harness/run/watchers/journal.h"
 #include "harness/run/watchers/kubernetes.h"

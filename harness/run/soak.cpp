@@ -6,7 +6,7 @@
 
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
-#include "harness/run/targets.h"
+#include "harness/run/state/targets.h"
 
 namespace ernstfall {
 namespace {

@@ -77,7 +77,7 @@ struct FaultStep {
   // "file:line:col" of the step and of its `on`; empty when it comes from no file.
   std::string place = {};
   std::string on_place = {};
-  bool await_takeover = false;  // beyond `hold`; see harness/run/patience.h
+  bool await_takeover = false;  // beyond `hold`; see harness/run/timing/wait_times.h
   // Tried `tries` times, with lengths from this range; `hold` is then its longer end.
   std::optional<NanosRange> sweep = {};
   int tries = 20;

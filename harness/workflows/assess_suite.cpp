@@ -8,7 +8,7 @@
 #include "harness/launch/catalogue.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 #include "harness/workflows/journals.h"
 #include "harness/workflows/none_fits.h"
 #include "harness/workflows/remembered.h"

@@ -8,7 +8,7 @@
 #include "harness/lang/messages.h"
 #include "harness/launch/catalogue.h"
 #include "harness/lint/gather.h"
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 #include "harness/workflows/remembered.h"
 
 namespace ernstfall {

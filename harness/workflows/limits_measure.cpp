@@ -7,7 +7,7 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/limits/ranges.h"
-#include "harness/run/guards.h"
+#include "harness/run/guards/guards.h"
 #include "harness/suite/whole_price.h"
 #include "harness/twin/plan_topology.h"
 #include "harness/twin/twin.h"

@@ -28,8 +28,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   RunOptions made = run_options(runs, dead_man, seed);
   made.world = world;
   made.dry_run = dry_run;
-  made.compare_all = compare_all;
-  made.trial = trial;
+  made.rehearser = make_rehearser(rehearsal);
   made.outage_left = outage_left;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {

@@ -8,6 +8,7 @@
 
 #include "harness/launch/cluster_option.h"
 #include "harness/lint/lint.h"
+#include "harness/rehearsal/rehearser.h"
 #include "harness/run/runner.h"
 #include "harness/workflows/output.h"
 #include "reports/analysis/archive/load.h"
@@ -23,8 +24,7 @@ struct RunRequest {
   std::optional<std::uint64_t> seed;  // none: random
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
-  bool compare_all = false;
-  std::optional<TrialRequest> trial;
+  RehearsalOptions rehearsal;
   std::optional<Nanos> outage_left;  // of a night's budget
   Output output;
 

@@ -6,7 +6,7 @@
 #include "harness/faults/fault.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
-#include "harness/run/trial/manifest.h"
+#include "harness/rehearsal/trial/manifest.h"
 #include "harness/workflows/awake.h"
 #include "harness/workflows/run_and_print.h"
 
@@ -90,7 +90,7 @@ Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& up
                                 const RunRequest& request) {
   ERNSTFALL_CHECK(check_new_version(cluster, upgrade));
   PlannedTrial planned{{}, request};
-  TrialRequest& wanted = planned.request.trial.emplace(upgrade);
+  TrialRequest& wanted = planned.request.rehearsal.trial.emplace(upgrade);
   if (!upgrade.manifest_file.empty()) {
     ERNSTFALL_TRY(const nlohmann::json objects, trial::read_manifest(upgrade.manifest_file));
     wanted.manifest_json = dump_json(objects);

@@ -8,7 +8,7 @@
 #include "harness/inject/power.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/lint/lint.h"
-#include "harness/run/runbook_steps.h"
+#include "harness/run/recovery/runbook_steps.h"
 #include "harness/workflows/none_fits.h"
 #include "harness/workflows/output.h"
 #include "lab/lab.h"

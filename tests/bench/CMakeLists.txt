@@ -6,7 +6,7 @@ foreach(source ${benches})
   get_filename_component(name ${source} NAME_WE)
   string(REGEX REPLACE "_bench$" "" name ${name})
   add_executable(bench_${name} ${source})
-  target_link_libraries(bench_${name} PRIVATE ernstfall_run ernstfall_reports ernstfall_mocks GTest::gtest
+  target_link_libraries(bench_${name} PRIVATE ernstfall_rehearsal ernstfall_reports ernstfall_mocks GTest::gtest
                         benchmark::benchmark_main)
 endforeach()
 # Its nodes are real sshd processes.

@@ -6,6 +6,7 @@
 
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/rehearsal/rehearser.h"
 #include "harness/run/phases.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/temp_folder.h"
@@ -94,6 +95,7 @@ class SimInjection {
   std::vector<std::string> run(Scenario scenario, std::uint64_t seed = 1,
                                const std::stop_token& stop = {}) {
     RunOptions options;
+    options.rehearser = make_rehearser({});
     options.seed = seed;
     if (plan.faults.empty())
       for (const FaultStep& step : scenario.faults) plan.faults.push_back({step, {}});

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/core/parallel.h"
-#include "harness/run/heal.h"
+#include "harness/run/recovery/heal.h"
 #include "harness/workflows/one_run.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/sim/world.h"

@@ -9,7 +9,7 @@
 #include "harness/core/installed.h"
 #include "harness/launch/cluster_option.h"
 #include "harness/launch/signals.h"
-#include "harness/run/heal.h"
+#include "harness/run/recovery/heal.h"
 #include "harness/run/run_folder.h"
 
 namespace ernstfall::cli {

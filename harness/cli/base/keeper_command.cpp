@@ -9,7 +9,7 @@
 #include "harness/core/clock.h"
 #include "harness/core/units.h"
 #include "harness/inject/keeper.h"
-#include "harness/run/heal.h"
+#include "harness/run/recovery/heal.h"
 
 namespace ernstfall::cli {
 namespace {

@@ -135,7 +135,7 @@ Result<FaultPlan> plan_quorum_loss(const FaultRequest& fault) {
       res + " has no quorum on " + fault.node.name);
 }
 
-// drbd.rehearse: a standby gets a copy of its data, on which harness/run/rehearsal tries a failover.
+// drbd.rehearse: a standby gets a copy of its data, on which harness/rehearsal tries a failover.
 Result<FaultPlan> plan_rehearse(const FaultRequest& fault) {
   const std::string& node = fault.node.name;
   if (fault.cluster == nullptr || !fault.cluster->runs_drbd(node))

@@ -1,5 +1,5 @@
 #!/bin/sh
-# rehearse: makes a writable copy of a standby's data, and takes it away with all that harness/run/rehearsal started on it.
+# rehearse: makes a writable copy of a standby's data, and takes it away with all that harness/rehearsal started on it.
 # $2 the disk below DRBD, $3 bytes for changes.
 . ./disk_copy.sh
 . ../packages.sh

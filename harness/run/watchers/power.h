@@ -9,7 +9,7 @@
 
 #include "harness/core/parallel.h"
 #include "harness/inject/executor.h"
-#include "harness/run/live_board.h"
+#include "harness/run/traffic/live_board.h"
 
 namespace ernstfall {
 

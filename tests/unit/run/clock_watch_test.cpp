@@ -5,7 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/history/kinds.h"
-#include "harness/run/recovery_settings.h"
+#include "harness/run/timing/recovery_settings.h"
 #include "harness/run/watchers/clock.h"
 #include "harness/run/watchers/journal.h"
 #include "probes/checks/node_time.h"

@@ -1,5 +1,5 @@
 // cluster_state_test: what is said about a node whose state cannot be read.
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -31,7 +31,7 @@ TEST_F(ClusterStateTest, ASlowNodePointsToTimeScaleOnlyBeforeAFault) {
 }
 
 TEST_F(ClusterStateTest, ANodeThatWaitsForKubernetesInVainIsNotCalledSlow) {
-  const std::string script(embedded::state_sh);
+  const std::string script(embedded::state_state_sh);
   std::smatch waits;
   ASSERT_TRUE(std::regex_search(script, waits, std::regex(R"(\bkube (\d+) get)")));
   constexpr std::chrono::seconds kAllElse(5);

@@ -1,11 +1,11 @@
 // footprint_test: which changes on a node make a run dirty, and which are notes.
-#include "harness/run/footprint.h"
+#include "harness/run/state/footprint.h"
 
 #include <gtest/gtest.h>
 
 #include <nlohmann/json.hpp>
 
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 
 namespace ernstfall {
 namespace {

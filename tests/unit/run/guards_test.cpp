@@ -1,5 +1,5 @@
 // guards_test: what a run may not do, rule by rule.
-#include "harness/run/guards.h"
+#include "harness/run/guards/guards.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

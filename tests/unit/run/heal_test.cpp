@@ -1,5 +1,5 @@
 // heal_test: finishing an undo from the journal alone, on simulated nodes.
-#include "harness/run/heal.h"
+#include "harness/run/recovery/heal.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -10,9 +10,9 @@
 #include "harness/http/engine.h"
 #include "harness/inject/journal.h"
 #include "harness/load/canary_script.h"
-#include "harness/run/cluster_state.h"
 #include "harness/run/run_folder.h"
-#include "harness/run/traffic.h"
+#include "harness/run/state/cluster_state.h"
+#include "harness/run/traffic/traffic.h"
 #include "probes/service_folder.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/moments.h"

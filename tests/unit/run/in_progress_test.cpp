@@ -1,5 +1,5 @@
 // in_progress_test: a second run is told about the first, and a dead one is none.
-#include "harness/run/in_progress.h"
+#include "harness/run/guards/in_progress.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/run/guards.h"
+#include "harness/run/guards/guards.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/sim_replicas.h"
 

@@ -1,5 +1,5 @@
 // live_board_test: when the runner may believe that the service is stable.
-#include "harness/run/live_board.h"
+#include "harness/run/traffic/live_board.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

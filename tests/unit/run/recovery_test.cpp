@@ -4,8 +4,8 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/run/healing.h"
-#include "harness/run/runbook_steps.h"
+#include "harness/run/recovery/healing.h"
+#include "harness/run/recovery/runbook_steps.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/sim_replicas.h"

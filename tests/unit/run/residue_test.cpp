@@ -1,6 +1,6 @@
 // residue_test: what counts as a fault's residue, on the state of a real K3s cluster
 // (tests/golden/k3s-1.21) before a pod was deleted, and as it was recorded afterwards.
-#include "harness/run/residue.h"
+#include "harness/run/state/residue.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,7 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/core/files.h"
-#include "harness/run/cluster_state.h"
+#include "harness/run/state/cluster_state.h"
 #include "tests/mocks/sim_nodes.h"
 
 namespace ernstfall {

@@ -1,6 +1,6 @@
 // service_rates_test: services of known capacity, asked in a time of their own: what they carry is
 // found, never exceeded for long, and never confused with a service that fails.
-#include "harness/run/service_rates.h"
+#include "harness/run/traffic/service_rates.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/run/redundancy.h"
+#include "harness/run/recovery/redundancy.h"
 #include "tests/mocks/sim_nodes.h"
 
 namespace ernstfall {

@@ -1,5 +1,5 @@
 // state_script_test: the script on this machine, and what becomes of a node's answer.
-#include "harness/run/state_script.h"
+#include "harness/run/state/state_script.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -22,7 +22,7 @@ TEST(StateScript, IsUnderstoodByAnyShellAndSaysNothingElse) {
                                  StateDepth::proof, StateDepth::writes}) {
     ProcessSpec spec;
     spec.argv = {"sh", "-s", std::string(depth_name(depth)), "", "5"};
-    spec.stdin_text = embedded::state_sh;
+    spec.stdin_text = embedded::state_state_sh;
     const auto answer = run_process(spec, Deadline::after(std::chrono::seconds(60)), {});
     ASSERT_TRUE(answer) << to_string(answer.error());
     EXPECT_TRUE(answer->ok()) << answer->summary();

@@ -1,5 +1,5 @@
 // targets_test: who the one is that a step means, when only the nodes know.
-#include "harness/run/targets.h"
+#include "harness/run/state/targets.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

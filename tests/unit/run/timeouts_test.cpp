@@ -1,5 +1,5 @@
 // timeouts_test: the times at which a cluster acts on a silence, from its settings.
-#include "harness/run/timeouts.h"
+#include "harness/run/timing/timeouts.h"
 
 #include <gmock/gmock.h>
 

@@ -1,5 +1,5 @@
 // traffic_test: probes and ledgers of one scenario against the fake service, from start to cleanup.
-#include "harness/run/traffic.h"
+#include "harness/run/traffic/traffic.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

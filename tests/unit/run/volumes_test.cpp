@@ -1,5 +1,5 @@
 // volumes_test: a service whose volume has given up is not waited for as if it could come back.
-#include "harness/run/volumes.h"
+#include "harness/run/state/volumes.h"
 
 #include <gtest/gtest.h>
 

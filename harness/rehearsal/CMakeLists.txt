@@ -1,0 +1,5 @@
+ernstfall_module(rehearsal ernstfall_cluster ernstfall_config ernstfall_faults ernstfall_history ernstfall_http
+                 ernstfall_inject ernstfall_kubernetes ernstfall_lang ernstfall_probes ernstfall_remote ernstfall_run
+                 ernstfall_scenario)
+ernstfall_embed(rehearsal copy.sh pod.sh replicas.sh service.sh unit.sh
+                trial/containers.sh trial/inventory.sh trial/versions.sh)

@@ -1,0 +1,44 @@
+// image: follows the digests from an image's index to its configuration.
+#include "harness/rehearsal/trial/image.h"
+
+#include "embedded/rehearsal.h"
+#include "harness/rehearsal/pod.h"
+
+namespace ernstfall::trial {
+
+std::string repository_of(const std::string& image) {
+  const std::string name = full_image_name(image);
+  return name.substr(0, name.find_first_of(":@", name.rfind('/')));
+}
+
+Result<Image> fetch_image(const NodeCall& copy, const std::string& name, bool may_have_moved) {
+  const auto call = [&copy](const Argv& words) {
+    return copy(embedded::trial_containers_sh, words);
+  };
+  const bool always = may_have_moved && name.find('@') == std::string::npos;
+  ERNSTFALL_TRY(const Argv said, call({"fetch_image", full_image_name(name), repository_of(name),
+                                       always ? "always" : "if-missing"}));
+  if (said.size() != 3) return fail(Errc::protocol, "containerd names no digest for {}", name);
+  const auto& [local, digest, architecture] = std::tie(said[0], said[1], said[2]);
+  const auto blob = [&](const std::string& which) {
+    return as_json(call({"image_blob", said[0], which}));
+  };
+  ERNSTFALL_TRY(const nlohmann::json index, blob(digest));
+  nlohmann::json manifest = index;
+  for (const nlohmann::json& one : json_at(index, {"manifests"})) {
+    if (one.contains("platform") &&
+        (json_text_at(one, {"platform", "architecture"}) != architecture ||
+         json_text_at(one, {"platform", "os"}) != "linux"))
+      continue;
+    ERNSTFALL_TRY(manifest, blob(json_text_at(one, {"digest"})));
+    break;
+  }
+  if (!manifest.contains("config"))
+    return fail(Errc::unsupported, "{} is not built for {}", name, architecture);
+  ERNSTFALL_TRY(const nlohmann::json config, blob(json_text_at(manifest, {"config", "digest"})));
+  ERNSTFALL_TRY(Argv accounts, call({"image_accounts", local}));
+  return Image{local, repository_of(name) + "@" + digest, json_at(config, {"config"}),
+               std::move(accounts)};
+}
+
+}  // namespace ernstfall::trial

@@ -1,0 +1,240 @@
+// pod_versions: the new version is the service's pod with another image, or as a manifest describes it.
+#include "embedded/rehearsal.h"
+#include "harness/core/lists.h"
+#include "harness/lang/stored.h"
+#include "harness/rehearsal/trial/container.h"
+#include "harness/rehearsal/trial/manifest.h"
+#include "harness/rehearsal/trial/pod_volumes.h"
+#include "harness/rehearsal/trial/versions.h"
+
+namespace ernstfall::trial {
+namespace {
+
+using nlohmann::json;
+
+constexpr std::array kContainerLists{"initContainers", "containers"};
+constexpr int kUsualGraceSeconds = 30;
+constexpr int kUsualProbeSeconds = 10;
+
+std::string name_in(const json& container) {
+  return json_text_at(container, {"name"});
+}
+std::string image_in(const json& container) {
+  return json_text_at(container, {"image"});
+}
+
+// On the standby the same tag may stand for another image. An imported one has no digest in any registry.
+std::string running_image(const json& pod, const json& container) {
+  for (const char* list : {"initContainerStatuses", "containerStatuses"})
+    for (const json& status : json_at(pod, {"status", list}))
+      if (std::string id = json_text_at(status, {"imageID"});
+          name_in(status) == name_in(container) &&
+          id.starts_with(repository_of(image_in(container)) + "@"))
+        return id;
+  return image_in(container);
+}
+
+bool is_always_pulled(const json& container) {
+  const std::string policy = json_text_at(container, {"imagePullPolicy"});
+  return policy == "Always" ||
+         (policy.empty() && full_image_name(image_in(container)).ends_with(":latest"));
+}
+
+// Kubernetes sends users there only after its probes, on average half a period late.
+Nanos until_ready(const json& container, Nanos serving) {
+  for (const char* name : {"startupProbe", "readinessProbe"}) {
+    const json& probe = json_at(container, {name});
+    if (probe.is_null()) continue;
+    const Nanos delay =
+        std::chrono::seconds(json_integer_at(probe, {"initialDelaySeconds"}).value_or(0));
+    const Nanos period = std::chrono::seconds(
+        json_integer_at(probe, {"periodSeconds"}).value_or(kUsualProbeSeconds));
+    serving = std::max(serving, delay) + period / 2;
+  }
+  return serving;
+}
+
+class PodVersions final : public Versions {
+ public:
+  explicit PodVersions(const Site& site) : site_(site) {
+    if (!site.request.manifest_json.empty()) manifest_ = json::parse(site.request.manifest_json);
+  }
+
+  Result<Text> fetch() override {
+    ERNSTFALL_TRY(old_.object, running_pod());
+    new_.object = old_.object;
+    if (!manifest_.is_null()) {
+      ERNSTFALL_TRY(new_.object, pod_in_manifest(manifest_, old_.object));
+    }
+    ERNSTFALL_TRY(new_.target, target_in(new_.object));
+    old_.target = target_in(old_.object).value_or(0);
+    if (!site_.request.image.empty()) replace_image();
+    ERNSTFALL_CHECK(fetch_images(old_));
+    ERNSTFALL_CHECK(fetch_images(new_));
+    const std::string& pinned = new_.image().pinned;
+    if (manifest_.is_null() && pinned == old_.image().pinned)
+      return fail_with(Errc::refused, {Msg::try_same_image, {pinned}});
+    const std::size_t workloads = workloads_in(manifest_);
+    return with_note(pinned, workloads > 1
+                                 ? Text(Msg::try_other_workloads, {CountValue{workloads - 1}})
+                                 : Text());
+  }
+
+  Status choose(Version version) override {
+    chosen_ = version == Version::next ? &new_ : &old_;
+    pod_ = {chosen_->object,
+            [this](const std::string& kind, const std::string& name) { return find(kind, name); }};
+    ERNSTFALL_TRY(volumes_, make_volumes(site_, pod_, ++round_));
+    return {};
+  }
+
+  Result<Nanos> run_before_start(const std::string& command) override {
+    json spec = chosen_->container();
+    // Doubled, a dollar sign reaches the shell as it was typed.
+    spec["command"] = {"/bin/sh", "-ec", join(split(command, '$'), "$$")};
+    spec.erase("args");
+    ERNSTFALL_CHECK(add(spec));
+    return run_to_end();
+  }
+
+  Result<Nanos> start() override {
+    Nanos before{};
+    for (const json& spec : json_at(pod_.object, {"spec", "initContainers"})) {
+      ERNSTFALL_CHECK(add(spec));
+      if (json_at(spec, {"restartPolicy"}) == "Always") continue;
+      const auto time = run_to_end();
+      if (!time)
+        return fail_with(time.error().code, labelled(name_in(spec), message_of(time.error())));
+      before += *time;
+    }
+    for (const json& spec : json_at(pod_.object, {"spec", "containers"}))
+      ERNSTFALL_CHECK(add(spec));
+    ERNSTFALL_TRY(const Nanos serving, site_.start());
+    return before + until_ready(chosen_->container(), serving);
+  }
+
+ private:
+  struct Form {
+    json object;
+    std::size_t target = 0;
+    std::map<std::string, Image> images;  // by their names in the specification
+
+    const json& container() const { return object["spec"]["containers"][target]; }
+    const Image& image() const { return images.at(image_in(container())); }
+  };
+
+  Result<json> get(Argv words) const {
+    words.insert(words.begin(), {"get_objects", site_.cluster.service->pods->name_space});
+    return as_json(site_.control(embedded::trial_containers_sh, words));
+  }
+
+  Result<json> running_pod() const {
+    const std::string& selector = site_.cluster.service->pods->selector;
+    ERNSTFALL_TRY(const json pods,
+                  get({"pods", "-l", selector, "--field-selector", "status.phase=Running"}));
+    const json& items = json_at(pods, {"items"});
+    if (items.size() != 1 || json_at(items.front(), {"spec", "containers"}).empty())
+      return fail_with(Errc::unsupported,
+                       {Msg::try_not_one_pod, {CountValue{items.size()}, selector}});
+    return items.front();
+  }
+
+  Result<json> find(const std::string& kind, const std::string& name) const {
+    ERNSTFALL_TRY(json found, get({"--", kind, name}));
+    // A claim that exists keeps its volume, which a manifest does not name.
+    if (chosen_ == &new_ && (found.is_null() || !kind.starts_with("PersistentVolume")))
+      for (const json& object : manifest_)
+        if (json_at(object, {"kind"}) == kind && json_at(object, {"metadata", "name"}) == name)
+          found = object;
+    if (kind == "Secret")
+      for (const auto& [key, value] : data_of(found))
+        for (const std::string& line : split(value, '\n'))
+          site_.keep_secret(std::string(trim(line)));
+    return found;
+  }
+
+  Result<std::size_t> target_in(const json& pod) const {
+    const TrialRequest& request = site_.request;
+    const json& containers = json_at(pod, {"spec", "containers"});
+    if (request.target.empty() && (request.image.empty() || containers.size() == 1)) return 0;
+    for (std::size_t i = 0; i < containers.size(); ++i)
+      if (request.target.empty()
+              ? repository_of(image_in(containers[i])) == repository_of(request.image)
+              : name_in(containers[i]) == request.target)
+        return i;
+    return fail_with(Errc::unsupported,
+                     {Msg::try_which_container, {join(pluck(containers, name_in), ", ")}});
+  }
+
+  // Init containers often have the service's own image, and are upgraded with it.
+  void replace_image() {
+    const std::string before = image_in(new_.container());
+    for (const char* list : kContainerLists)
+      for (json& container : new_.object["spec"][list])
+        if (image_in(container) == before) container["image"] = site_.request.image;
+  }
+
+  Status fetch_images(Form& form) {
+    const bool is_new = &form == &new_;
+    for (const char* list : kContainerLists)
+      for (const json& container : json_at(form.object, {"spec", list})) {
+        const std::string name = image_in(container);
+        if (form.images.contains(name)) continue;
+        const bool is_known = is_new && old_.images.contains(name);
+        const bool may_have_moved =
+            is_new && (is_always_pulled(container) || (is_known && name == site_.request.image));
+        if (is_known && !may_have_moved) {
+          form.images[name] = old_.images.at(name);
+          continue;
+        }
+        ERNSTFALL_TRY(form.images[name],
+                      fetch_image(site_.copy, is_new ? name : running_image(form.object, container),
+                                  may_have_moved));
+      }
+    return {};
+  }
+
+  Status add(const json& spec) {
+    const Image& image = chosen_->images.at(image_in(spec));
+    ERNSTFALL_TRY(const ConfinedContainer built,
+                  build_container({pod_, spec, image, volumes_, site_.running.front()}, site_.mark,
+                                  ++containers_));
+    std::ranges::for_each(built.secrets, site_.keep_secret);
+    const std::string signal = json_text_at(image.defaults, {"StopSignal"});
+    Argv call{"add_container",
+              signal.empty() ? "SIGTERM" : signal,
+              std::to_string(json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"})
+                                 .value_or(kUsualGraceSeconds)),
+              spec == chosen_->container() ? "target" : "other",
+              site_.cluster.drbd->mount,
+              std::to_string(containers_),
+              built.image,
+              built.config};
+    call.insert(call.end(), built.sources.begin(), built.sources.end());
+    ERNSTFALL_CHECK(site_.copy(embedded::trial_containers_sh, call));
+    return {};
+  }
+
+  Result<Nanos> run_to_end() const {
+    return as_duration(
+        site_.copy(embedded::trial_versions_sh, {"run_last_unit", site_.seconds_max()}));
+  }
+
+  const Site& site_;
+  json manifest_;
+  Form old_;
+  Form new_;
+  const Form* chosen_ = &old_;
+  Pod pod_;
+  Settings volumes_;
+  int round_ = 0;
+  std::size_t containers_ = 0;
+};
+
+}  // namespace
+
+std::unique_ptr<Versions> pod_versions(const Site& site) {
+  return std::make_unique<PodVersions>(site);
+}
+
+}  // namespace ernstfall::trial

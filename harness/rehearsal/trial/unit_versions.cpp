@@ -1,0 +1,45 @@
+// unit_versions: the new version is one of the service's units with another command.
+#include "embedded/rehearsal.h"
+#include "harness/lang/messages.h"
+#include "harness/rehearsal/trial/versions.h"
+
+namespace ernstfall::trial {
+namespace {
+
+class UnitVersions final : public Versions {
+ public:
+  explicit UnitVersions(const Site& site) : site_(site), units_(site.cluster.service->units) {}
+
+  Result<Text> fetch() override { return Text(Msg::try_other_command, {target()}); }
+
+  Status choose(Version version) override {
+    Argv variables(kVariables.begin(), kVariables.end());
+    variables.emplace_back(kWithoutIngress);
+    Argv call{"prepare_version", target(), version == Version::next ? site_.request.command : "",
+              site_.cluster.drbd->mount, join(variables, " ")};
+    call.insert(call.end(), units_.begin(), units_.end());
+    ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh, call));
+    return {};
+  }
+
+  Result<Nanos> run_before_start(const std::string& command) override {
+    return run_command(site_, command);
+  }
+  Result<Nanos> start() override { return site_.start(); }
+
+ private:
+  std::string target() const {
+    return site_.request.target.empty() ? units_.front() : site_.request.target;
+  }
+
+  const Site& site_;
+  const Argv& units_;
+};
+
+}  // namespace
+
+std::unique_ptr<Versions> unit_versions(const Site& site) {
+  return std::make_unique<UnitVersions>(site);
+}
+
+}  // namespace ernstfall::trial
