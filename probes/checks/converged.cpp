@@ -164,7 +164,7 @@ CheckResult judge_nodes(const CheckContext& context, const RunFacts& facts) {
     result.message = {Msg::conv_all_ready, {plain_number(ready.nodes.size())}};
     if (ready.kept && !context.cluster.drbd)
       result.message = clauses(result.message, Msg::conv_kept);
-    if (ready.back && !context.scenario.soak && !context.scenario.is_series())
+    if (ready.back && facts.effect_at() && !context.scenario.soak && !context.scenario.is_series())
       took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
            Nanos(ready.back->at - *facts.effect_at()), result);
   }

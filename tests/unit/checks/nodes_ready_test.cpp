@@ -131,6 +131,7 @@ TEST_F(KubernetesNodes, NodesTakenOutBeforeTheFaultDoNotCount) {
 TEST_F(KubernetesNodes, BeingReadyAgainIsNotDrbdsRedundancy) {
   Cluster cluster = mocks::two_node_cluster();
   cluster.service->pods = PodSelection{.selector = "app=cloud"};
+  out_.run_event(20, kinds::kFaultIntended, R"({"id":0,"fault":"node.power-off","node":"prod"})");
   node("prod", 36, "Unknown");
   node("prod", 60, "True");
   out_.run_event(90, kinds::kWatchEnded);
@@ -139,11 +140,23 @@ TEST_F(KubernetesNodes, BeingReadyAgainIsNotDrbdsRedundancy) {
   scenario.expect.redundancy_max = std::chrono::seconds(1);
   const std::string said =
       run_check(*find_check("converged"), {history, cluster, scenario}).message.english();
-  EXPECT_THAT(said, HasSubstr("they were Ready again at most"));
+  EXPECT_THAT(said, HasSubstr("they were Ready again at most 40.0 s"));
   EXPECT_THAT(said, ::testing::Not(HasSubstr("redundancy was restored")));
 }
 
 // The verdict of a cluster without DRBD.
+TEST_F(KubernetesNodes, HaveNoRecoveryTimeWithoutAFault) {
+  Cluster cluster = mocks::two_node_cluster();
+  cluster.drbd.reset();
+  cluster.service->pods = PodSelection{.selector = "app=cloud"};
+  node("prod", 36, "Unknown");
+  node("prod", 60, "True");
+  out_.run_event(90, kinds::kWatchEnded);
+  const CheckResult result = run_check(*find_check("converged"),
+                                       {out_.finish(), cluster, mocks::kill_prod_scenario(false)});
+  EXPECT_EQ(result.message.id, Msg::conv_all_ready);
+}
+
 TEST_F(KubernetesNodes, DecideWhetherTheClusterConverged) {
   Cluster cluster = mocks::two_node_cluster();
   cluster.drbd.reset();
