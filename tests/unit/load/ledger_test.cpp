@@ -294,6 +294,7 @@ TEST_F(LedgerTest, CleanupRemovesTheFolderAndToleratesThatItIsGone) {
 }
 
 TEST_F(LedgerTest, StartWaitsForAServiceThatBoots) {
+  cluster_.time_scale = 0.2;  // the third login is tried shortly before a scaled 75 s are over
   service_.set_booting(true);
   std::thread boot([&] {
     (void)eventually(std::chrono::seconds(60), [&] { return service_.requests() >= 2; });

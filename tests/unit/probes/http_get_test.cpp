@@ -156,7 +156,7 @@ TEST_F(HttpGetTest, WhatWeCancelIsMissedAndNotAnOutage) {
   serve(faulty(Fault::hang));
   const auto runner = start({spec("http.get", 20, seconds(30))});
   ASSERT_TRUE(runner.has_value());
-  while (server_->received().empty()) std::this_thread::yield();
+  while (server_->received().empty()) std::this_thread::sleep_for(std::chrono::milliseconds(1));
   http_->cancel_all();
   EXPECT_TRUE(history_.wait_for([](const std::vector<Sample>& samples) {
     for (const Sample& sample : samples)

@@ -265,9 +265,10 @@ TEST_F(HttpProbesTest, AWriteThatIsRefusedIsNotIndeterminate) {
 // --- both ---------------------------------------------------------------------------------------
 
 TEST_F(HttpProbesTest, StartWaitsForAServiceThatBoots) {
+  cluster_.time_scale = 0.2;  // the third login is tried shortly before a scaled 75 s are over
   files_.plant("MKCOL", Answer{401});
   std::thread boot([this] {
-    while (server_.received().size() < 2) std::this_thread::yield();
+    while (server_.received().size() < 2) std::this_thread::sleep_for(std::chrono::milliseconds(1));
     files_.plant("MKCOL", Answer{201});
     files_.plant("PUT", Answer{201});
   });
