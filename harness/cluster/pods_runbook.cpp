@@ -98,7 +98,7 @@ std::vector<OperatorStep> stop_workloads(const Cluster& cluster, const std::stri
   add_manager_steps(steps, cluster, control, true);
   std::vector<Workload> workloads = workloads_of(cluster);
   // A job finishes while users are still served, and the service ends before its database does.
-  std::ranges::stable_partition(workloads, &Workload::is_cron_job);
+  std::stable_partition(workloads.begin(), workloads.end(), std::mem_fn(&Workload::is_cron_job));
   for (const Workload& workload : workloads)
     steps.insert(steps.end(), {scale_step(workload, control, false), wait_step(workload, control)});
   return steps;

@@ -119,7 +119,7 @@ std::vector<Measurement> missing_measurements(LimitsReport& report, const Cluste
                          options);
     }
   }
-  std::ranges::stable_partition(all, &Measurement::suits_twin);
+  std::stable_partition(all.begin(), all.end(), std::mem_fn(&Measurement::suits_twin));
   add_ramps(all, report, cluster, scenarios);
   if (contains(all, &Measurement::suits_twin, true))
     report.twin_command = command_line({"limits", "--measure"}, options);

@@ -175,7 +175,8 @@ std::vector<FaultStep> single_steps(const FaultStep& step, const ClusterState& s
   if (step.for_each == ForEach::none || !selector) return {step};
   std::vector<std::string> nodes = selector->candidates;
   const std::string primary = primary_in(state);
-  std::ranges::stable_partition(nodes, [&](const std::string& node) { return node != primary; });
+  std::stable_partition(nodes.begin(), nodes.end(),
+                        [&](const std::string& node) { return node != primary; });
   std::vector<FaultStep> steps;
   for (const std::string& node : nodes) {
     FaultStep one = step;

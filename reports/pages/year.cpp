@@ -114,8 +114,8 @@ Table year_table(const Year& year, const View& view) {
                           minutes_text(rest.uploads_ms), Text(), Text()});
   // The console wraps only the last column.
   if (view.brief()) {
-    std::ranges::rotate(table.columns, table.columns.begin() + 1);
-    for (std::vector<Cell>& row : table.rows) std::ranges::rotate(row, row.begin() + 1);
+    std::rotate(table.columns.begin(), table.columns.begin() + 1, table.columns.end());
+    for (std::vector<Cell>& row : table.rows) std::rotate(row.begin(), row.begin() + 1, row.end());
   }
   return table;
 }

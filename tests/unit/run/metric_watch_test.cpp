@@ -65,7 +65,7 @@ class MetricTest : public ::testing::Test {
     return answer_;
   }};
   MetricCondition condition_{"rate(x{a=\"b c\"}[1m]) > 0", true, 5, 100ms, "s.yaml:3:1"};
-  const RunClock clock_;
+  const RunClock clock_{};
   testing_support::TempFolder folder_;
   sim::QuietProgress progress_;
   std::unique_ptr<HistoryWriter> history_ =
