@@ -14,7 +14,7 @@ check() { # TEXT COMMAND...
 says() { if [ -n "$1" ]; then grep -qF -- "$1" "$work/err"; else ! grep -v 'fetched in' "$work/err"; fi; }
 prints() { [ "$(cat "$work/out")" = "$1" ] && [ "$(cat "$1/complete")" = "$1" ]; }
 
-mkdir -p "$work"/{bin,sid,bookworm,lab}
+mkdir -p "$work"/{bin,sid,testing,bookworm,lab}
 cat >"$work/bin/apt-get" <<EOF
 #!/bin/bash
 for word in "\$@"; do
@@ -29,11 +29,15 @@ chmod +x "$work/bin/apt-get"
 # How the kernel is made is a part of its name: a comment more makes the lab want a new one.
 cp -r "$top/lab/kernels" "$top/lab/debian-archive" "$work/lab/"
 
-offer() { # SUITE VERSION works|dies
+offer() { # SUITE VERSION works|dies|drbd9
   local package=$work/package
   rm -rf "$package" "${work:?}/$1"/*
   mkdir -p "$package"/{DEBIAN,usr/bin,lib64,"usr/lib/uml/modules/$2"}
-  case $3 in works) echo 'int main() { puts("the kernel works"); }' ;; dies) echo 'int main() { puts("Kernel panic"); return 1; }' ;; esac |
+  case $3 in
+    works) echo 'int main() { puts("the kernel works"); }' ;;
+    dies) echo 'int main() { puts("Kernel panic"); return 1; }' ;;
+    drbd9) echo 'int main() { puts("version: 9.3.3"); }' ;;
+  esac |
     gcc -include stdio.h -x c -o "$package/usr/bin/linux.uml" -
   cp -L /lib64/ld-linux-x86-64.so.2 /lib/x86_64-linux-gnu/libc.so.6 "$package/lib64/"
   printf 'Package: user-mode-linux\nVersion: %s\nArchitecture: amd64\nMaintainer: test\nDescription: test\n' "$2" >"$package/DEBIAN/control"
@@ -77,8 +81,21 @@ offer sid 9.4 dies
 offer bookworm 6.1 works
 ask
 check "without an earlier one: that of the stable release" eval '[[ $(cat "$work/out") = *-6.1 ]] && says "takes 6.1 of Debian'\''s release 12"'
+check "with a warning that it is slow" says "WARNING: this lab is about five times slower"
+another_day
+ask
+check "which stays when that is the last one that worked" eval 'says "the last one that worked, 6.1" && says WARNING'
+
+another_day
+offer sid 9.5 drbd9
+offer testing 9.0 works
+ask
+check "a fast one of testing comes before a slow one" eval '[[ $(cat "$work/out") = *-9.0 ]] && ! says WARNING'
+check "and DRBD 9 is named as the reason" says "9.5, has DRBD 9, and this lab needs DRBD 8: the lab takes 9.0 of Debian testing"
 
 rm -rf "$work/cache"
+offer sid 9.4 dies
+offer testing 9.0 dies
 offer bookworm 6.1 dies
 check "none works: an error that says why" eval '! ask && [ ! -s "$work/out" ] && says "9.4, does not work here; the whole log:"'
 
