@@ -38,26 +38,6 @@ Result<ProcessId> holder(const LabStore& store) {
               lab_command("up", store.name()));
 }
 
-tl::unexpected<Error> no_namespace(std::string_view why) {
-  // Ubuntu's way to forbid them, then Debian's.
-  const auto apparmor = read_file("/proc/sys/kernel/apparmor_restrict_unprivileged_userns", 16);
-  return fail(Errc::unsupported,
-              "no network namespace could be made{}; as an ordinary user this needs user "
-              "namespaces: sudo sysctl {}, else run as root",
-              why.empty() ? "" : fmt::format(" ({})", why),
-              apparmor && trim(*apparmor) == "1" ? "kernel.apparmor_restrict_unprivileged_userns=0"
-                                                 : "kernel.unprivileged_userns_clone=1");
-}
-
-// A common problem for ordinary users: udev gives the device mode 0666, but containers do not.
-Status check_taps() {
-  if (::access("/dev/net/tun", R_OK | W_OK) == 0) return {};
-  return fail(Errc::unsupported,
-              "the lab's network cannot be made: this user may not open /dev/net/tun: {}; first: "
-              "sudo modprobe tun; sudo chmod 0666 /dev/net/tun",
-              std::strerror(errno));
-}
-
 Status start_holder(const LabStore& store, const std::stop_token& stop) {
   ProcessSpec spec;
   spec.argv = ::geteuid() == 0
@@ -72,7 +52,8 @@ Status start_holder(const LabStore& store, const std::stop_token& stop) {
     const auto name = read_file(fmt::format("/proc/{}/comm", pid), 64);
     if (!process_alive(pid, ticks)) {
       const auto log = read_file(store.file("namespace.log"), 1U << 16U);
-      return no_namespace(log ? trim(*log) : "");
+      return fail(Errc::unsupported, "no network namespace could be made: {}",
+                  log ? trim(*log) : "");
     }
     if (name && trim(*name) == "sleep" &&
         !same_namespace(namespace_file(pid, "net"), "/proc/self/ns/net"))
@@ -120,19 +101,18 @@ Result<Argv> enter_prefix(const LabStore& store) {
 
 Status check_network(const Topology& topology, const std::stop_token& stop) {
   if (topology.libvirt) return {};
-  ERNSTFALL_CHECK(check_taps());
-  if (::geteuid() == 0) return {};
-  ProcessSpec spec;
-  spec.argv = {"unshare", "--user", "--map-root-user", "--net", "true"};
-  ERNSTFALL_TRY(const ProcessResult tried,
-                run_process(spec, Deadline::after(std::chrono::seconds(10)), stop));
-  return tried.ok() ? Status() : Status(no_namespace(trim(tried.err)));
+  ERNSTFALL_CHECK(run_lab_script(
+      {"check-host"}, [](std::string_view) {}, stop));
+  return {};
 }
 
 Status ensure_network(const LabStore& store, const Topology& topology,
                       const std::stop_token& stop) {
   if (topology.libvirt) return ensure_libvirt_network(store, topology, stop);
-  if (!store.process(kNamespaceProcess)) ERNSTFALL_CHECK(start_holder(store, stop));
+  if (!store.process(kNamespaceProcess)) {
+    ERNSTFALL_CHECK(check_network(topology, stop));
+    ERNSTFALL_CHECK(start_holder(store, stop));
+  }
   ERNSTFALL_TRY(const Argv prefix, enter_prefix(store));
   const Deadline deadline = Deadline::after(std::chrono::seconds(20));
   ProcessSpec look;
@@ -150,7 +130,6 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   ERNSTFALL_CHECK(run_process(make, deadline, stop));
   ERNSTFALL_TRY(const ProcessResult check, run_process(look, deadline, stop));
   if (check.ok() && !check.out.empty()) return ensure_lines(store, topology, stop);
-  ERNSTFALL_CHECK(check_taps());
   return fail(Errc::unsupported, "the lab's network cannot be made: {}", check.summary());
 }
 
