@@ -51,6 +51,13 @@ END
   inside useradd --uid $((2000 + $$ % 50000)) --create-home --shell /bin/bash you
 }
 
+first_scenario() { # SCENARIO
+  local status=0
+  as_user "ernstfall run $1" >"$work/run.out" 2>"$work/run.log" || status=$?
+  # This lab has no failover, so the right verdict is "violated". A dirty or inconclusive run writes a report too.
+  [ $status -eq 1 ] && [ -s "$root/home/you/runs/latest/report.html" ] || { tail -n 20 "$work/run.log" "$work/run.out" >&3; return 1; }
+}
+
 # Its mounts go with it, and so does every program that was started in it.
 at_exit() {
   [ -n "${system:-}" ] || return 0

@@ -27,13 +27,14 @@ timed "./quickstart ends well" ./quickstart
 sed -n '/loses power/,/^Why/p' "$work/said" >&3
 check "there is a report" test -s "$root/home/you/ernstfall/runs/latest/report.html"
 check "and in it a node lost its power" grep -q 'node.power-off' "$root/home/you/ernstfall/runs/latest/result.json"
+check "with the verdict that the README shows" json_has "$root/home/you/ernstfall/runs/latest/result.json" \
+  '.verdict == "violated" and .class == "backup-like"' '{verdict, class, why}'
 timed "./quickstart --deb ends well" "./quickstart --deb"
 check "there is a package" test -n "$(find "$root/home/you/ernstfall/build" -maxdepth 1 -name 'ernstfall_*.deb')"
 as_user 'ernstfall/build/ernstfall lab down --purge' >"$work/down.log" 2>&1
 timed "the package installs" "sudo apt-get install -y ./build/ernstfall_*.deb"
 timed "an ordinary user brings the lab up with it" "cd /tmp && ernstfall lab up"
-as_user 'cd && ernstfall run kill-prod' >"$work/said" 2>&1
-check "and comes to a report" test -s "$root/home/you/runs/latest/report.html" || tail -n 20 "$work/said" >&3
+check "and comes to a verdict and a report" first_scenario kill-prod
 as_user 'ernstfall lab down --purge' >"$work/down.log" 2>&1
 
 finish

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # measure_test: searches and ramps on the owner's cluster with a volume of 200 GiB, each held against curl.
 # usage: measure_test PROGRAM [--lab NAME --topology FILE --output FOLDER] [capacity] [failover] ["space KIND"] ["memory KIND"] ["line KIND"] [twin]
-# With --output, what is measured already is not measured again.
+# With --output, what is measured already is not measured again. "both_sides with_space photo HELD FAILED" skips the search.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$top/tests/e2e/both_sides.sh"
 first_on_the_processors
 if [ -z "$topology" ]; then
   need_kubernetes
@@ -23,7 +24,6 @@ node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2" </dev/null; }
 in_lab() { "$program" lab exec --lab "$lab" -- "$@"; }
 ask() { in_lab curl -K "$work/curlrc" -fsk --no-progress-meter -m 300 "$@" >/dev/null; }
 measure() { ends_with_a_result "$output" "$work/$1.log" "$program" limits --lab "$lab" --runs "$output" --measure --only "$1"; }
-refuses() { ! "$@"; }
 
 # Sets `held` and `failed` to the levels on both sides of the limit; `failed` is empty if none broke.
 search() { # SCENARIO KIND
@@ -42,20 +42,25 @@ search() { # SCENARIO KIND
     [.last_held.value, .first_failed.value // (.levels[] | select([.level] == $mixed) | .value) | values | floor] | @tsv' "${results[-1]}")
 }
 
-in_a_row() { # TIMES COMMAND...
-  for _ in $(seq "$1"); do "${@:2}" || return; done
+upload() { # KIND CURL-OPTION...
+  ask -S "${@:2}" -T "$work/$1" "$dav/own" 2>"$work/curl.err" || { say "$(cat "$work/curl.err")"; return 1; }
 }
-
-# Just beyond a limit only some uploads fail, so that side gets more tries.
-both_sides() { # FUNCTION KIND
-  check "curl stores a $2 at $held, three times" in_a_row 3 "$1" "$2" "$held"
-  [ -z "$failed" ] || check "but not reliably at $failed" refuses in_a_row 15 "$1" "$2" "$failed"
+curl_said() { grep -qF "$1" "$work/curl.err"; }
+oom_kills() { node prod 'grep "^oom_kill " /proc/vmstat'; }
+# HAProxy logs sD or sH when the service is silent for too long, and a health check that timed out.
+log_failed_requests() {
+  plant load 'grep -q httplog /etc/haproxy/haproxy.cfg ||
+    { sed -i "/^defaults/a log stderr format raw daemon\noption httplog\noption dontlog-normal" /etc/haproxy/haproxy.cfg && systemctl restart haproxy; }'
+  check "the service is reached" eventually 60 ask -m 5 -X PROPFIND -H 'Depth: 0' "$dav/"
 }
+stalls() { node load 'journalctl -t haproxy | grep -cE " s[DH](--)? |Layer[47] timeout"'; }
+has_stalled_since() { [ "$(stalls)" -gt "$1" ]; } # EARLIER-STALLS
 
 with_space() { # KIND BYTES
   plant prod "fallocate -l \$((\$(df -B1 --output=avail /srv/cloud | tail -n 1) - $2)) /srv/cloud/own-fill"
   local status=0
-  ask -T "$work/$1" "$dav/own" || status=1
+  upload "$1" || status=1
+  ! curl_said 'error: 507' || status=$by_shortage
   plant prod 'rm /srv/cloud/own-fill'
   ask -X DELETE "$dav/own"
   plant prod 'sync -f /srv/cloud'
@@ -63,22 +68,27 @@ with_space() { # KIND BYTES
 }
 
 with_memory() { # KIND PERCENT
-  local status=0
+  local status=0 earlier_kills earlier_stalls
+  earlier_kills=$(oom_kills) earlier_stalls=$(stalls)
   "$program" lab ssh prod --lab "$lab" -- 'cat >/run/fill.pl' <"$top/tests/e2e/fill_memory.pl"
   plant prod "mkdir -p /run/own && mount -t tmpfs -o size=100% own /run/own &&
     systemd-run --collect --unit own-fill -p OOMScoreAdjust=1000 perl /run/fill.pl /run/own/fill $2"
   sleep 20 # as long as a shortage lasts before the user comes
-  ask -m 120 -T "$work/$1" "$dav/own" || status=1
+  upload "$1" -m 120 || status=1
   [ $status = 1 ] || check "the shortage lasted" on_node prod 'systemctl is-active own-fill'
   check "the memory is free again" eventually 300 on_node prod 'systemctl stop own-fill; umount /run/own; ! mountpoint /run/own'
   check "and the service works" eventually 600 ask -m 5 -T /etc/passwd "$dav/own"
+  if [ $status = 1 ] && { curl_said 'curl: (28)' || has_stalled_since "$earlier_stalls" || [ "$(oom_kills)" != "$earlier_kills" ]; }; then
+    status=$by_shortage
+  fi
   ask -X DELETE "$dav/own"
   return $status
 }
 
 # The second copy exists when mirror's own DRBD has written as much as the file has.
 with_line() { # KIND BITS-PER-SECOND
-  local wanted begun status=0
+  local wanted begun earlier_stalls status=0
+  earlier_stalls=$(stalls)
   written_kib() { node mirror 'drbdsetup events2 --now --statistics r0' | grep -oP 'written:\K[0-9]+'; }
   has_arrived() { [ "$(written_kib)" -ge "$wanted" ]; }
   wanted=$(($(written_kib) + $(stat -c %s "$work/$1") / 1024))
@@ -87,17 +97,21 @@ with_line() { # KIND BITS-PER-SECOND
   plant prod "tc qdisc add dev $card root handle 1: htb && tc class add dev $card parent 1: classid 1:1 htb rate $2bit &&
     tc filter add dev $card parent 1: u32 match ip dst 10.77.0.12 flowid 1:1"
   begun=$SECONDS
-  ask -T "$work/$1" "$dav/own" && plant prod 'systemd-run sync -f /srv/cloud' &&
-    eventually 300 has_arrived && [ $((SECONDS - begun)) -le 120 ] || status=1
+  upload "$1" && plant prod 'systemd-run sync -f /srv/cloud' && eventually 300 has_arrived || status=1
+  if [ $status = 0 ]; then
+    [ $((SECONDS - begun)) -le 120 ] || status=$by_shortage
+  elif curl_said 'curl: (28)' || eventually 5 has_stalled_since "$earlier_stalls"; then
+    status=$by_shortage
+  fi
   say "$((SECONDS - begun)) s until the second copy, or the failure"
   plant prod "tc qdisc del dev $card root"
   ask -X DELETE "$dav/own"
   return $status
 }
 
-space() { search threshold-data-space-prod "$1" && both_sides with_space "$1"; }
-memory() { search threshold-memory-prod "$1" && both_sides with_memory "$1"; }
-line() { search threshold-home-bandwidth "$1" && both_sides with_line "$1"; }
+space() { search threshold-data-space-prod "$1" && both_sides with_space "$1" "$held" "$failed"; }
+memory() { search threshold-memory-prod "$1" && both_sides with_memory "$1" "$held" "$failed"; }
+line() { search threshold-home-bandwidth "$1" && both_sides with_line "$1" "$held" "$failed"; }
 
 agrees() { # NODE WAY: with about 20 s of curl, four at a time
   local ramp=".capacity[] | select(.node == \"$1\" and .of == \"$2\")" count begun rate
@@ -145,5 +159,5 @@ twin() {
 }
 
 [ $# -gt 0 ] || set -- capacity "space video" "space photo" "memory video" "memory photo" "line video" "line photo" failover
-for case in "$@"; do $case; done
+for case in "$@"; do log_failed_requests && $case; done
 finish

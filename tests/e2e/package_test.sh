@@ -30,11 +30,12 @@ names_all_that_is_missing() {
   say "$(cat "$work/missing.log")"
   [ "$(wc -w <<<"$command")" -eq 5 ] && inside sh -c "$command -y" >"$work/apt.log" 2>&1
 }
-first_scenario() {
-  local status=0
-  as_user "ernstfall run /usr/share/ernstfall/scenarios/kill-prod.yaml" >"$work/run.out" 2>"$work/run.log" || status=$?
-  # Without a failover it breaks an expectation, and says so.
-  [ $status -eq 1 ] && [ -s "$root/home/you/runs/latest/report.html" ] || { tail -n 20 "$work/run.log" "$work/run.out" >&3; return 1; }
+is_hardened() { # PROGRAM
+  local sign
+  readelf --wide --dynamic --dyn-syms --program-headers "$1" >"$work/elf"
+  for sign in 'Flags:.* PIE' GNU_RELRO BIND_NOW __stack_chk_fail '__[a-z]*_chk@'; do
+    grep -q "$sign" "$work/elf" || { say "it lacks $sign"; return 1; }
+  done
 }
 # The file that `init` writes says where its keys are explained.
 names_a_page_that_is_there() {
@@ -71,13 +72,14 @@ took "apt installs it" install_it
 comm -23 <(files_of_system) <(inside dpkg -L ernstfall | grep ernstfall | cut -c2- | sort) >"$work/before"
 check "no unit is enabled" test -z "$(enabled && echo enabled)"
 check "the program has the package's version" as_user '[ "$(ernstfall --version)" = "ernstfall $(dpkg-query -W ernstfall | cut -f 2 | grep -oE "^[0-9.]+")" ]'
+check "it is hardened" is_hardened "$root/usr/bin/ernstfall"
 check "it brings its scenarios" grep -q '^/usr/share/ernstfall/scenarios/kill-prod.yaml' <(as_user 'ernstfall list scenarios')
 check "and manual pages" as_user 'man -w ernstfall ernstfall-run ernstfall-lab'
 
 check "what the lab lacks is named in one command" names_all_that_is_missing
 bring_kernels
 took "an ordinary user brings the lab up" as_user 'ernstfall lab up' 2>"$work/up.log" || cat "$work/up.log" >&3
-took "and runs the first scenario" first_scenario
+took "and runs the first scenario" first_scenario /usr/share/ernstfall/scenarios/kill-prod.yaml
 check "a file that it writes names a page that is there" names_a_page_that_is_there
 check "its unit starts on a systemd" try_the_unit
 check "without a folder of secrets" grep -qx 'as /root: new' "$work/unit.log"

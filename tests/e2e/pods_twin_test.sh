@@ -24,6 +24,7 @@ check "the copy comes up" at_home lab up --like "$work/home.yaml"
 mkdir "$work/scenarios"
 sed 's/^tags: .*/tags: [nightly]/' "$top/scenarios/kill-prod-attended.yaml" >"$work/scenarios/move.yaml"
 "$program" lab exec --lab "$lab" -- "$program" night --cluster "$work/home.yaml" --on-twin --scenarios "$work/scenarios" --runs "$work/runs" --yes >"$work/night.out" 2>&1
+check "the night ends clean" test $? -le 2
 run=$(echo "$work"/runs/*-move)
 [ -e "$run/result.json" ] || cat "$work/night.out" >&3
 check "a night moves the pod on the copy" json_has "$run/result.json" \

@@ -34,6 +34,7 @@ threshold: {vary: delay, from: 20ms, to: 1s, scale: log, resolution: 25%, worse:
 probes: [{probe: http.get, rate: 2Hz, timeout: 8s, with: {path: /}}, {probe: drbd.state, on: "*"}]
 END
 "$program" run "$work/delay.yaml" --cluster "$work/cluster.yaml" --runs "$work/runs" --json >"$work/result.json" 2>"$work/run.log"
+check "the search ends clean, with a result" test $? -le 1
 # 135 ms each way, less half of what the line takes anyway.
 check "133 ms lie in the interval, found within the promised trials" json_has "$work/result.json" \
   '.threshold | .end == "found" and .confirmed and .trials <= .most_trials and .last_held.value <= 133e6 and 133e6 <= .first_failed.value' .threshold
