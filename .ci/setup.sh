@@ -1,72 +1,48 @@
-# setup: installs what is missing and builds; sourced by quickstart and test, in the top folder.
-# Changes nothing outside the checkout, apt packages and the user's cache folder.
+# shellcheck shell=bash
+# setup: installs what is missing, and builds. Sourced by quickstart and test, in the top folder.
+# Changes nothing outside the checkout, apt's packages and the user's cache folder.
 
 say() { printf '%s\n' "-- $*" >&2; }
 die() { printf '%s\n' "$0: $*" >&2; exit 70; }
+refuse() { printf '%s\n' "${0##*/}: $*; see $0 --help" >&2; exit 64; }
 
-# depmod, mkfs.ext4 and others lie where an ordinary user's PATH does not look.
+# An ordinary user's PATH lacks depmod, mkfs.ext4 and others.
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 
-wanted_packages() { # SECTION...: of packages.txt
-  local line
-  awk -v sections="$(printf '%s|' "$@")" '/^# / {wanted = index("|" sections, "|" substr($0, 3) "|")} !/^#/ && wanted' packages.txt | while read -r line; do
-    # npm and nodejs may also be there without being packages.
-    case "$line" in nodejs) command -v node >/dev/null && continue ;; npm) command -v npm >/dev/null && continue ;; esac
-    printf '%s\n' "$line"
-  done
+. .ci/packages.sh
+
+# Its output is dropped, because `ernstfall lab up` repeats whatever failed, and prints every warning again.
+prepare_lab_meanwhile() { lab/prepare >/dev/null 2>&1 & }
+
+configure() { # PRESET CMAKE-ARGUMENT...
+  local fresh=()
+  # CMake would keep the compiler of another preset or an earlier release.
+  [ "$1" != quick ] || grep -qsx 'CMAKE_BUILD_TYPE:STRING=Quick' build/CMakeCache.txt || fresh=(--fresh)
+  cmake --preset "$@" "${fresh[@]}" >build.log 2>&1 || { tail -n 40 build.log >&2; die "cmake failed (build.log)"; }
 }
 
-missing_packages() { # lines of packages.txt on its standard input
-  local there line choice
-  there=" $(dpkg-query -W -f='${db:Status-Abbrev}${Package}=${Version} ' 2>/dev/null) "
-  while read -r line; do
-    while read -r choice; do
-      [[ $there =~ \ ii\ "${choice%% *}"=([^ ]+) ]] || continue
-      case $choice in *'>='*) dpkg --compare-versions "${BASH_REMATCH[1]}" ge "$(sed 's/.*>= *//; s/).*//' <<<"$choice")" || continue ;; esac
-      continue 2
-    done < <(tr '|' '\n' <<<"$line")
-    printf '%s\n' "$line"
-  done
+build() { # PRESET TARGET
+  local began=$SECONDS folder=build-$1
+  local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # huge pages spare the compiler most of its page faults
+  [ "$1" != quick ] || folder=build
+  say "building $2 in $folder/ (log: build.log)"
+  # The compiler yields to the lab's image, which is made meanwhile on one processor and would otherwise finish last.
+  nice -n 5 cmake --build "$folder" --target "$2" --parallel "$(nproc)" 2>&1 | tee -a build.log | .ci/progress "$folder" "$2" >&2 ||
+    { grep -A 60 -m 1 '^FAILED\|^ninja: error' build.log | cut -c 1-400 >&2 || true; die "the build failed (build.log)"; }
+  say "built after $((SECONDS - began)) s"
 }
 
-install_packages() { # SECTION...
-  local wanted missing as=() began=$SECONDS
-  wanted=$(wanted_packages "$@")
-  if ! command -v apt-get >/dev/null; then
-    say "neither Debian nor Ubuntu: this needs what these of their packages bring: $(paste -sd, <<<"$wanted" | sed 's/,/, /g')"
-    return
-  fi
-  missing=$(missing_packages <<<"$wanted" | paste -sd, | sed 's/,/, /g')
-  # Another package may have what the name stands for.
-  [ -n "$missing" ] && { ! apt-get satisfy -qq -s "$missing" >/dev/null 2>&1 || apt-get satisfy -qq -s "$missing" | grep -q '^Inst'; } || return 0
-  [ "$(id -u)" -eq 0 ] || { command -v sudo >/dev/null || die "packages are missing; as root: apt satisfy \"$missing\""; as=(sudo); }
-  say "installing: $missing"
-  "${as[@]}" apt-get update -qq >&2 || die "apt-get update failed"
-  # sudo passes no variable on.
-  "${as[@]}" env DEBIAN_FRONTEND=noninteractive apt-get satisfy -y -qq --no-install-recommends "$missing" >&2 ||
-    die "apt-get could not install: $missing"
-  say "installed after $((SECONDS - began)) s"
-}
-
-# No time is estimated, because a few of the steps take nearly all of it.
-tell_progress() {
-  local began=$SECONDS done_steps all
-  while sleep 30; do
-    read -r done_steps all < <(sed -n 's/^\[\([0-9]*\)\/\([0-9]*\)\].*/\1 \2/p' build.log | tail -n 1) || continue
-    say "building: $done_steps of $all steps after $((SECONDS - began)) s"
-  done
-}
-
-build() { # arguments for cmake --build
-  local began=$SECONDS progress status=0
-  say "building (build/, log: build.log)"
-  cmake --preset release >build.log 2>&1 || { tail -40 build.log >&2; die "cmake failed (build.log)"; }
-  tell_progress &
-  progress=$!
-  # What is made for the lab beside it has one processor's work only, and would be last.
-  nice -n 5 cmake --build --preset release "$@" >>build.log 2>&1 || status=$?
-  kill "$progress" 2>/dev/null || true
-  wait "$progress" 2>/dev/null || true
-  [ $status -eq 0 ] || { tail -60 build.log >&2; die "the build failed (build.log)"; }
-  if grep -q 'no work to do' build.log; then say "built before"; else say "built after $((SECONDS - began)) s"; fi
+# Makes build/ernstfall_*.deb with Debian's own flags for optimisation and hardening.
+build_package() {
+  local -x DEB_BUILD_MAINT_OPTIONS=hardening=+all
+  # cpack strips the program, so debugging information would only cost time.
+  local -x DEB_CXXFLAGS_MAINT_STRIP=-g
+  install_packages build package
+  configure package -DCMAKE_CXX_FLAGS="$(dpkg-buildflags --get CPPFLAGS) $(dpkg-buildflags --get CXXFLAGS) -DNDEBUG" \
+    -DCMAKE_EXE_LINKER_FLAGS="$(dpkg-buildflags --get LDFLAGS)"
+  build package ernstfall
+  rm -f {build,build-package}/ernstfall_*.deb
+  (umask 022 && cd build-package && cpack >>../build.log) || die "cpack failed (build.log)"
+  mkdir -p build
+  mv build-package/ernstfall_*.deb build/
 }

@@ -6,11 +6,9 @@ find_package(tl-expected 1.0 REQUIRED)         # libexpected-dev
 find_package(OpenSSL 3 REQUIRED)               # libssl-dev
 find_package(CURL REQUIRED)                    # libcurl4-openssl-dev
 find_package(yaml-cpp REQUIRED)                # libyaml-cpp-dev
-# cmake 3.25's own FindBoost stops at 1.80: the package's config file is the way.
+# CONFIG, because the FindBoost of CMake 3.25 knows no version after 1.80.
 find_package(Boost 1.81 CONFIG REQUIRED)       # libboost-dev, on Debian 12 libboost1.81-dev
 find_package(PkgConfig REQUIRED)
 pkg_check_modules(libssh2 REQUIRED IMPORTED_TARGET libssh2)  # libssh2-1-dev
 pkg_check_modules(pugixml REQUIRED IMPORTED_TARGET pugixml)  # libpugixml-dev
 pkg_check_modules(sqlite3 REQUIRED IMPORTED_TARGET sqlite3)  # libsqlite3-dev
-find_package(GTest REQUIRED)                   # libgtest-dev, libgmock-dev
-find_package(rapidcheck CONFIG REQUIRED)       # librapidcheck-dev

@@ -1,9 +1,8 @@
-# embed: files as constants of the program.
+# embed: turns files into string constants of the program. The second half of this file is the script that does it.
 #
-# ernstfall_embed(MODULE FILE...): each FILE of the current folder, or made there by the build, is a string of the module,
-# declared in embedded/MODULE.h: `net/shape.sh` is embedded::net_shape_sh. A line `. ./other.sh` in it, which the shell,
-# shellcheck and editors take for the command that reads a file, is replaced by that file, the first time. It may also stand
-# in a here-document.
+# ernstfall_embed(MODULE FILE...): declares each FILE in embedded/MODULE.h, `net/shape.sh` as embedded::net_shape_sh. FILE is
+# relative to the current source or build folder. The first line `. ./other.sh` that names a file is replaced by that file,
+# also in a here-document, and later ones are dropped.
 if(NOT CMAKE_SCRIPT_MODE_FILE)
   function(ernstfall_embed module)
     set(output ${CMAKE_BINARY_DIR}/embedded/${module})
@@ -22,13 +21,12 @@ if(NOT CMAKE_SCRIPT_MODE_FILE)
       DEPFILE ${output}.d
       WORKING_DIRECTORY ${CMAKE_CURRENT_SOURCE_DIR}
       VERBATIM)
-    # Whoever compiles it may be the target of another folder, which does not know how it is made.
+    # A unity group's library belongs to another folder, and sees the command above only through a target.
     add_custom_target(embed_${module} DEPENDS ${output}.cpp)
     ernstfall_library(${module} library)
     add_dependencies(${library} embed_${module})
     target_sources(${library} PRIVATE ${output}.cpp)
-    # An edited script then costs a second, not its whole row.
-    set_source_files_properties(${output}.cpp TARGET_DIRECTORY ${library} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+    ernstfall_compile_alone(${module} ${output}.cpp)
   endfunction()
   return()
 endif()

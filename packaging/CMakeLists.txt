@@ -8,7 +8,7 @@ install(DIRECTORY ${CMAKE_SOURCE_DIR}/scenarios ${CMAKE_SOURCE_DIR}/remedies DES
         PATTERN .shellcheckrc EXCLUDE)
 install(DIRECTORY ${CMAKE_SOURCE_DIR}/lab DESTINATION ${data} USE_SOURCE_PERMISSIONS
         PATTERN "*.cpp" EXCLUDE PATTERN "*.h" EXCLUDE PATTERN CMakeLists.txt EXCLUDE)
-# A strict umask at the checkout says nothing about who may read it here.
+# Every user must be able to read the lab's files, even if the checkout was made with a strict umask.
 install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
   chmod -R u=rwX,go=rX \"\$ENV{DESTDIR}\${CMAKE_INSTALL_PREFIX}/${data}/lab\")")
 install(PROGRAMS ${CMAKE_SOURCE_DIR}/probes/clients/folder ${CMAKE_SOURCE_DIR}/probes/clients/postgresql DESTINATION ${data}/probes/clients)
@@ -17,8 +17,7 @@ install(FILES prometheus/ernstfall.rules.yaml DESTINATION ${data}/prometheus)
 install(FILES completion.bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME ernstfall)
 install(FILES systemd/ernstfall-night@.timer DESTINATION lib/systemd/system)
 
-# What says where the program is, or what it can do, is made at each installation: only then the place is known (a package
-# is installed to another one than it is made in), and only then the program is there.
+# The unit, the docs and the man pages are generated during the installation, because they need its prefix or the built program.
 set(made ${CMAKE_CURRENT_BINARY_DIR}/made)
 set(ERNSTFALL_PACKAGER "The Ernstfall developers <ernstfall@noreply.invalid>" CACHE STRING
     "Who makes the Debian package: NAME <ADDRESS>")
@@ -36,15 +35,9 @@ install(CODE "
 install(FILES ${made}/ernstfall-night@.service DESTINATION lib/systemd/system)
 install(DIRECTORY ${made}/docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
 install(DIRECTORY ${made}/man1 DESTINATION ${CMAKE_INSTALL_MANDIR})
-# Comments in topologies name pages as docs/PAGE, and the program finds them so.
+# This link lets the program and the topologies refer to a page as docs/PAGE.
 file(MAKE_DIRECTORY ${made}/link)
 file(CREATE_LINK ../doc/ernstfall ${made}/link/docs SYMBOLIC)
 install(DIRECTORY ${made}/link/ DESTINATION ${data})
 
 include(debian/package.cmake)
-
-foreach(test systemd_units installed)
-  add_test(NAME ${test} COMMAND ${CMAKE_SOURCE_DIR}/tests/cli/${test}_test.sh ${CMAKE_BINARY_DIR})
-  # Both make what is installed, in the build folder.
-  set_tests_properties(${test} PROPERTIES LABELS fast TIMEOUT 300 SKIP_RETURN_CODE 77 RESOURCE_LOCK installation)
-endforeach()

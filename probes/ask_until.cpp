@@ -35,7 +35,7 @@ std::string source_of_credentials(const ServiceConfig& service) {
 }
 
 // The last answer, and when it last changed.
-class Answers {
+class RecentAnswers {
  public:
   void add(const HttpResponse& response, const Judgement& judgement) {
     std::string text =
@@ -82,7 +82,7 @@ RetryLimits retry_limits(const Cluster& cluster, Nanos timeout) {
 Status ask_until_good(HttpEngine& http, const Question& question, const RetryLimits& retries,
                       const std::stop_token& stop, const Say& say) {
   const std::string& url = question.request.url;
-  Answers answers;
+  RecentAnswers answers;
   bool said = false;
   Nanos pause = kFirstPause;
   const auto deadline = [&] {

@@ -2,7 +2,7 @@
 #include <CLI/CLI.hpp>
 #include <array>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/command.h"
 
 namespace ernstfall::cli {
 namespace {

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <memory>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/command.h"
 #include "harness/cli/faults_page.h"
 #include "harness/cli/list_scenarios.h"
 #include "harness/core/json.h"

@@ -3,7 +3,7 @@
 
 #include <filesystem>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/command.h"
 #include "harness/launch/cluster_option.h"
 
 namespace ernstfall::cli {

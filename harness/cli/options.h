@@ -6,7 +6,7 @@
 #include <CLI/CLI.hpp>
 #include <memory>
 
-#include "harness/cli/base/command.h"
+#include "harness/cli/command.h"
 #include "harness/workflows/one_run.h"
 
 namespace ernstfall::cli {

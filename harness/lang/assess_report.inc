@@ -1,13 +1,11 @@
 // assess_report: headings and labels of the assessment.
 MESSAGE(assess_title, "Assessment of {0}", "Bewertung von {0}")
-MESSAGE(assess_class, "class", "Einstufung")
 MESSAGE(assess_at_most, "at most {0}", "höchstens {0}")
 MESSAGE(assess_runs, "based on {0} {0|run|runs}, from {1} to {2}", "Grundlage: {0} {0|Lauf|Läufe}, von {1} bis {2}")
 MESSAGE(assess_no_runs, "no valid runs", "keine gültigen Läufe")
 MESSAGE(assess_target, "users cut off for at most {0}", "Benutzer höchstens {0} abgeschnitten")
 MESSAGE(assess_target_own, "each scenario's own limit (rto_max)", "die Grenze des jeweiligen Szenarios (rto_max)")
 MESSAGE(assess_target_label, "target", "Zielzeit")
-MESSAGE(assess_why, "why", "warum")
 MESSAGE(assess_faults, "Faults", "Störungen")
 MESSAGE(assess_matrix_caption, "The faults that the class is based on, and their results", "Jede Störung, auf der die Einstufung beruht, und was ihre Läufe ergaben")
 MESSAGE(assess_fault, "fault", "Störung")

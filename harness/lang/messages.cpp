@@ -67,15 +67,6 @@ std::string with_plurals(std::string text, const std::vector<std::string>& value
 
 }  // namespace
 
-const std::vector<MessageEntry>& all_messages() {
-  static const std::vector<MessageEntry> kMessages{
-#define MESSAGE(id, english, german) {Msg::id, #id, english, german},
-#include "harness/lang/messages.inc"
-#undef MESSAGE
-  };
-  return kMessages;
-}
-
 std::string say(Language language, const Text& text) {
   if (text.empty()) return {};
   std::vector<std::string> values;

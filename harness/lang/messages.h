@@ -11,16 +11,11 @@
 #include <utility>
 #include <vector>
 
+#include "embedded/message_ids.h"
 #include "harness/lang/language.h"
 #include "harness/lang/text.h"
 
 namespace ernstfall {
-
-enum class Msg : std::uint16_t {
-#define MESSAGE(id, english, german) id,
-#include "harness/lang/messages.inc"
-#undef MESSAGE
-};
 
 struct MessageEntry {
   Msg id;

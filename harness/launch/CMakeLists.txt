@@ -1,1 +1,2 @@
-ernstfall_module(launch ernstfall_cluster ernstfall_scenario ernstfall_faults ernstfall_probes ernstfall_checks ernstfall_load ernstfall_run ernstfall_lab)
+ernstfall_module(launch ernstfall_cluster ernstfall_scenario ernstfall_faults ernstfall_probes ernstfall_checks
+                 ernstfall_load ernstfall_remote ernstfall_run ernstfall_lab)

@@ -8,6 +8,7 @@
   const comma = document.documentElement.lang === 'de';
   const brief = value => comma ? String(Number(value.toPrecision(3))).replace('.', ',') : Number(value.toPrecision(3));
   const host = document.getElementById('curve');
+  if (!host) return;  // a program that was built without uPlot draws no curve
   const css = name => getComputedStyle(document.documentElement).getPropertyValue(name).trim();
   const narrow = () => host.clientWidth < 560;
   let plots = [];

@@ -135,6 +135,13 @@ class DocumentHtml {
   }
 
   std::string operator()(const Drawing& drawing) const {
+    if (!embedded::uplot_package_dist_uPlot_iife_min_js.empty()) return canvas(drawing);
+    // The timeline is drawn by our own script, and only lacks its chart of latency.
+    return (drawing.kind == Drawing::Kind::curve ? "" : canvas(drawing)) +
+           small(Msg::page_no_charts);
+  }
+
+  std::string canvas(const Drawing& drawing) const {
     if (drawing.kind == Drawing::Kind::curve)
       return "<div id=\"curve\"></div><noscript><p class=\"caption\">" +
              word(Msg::suite_curve_noscript) + "</p></noscript>" + small(drawing.caption);

@@ -9,7 +9,6 @@ cat >"$work/ernstfall" <<'END'
 case "$1 $2" in "lab up" | "lab down") ;; "lab status") echo '{"nodes": []}' ;; *) touch "$TMPDIR/refused"; exit 69 ;; esac
 END
 chmod +x "$work/ernstfall"
-ln -s ernstfall "$work/recorder"
 grep -m 1 '^net' "$top/tests/e2e/faults.tsv" >"$work/faults.tsv"
 sleep() { SECONDS=$((SECONDS + 1000)); } # every deadline passes at once
 export -f sleep
@@ -19,7 +18,7 @@ keeps_logs() { grep -q 'its run folders and logs are in' "$work/said"; }
 wrong() { echo "FAILED: $1: $(tail -n 3 "$work/said")"; status=1; }
 for script in "$top"/tests/e2e/*_test.sh; do
   # These begin by making a whole system of their own.
-  case ${script##*/} in fresh_system_* | libvirt_* | package_*) continue ;; rehearsal_*) set -- healthy ;; trial_*) set -- units loses_files ;; *) set -- ;; esac
+  case ${script##*/} in fresh_system_* | libvirt_* | no_servers_* | package_*) continue ;; rehearsal_*) set -- healthy ;; trial_*) set -- units loses_files ;; *) set -- ;; esac
   rm -f "$work/refused"
   timeout 120 "$script" "$work/ernstfall" --faults "$work/faults.tsv" "$@" >"$work/said" 2>&1
   ended=$?

@@ -5,8 +5,9 @@ cd "$(dirname "$(readlink -f "$0")")/../.."
 work=$(realpath "$(mktemp -d)")
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work"/tree/{harness,probes,reports,lab,build/{embedded,Unity}}
-cp --parents .ci/tidy .clang-tidy tests/.clang-tidy "$work/tree"
+cp --parents .ci/tidy .clang-tidy tests/.clang-tidy cmake/warnings.txt "$work/tree"
 cd "$work/tree"
+unset ERNSTFALL_SINCE
 export GIT_CONFIG_GLOBAL=/dev/null GIT_CEILING_DIRECTORIES=$work
 
 commit() { git add -A && git -c user.name=test -c user.email=test@example.org commit -qm test; }
@@ -42,6 +43,10 @@ echo 'double half(int n) { return 1.0 * (n / 2); }' >tests/new_test.cpp
 expect "harness/b.cpp:2 harness/inner.h:1 tests/new_test.cpp:1"
 expect tests/new_test.cpp:1 --since HEAD
 expect harness/b.cpp:2 harness/b.cpp
+ERNSTFALL_SINCE=HEAD expect tests/new_test.cpp:1
+expect "" --gcc
+echo 'int narrow(long n) { return n; }' >>tests/new_test.cpp
+expect tests/new_test.cpp:2 --gcc
 
 git clone -q --depth 1 "file://$PWD" ../shallow
 cd ../shallow

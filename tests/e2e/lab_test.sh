@@ -23,10 +23,10 @@ ends_with_a_verdict() {
 result() { jq -e "$1" "$2/result.json" >/dev/null; }
 newest_run() { readlink -f "$1/latest"; }
 
-# As ./quickstart does it: half of the program makes the run, the whole one its report.
+# The quick start's scenario. Its report is written by a second process, from the run folder alone.
 test_kill_prod() {
   local runs=$work/runs run
-  "$(dirname "$program")/recorder" record "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$runs" 2>"$work/run.log" || die "exit $? of the recorder"
+  "$program" record "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$runs" 2>"$work/run.log" || die "exit $? of record"
   run=$(newest_run "$runs")
   "$program" report "$run" >"$work/run.out" 2>>"$work/run.log" || die "no report"
   cat "$work/run.out"

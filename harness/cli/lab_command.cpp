@@ -1,6 +1,4 @@
 // lab_command: `ernstfall lab ...`: the machines to try things on.
-#include "harness/cli/base/lab_command.h"
-
 #include <fmt/core.h>
 #include <unistd.h>
 
@@ -9,10 +7,12 @@
 #include <memory>
 #include <nlohmann/json.hpp>
 
+#include "harness/cli/command.h"
 #include "harness/core/files.h"
 #include "harness/core/installed.h"
 #include "harness/core/text.h"
 #include "harness/launch/signals.h"
+#include "harness/workflows/twin_lab.h"
 #include "lab/bmc.h"
 #include "lab/lab.h"
 #include "lab/lines/lines.h"
@@ -131,11 +131,11 @@ Status status(const LabOptions& options) {
   return {};
 }
 
-Status up(const LabOptions& options, bool named, const ClusterCopies* copies) {
+Status up(const LabOptions& options, bool named) {
   LabUpOptions up;
   up.topology = options.topology;
   if (!options.like.empty()) {
-    ERNSTFALL_TRY(up.topology, copies->write(options.like));
+    ERNSTFALL_TRY(up.topology, write_twin(options.like));
     say("made like that cluster: " + up.topology.string());
   }
   up.name = named || up.topology.empty() ? options.lab : "";
@@ -179,7 +179,7 @@ bool passes_a_command_on(int argc, char** argv) {
   return what == "ssh" || what == "exec";
 }
 
-void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
+void add_lab(CLI::App& app, Context& context) {
   auto options = std::make_shared<LabOptions>();
   CLI::App* lab = app.add_subcommand("lab", "manage disposable local clusters with real DRBD");
   lab->require_subcommand(1);
@@ -193,22 +193,19 @@ void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
     return command;
   };
   const auto quiet = [](std::string_view text) { say(text); };
-  CLI::App* up_command = add("up", "create or start a lab; safe to repeat", [=](CLI::App* c) {
-    return up(*options, c->count("--lab") > 0, copies);
-  });
+  CLI::App* up_command = add("up", "create or start a lab; safe to repeat",
+                             [=](CLI::App* c) { return up(*options, c->count("--lab") > 0); });
   CLI::Option* topology = up_command->add_option("--topology", options->topology,
                                                  "topology file, or the name of a shipped one");
   up_command->add_flag("--fresh", options->fresh, "start from new disks instead of the snapshot");
-  if (copies != nullptr) {
-    up_command
-        ->add_option("--like", options->like,
-                     "copy the cluster in this file; its nodes are only read")
-        ->excludes(topology);
-    add("topology", "print a topology file that copies a real cluster",
-        [=](CLI::App*) { return copies->print(options->like); })
-        ->add_option("--like", options->like, "its cluster file")
-        ->required();
-  }
+  up_command
+      ->add_option("--like", options->like,
+                   "copy the cluster in this file; its nodes are only read")
+      ->excludes(topology);
+  add("topology", "print a topology file that copies a real cluster",
+      [=](CLI::App*) { return print_twin(options->like); })
+      ->add_option("--like", options->like, "its cluster file")
+      ->required();
   add("kernel", "show which kernel to build custom modules for", [=](CLI::App*) {
     return kernel(*options);
   })->add_option("--topology", options->topology, "topology file, or the name of a shipped one");
@@ -250,10 +247,6 @@ void add_lab(CLI::App& app, Context& context, const ClusterCopies* copies) {
   power_command->add_option("what", options->what, "on, off, cycle or status")
       ->required()
       ->check(CLI::IsMember({"on", "off", "cycle", "status"}));
-}
-
-void add_lab(CLI::App& app, Context& context) {
-  add_lab(app, context, nullptr);
 }
 
 }  // namespace ernstfall::cli

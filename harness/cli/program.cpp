@@ -8,11 +8,11 @@
 #include <cstdlib>
 #include <string_view>
 
-#include "harness/cli/base/command.h"
-#include "harness/cli/base/usage_error.h"
+#include "harness/cli/command.h"
+#include "harness/cli/usage_error.h"
 #include "harness/core/text.h"
 #include "harness/launch/signals.h"
-#include "harness/remote/trace.h"
+#include "harness/launch/trace_option.h"
 
 namespace ernstfall::cli {
 
@@ -61,7 +61,7 @@ int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   app.add_option_function<std::string>(
       "--trace",
       [](const std::string& file) {
-        if (const auto opened = trace_commands(file); !opened)
+        if (const auto opened = start_trace(file); !opened)
           throw CLI::ValidationError("--trace", to_string(opened.error()));
       },
       "append every command that reaches a node to this file, with its duration");

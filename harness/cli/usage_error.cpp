@@ -1,5 +1,5 @@
 // usage_error: parses a command line as CLI11 does, up to the first unknown word.
-#include "harness/cli/base/usage_error.h"
+#include "harness/cli/usage_error.h"
 
 #include <fmt/core.h>
 

@@ -1,6 +1,5 @@
-// command: how a subcommand joins the program. One file per subcommand, in harness/cli or here; each
-// exports one add_NAME(app, context) that declares its options and sets a callback, and a main()
-// says which are in its program.
+// command: how a subcommand joins the program. Each has a file here that exports one
+// add_NAME(app, context), which declares its options and sets a callback. main() lists them.
 #pragma once
 
 #include <initializer_list>
@@ -34,9 +33,7 @@ void report_error(Context& context, const Error& error);
 void add_cluster_options(CLI::App& command, ClusterOption& option);
 void add_consent_options(CLI::App& command, Consent& consent);
 
-void add_lab(CLI::App& app, Context& context);  // lab_command.cpp
-void add_lab_with_copies(CLI::App& app,
-                         Context& context);             // lab_like_command.cpp: also of clusters
+void add_lab(CLI::App& app, Context& context);          // lab_command.cpp
 bool passes_a_command_on(int argc, char** argv);        // lab ssh, lab exec
 void add_record(CLI::App& app, Context& context);       // record_command.cpp
 void add_check(CLI::App& app, Context& context);        // check_command.cpp

@@ -1,0 +1,103 @@
+# lab_tests: the tests that start a lab of their own, by tier.
+
+# lab_test(NAME SECONDS SCRIPT ARGUMENT... [LOAD machine] [COVERS PATH...]): runs SCRIPT_test.sh as e2e.NAME in the current `tier`.
+function(lab_test name seconds script)
+  ernstfall_test(e2e.${name} ${tier} ${seconds} LOAD lab COMMAND tests/e2e/${script}_test.sh $<TARGET_FILE:ernstfall> ${ARGN})
+endfunction()
+
+set(two_machines --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/pair.yaml)
+set(with_registry --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/registry.yaml)
+set(with_storage --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/storage.yaml)
+set(rehearsal_code harness/rehearsal/ harness/faults/drbd/rehearse probes/checks/rehearsal tests/e2e/rehearsal)
+set(trial_code harness/rehearsal/trial/ harness/workflows/upgrade_trial probes/checks/upgrade_trial tests/e2e/trial/)
+set(plan_code harness/remedy/ harness/workflows/plan/ reports/analysis/plan/)
+set(assess_code harness/workflows/assess reports/analysis/assess/)
+
+set(tier default)
+lab_test(kill_prod 120 lab test_kill_prod)
+lab_test(killed_harness 140 lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
+lab_test(dead_man 370 dead_man)
+lab_test(rehearsal 200 rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
+         detaches_briefly same_data altered_block)
+lab_test(trial 220 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
+lab_test(own_cluster 120 own_cluster)
+
+set(tier release)
+lab_test(owner 320 owner LOAD machine
+         COVERS harness/kubernetes/ harness/faults/k8s/ harness/rehearsal/pod harness/run/preflight harness/run/state/state
+                lab/k3s lab/kubernetes/ lab/topologies/owner)
+lab_test(steps 1200 steps take wrong_keys lost_witness "drops 4 7 8.5" power_cut roll_back LOAD machine
+         COVERS remedies/ tests/e2e/ordinary_days)
+lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
+         COVERS harness/run/recovery/ harness/run/guards/ harness/run/settle)
+lab_test(every_fault 530 faults COVERS harness/faults/ tests/e2e/faults.tsv)
+lab_test(check_every_rule 320 check COVERS harness/lint/ tests/e2e/lint.tsv)
+lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
+         COVERS probes/schedule probes/probe_runner harness/run/traffic/ reports/analysis/recovery/)
+lab_test(takeover 210 lab test_synchronous_replica test_lagging_replica
+         COVERS harness/drbd/ harness/run/hold harness/run/recovery/runbook)
+lab_test(lost_data 130 lab test_dead_volume test_lost_files COVERS harness/load/ harness/run/state/volumes probes/checks/)
+lab_test(night 180 night COVERS harness/workflows/night harness/notify/ reports/analysis/night/ tests/e2e/nights/)
+lab_test(rehearsal_defects 550 rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
+         dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
+         second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload"
+         COVERS ${rehearsal_code})
+lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_fails takes_no_uploads outgrows_room unit_deletes
+         ends_when_uploads_fail shuts_the_gate "unit_killed_after new-version"
+         "unit_killed_after old-start" "unit_killed_after old-stop" "unit_killed_after new-start" "unit_killed_after upload"
+         COVERS ${trial_code})
+lab_test(plan 300 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
+lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
+lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
+lab_test(package 430 package COVERS packaging/)
+lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
+lab_test(assess_unfenced 330 assess unfenced COVERS ${assess_code})
+lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
+
+set(tier all)
+lab_test(one_fault_of_each_kind 490 faults --one-of-each-kind)
+lab_test(check 220 check host.failed-units drbd.connection upgrade init)
+lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_run)
+lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
+lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
+lab_test(lived_in_lab 110 lived_in_lab LOAD machine COVERS lab/life/ lab/lines/ lab/topology_life)
+lab_test(lab_up 140 lab test_killed_lab_up test_two_labs test_overlay COVERS lab/)
+lab_test(dead_man_at_every_step 1000 dead_man "at_every_step killed" "cut_off confirmed net disk node observer"
+         "cut_off confirmed unit drbd resource" "restarted confirmed net disk node observer" "restarted applying unit drbd resource"
+         test_cut_short test_two_at_it test_planted test_own_state COVERS harness/inject/)
+lab_test(rehearsal_coverage 220 rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs
+         COVERS ${rehearsal_code})
+lab_test(rehearsal_under_load 300 rehearsal ${two_machines} "takeovers 5 8" "under_load 4" same_data COVERS ${rehearsal_code})
+lab_test(rehearsal_interrupted 700 rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3"
+         "killed_at inject 0.8" "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data
+         network_cut mirror_restarts prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies
+         mirror_restarts same_data COVERS ${rehearsal_code})
+lab_test(rehearsal_storage 450 rehearsal ${with_storage} "file_system xfs" finds_altered_file reset "file_system btrfs"
+         has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data COVERS ${rehearsal_code})
+lab_test(trial_pods 700 trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
+         "pod_killed_after new-start" COVERS ${trial_code})
+# Without KVM, libvirt's machines are emulated, and too slow beside another lab.
+lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/process/virsh)
+lab_test(k3s 790 k3s COVERS harness/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
+lab_test(quorum 630 quorum COVERS lab/drbd_modules lab/topologies/quorum tests/e2e/faults-drbd9)
+lab_test(owner_takeover 340 owner_takeover LOAD machine COVERS lab/topologies/owner-takeover)
+lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
+lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
+lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet)
+# Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
+lab_test(database 900 database LOAD machine COVERS probes/client)
+lab_test(limits 1200 limits LOAD machine COVERS harness/limits/ harness/workflows/limits)
+lab_test(plan_planted 400 plan planted COVERS ${plan_code} tests/e2e/remedies/)
+lab_test(steps_upgraded 2400 steps take upgrade power_cut roll_back LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
+lab_test(steps_renewed 1400 steps take_old renew LOAD machine COVERS remedies/)
+lab_test(manual 800 manual COVERS docs/tutorial/02 lab/topologies/practice)
+lab_test(assess_failover 1100 assess failover COVERS ${assess_code} lab/topologies/failover)
+
+# Benchmarks compare times or speeds, so each runs alone.
+set(tier benchmarks)
+foreach(case capacity "space video" "space photo" "memory video" "memory photo" "line video" "line photo" failover)
+  string(REPLACE " " "_" name ${case})
+  lab_test(measure_${name} 1000 measure ${case} LOAD machine)
+endforeach()
+lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
+         opencloud_for_real LOAD machine)
