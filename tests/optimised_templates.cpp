@@ -4,9 +4,11 @@
 #include <string>
 #include <vector>
 
+// NOLINTBEGIN(bugprone-std-namespace-modification): these only emit the library's own code.
 template class std::basic_string<char>;
 template class std::basic_string_view<char>;
 template class std::vector<std::string>;
+// NOLINTEND(bugprone-std-namespace-modification)
 
 namespace ernstfall {
 

@@ -5,6 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/lang/messages.h"
 #include "probes/checks/check.h"
 #include "tests/mocks/synthetic_run.h"
 
