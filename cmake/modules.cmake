@@ -2,7 +2,8 @@
 
 # A unity build compiles each of these groups of modules as one file, so that library templates are instantiated once per
 # group. Two rules follow. A group may only use itself and the groups below it. Names in anonymous namespaces must be
-# unique within a group, which is why each probe and check has a namespace of its own.
+# unique within a group and the headers in precompiled_unity.h, which is why each probe and check has a
+# namespace of its own.
 set(ernstfall_unity_groups
   "cli workflows"
   "reports limits"

@@ -1,6 +1,6 @@
-# precompiled: library headers are parsed once, and their common templates instantiated once.
+# precompiled: in the quick build, common headers are parsed once, and their common templates instantiated once.
 # Only clang does the latter; with g++ a precompiled header saves too little.
-if(CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT ERNSTFALL_SANITIZE)
+if(CMAKE_BUILD_TYPE STREQUAL "Quick" AND CMAKE_CXX_COMPILER_ID STREQUAL "Clang" AND NOT ERNSTFALL_SANITIZE)
   set(ernstfall_precompiles ON)
 endif()
 
@@ -19,7 +19,7 @@ function(ernstfall_precompile name header)
   endif()
   # ccache can only reuse a precompiled header that has no timestamp.
   target_compile_options(${name} PRIVATE "SHELL:-Xclang -fno-pch-timestamp")
-  if(CMAKE_BUILD_TYPE STREQUAL "Quick" AND ERNSTFALL_HAS_LLD)
+  if(ERNSTFALL_HAS_LLD)
     ernstfall_share_precompiled_code(${name})
   endif()
 endfunction()
