@@ -111,4 +111,8 @@ target_compile_definitions(tests_with_cli PRIVATE ERNSTFALL_PROGRAM="$<TARGET_FI
 add_dependencies(test_cli ernstfall)
 
 # The test `seeds` tries the long list of seeds.
-set_tests_properties(unit.sim PROPERTIES ENVIRONMENT ERNSTFALL_SEEDS=1-$<IF:$<BOOL:${ERNSTFALL_SANITIZE}>,40,10>)
+set(seeds 1-10)
+if(ERNSTFALL_SANITIZE)
+  set(seeds 1-40)
+endif()
+set_tests_properties(unit.sim PROPERTIES ENVIRONMENT ERNSTFALL_SEEDS=${seeds})
