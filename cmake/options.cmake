@@ -18,8 +18,8 @@ if(ERNSTFALL_WERROR)
   target_compile_options(ernstfall_options INTERFACE ${warnings} -Werror
     # g++ 12 wrongly warns about its own std::string (GCC bug 105651) and std::stop_source.
     "$<$<CXX_COMPILER_ID:GNU>:-Wno-restrict;-Wno-maybe-uninitialized>"
-    # Only clang takes this for a part of -Wconversion.
-    -Wno-sign-conversion)
+    # Only clang turns these on with -Wall and -Wconversion.
+    -Wno-missing-braces -Wno-sign-conversion)
 elseif(CMAKE_BUILD_TYPE STREQUAL "Quick")
   target_compile_options(ernstfall_options INTERFACE -w)  # looking for warnings takes time
 endif()
