@@ -49,9 +49,9 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
 lab_test(plan 300 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
-lab_test(package 430 package COVERS packaging/)
+lab_test(package 340 package COVERS packaging/)
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
-lab_test(assess_unfenced 330 assess unfenced COVERS ${assess_code})
+lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)
@@ -67,7 +67,7 @@ lab_test(dead_man_at_every_step 1000 dead_man "at_every_step killed" "cut_off co
          test_cut_short test_two_at_it test_planted test_own_state COVERS harness/inject/)
 lab_test(rehearsal_coverage 220 rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs
          COVERS ${rehearsal_code})
-lab_test(rehearsal_under_load 300 rehearsal ${two_machines} "takeovers 5 8" "under_load 4" same_data COVERS ${rehearsal_code})
+lab_test(rehearsal_under_load 370 rehearsal ${two_machines} "takeovers 5 8" "under_load 4" same_data COVERS ${rehearsal_code})
 lab_test(rehearsal_interrupted 700 rehearsal ${two_machines} "killed_at examine 0" "killed_at compare 0" "killed_at inject 0.3"
          "killed_at inject 0.8" "killed_at hold 0" "killed_at mount: 1.5" "killed_at files: 0" "killed_at undo 0.3" same_data
          network_cut mirror_restarts prod_dies prod_dies_with_the_harness plain_disk "killed_at inject 0.6" prod_dies
