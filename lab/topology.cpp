@@ -35,7 +35,7 @@ bool is_lab_name(const std::string& name) {
 }
 
 bool is_device_name(const std::string& name) {
-  return name.size() < 16 && name.front() != '-' &&
+  return name.size() < 16 && !name.starts_with('-') &&
          name.find_first_not_of(
              "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
              ".-_") == std::string::npos;

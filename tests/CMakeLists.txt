@@ -27,8 +27,8 @@ ernstfall_test(lab_kernel default 20 COMMAND tests/cli/lab_kernel_test.sh)
 ernstfall_test(lab_tests_fail default 30 COMMAND tests/cli/lab_tests_fail_test.sh)
 ernstfall_test(seeds default 400 LOAD background COMMAND ${CMAKE_BINARY_DIR}/test_sim --gtest_filter=Seeds.Runs*)
 
-ernstfall_test(seeds_find_defects release 1500 LOAD background COMMAND tests/sim/plant_defects)
-ernstfall_test(sanitized release 1200 LOAD machine COMMAND .ci/sanitize)
+ernstfall_test(seeds_find_defects release 900 LOAD background COMMAND tests/sim/plant_defects)
+ernstfall_test(sanitized release 1300 LOAD machine COMMAND .ci/sanitize)
 ernstfall_test(newest_kernel release 30 COMMAND tests/cli/newest_kernel_test.sh COVERS lab/kernels/ensure-kernel)
 ernstfall_test(offline_build release 110 LOAD machine COMMAND tests/cli/offline_build_test.sh ${program}
                COVERS cmake/ reports/assets/uplot.cmake)

@@ -31,7 +31,7 @@ Result<std::string> resource_of(const FaultRequest& fault) {
     return fail(Errc::usage, "{}: the cluster file names no DRBD resource; give `resource`",
                 fault.type.name);
   const std::string resource = value.text.empty() ? cluster->drbd->resource : value.text;
-  if (!is_alphanumeric(resource, "_-.") || resource.front() == '-' || resource == "all")
+  if (!is_alphanumeric(resource, "_-.") || resource.starts_with('-') || resource == "all")
     return fail(Errc::usage, "{}: \"{}\" is no name of one resource", fault.type.name, resource);
   if (known && resource == cluster->drbd->resource && !cluster->runs_drbd(fault.node.name))
     return fail(Errc::usage, "{}: {} does not run {}; {} do", fault.type.name, fault.node.name,
