@@ -11,8 +11,6 @@ ernstfall_test(samples fast 5 COMMAND tests/cli/samples ${program})
 ernstfall_test(lab_host fast 1 COMMAND tests/cli/lab_host_test.sh)
 ernstfall_test(both_sides fast 1 COMMAND tests/cli/both_sides_test.sh)
 ernstfall_test(tiers fast 5 COMMAND tests/cli/tiers_test.sh)
-ernstfall_test(situations fast 100 COMMAND tests/situations/run ${program})
-set_tests_properties(situations PROPERTIES PROCESSORS 4)  # it runs several at a time
 foreach(test systemd_units installed)
   ernstfall_test(${test} fast 5 COMMAND tests/cli/${test}_test.sh ${CMAKE_BINARY_DIR})
   # Both generate the installed files in the build folder.
@@ -23,6 +21,8 @@ ernstfall_test(style default 30 LOAD background COMMAND .ci/style)
 ernstfall_test(tidy default 300 LOAD background COMMAND .ci/tidy)
 ernstfall_test(gcc_warnings default 300 LOAD background COMMAND .ci/tidy --gcc)
 ernstfall_test(tidy_finds_defects default 5 COMMAND tests/cli/tidy_test.sh)
+ernstfall_test(situations default 100 COMMAND tests/situations/run ${program})
+set_tests_properties(situations PROPERTIES PROCESSORS 4)  # it runs several at a time
 ernstfall_test(lab_kernel default 20 COMMAND tests/cli/lab_kernel_test.sh)
 ernstfall_test(lab_tests_fail default 30 COMMAND tests/cli/lab_tests_fail_test.sh)
 ernstfall_test(seeds default 400 LOAD background COMMAND ${CMAKE_BINARY_DIR}/test_sim --gtest_filter=Seeds.Runs*)

@@ -49,7 +49,8 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
 lab_test(plan 300 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
-lab_test(package 340 package COVERS packaging/)
+# Its time includes building the package, which ./test does first.
+lab_test(package 940 package COVERS packaging/)
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
