@@ -2,7 +2,7 @@
 #
 # ernstfall_test(NAME TIER SECONDS [LOAD KIND] COMMAND WORD... [COVERS PATH...])
 #   TIER     fast, default, release or all, each of which includes those before it; or benchmarks
-#   SECONDS  about how long it takes on two cores; the longest start first
+#   SECONDS  about how long it takes on two cores
 #   LOAD     what it needs of the processors: one of the kinds below
 #   COMMAND  is run in the top folder; exit code 77 means skipped
 #   COVERS   beginnings of paths: a change there, or to its script, adds the test to the default tier
@@ -43,9 +43,14 @@ function(ernstfall_test name tier seconds)
     set(timeout 10800)
     set(lock spare_slot)
   endif()
+  # ctest starts the highest cost first. The lower tiers come before the others, so that a long run fails early.
+  set(cost ${seconds})
+  if(tier MATCHES "fast|default")
+    math(EXPR cost "${seconds} + 100000")
+  endif()
   add_test(NAME ${name} COMMAND ${script} ${test_COMMAND} WORKING_DIRECTORY ${CMAKE_SOURCE_DIR})
   set_tests_properties(${name} PROPERTIES
-    LABELS ${tier} COST ${seconds} PROCESSORS ${slots} TIMEOUT ${timeout} SKIP_RETURN_CODE 77 RESOURCE_LOCK "${lock}")
+    LABELS ${tier} COST ${cost} PROCESSORS ${slots} TIMEOUT ${timeout} SKIP_RETURN_CODE 77 RESOURCE_LOCK "${lock}")
   if(tier STREQUAL "benchmarks")
     set_tests_properties(${name} PROPERTIES RUN_SERIAL TRUE)
   endif()
