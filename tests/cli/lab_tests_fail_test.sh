@@ -29,4 +29,8 @@ for mishap in 'kill $$' 'check one true; misspelt_case; finish'; do
   bash -c ". \"\$0\"; $mishap" "$top/tests/e2e/lab_functions.sh" "$work/ernstfall" >"$work/said" 2>&1
   keeps_logs || wrong "no failure with logs after: $mishap"
 done
+# An interrupt ends the reader of a test's output as well.
+bash -c '. "$0"; at_exit() { say ending; touch "$TMPDIR/cleaned-up"; }; exec 3> >(:); wait $!; say unread; kill $$' \
+  "$top/tests/e2e/lab_functions.sh" "$work/ernstfall" >"$work/said" 2>&1
+[ -e "$work/cleaned-up" ] || wrong "no clean-up once its output is closed"
 exit $status

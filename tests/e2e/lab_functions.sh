@@ -45,6 +45,8 @@ cleanup() {
 trap cleanup EXIT
 # Otherwise the status of the last command would count, and a test that ran out of time would lose its logs.
 trap 'exit 143' HUP INT TERM
+# An interrupted ctest closes our output, and the next message would end this script before its lab is taken down.
+trap : PIPE
 # This script's labs come before those of others. Only root may do that.
 first_on_the_processors() { renice -n -5 -p $$ >/dev/null 2>&1 || true; }
 # One connection per node, kept: a new one costs an emulated machine seconds. 0 and 1 are the command's answer, 2 is none
