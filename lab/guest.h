@@ -35,6 +35,8 @@ class Guests {
   // For a service behind an ingress. Leaves both disks as after a clean shutdown.
   Status stop_service(Deadline deadline, const std::stop_token& stop);
   Status start_service(Deadline deadline, const std::stop_token& stop);
+  // On stock K3s nothing else starts a pod that was ended for the snapshot. In lab/stock_k3s.cpp.
+  Status start_stock_pod(Deadline deadline, const std::stop_token& stop);
   Status flush_disks(Deadline deadline, const std::stop_token& stop);
   Status set_clocks(Deadline deadline, const std::stop_token& stop);
 
@@ -54,6 +56,8 @@ class Guests {
   // In lab/life/start.cpp. `order` is "start" or "stop".
   Status order_databases(const std::string& order, Deadline deadline, const std::stop_token& stop);
   Status check_life(Deadline deadline, const std::stop_token& stop);
+  // In lab/stock_k3s.cpp.
+  Status install_stock_pods(Deadline deadline, const std::stop_token& stop);
   // In lab/k3s.cpp.
   Status stop_pod(Deadline deadline, const std::stop_token& stop);
   Status start_pod(Deadline deadline, const std::stop_token& stop);

@@ -13,11 +13,12 @@ std::string unless_handed_over(std::string_view command) {
 }  // namespace
 
 Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
-  std::vector<Script> all{
-      {topology_.ingress, "ingress", "enable haproxy.service\nsystemctl start haproxy.service\n"}};
+  std::vector<Script> all;
   const auto start = [&all](const std::string& node, const std::string& unit) {
     all.push_back({node, unit, fmt::format("enable {0}\nsystemctl start {0}\n", unit)});
   };
+  const bool is_stock = topology_.has_stock_k3s();
+  if (!is_stock) start(topology_.ingress, "haproxy.service");
   for (const std::string& node : topology_.drbd_members()) {
     const bool managed = !topology_.service_manager.empty();
     if (node == topology_.drbd_primary)
@@ -27,11 +28,12 @@ Status Guests::make_k3s(Deadline deadline, const std::stop_token& stop) {
     if (managed) start(node, topology_.service_manager);
   }
   for (const LabNode& node : topology_.nodes) {
-    if (topology_.serves(node.name)) start(node.name, "volume-label.service");
+    if (!is_stock && topology_.serves(node.name)) start(node.name, "volume-label.service");
     if (topology_.runs_k3s(node.name))
       start(node.name, node.name == topology_.k3s->server ? "k3s.service" : "k3s-agent.service");
   }
-  return scripts(all, deadline, stop);
+  ERNSTFALL_CHECK(scripts(all, deadline, stop));
+  return install_stock_pods(deadline, stop);
 }
 
 // The server applies its manifests at every start, so the pod is back after a reset.
@@ -48,6 +50,7 @@ Status Guests::stop_pod(Deadline deadline, const std::stop_token& stop) {
 Status Guests::start_pod(Deadline deadline, const std::stop_token& stop) {
   ERNSTFALL_CHECK(script(topology_.drbd_primary, "volume",
                          unless_handed_over("systemctl start srv-cloud.mount"), deadline, stop));
+  if (topology_.has_stock_k3s()) return start_stock_pod(deadline, stop);
   // K3s creates the Deployment some time after its first start.
   return script(topology_.k3s->server, "service",
                 "until kubectl scale deployment cloud --replicas=1; do sleep 2; done\n", deadline,

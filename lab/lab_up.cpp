@@ -103,6 +103,11 @@ class BringUp {
       std::error_code ec;
       if (fs::is_regular_file(store_.file("k3s"), ec)) topology_.k3s->program = store_.file("k3s");
     }
+    if (topology_.has_stock_k3s()) {
+      ERNSTFALL_TRY(const fs::path add_ons,
+                    run_lab_script({"kubernetes/ensure-add-ons"}, options_.say, stop_));
+      topology_.overlays.push_back(add_ons);
+    }
     Result<std::string> image = std::string();
     Result<MachineChoices> choices = MachineChoices();
     {
@@ -208,7 +213,8 @@ class BringUp {
     if (!done("service")) {
       options_.say(topology_.k3s ? "Kubernetes and the service: first start"
                                  : "service: first start");
-      ERNSTFALL_CHECK(guests.make_service(Deadline::after(kSetupMax), stop_));
+      ERNSTFALL_CHECK(guests.make_service(
+          Deadline::after(topology_.has_stock_k3s() ? 2 * kSetupMax : kSetupMax), stop_));
       ERNSTFALL_CHECK(mark("service"));
     }
     return {};

@@ -6,6 +6,7 @@
 #include "lab/cpio.h"
 #include "lab/identity.h"
 #include "lab/life/files.h"
+#include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
 
 namespace ernstfall {
@@ -118,7 +119,8 @@ class NodeSeed {
     if (topology_.service_name.empty()) return {};
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/ca.pem", store_.file("ca.pem"), 0644));
     if (topology_.serves(node_.name)) ERNSTFALL_CHECK(add_service());
-    if (node_.name == topology_.ingress) ERNSTFALL_CHECK(add_ingress());
+    const bool installs_ingress = topology_.has_stock_k3s() && node_.name == topology_.k3s->server;
+    if (node_.name == topology_.ingress || installs_ingress) ERNSTFALL_CHECK(add_ingress());
     return {};
   }
   // Copied only if it changed since the last boot, so edits on the node survive.
@@ -173,7 +175,8 @@ class NodeSeed {
             "NODE_MONITOR_S={}\nNODE_STATUS_S={}\n",
             trim(token), url, node_.address, topology_.k3s->node_grace / std::chrono::seconds(1),
             topology_.k3s->pod_toleration / std::chrono::seconds(1),
-            topology_.default_timings ? 5 : 2, topology_.default_timings ? 10 : 4),
+            topology_.default_timings ? 5 : 2, topology_.default_timings ? 10 : 4) +
+            stock_k3s_settings(topology_),
         0600);
     return {};
   }
@@ -194,7 +197,7 @@ class NodeSeed {
     ERNSTFALL_TRY(const std::string certificate, read_file(store_.file("server.pem")));
     ERNSTFALL_TRY(const std::string key, read_file(store_.file("server.key")));
     add("etc/ssl/cloud/ingress.pem", certificate + key, 0600);
-    if (topology_.k3s && !topology_.drbd_resource.empty())
+    if (topology_.k3s && !topology_.k3s->stock && !topology_.drbd_resource.empty())
       add("etc/haproxy/active", fmt::format("ACTIVE_ADDRESS={}\nOTHER_ADDRESS={}\n",
                                             topology_.find(topology_.drbd_primary)->address,
                                             topology_.find(topology_.drbd_secondary)->address));

@@ -35,6 +35,13 @@ std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
   if (!as_root) tools.push_back({"newuidmap", "uidmap"});
   // KVM is faster but optional: on a host without it, qemu would waste 200 MB.
   if (has({MachineKind::automatic, MachineKind::uml})) tools.push_back({"patchelf", "patchelf"});
+  if (topology.has_stock_k3s() && has({MachineKind::automatic, MachineKind::uml}))
+    tools.insert(tools.end(), {{"gcc", "gcc"},
+                               {"make", "make"},
+                               {"flex", "flex"},
+                               {"bison", "bison"},
+                               {"bc", "bc"},
+                               {"xz", "xz-utils"}});
   if (has({MachineKind::kvm, MachineKind::tcg}))
     tools.push_back({"qemu-system-x86_64", "qemu-system-x86"});
   if (topology.libvirt || has({MachineKind::kvm, MachineKind::tcg}))

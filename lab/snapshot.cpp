@@ -45,6 +45,7 @@ Status resume_all(const LabStore& store, const Topology& topology, const LabStat
   ERNSTFALL_CHECK(guests.wait_for_ssh(deadline, stop));
   // A machine that boots has the right time.
   if (keep_memory(machines)) ERNSTFALL_CHECK(guests.set_clocks(deadline, stop));
+  ERNSTFALL_CHECK(guests.start_stock_pod(deadline, stop));
   return guests.wait_until_healthy(deadline, stop);
 }
 

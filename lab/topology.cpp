@@ -11,6 +11,7 @@
 
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/text.h"
+#include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
 #include "lab/topology_life.h"
 #include "lab/topology_packages.h"
@@ -129,6 +130,7 @@ class TopologyKeys {
     package_keys(keys, lab);
     overlays(keys, lab);
     if (lab.k3s) add_kubernetes_packages(lab);
+    if (lab.has_stock_k3s() && with_overlays_) add_stock_overlays(lab);
     if (lab.runs_opencloud && with_overlays_) add_opencloud_overlays(lab);
     // With `auto`, the sizes in the file are meant for Apache.
     if (lab.runs_opencloud)
@@ -245,6 +247,7 @@ class TopologyKeys {
                      "a silent node is NotReady after this time (`node-monitor-grace-period`)");
       inner.duration("pod_toleration", value.pod_toleration, Nanos(),
                      "its pods are evicted this much later (`tolerationSeconds`)");
+      stock_k3s_key(inner, value, lab);
     };
     keys.mapping("k3s", lab.k3s, visit,
                  {"Kubernetes; without `drbd` only with `machines: container`", "none"});

@@ -27,6 +27,12 @@ struct LibvirtHost {
   bool is_local() const { return uri.find(":///") != std::string::npos; }
 };
 
+// K3s with its own network and add-ons. The lists name the nodes on which their pods start.
+struct StockK3s {
+  std::vector<std::string> traefik;
+  std::vector<std::string> coredns;
+};
+
 // Kubernetes. The service runs as a pod on a node that has its volume.
 struct LabK3s {
   std::string server;
@@ -36,6 +42,7 @@ struct LabK3s {
   // Kubernetes' defaults, 40 s and 5 min, would make every test slow.
   Nanos node_grace = std::chrono::seconds(16);
   Nanos pod_toleration = std::chrono::seconds(5);
+  std::optional<StockK3s> stock;
 };
 
 // Programs that Debian lacks and the user supplies. They decide what `auto` means in a topology.
@@ -134,6 +141,7 @@ struct Topology {
   bool in_pair(std::string_view node) const {
     return !drbd_resource.empty() && (node == drbd_primary || node == drbd_secondary);
   }
+  bool has_stock_k3s() const { return k3s && k3s->stock; }
   bool runs_k3s(std::string_view node) const;
   // Whether the service can run there. Where Kubernetes has no DRBD, its agents share a folder.
   bool serves(std::string_view node) const;

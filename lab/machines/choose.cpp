@@ -35,12 +35,15 @@ class Candidates {
       if (own_kernel)
         return fail(Errc::unsupported,
                     "the topology's packages bring a kernel for virtual machines");
-      if (has_k3s_program(topology_))
+      if (has_k3s_program(topology_) && !topology_.has_stock_k3s())
         return fail(Errc::unsupported,
                     "K3s wants control groups that a user-mode kernel has not; Kubernetes' own "
                     "programs do without them: leave ERNSTFALL_K3S empty");
       ERNSTFALL_CHECK(has_memory());
-      return run_lab_script({"kernels/ensure-kernel", "uml"}, say_, stop_);
+      auto kernel = run_lab_script({"kernels/ensure-kernel", "uml"}, say_, stop_);
+      if (!kernel || !topology_.has_stock_k3s()) return kernel;
+      say_("kernel modules for Service addresses; the first time takes a few minutes");
+      return run_lab_script({"kernels/with-nat", *kernel}, say_, stop_);
     }
     if (kind == MachineKind::libvirt) return kernel_for_virtual_machines();
     if (kind == MachineKind::container) {
