@@ -36,8 +36,8 @@ list(REMOVE_ITEM recommends util-linux openssh-client)
 # Only one of the two can be installed, and Debian's installer often has chosen the other.
 list(TRANSFORM recommends REPLACE "^busybox-static$" "busybox-static | busybox")
 list(JOIN recommends ", " CPACK_DEBIAN_PACKAGE_RECOMMENDS)
-# Virtual machines with KVM instead of user-mode kernels, and power controls.
-set(CPACK_DEBIAN_PACKAGE_SUGGESTS "qemu-system-x86, qemu-utils, libvirt-clients, ipmitool, openipmi, systemd-container, promtool | prometheus, bash-completion")
+# Virtual machines with KVM instead of user-mode kernels, power controls, and what the lab stock-k3s compiles with.
+set(CPACK_DEBIAN_PACKAGE_SUGGESTS "qemu-system-x86, qemu-utils, libvirt-clients, ipmitool, openipmi, systemd-container, promtool | prometheus, make, gcc, flex, bison, bc, bash-completion")
 
 set(scripts ${CMAKE_CURRENT_SOURCE_DIR}/debian)
 set(CPACK_DEBIAN_PACKAGE_CONTROL_EXTRA ${scripts}/postinst ${scripts}/prerm ${scripts}/postrm)
