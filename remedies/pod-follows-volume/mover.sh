@@ -9,11 +9,21 @@ is_outdated() { grep -qs -- --watch-only /usr/local/sbin/pod-mover; }
 follows_volume() { is_cron_job || { of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned; }; }
 in_place() { is_running pod-mover.service && all_workloads follows_volume && ! is_outdated; }
 
+rules_standby_out() { # NODE-AFFINITY
+  case $1 in *\"$standby\"* | *\"$standby.*) false ;; *kubernetes.io/hostname* | *metadata.name*) ;; *) false ;; esac
+}
 can_move() {
   ! is_cron_job || { echo "$workload uses the volume too; give its pods the nodeSelector volume=cloud yourself" >&2; return; }
   [ -z "$(of_pod nodeName)" ] || die "$workload has a nodeName, so its pod can never move; remove that first"
   wanted=$(of_pod affinity.nodeAffinity.requiredDuringSchedulingIgnoredDuringExecution)
-  case $wanted in *\"$standby\"* | *\"$standby.*) ;; *kubernetes.io/hostname*) die "the nodeAffinity of $workload rules $standby out; change that first" ;; esac
+  ! rules_standby_out "$wanted" || die "the nodeAffinity of $workload rules $standby out; change that first"
+  claims=$(kube get pods --selector "$selector" -o 'jsonpath={..claimName}')
+  for claim in $claims; do
+    bound=$(kube get persistentvolumeclaim "$claim" -o 'jsonpath={.spec.volumeName}')
+    wanted=$(kube get persistentvolume "$bound" -o 'jsonpath={.spec.nodeAffinity}')
+    ! rules_standby_out "$wanted" ||
+      die "the volume $bound of $workload cannot be used on $standby; replace it with one below $volume whose nodeAffinity names both nodes"
+  done
 }
 can_apply() { can_change_workloads; each_workload can_move; }
 

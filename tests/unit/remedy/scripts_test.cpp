@@ -167,6 +167,20 @@ TEST(RemedyScripts, ChangeEveryWorkloadByNameUnlessSomethingWouldUndoIt) {
   EXPECT_EQ(node.run("undo"), "a statefulset/web\nb statefulset/db\n");
 }
 
+TEST(RemedyScripts, RefuseAVolumeThatIsBoundToThePrimary) {
+  const auto answer_for = [](const std::string& nodes) {
+    StandIn node("pod-follows-volume", "mover.sh");
+    node.tool("k3s", "nodes='" + nodes + R"('; case $* in
+  *'-o name') echo deployment.apps/cloud ;;
+  *claimName* | *volumeName*) echo data ;;
+  *'persistentvolume data'*) echo "kubernetes.io/hostname [$nodes]" ;;
+esac)");
+    return node.run("can_apply; echo ready");
+  };
+  EXPECT_THAT(answer_for(R"("atlas")"), HasSubstr("cannot be used on borg"));
+  EXPECT_EQ(answer_for(R"("atlas","borg")"), "ready\n");
+}
+
 TEST(RemedyScripts, DoNotStopAUnitWhilePodsWouldKeepTheVolume) {
   const StandIn node("durable-uploads", "pause-service.sh",
                      {{"workloads", "b:statefulset/db:1:app=db"}});
