@@ -8,7 +8,7 @@ set(ernstfall_unity_groups
   "cli workflows"
   "reports limits"
   "lint init twin notify remedy analysis"
-  "launch inject run rehearsal"
+  "launch inject path run rehearsal"
   "probes load checks"
   "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")

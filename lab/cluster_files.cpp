@@ -56,6 +56,15 @@ ServiceConfig service_of(const LabStore& store, const Topology& topology) {
   return service;
 }
 
+std::optional<PodSteering> steering_of(const Topology& topology) {
+  if (!topology.has_stock_k3s()) return std::nullopt;
+  return PodSteering{
+      .primary = "{primary}",
+      .standby = "{standby}",
+      .helpers = {{"deployment/traefik", {"kube-system", "app.kubernetes.io/name=traefik"}},
+                  {"deployment/coredns", {"kube-system", "k8s-app=kube-dns"}}}};
+}
+
 // The power control as it would be written for a real cluster.
 PowerConfig plain_power(const LabStore& store, const Topology& topology, const std::string& node) {
   PowerConfig power;
@@ -88,7 +97,8 @@ Status write_cluster_files(const LabStore& store, const Topology& topology, doub
     cluster.drbd = DrbdConfig{topology.drbd_resource, topology.drbd_members()};
   if (cluster.drbd) cluster.drbd->line_bits_per_s = topology.replication_bits_per_s().value_or(0);
   if (!topology.service_name.empty()) cluster.service = service_of(store, topology);
-  if (cluster.drbd && cluster.serves_from_pods()) cluster.runbook = pods_runbook(cluster);
+  if (cluster.drbd && cluster.serves_from_pods())
+    cluster.runbook = pods_runbook(cluster, steering_of(topology));
   // A manager such as Pacemaker would take a restart of its unit for a failure.
   if (cluster.service && (topology.k3s || topology.service_manager.empty())) {
     if (!cluster.runbook) cluster.runbook.emplace();

@@ -1,4 +1,4 @@
-// pods_runbook: promote and mount; the pod follows. To go back it has to end first.
+// pods_runbook: stops and starts the pods that hold the volume, and whatever would undo that.
 #include "harness/cluster/pods_runbook.h"
 
 #include <iterator>
@@ -10,12 +10,6 @@ namespace ernstfall {
 namespace {
 
 using std::chrono::seconds;
-
-// A cluster file that lists none has one without a name, which is found by the labels of the pods.
-std::vector<Workload> workloads_of(const Cluster& cluster) {
-  if (!cluster.workloads.empty() || !cluster.serves_from_pods()) return cluster.workloads;
-  return {{"", *cluster.service->pods}};
-}
 
 Argv set_suspend(const std::string& object, const std::string& name_space, bool suspended) {
   return {"kubectl",  "patch",
@@ -36,13 +30,14 @@ Argv suspend_manager(const std::string& manager, bool suspended) {
             "--namespace",
             parts[1],
             "--overwrite",
-            std::string("argocd.argoproj.io/skip-reconcile") + (suspended ? "=true" : "-")};
-  if (kind == "kustomization")
-    return set_suspend("kustomizations.kustomize.toolkit.fluxcd.io/" + parts[2], parts[1],
-                       suspended);
-  if (kind == "helmrelease")
-    return set_suspend("helmreleases.helm.toolkit.fluxcd.io/" + parts[2], parts[1], suspended);
-  return {};
+            std::string(kArgoSuspends) + (suspended ? "=true" : "-")};
+  if (kind != "kustomization" && kind != "helmrelease") return {};
+  Argv patch = set_suspend(fmt::format("{}s.{}.toolkit.fluxcd.io/{}", kind,
+                                       kind == "helmrelease" ? "helm" : "kustomize", parts[2]),
+                           parts[1], suspended);
+  // A parent Kustomization reverts the fields of every other manager.
+  patch.emplace_back("--field-manager=flux-client-side-apply");
+  return patch;
 }
 
 void add_manager_steps(std::vector<OperatorStep>& steps, const Cluster& cluster,
@@ -89,6 +84,11 @@ OperatorStep wait_step(const Workload& workload, const std::string& control) {
 
 }  // namespace
 
+std::vector<Workload> workloads_of(const Cluster& cluster) {
+  if (!cluster.workloads.empty() || !cluster.serves_from_pods()) return cluster.workloads;
+  return {{"", *cluster.service->pods}};
+}
+
 bool can_be_suspended(const std::string& manager) {
   return !suspend_manager(manager, true).empty();
 }
@@ -127,7 +127,7 @@ std::vector<OperatorStep> give_volume_back() {
           {"promote " + primary, primary, {"drbdadm", "primary", "{resource}"}, seconds(20), 15}};
 }
 
-Runbook pods_runbook(const Cluster& cluster) {
+Runbook pods_runbook(const Cluster& cluster, const std::optional<PodSteering>& steering) {
   const std::string standby = "{standby}";
   const std::string primary = "{primary}";
   const std::string control = "{control}";
@@ -136,13 +136,19 @@ Runbook pods_runbook(const Cluster& cluster) {
       // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
       {"promote " + standby, standby, {"drbdadm", "primary", "{resource}"}, seconds(20), 15},
       {"mount", standby, {"systemctl", "start", "{mount-unit}"}, seconds(30), 3}};
-  runbook.restore = stop_workloads(cluster, control);
+  if (steering) {
+    std::ranges::move(move_pods_to_standby(cluster, control, *steering),
+                      std::back_inserter(runbook.steps));
+    runbook.restore = open_primary(control, *steering);
+  }
   const auto add = [&runbook](const std::vector<OperatorStep>& steps) {
     std::copy(steps.begin(), steps.end(), std::back_inserter(runbook.restore));
   };
+  add(stop_workloads(cluster, control));
   add(give_volume_back());
   add({{"mount on " + primary, primary, {"systemctl", "start", "{mount-unit}"}, seconds(60), 5}});
-  add(start_workloads(cluster, control));
+  add(steering ? start_workloads_on_primary(cluster, control, *steering)
+               : start_workloads(cluster, control));
   return runbook;
 }
 

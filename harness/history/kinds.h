@@ -71,6 +71,8 @@ inline constexpr std::string_view kVersions = "run.versions";  // {"drbd@prod":"
 // Settings that determine recovery time, read before the fault: {"unit: prod apache2.service
 // RestartUSec":"100ms","kubernetes: load node-monitor-grace-period":"40s"}
 inline constexpr std::string_view kSettings = "run.settings";
+// The user's path before the fault: {"hops": see hops_to_json(),"failover": see PodFailover}
+inline constexpr std::string_view kPath = "run.path";
 // Request rates, fitted to the service before the baseline: {"carries": "all", "less" than the
 // wanted rates or "unknown","rates": [{"source","rate_hz","wanted_hz": written or default, "fixed":
 // it is written}],"limit": what was seen beyond it; not with "all": {"source","trouble": "late"
@@ -153,8 +155,12 @@ inline constexpr std::string_view kKubernetesClosed = "k8s.closed";  // {"why":.
 // "taints":[..],"since": when ready changed,"gone": removed from the API,"again": relisted}
 inline constexpr std::string_view kKubernetesNode = "k8s.node";
 // {"pod":"namespace/name","uid","node","phase","ready":bool,"leaving": terminating,"gone": removed
-// from the API,"service": belongs to the service}
+// from the API,"service": belongs to the service,"owner":"deployment/cloud"}, and "reason" and
+// "message" while it cannot start
 inline constexpr std::string_view kKubernetesPod = "k8s.pod";
+// source "k8s.events": {"uid","reason","message"} of a pod that cannot start; with "owner" and
+// "namespace" if it could not even be created
+inline constexpr std::string_view kKubernetesWarning = "k8s.warning";
 
 // source "k8s.containers@NODE": what runs there, from its processes, not the API.
 inline constexpr std::string_view kContainersOpen = "containers.open";      // {}

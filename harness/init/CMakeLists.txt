@@ -1,2 +1,2 @@
-ernstfall_module(init ernstfall_cluster ernstfall_drbd ernstfall_remote ernstfall_lint ernstfall_kubernetes)
+ernstfall_module(init ernstfall_cluster ernstfall_drbd ernstfall_remote ernstfall_kubernetes ernstfall_path)
 ernstfall_embed(init survey.sh)

@@ -8,6 +8,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/init/own_addresses.h"
+#include "harness/path/pod_hops.h"
 
 namespace ernstfall {
 namespace {
@@ -74,6 +75,39 @@ void draft_pods(const std::vector<SurveyedNode>& surveyed, const Route& route, D
         !listener->unit.starts_with("k3s") && !node->has_role("service"))
       node->roles.emplace_back("ingress");
   }
+}
+
+void draft_path(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
+  draft.path = path_of(draft.cluster);
+  for (const SurveyedNode& node : surveyed)
+    if (auto path = path_through_pods(draft.cluster, ApiLists(node.answers)))
+      draft.path = std::move(*path);
+}
+
+// ServiceLB takes users on every node, so only DNS can tell at which one they arrive.
+void draft_entry(const DraftChoice& choice, Draft& draft) {
+  Cluster& cluster = draft.cluster;
+  if (!cluster.service || cluster.service->has_client() ||
+      draft.path.find(HopKind::entry) != nullptr)
+    return;
+  const std::string host = host_of_url(cluster.service->url);
+  std::vector<Node*> open;
+  for (Node& node : cluster.nodes)
+    if (draft.path.kubernetes.contains(node.name) &&
+        draft.path.kubernetes.at(node.name).takes_users)
+      open.push_back(&node);
+  if (open.empty()) return;
+  const std::string address = choice.resolve(host);
+  Node* entry = std::ranges::max(open, {}, [&address](const Node* node) {
+    return std::tuple(contains(node->addresses(), address), !node->has_copy(),
+                      node->has_role("control"));
+  });
+  const bool is_seen = contains(entry->addresses(), address);
+  if (!is_seen && entry->has_copy()) return;
+  entry->roles.emplace_back("ingress");
+  if (!is_seen)
+    draft.notes["nodes." + entry->name + ".roles"] = fmt::format(
+        "assumed: users arrive at {}; {} leads to no node's own address", entry->name, host);
 }
 
 // A node that listens for users runs the service if it has the data, and is an ingress otherwise.
@@ -225,6 +259,8 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
   else
     draft_units(nodes, draft);
   draft_volume_users(nodes, draft);
+  draft_path(nodes, draft);
+  draft_entry(choice, draft);
   draft.users_reach = who_waits_for_users(draft.cluster);
   draft.cluster.runbook = draft_runbook(nodes, draft);
   draft_repair(nodes, draft);

@@ -2,7 +2,10 @@
 // Pure: no I/O.
 #pragma once
 
+#include <functional>
+
 #include "harness/init/survey.h"
+#include "harness/path/path.h"
 
 namespace ernstfall {
 
@@ -16,6 +19,7 @@ struct Draft {
   std::vector<std::string> volume_places;  // where the resources are mounted, bind mounts included
   std::vector<std::string> other_units;    // that use them, and are not the service's
   std::string primary_in_kubernetes;       // its name there, if pods use the volume
+  UserPath path;
 };
 
 struct DraftChoice {
@@ -30,6 +34,8 @@ struct DraftChoice {
       {};                                // of the service; empty: followed from its pods or units
   std::vector<std::string> clouds = {};  // those of possible_urls() that answer as a cloud does
   Argv client = {};                      // instead of a URL
+  // Where a host name leads; empty if DNS does not know it.
+  std::function<std::string(const std::string&)> resolve = [](const std::string&) { return ""; };
 };
 
 // What users may call, as Kubernetes or else the certificates say.

@@ -5,6 +5,7 @@
 #include "harness/core/lists.h"
 #include "harness/init/draft.h"
 #include "harness/kubernetes/objects.h"
+#include "harness/path/runbook_effects.h"
 
 namespace ernstfall {
 namespace {
@@ -76,16 +77,18 @@ class RunbookDraft {
     Runbook runbook;
     steps_ = &runbook.steps;
     serve_on(standby_);
-    const bool cordons = replace_stateful_pods();
+    PodSteering steering = steering_for(draft_.path, standby_.name);
+    steering.primary = draft_.primary_in_kubernetes;
+    const bool steers = !steering.primary.empty() && !cluster_.workloads.empty();
+    if (steers) add(move_pods_to_standby(cluster_, control(), steering));
     point_to(standby_, false);
     steps_ = &runbook.restore;
-    if (cordons)
-      add("allow pods on " + primary_.name, control(),
-          {"kubectl", "uncordon", draft_.primary_in_kubernetes}, 30, 3);
+    if (steers) add(open_primary(control(), steering));
     leave(standby_);
     add("forget failed starts", primary_.name, {"systemctl", "reset-failed"}, 20, 3);
     serve_on(primary_);
-    add(start_workloads(cluster_, control()));
+    add(steers ? start_workloads_on_primary(cluster_, control(), steering)
+               : start_workloads(cluster_, control()));
     point_to(primary_, true);
     return runbook;
   }
@@ -103,22 +106,6 @@ class RunbookDraft {
     steps_->insert(steps_->end(), steps.begin(), steps.end());
   }
   std::string control() const { return nodes_with_api_key(cluster_).front(); }
-  // A Deployment's pod follows the volume by itself. A StatefulSet's is never replaced while its node is silent.
-  bool replace_stateful_pods() {
-    const std::string& lost = draft_.primary_in_kubernetes;
-    bool any = false;
-    for (const Workload& workload : cluster_.workloads) {
-      if (lost.empty() || !workload.name.starts_with("statefulset/")) continue;
-      if (!std::exchange(any, true))
-        add("keep pods off " + primary_.name, control(), {"kubectl", "cordon", lost}, 30, 3);
-      add("replace the pod of " + workload.name, control(),
-          {"kubectl", "delete", "pod", "--namespace", workload.pods.name_space, "--selector",
-           workload.pods.selector, "--field-selector=spec.nodeName=" + lost, "--force",
-           "--wait=false"},
-          30, 3);
-    }
-    return any;
-  }
   void other_units(const std::string& verb, const Node& node) {
     for (const std::string& unit : draft_.other_units)
       add(fmt::format("{} {} on {}", verb, unit, node.name), node.name, {"systemctl", verb, unit},

@@ -32,6 +32,11 @@ std::string workload_note(const OwnedPod& one) {
         "start it",
         owner.name, owner.pods.name_space);
   if (owner.managed_by.empty()) return {};
+  if (owner.managed_by.starts_with("applicationset/"))
+    return fmt::format(
+        "{} would undo a change to {}: add {} to its preservedFields.annotations, and run init "
+        "again",
+        owner.managed_by, owner.name, kArgoSuspends);
   return fmt::format("{} would undo a change to {}: {}", owner.managed_by, owner.name,
                      can_be_suspended(owner.managed_by)
                          ? "the runbook suspends it meanwhile"

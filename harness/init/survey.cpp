@@ -196,6 +196,7 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
       node.reached.push_back(std::move(address));
   node.control =
       answers.text("services") || answers.text("services").error().code != Errc::unsupported;
+  node.answers = answers;
   const ApiLists api(answers);
   node.routes = read_routes(api);
   node.pods = read_pod_owners(api);

@@ -7,10 +7,10 @@
 #include <vector>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/answers.h"
 #include "harness/drbd/members.h"
-#include "harness/init/pod_owners.h"
-#include "harness/init/routes.h"
-#include "harness/lint/answers.h"
+#include "harness/kubernetes/pod_owners.h"
+#include "harness/kubernetes/routes.h"
 
 namespace ernstfall {
 
@@ -57,6 +57,7 @@ struct SurveyedNode {
   bool control = false;                        // it has a key for the API of Kubernetes
   std::vector<Route> routes;                   // as that API has them
   std::vector<OwnedPod> pods;
+  Answers answers{std::string_view()};
   std::vector<std::string> unknown;  // "listeners: ss ended with 1"
 
   const Listener* listener(

@@ -2,7 +2,7 @@
 # survey: what a cluster file says of a node. Only reads.
 . ../lint/sections.sh
 . ../drbd/secret.sh
-. ../lint/k8s_api.sh
+. ../kubernetes/lists.sh
 . ../lint/any_drbd.sh
 
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived
@@ -105,25 +105,8 @@ tell backends backends
 tell listeners listeners
 ! command -v openssl >/dev/null || tell certificate-names certificate_names
 if has_key; then
-  tell nodes api /api/v1/nodes
-  tell ingresses api /apis/networking.k8s.io/v1/ingresses
-  tell services api /api/v1/services
-  tell pods api /api/v1/pods
-  tell claims api /api/v1/persistentvolumeclaims
-  tell persistent-volumes api /api/v1/persistentvolumes
-  tell deployments api /apis/apps/v1/deployments
-  tell statefulsets api /apis/apps/v1/statefulsets
-  tell cronjobs api /apis/batch/v1/cronjobs
-  # Most clusters have few of these kinds, and each kubectl costs a small node seconds.
-  groups=$(api /apis 2>/dev/null)
-  if_installed() {
-    case $groups in *"\"${1%/*}\""*) ;; *APIGroupList*) return 0 ;; esac
-    api "/apis/$1" || true
-  }
-  tell gateways if_installed gateway.networking.k8s.io/v1/gateways
-  tell http-routes if_installed gateway.networking.k8s.io/v1/httproutes
-  tell traefik-routes if_installed traefik.io/v1alpha1/ingressroutes
-  tell traefik-2-routes if_installed traefik.containo.us/v1alpha1/ingressroutes
+  tell_cluster
   tell applications if_installed argoproj.io/v1alpha1/applications
+  tell application-sets if_installed argoproj.io/v1alpha1/applicationsets
 fi
 whole

@@ -29,8 +29,6 @@ Status Injector::mark_dirty(int id, const std::string& why) {
   return journal_.record("dirty", {{"id", id}, {"why", why}});
 }
 
-namespace {
-
 UndoEntry undo_of(int id, const FaultPlan& plan) {
   UndoEntry entry;
   entry.id = id;
@@ -42,6 +40,8 @@ UndoEntry undo_of(int id, const FaultPlan& plan) {
   entry.disarmed = plan.disarmed;
   return entry;
 }
+
+namespace {
 
 constexpr Nanos kAskNodeAgain = std::chrono::seconds(1);
 constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);  // scaled
@@ -241,6 +241,10 @@ Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline un
   (void)journal_.record("undoing", {{"id", id}});
   event(kinds::kFaultUndoBegin, plan, id, json::object());
   if (plan.dead_man) dead_men_.release(plan.dead_man->token);
+  return finish_undo(id, plan, confirmed, undone_by);
+}
+
+Status Injector::finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by) {
   UndoEntry entry = undo_of(id, plan);
   entry.confirmed = confirmed;
   const auto seen = carry_out_undo(executor_, entry, undone_by, {}, [](std::string_view) {});

@@ -63,6 +63,8 @@ class Injector {
   // Not stoppable by the user: a stopped run still has to be undone. Failure = dirty, and is
   // recorded. `confirmed` is from apply(): an effect that was seen must also be seen to go away.
   Status undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
+  // Once more after undo() has failed; a proof now makes the fault clean.
+  Status finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
 
   // Journals an undo unrelated to a fault (the runbook's restore steps).
   Status plan_undo(const UndoEntry& entry);
@@ -93,6 +95,7 @@ class Injector {
   NodeDeadMen& dead_men_;
 };
 
+UndoEntry undo_of(int id, const FaultPlan& plan);
 // Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. Returns
 // what was seen, or the first error, after which nothing more is tried. `done` gets each step.
 Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,

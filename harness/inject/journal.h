@@ -34,6 +34,7 @@ class Journal {
   // Records why an undo stays open; a residue is planned by this. `pending`: it only waits for a
   // resync, so a night may finish it.
   Status leave_open(const UndoEntry& entry, const Text& why, bool pending);
+  std::filesystem::path run_folder() const { return path_.parent_path(); }
 
  private:
   Journal(std::filesystem::path path, Fd fd) : path_(std::move(path)), fd_(std::move(fd)) {}
@@ -67,6 +68,7 @@ struct UndoEntry {
 inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
 inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
 inline constexpr int kServiceUndoId = kResidueUndoId - 2;
+inline constexpr int kSteeringUndoId = kResidueUndoId - 3;
 // These have no steps: they are clean once the nodes are as before, or users are served.
 UndoEntry residue_undo();
 UndoEntry service_undo();

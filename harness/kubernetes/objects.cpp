@@ -53,6 +53,73 @@ bool selects(const PodSelection& selection, const json& pod) {
   });
 }
 
+// A pod's ReplicaSet is called as its Deployment, with a hash behind it.
+std::string controller_of(const Json& pod) {
+  for (const Json& owner : json_at(pod, {"metadata", "ownerReferences"})) {
+    const std::string kind = json_text_at(owner, {"kind"});
+    const std::string name = json_text_at(owner, {"name"});
+    if (kind == "ReplicaSet") return "deployment/" + name.substr(0, name.rfind('-'));
+    if (kind == "StatefulSet") return "statefulset/" + name;
+    if (kind == "DaemonSet") return "daemonset/" + name;
+  }
+  return {};
+}
+
+// The shortest time, for one taint is enough.
+std::optional<double> stays_for(const Json& pod) {
+  std::optional<double> stays;
+  for (const Json& toleration : json_at(pod, {"spec", "tolerations"})) {
+    if (json_text_at(toleration, {"key"}) != "node.kubernetes.io/unreachable") continue;
+    const Json& seconds = json_at(toleration, {"tolerationSeconds"});
+    if (seconds.is_number()) stays = std::min(stays.value_or(1e9), seconds.get<double>());
+  }
+  return stays;
+}
+
+bool follows_volume_label(const json& pod) {
+  return json_text_at(pod, {"spec", "nodeSelector", "volume"}) == "cloud";
+}
+
+std::vector<const json*> all_containers(const json& pod) {
+  std::vector<const json*> all;
+  for (const char* list : {"initContainers", "containers"})
+    for (const json& container : json_at(pod, {"spec", list})) all.push_back(&container);
+  return all;
+}
+
+Nanos until_ready(const Json& container, Nanos serving) {
+  constexpr std::int64_t kUsualProbeSeconds = 10;
+  for (const char* name : {"startupProbe", "readinessProbe"}) {
+    const Json& probe = json_at(container, {name});
+    if (probe.is_null()) continue;
+    const Nanos delay =
+        std::chrono::seconds(json_integer_at(probe, {"initialDelaySeconds"}).value_or(0));
+    const Nanos period = std::chrono::seconds(
+        json_integer_at(probe, {"periodSeconds"}).value_or(kUsualProbeSeconds));
+    serving = std::max(serving, delay) + period / 2;
+  }
+  return serving;
+}
+
+std::string full_image_name(std::string name) {
+  if (name.starts_with("sha256:")) return name;
+  const std::size_t at = name.find('@');
+  const std::string digest = at == std::string::npos ? "" : name.substr(at);
+  name.resize(name.size() - digest.size());
+  std::string registry = name.substr(0, name.find('/'));
+  if (registry != name && (registry.find_first_of(".:") != std::string::npos ||
+                           registry == "localhost" || registry != lower_case(registry)))
+    name.erase(0, registry.size() + 1);
+  else
+    registry = "docker.io";
+  if (registry == "index.docker.io") registry = "docker.io";
+  if (registry == "docker.io" && name.find('/') == std::string::npos) name.insert(0, "library/");
+  // With a digest, the tag does not count.
+  const std::size_t tag = name.find(':');
+  if (!digest.empty()) return registry + "/" + name.substr(0, tag) + digest;
+  return registry + "/" + name + (tag == std::string::npos ? ":latest" : "");
+}
+
 std::optional<std::uint64_t> kubernetes_bytes(const std::string& quantity) {
   const auto bytes = parse_bytes(quantity + "B");
   return bytes ? std::optional(*bytes) : std::nullopt;

@@ -17,7 +17,18 @@ std::vector<std::string> nodes_with_api_key(const Cluster& cluster);
 bool selects(const PodSelection& selection, const nlohmann::json& pod);
 // Whether a pod is one of those that answer users.
 bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
+// "deployment/cloud"; empty if it has none that can be named.
+std::string controller_of(const nlohmann::json& pod);
+// Seconds that a pod stays on a node that is NotReady; none: for ever.
+std::optional<double> stays_for(const nlohmann::json& pod);
+// Whether the step pod-follows-volume moves it.
+bool follows_volume_label(const nlohmann::json& pod);
+std::vector<const nlohmann::json*> all_containers(const nlohmann::json& pod);
+// When, on average, the probes notice a container that serves this long after its start.
+Nanos until_ready(const nlohmann::json& container, Nanos serving);
 
+// As containerd lists it: "opencloudeu/opencloud" is "docker.io/opencloudeu/opencloud:latest".
+std::string full_image_name(std::string name);
 std::optional<std::uint64_t> kubernetes_bytes(
     const std::string& quantity);  // "512Mi", "1G", "1024"
 

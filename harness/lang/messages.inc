@@ -21,6 +21,7 @@
 #include "harness/lang/lint_upgrade.inc"
 #include "harness/lang/lint_report.inc"
 #include "harness/lang/lint_service.inc"
+#include "harness/lang/path.inc"
 #include "harness/lang/night.inc"
 #include "harness/lang/accept.inc"
 #include "harness/lang/gate.inc"

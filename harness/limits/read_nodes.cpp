@@ -5,6 +5,7 @@
 #include "harness/core/lists.h"
 #include "harness/core/parallel.h"
 #include "harness/core/units.h"
+#include "harness/inject/ask_sections.h"
 #include "harness/lint/gather.h"
 #include "harness/run/timing/wait_times.h"
 

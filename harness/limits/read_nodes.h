@@ -1,9 +1,9 @@
 // read_nodes: today's values, and the limits that are settings.
 #pragma once
 
+#include "harness/core/answers.h"
 #include "harness/inject/executor.h"
 #include "harness/limits/limits.h"
-#include "harness/lint/answers.h"
 
 namespace ernstfall {
 

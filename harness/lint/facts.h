@@ -12,9 +12,9 @@
 #include <vector>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/answers.h"
 #include "harness/drbd/events2.h"
 #include "harness/drbd/options.h"
-#include "harness/lint/answers.h"
 #include "harness/lint/k8s_facts.h"
 #include "harness/lint/service_facts.h"
 #include "harness/lint/upgrade_target.h"
@@ -139,6 +139,7 @@ struct LintFacts {
   std::set<std::string> replicated_places() const;
   // The API to trust: the first that is ready, else the first; nullptr if none was queried.
   const K8sFacts* k8s_that_answers() const;
+  Result<UserPath> path() const;
 };
 
 // `asked` is how long the node had to answer, by our clock.

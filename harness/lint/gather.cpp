@@ -4,7 +4,9 @@
 #include "embedded/lint.h"
 #include "harness/core/parallel.h"
 #include "harness/core/threads.h"
+#include "harness/inject/ask_sections.h"
 #include "harness/kubernetes/objects.h"
+#include "harness/path/read_path.h"
 
 namespace ernstfall {
 namespace {
@@ -12,27 +14,12 @@ namespace {
 // Scaled. For a node that is busy: one that is away is given up after its connect_timeout.
 constexpr Nanos kAskMax = std::chrono::seconds(30);
 constexpr Nanos kAskServiceMax = std::chrono::seconds(10);
-constexpr std::size_t kMaxAnswerBytes = 16U << 20U;
 
 double seconds_since_1970() {
   return std::chrono::duration<double>(wall_now().time_since_epoch()).count();
 }
 
 }  // namespace
-
-Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_view program,
-                     const Argv& args, Deadline deadline, const std::stop_token& stop) {
-  Remote* remote = nodes.remote(node);
-  if (remote == nullptr) return Answers(Error{Errc::unreachable, "nobody can reach it", {}});
-  RemoteCommand command;
-  command.argv = {"sh", "-s"};
-  command.argv.insert(command.argv.end(), args.begin(), args.end());
-  command.stdin_text = with_time_scale(program, nodes.cluster().time_scale);
-  command.max_output_bytes = kMaxAnswerBytes;
-  const auto result = remote->exec(command, deadline, stop);
-  if (!result) return Answers(result.error());
-  return Answers(std::string_view(result->out));
-}
 
 LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop,
                        const UpgradeTarget& target) {
@@ -64,9 +51,12 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
     const Thread k8s([&] {
       const std::vector<std::string> names = nodes_with_api_key(cluster);
       facts.k8s = in_parallel(names, [&](const std::string& name) {
-        return k8s_facts(
-            name, cluster,
-            answers(name, embedded::k8s_sh, target.kubernetes ? Argv{"traefik"} : Argv()));
+        const Argv args{
+            target.kubernetes ? "traefik" : "no-traefik",
+            cluster.service && cluster.service->pods ? cluster.service->pods->name_space : ""};
+        K8sFacts said = k8s_facts(name, cluster, answers(name, embedded::k8s_sh, args));
+        if (said.path && cluster.serves_from_pods()) complete_path(*said.path, nodes, stop);
+        return said;
       });
     });
     const Thread service([&] {

@@ -10,10 +10,6 @@
 
 namespace ernstfall {
 
-// Runs a program that answers as sections.sh says.
-Answers ask_sections(const NodeSet& nodes, const std::string& node, std::string_view program,
-                     const Argv& args, Deadline deadline, const std::stop_token& stop);
-
 // Runs a separate program per family of facts, so that a slow one does not block the others.
 // Anything missing at the deadline is unknown.
 LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop,

@@ -7,6 +7,7 @@
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/facts.h"
 #include "harness/lint/traefik.h"
+#include "harness/path/pod_hops.h"
 
 namespace ernstfall {
 namespace {
@@ -80,29 +81,6 @@ std::vector<std::string> claims_of(const Json& pod_spec, const std::string& name
   return claims;
 }
 
-// A pod's ReplicaSet is called as its Deployment, with a hash behind it.
-std::string controller_of(const Json& pod) {
-  for (const Json& owner : json_at(pod, {"metadata", "ownerReferences"})) {
-    const std::string kind = json_text_at(owner, {"kind"});
-    const std::string name = json_text_at(owner, {"name"});
-    if (kind == "ReplicaSet") return "deployment/" + name.substr(0, name.rfind('-'));
-    if (kind == "StatefulSet") return "statefulset/" + name;
-    if (kind == "DaemonSet") return "daemonset/" + name;
-  }
-  return {};
-}
-
-// The shortest time, for one taint is enough.
-std::optional<double> stays_for(const Json& pod) {
-  std::optional<double> stays;
-  for (const Json& toleration : json_at(pod, {"spec", "tolerations"})) {
-    if (json_text_at(toleration, {"key"}) != "node.kubernetes.io/unreachable") continue;
-    const Json& seconds = json_at(toleration, {"tolerationSeconds"});
-    if (seconds.is_number()) stays = std::min(stays.value_or(1e9), seconds.get<double>());
-  }
-  return stays;
-}
-
 // OpenCloud serves these pages even while its storage hangs.
 void read_probes(const Json& container, K8sPod& pod) {
   constexpr std::array<std::string_view, 4> kBlind{"/health", "/healthz", "/readyz", "/status.php"};
@@ -139,7 +117,7 @@ K8sPod read_pod(const Json& pod, const Cluster& cluster, const NodeNames& names)
   read_state(pod, facts);
   facts.gone_by = json_text_at(pod, {"metadata", "deletionTimestamp"});
   facts.killed_first = json_text_at(pod, {"status", "qosClass"}) == "BestEffort";
-  facts.follows_volume = json_text_at(pod, {"spec", "nodeSelector", "volume"}) == "cloud";
+  facts.follows_volume = follows_volume_label(pod);
   facts.stays_s = stays_for(pod);
   for (const Json& container : json_at(pod, {"spec", "containers"})) {
     facts.images.push_back(json_text_at(container, {"image"}));
@@ -199,11 +177,17 @@ const K8sFacts* LintFacts::k8s_that_answers() const {
   return k8s.empty() ? nullptr : &k8s.front();
 }
 
+Result<UserPath> LintFacts::path() const {
+  const K8sFacts* api = k8s_that_answers();
+  if (api != nullptr && cluster.serves_from_pods()) return api->path;
+  return path_of(cluster);
+}
+
 K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers) {
   // A node without a key for the API tells of nothing.
   if (!answers.empty())
-    answers.must_have(
-        {"ready", "a-minute-ago", "nodes", "pods", "deployments", "claims", "volumes", "budgets"});
+    answers.must_have({"ready", "a-minute-ago", "nodes", "pods", "deployments", "claims",
+                       "persistent-volumes", "budgets"});
   const auto word = [&answers](const char* section) {
     return read_answer(answers, section,
                        [](const std::string& text) { return std::string(trim(text)); });
@@ -220,9 +204,10 @@ K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answ
   facts.deployments = read_list<K8sDeployment>(answers, "deployments", read_deployment);
   facts.claims = read_list<K8sClaim>(answers, "claims", read_claim);
   facts.volumes = read_list<K8sVolume>(
-      answers, "volumes", [&names](const Json& one) { return read_volume(one, names); });
+      answers, "persistent-volumes", [&names](const Json& one) { return read_volume(one, names); });
   facts.budgets = read_list<K8sBudget>(answers, "budgets", read_budget);
   facts.outdated_traefik = answers.lines("traefik").and_then(outdated_for_traefik_3);
+  if (cluster.serves_from_pods()) facts.path = path_through_pods(cluster, ApiLists(answers));
   return facts;
 }
 

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "harness/core/result.h"
+#include "harness/path/path.h"
 
 namespace ernstfall {
 
@@ -86,6 +87,7 @@ struct K8sFacts {
   Result<std::vector<K8sVolume>> volumes;
   Result<std::vector<K8sBudget>> budgets;
   Result<std::vector<std::string>> outdated_traefik;  // only read before an upgrade
+  Result<UserPath> path;                              // only read if pods run the service
 };
 
 }  // namespace ernstfall

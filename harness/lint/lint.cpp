@@ -94,7 +94,7 @@ std::vector<const LintRule*> lint_rules() {
   for (const auto table :
        {host_rules(), host_recovery_rules(), drbd_state_rules(), drbd_option_rules(),
         drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(), k8s_service_rules(),
-        service_rules(), upgrade_lint_rules()})
+        path_rules(), service_rules(), upgrade_lint_rules()})
     for (const LintRule& rule : table) all.push_back(&rule);
   return all;
 }
@@ -153,6 +153,11 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
     std::visit(Asking{facts, look}, rule->judge);
     report.outcomes.emplace_back(*rule, std::move(look), facts);
   }
+  if (choice.for_upgrade || !choice.rules.empty()) return report;
+  report.path = facts.path().value_or(UserPath());
+  for (const Node& node : facts.cluster.nodes)
+    if (!report.path.hops.empty())
+      report.losses.push_back(forecast_loss(report.path, facts.cluster, node.name));
   return report;
 }
 

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/lint/rule.h"
+#include "harness/path/forecast.h"
 
 namespace ernstfall {
 
@@ -49,6 +50,8 @@ struct LintReport {
   bool for_upgrade = false;
   Nanos took{};
   std::vector<LintOutcome> outcomes;  // in the order of the catalogue
+  UserPath path;                      // empty if only some rules were asked for
+  std::vector<NodeLoss> losses;
 
   // How many are in this state, of this severity or of any.
   std::size_t count(LintOutcome::State state) const;

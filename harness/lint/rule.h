@@ -128,6 +128,7 @@ std::span<const LintRule> ha_lint_rules();
 std::span<const LintRule> k8s_rules();
 std::span<const LintRule> k8s_pod_rules();
 std::span<const LintRule> k8s_service_rules();
+std::span<const LintRule> path_rules();
 std::span<const LintRule> service_rules();
 std::span<const LintRule> upgrade_lint_rules();
 

@@ -5,6 +5,7 @@
 
 #include "embedded/rehearsal.h"
 #include "harness/core/json.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/lang/stored.h"
 
 namespace ernstfall {
@@ -46,25 +47,6 @@ Argv secret_values(const json& environment) {
 }
 
 }  // namespace
-
-std::string full_image_name(std::string name) {
-  if (name.starts_with("sha256:")) return name;
-  const std::size_t at = name.find('@');
-  const std::string digest = at == std::string::npos ? "" : name.substr(at);
-  name.resize(name.size() - digest.size());
-  std::string registry = name.substr(0, name.find('/'));
-  if (registry != name && (registry.find_first_of(".:") != std::string::npos ||
-                           registry == "localhost" || registry != lower_case(registry)))
-    name.erase(0, registry.size() + 1);
-  else
-    registry = "docker.io";
-  if (registry == "index.docker.io") registry = "docker.io";
-  if (registry == "docker.io" && name.find('/') == std::string::npos) name.insert(0, "library/");
-  // With a digest, the tag does not count.
-  const std::size_t tag = name.find(':');
-  if (!digest.empty()) return registry + "/" + name.substr(0, tag) + digest;
-  return registry + "/" + name + (tag == std::string::npos ? ":latest" : "");
-}
 
 json writable_image_volume() {
   return {{"type", "tmpfs"},

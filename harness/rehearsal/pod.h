@@ -18,8 +18,6 @@ struct ConfinedContainer {
   Argv secrets;        // values that must not be quoted from its log
 };
 
-// As containerd lists it: "opencloudeu/opencloud" is "docker.io/opencloudeu/opencloud:latest".
-std::string full_image_name(std::string name);
 // The mount for a volume that an image declares, where the rest of the image is read-only.
 nlohmann::json writable_image_volume();
 // How many of their volumes are copied from the Primary, and so prove nothing about the standby.

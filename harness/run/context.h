@@ -70,6 +70,9 @@ struct RunContext {
   Redundancy redundancy = {};   // when the wait for it ended
   SteadyTime last_served = {};  // or last disturbed by us, if that was later
   bool emergency = false;
+  Mutex unproven_mutex = {};
+  std::vector<std::function<Status(Deadline)>> unproven =
+      {};                     // each repeats an undo that has failed
   MountedVolume volume = {};  // only with a `household` or `capacity`
 
   ~RunContext() { progress.watch(nullptr); }

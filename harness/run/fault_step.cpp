@@ -119,17 +119,31 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
   });
 }
 
+// While users are cut off, pods that do not become Ready need a repair more than further patience.
+Status undo_applied(RunContext& run, const Target& target, Deadline by) {
+  const bool awaits_pods = run.care && target.plan.traits.has(FaultTrait::pods_deleted);
+  const auto again = [&run, target](Deadline deadline) {
+    return run.injector->finish_undo(target.id, target.plan, target.outcome.confirmed, deadline);
+  };
+  Status undone = run.injector->undo(target.id, target.plan, target.outcome.confirmed,
+                                     awaits_pods ? by.at_most(run.care->grace()) : by);
+  if (!undone && awaits_pods && run.service_stable()) undone = again(by);
+  if (undone) return undone;
+  const std::lock_guard lock(run.unproven_mutex);
+  run.unproven.emplace_back(again);
+  return undone;
+}
+
 bool undo_together(RunContext& run, std::vector<Target>& targets) {
   std::atomic<bool> clean = true;
   in_parallel(targets, [&](Target& target) {
     const Deadline by = run.within(run.scenario.node_back_max);
-    const auto undone =
-        target.outcome.begun
-            ? run.injector->undo(target.id, target.plan, target.outcome.confirmed, by)
-            : run.injector->withdraw(target.id, target.plan, target.withdrawn_because, by);
+    const auto undone = target.outcome.begun ? undo_applied(run, target, by)
+                                             : run.injector->withdraw(target.id, target.plan,
+                                                                      target.withdrawn_because, by);
     if (undone) return;
     clean = false;
-    run.progress.warn("DIRTY: " + to_string(undone.error()));
+    run.progress.warn("not proven undone: " + to_string(undone.error()));
   });
   return clean;
 }

@@ -17,6 +17,7 @@ using std::chrono::seconds;
 
 constexpr Nanos kKubernetesBackMax = minutes(1);  // scaled
 constexpr Nanos kStartStateMax = minutes(3);      // scaled
+constexpr Nanos kProveAgainMax = minutes(1);      // scaled
 constexpr Nanos kCollectMax = seconds(30);        // scaled
 
 // Into RUN/nodes/NAME/. Best effort: missing.txt there names what could not be collected.
@@ -62,6 +63,9 @@ void end_watch(RunContext& run) {
 // any more.
 void verify(RunContext& run) {
   if (!run.touched) return;
+  for (const auto& undo_again : run.unproven)
+    if (!run.emergency && undo_again(run.within(kProveAgainMax)))
+      run.progress.note("confirmed after all: the fault is undone");
   const auto leave = [&run](const Text& why) {
     (void)run.journal->leave_open(residue_undo(), why, run.redundancy.pending);
   };

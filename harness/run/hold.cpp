@@ -5,6 +5,7 @@
 #include "harness/lang/stored.h"
 #include "harness/run/phases.h"
 #include "harness/run/timing/wait_times.h"
+#include "harness/run/watchers/waiting.h"
 
 namespace ernstfall {
 namespace {
@@ -80,6 +81,39 @@ bool may_take_over(RunContext& run, const std::stop_token& stop) {
   return allowed.has_value();
 }
 
+// Empty while waiting may still bring users back.
+std::string why_waiting_is_in_vain(const RunContext& run) {
+  const UserPath& path = run.plan.path;
+  const std::vector<PodState> pods = run.board->pods();
+  for (const Hop& hop : path.hops) {
+    bool is_stuck = hop.has_pods() && hop.spares.empty() && hop.is_only_on(path.primary);
+    bool is_ready = false;
+    for (const PodState& pod : pods) {
+      if (!pod.belongs_to(hop)) continue;
+      is_ready = is_ready || pod.is_ready;
+      if (pod.is_waiting() && pod.node != path.primary)
+        is_stuck = pod.is_stuck() || (is_stuck && !pod.reason.empty());
+    }
+    if (hop.is_certain && is_stuck && !is_ready) return what_users_wait_for(path, pods);
+  }
+  return {};
+}
+
+// The operator's work is done when users are served again.
+void wait_after_runbook(RunContext& run, const std::stop_token& stop) {
+  constexpr Nanos kStuckAfter = std::chrono::seconds(15);  // scaled
+  const Deadline deadline = run.within(kServedAfterRunbookMax);
+  bool was_stuck = false;
+  while (!run.wait_until_stable(deadline.at_most(run.cluster.scaled(kStuckAfter)), stop) &&
+         !deadline.expired() && !stop.stop_requested()) {
+    const std::string why = why_waiting_is_in_vain(run);
+    if (!std::exchange(was_stuck, !why.empty()) || why.empty()) continue;
+    run.progress.note("the failover cannot succeed, so the run does not wait for " + why);
+    run.runbook_failed = true;
+    return;
+  }
+}
+
 // `stop` also ends with the fault: a guard that ends it ends the runbook before its next step.
 void run_operator(RunContext& run, const std::stop_token& stop) {
   run.phase("operator", "the runbook");
@@ -91,8 +125,7 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
           .has_value();
   run.traffic->resume_canary();
   run.runbook_failed = !done;
-  // The operator's work is done when users are served again.
-  if (done) run.wait_until_stable(run.within(kServedAfterRunbookMax), stop);
+  if (done) wait_after_runbook(run, stop);
 }
 
 }  // namespace

@@ -6,9 +6,11 @@
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
+#include "harness/path/read_path.h"
 #include "harness/run/guards/bad_moment.h"
 #include "harness/run/guards/guards.h"
 #include "harness/run/guards/in_progress.h"
+#include "harness/run/guards/stray_pods.h"
 #include "harness/run/recovery/runbook_steps.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/series.h"
@@ -173,6 +175,7 @@ Result<PlannedStep> plan_guarded(const NodeSet& nodes, const FaultStep& step,
   ERNSTFALL_TRY(PlannedStep planned, plan_step(nodes, step, result.seed, stop));
   ERNSTFALL_CHECK(check_standpoint(planned, result.standpoint));
   ERNSTFALL_CHECK(check_last_copy(planned, result.state, nodes.cluster()));
+  ERNSTFALL_CHECK(check_no_empty_start(planned, result.path));
   return planned;
 }
 
@@ -272,6 +275,11 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   result.versions = versions_of(result.state);
   result.settings = read_settings(nodes, scenario, result.kubernetes_nodes(),
                                   Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
+  if (auto path = read_path(nodes, stop))
+    result.path = std::move(*path);
+  else
+    result.path.unread = {to_string(path.error())};
+  if (scenario.attended) ERNSTFALL_CHECK(check_failback(result.path, cluster, *scenario.attended));
   result.standpoint = find_standpoint(nodes, scenario, result.state,
                                       own_machine(nodes.world(), runs_root, stop), stop);
   for (const LoadSpec& load : scenario.loads) {

@@ -10,6 +10,7 @@
 
 #include "harness/faults/fault.h"
 #include "harness/inject/executor.h"
+#include "harness/path/path.h"
 #include "harness/run/guards/harness_dependencies.h"
 #include "harness/run/soak.h"
 #include "harness/run/state/cluster_state.h"
@@ -54,6 +55,7 @@ struct PreflightResult {
   std::vector<RemoteAction> repair_steps;  // as they would run now
   Standpoint standpoint;
   Price price;
+  UserPath path;                                // without hops if it could not be read
   std::vector<std::string> canaries;            // in words: where each block canary will write
   ClusterState state;                           // before anything was touched
   std::map<std::string, std::string> versions;  // "kernel@prod", "drbd@prod", "k3s@prod" ...

@@ -24,6 +24,14 @@ void declare_emergency(RunContext& run, const Text& why) {
   if (run.options.on_emergency) run.options.on_emergency(why, run.folder);
 }
 
+// The watch says for free whether it is worth asking for stranded pods.
+void rescue_stranded_pods(RunContext& run) {
+  const bool any = std::ranges::any_of(run.board->pods(), [](const PodState& pod) {
+    return pod.is_waiting() && !pod.node.empty() && !pod.reason.empty();
+  });
+  if (any && run.touched && run.care->rescue_pods({})) run.last_served = steady_now();
+}
+
 // The replicas are followed beside the service, whose repair cannot wait for an hour of resync.
 class Settling {
  public:
@@ -108,6 +116,7 @@ class Settling {
       ease_load(stable);
       // A failover that failed halfway has left a mess, which only the failback clears.
       if (run_.runbook_failed && !stable && replicas_are_done() && brief.expired()) break;
+      if (!stable) rescue_stranded_pods(run_);
       const bool was_repaired = run_.care->has_repaired();
       if (!look_after_users()) return Msg::rec_not_stable_again;
       // The probes have yet to see the repaired service stable.
@@ -137,7 +146,7 @@ class Settling {
 
 void settle(RunContext& run) {
   run.phase("settle", "until the service is stable and every replica has the data");
-  if (run.touched) wait_until_nodes_take_pods(run.nodes, run.plan, run.say);
+  if (run.touched) wait_until_nodes_take_pods(run);
   Settling(run).go();
   if (run.scenario.watches_resets() && run.touched) note_boots(run, run.stop);
 }
@@ -191,7 +200,8 @@ void restore(RunContext& run) {
   run.last_served = steady_now();
   const Deadline deadline = Deadline::after(patience);
   (void)wait_until_redundant(run.nodes, {.patience = patience}, {});
-  run.wait_until_stable(deadline, {});
+  while (!run.wait_until_stable(deadline.at_most(kLookPeriod), {}) && !deadline.expired())
+    rescue_stranded_pods(run);
 }
 
 void serve_users(RunContext& run) {

@@ -1,6 +1,7 @@
 // setup: opens, locks and arms a run, in the one order that leaves nothing behind after a crash.
 #include "harness/core/lists.h"
 #include "harness/history/kinds.h"
+#include "harness/path/forecast.h"
 #include "harness/run/guards/in_progress.h"
 #include "harness/run/phases.h"
 #include "harness/run/state/volumes.h"
@@ -9,6 +10,7 @@
 #include "harness/run/watchers/journal.h"
 #include "harness/run/watchers/kubernetes.h"
 #include "harness/run/watchers/power.h"
+#include "harness/run/watchers/waiting.h"
 
 namespace ernstfall {
 namespace {
@@ -44,6 +46,10 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
     ERNSTFALL_CHECK(
         watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node), run.stop));
   ERNSTFALL_CHECK(watch_kubernetes(run.streams, run.nodes, board, kubernetes));
+  if (!run.plan.path.kubernetes.empty())
+    run.streams.start([&run, &board](const std::stop_token& stop) {
+      tell_what_users_wait_for(board, run.plan.path, run.say, stop);
+    });
   if (const auto& metric = run.scenario.stop_when.metric) {
     ERNSTFALL_TRY(run.metric, MetricWatch::start(run.nodes.world(), *cluster.prometheus, *metric,
                                                  board, run.source, run.progress, seconds(1),
@@ -88,7 +94,8 @@ Status note_what_works(RunContext& run) {
   ERNSTFALL_CHECK(run.journal->record("service-answered",
                                       {{"health", works.health}, {"uploads", works.uploads}}));
   ERNSTFALL_TRY(JournalState state, read_journal(run.folder));
-  run.care.emplace(run.nodes, std::move(state), run.cluster.scaled(run.scenario.settle_max),
+  run.care.emplace(run.nodes, *run.journal, std::move(state),
+                   run.cluster.scaled(run.scenario.settle_max),
                    run.step_report(kinds::kOperatorRepair), run.say);
   return {};
 }
@@ -140,6 +147,12 @@ Status prepare_run(RunContext& run) {
   run.event(kinds::kVersions, run.plan.versions);
   run.event(kinds::kPrice, price_to_json(run.plan.price));
   run.event(kinds::kSettings, run.plan.settings);
+  if (const UserPath& path = run.plan.path; !path.kubernetes.empty())
+    run.event(kinds::kPath,
+              {{"hops", hops_to_json(path.hops)},
+               {"failover", pod_failover_to_json(forecast_failover(path, run.cluster))}});
+  else if (!path.unread.empty())
+    run.progress.warn("the user's path through Kubernetes is unknown: " + path.unread.front());
   // From here on faults are undone even if this process dies.
   ERNSTFALL_TRY(run.keeper, run.nodes.world().keeper(run.options.program, run.folder,
                                                      run.options.dead_man, run.cluster.time_scale));

@@ -27,11 +27,13 @@ std::string drbd_text(const Topology& lab) {
 }
 
 std::string kubernetes_text(const LabK3s& k3s) {
-  return fmt::format(
-      "k3s: {{server: {}, agents: [{}], node_grace: {}, pod_toleration: {}}}\n"
-      "overlay: [k3s/root, owner/root]\n",
-      k3s.server, join(k3s.agents, ", "), duration_literal(k3s.node_grace),
-      duration_literal(k3s.pod_toleration));
+  const std::string text =
+      fmt::format("k3s: {{server: {}, agents: [{}], node_grace: {}, pod_toleration: {}", k3s.server,
+                  join(k3s.agents, ", "), duration_literal(k3s.node_grace),
+                  duration_literal(k3s.pod_toleration));
+  if (!k3s.stock) return text + "}\noverlay: [k3s/root, owner/root]\n";
+  return text + fmt::format(",\n      stock: {{traefik: [{}], coredns: [{}]}}}}\n",
+                            join(k3s.stock->traefik, ", "), join(k3s.stock->coredns, ", "));
 }
 
 std::string node_text(const Topology& lab, const LabNode& node) {

@@ -150,6 +150,30 @@ std::string name_in_lab(std::string_view name, std::size_t at_most = 32) {
   return label;
 }
 
+// A cluster whose ingress controller is a pod gets stock K3s, with its pods on the same nodes.
+void copy_path(const UserPath& path, Topology& lab) {
+  if (!lab.k3s || path.find(HopKind::ingress) == nullptr) return;
+  const auto nodes_of = [&, server = lab.k3s->server](HopKind kind) {
+    Argv nodes;
+    if (const Hop* hop = path.find(kind))
+      for (const std::string& node : hop->nodes)
+        if (lab.runs_k3s(node)) nodes.push_back(name_in_lab(node));
+    std::ranges::sort(nodes);
+    return nodes.empty() ? Argv{name_in_lab(server)} : nodes;
+  };
+  lab.k3s->stock = StockK3s{nodes_of(HopKind::ingress), nodes_of(HopKind::dns)};
+  const auto memory_of = [&path](const std::string& node) {
+    return path.kubernetes.contains(node) ? path.kubernetes.at(node).memory_bytes : 0;
+  };
+  // The scheduler prefers the larger node, and so it should in the copy.
+  const double smaller = std::min(memory_of(lab.drbd_primary), memory_of(lab.drbd_secondary));
+  for (LabNode& node : lab.nodes) {
+    const bool is_larger = node.name == lab.k3s->server ||
+                           (lab.in_pair(node.name) && memory_of(node.name) > 1.2 * smaller);
+    if (lab.runs_k3s(node.name)) node.memory_bytes = (is_larger ? 2ULL : 1ULL) << 30U;
+  }
+}
+
 void rename_for_lab(Topology& lab) {
   for (LabNode& node : lab.nodes) node.name = name_in_lab(node.name);
   for (std::string* name : {&lab.drbd_primary, &lab.drbd_secondary, &lab.ingress})
@@ -169,7 +193,8 @@ std::string twin_name(const Cluster& cluster, const char* ending) {
 
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                          const std::map<std::string, std::string>& versions,
-                         const GivenPrograms& programs, const std::optional<LabK3s>& kubernetes) {
+                         const GivenPrograms& programs, const std::optional<LabK3s>& kubernetes,
+                         const UserPath& path) {
   if (!cluster.drbd)
     return fail(
         Errc::unsupported,
@@ -193,6 +218,7 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
       os != versions.end() && os->second.starts_with("Debian GNU/Linux 13"))
     lab.debian = 13;
   copy_kubernetes(cluster, kubernetes, lab);
+  copy_path(path, lab);
   copy_service(cluster, programs, lab);
   rename_for_lab(lab);
   return lab;

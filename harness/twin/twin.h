@@ -8,6 +8,7 @@
 #include <string>
 
 #include "harness/lint/facts.h"
+#include "harness/path/path.h"
 #include "lab/topology.h"
 
 namespace ernstfall {
@@ -20,7 +21,7 @@ std::string twin_name(const Cluster& cluster, const char* ending = "-twin");
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,
                          const std::map<std::string, std::string>& versions,
                          const GivenPrograms& programs,
-                         const std::optional<LabK3s>& kubernetes = {});
+                         const std::optional<LabK3s>& kubernetes = {}, const UserPath& path = {});
 // Readable YAML for load_topology().
 std::string topology_text(const Topology& topology);
 

@@ -71,9 +71,11 @@ std::vector<std::string> find_clouds(const std::vector<SurveyedNode>& nodes,
   if (!choice.url.empty() || !choice.client.empty() || urls.size() < 2 ||
       urls.size() > kMostUrlsAsked)
     return {};
-  const auto listens = std::ranges::find_if(nodes, [](const SurveyedNode& node) {
+  auto listens = std::ranges::find_if(nodes, [](const SurveyedNode& node) {
     return node.listener({443, 80}) != nullptr;
   });
+  // Behind ServiceLB no process listens.
+  if (listens == nodes.end()) listens = std::ranges::find_if(nodes, &SurveyedNode::control);
   std::erase_if(urls, [&](const std::string& url) {
     ServiceConfig service;
     service.url = url;
@@ -131,6 +133,7 @@ Result<ExitCode> init_cluster(InitRequest arguments) {
   for (const SurveyedNode& node : nodes)
     for (const std::string& unknown : node.unknown)
       fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.name, unknown);
+  choice.resolve = [](const std::string& host) { return resolve_to_literal(host).value_or(""); };
   choice.clouds = find_clouds(nodes, choice);
   ERNSTFALL_TRY(Draft draft, draft_cluster(nodes, arguments.choice));
   find_service(draft);

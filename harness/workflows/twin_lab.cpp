@@ -88,9 +88,12 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
   const LintFacts facts = gather_facts(*nodes, deadline, stop);
   ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
-  ERNSTFALL_TRY(const Topology lab,
-                twin_of(cluster, facts.drbd, versions, programs_in_environment(),
-                        kubernetes_timeouts(*nodes, facts, versions, stop)));
+  const Result<UserPath> path = facts.path();
+  if (!path && path.error().code != Errc::unsupported) return tl::unexpected(path.error());
+  ERNSTFALL_TRY(
+      const Topology lab,
+      twin_of(cluster, facts.drbd, versions, programs_in_environment(),
+              kubernetes_timeouts(*nodes, facts, versions, stop), path.value_or(UserPath())));
   fmt::print("{}", topology_text(lab));
   return {};
 }

@@ -19,6 +19,9 @@ metadata: {name: ernstfall-check}
 rules:
   - {nonResourceURLs: [/readyz], verbs: [get]}
   - {apiGroups: [""], resources: [nodes, pods, services, persistentvolumes, persistentvolumeclaims], verbs: [get, list]}
+  - {apiGroups: [""], resources: [namespaces, resourcequotas, serviceaccounts], verbs: [list]}
+  - {apiGroups: [scheduling.k8s.io], resources: [priorityclasses], verbs: [list]}
+  - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations], verbs: [list]}
   - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list]}
   - {apiGroups: [batch], resources: [cronjobs], verbs: [get, list]}
   - {apiGroups: [gateway.networking.k8s.io], resources: [gateways, httproutes], verbs: [get, list]}

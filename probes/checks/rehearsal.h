@@ -45,6 +45,7 @@ struct RehearsalResult {
   std::optional<double> pause_ms;  // all gaps, with their resyncs
   std::optional<std::int64_t> resync_bytes;
   std::optional<double> predicted_outage_ms;  // set by the report, which knows DRBD's settings
+  Text predicted_by;                          // what that includes, or why there is none
 };
 
 // What was recorded, by step; what the rehearsal cost is under "".

@@ -70,12 +70,23 @@ bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
   } else if (event.kind == kinds::kFaultUndone) {
     fault.undone_at = event.at;
     fault.undone_by = message_at(json, "by");
+    if (fault.dirty) fault.problem = {};
     fault.dirty = false;  // a later proof beats an earlier doubt
   } else if (event.kind == kinds::kFaultDirty) {
     fault.dirty = true;
     fault.problem = message_at(json, "why");
   }
   return true;
+}
+
+void take_moved_pod(RunFacts& facts, const Event& event) {
+  for (FaultFacts& fault : facts.faults) {
+    if (!fault.undo_begin_at || fault.undone_at || fault.dirty) continue;
+    const Json pod = Json::parse(event.text, nullptr, false);
+    if (flag_of(pod, "service") && flag_of(pod, "leaving") && !flag_of(pod, "ready") &&
+        !flag_of(pod, "gone") && text_of(pod, "node") != fault.node)
+      fault.undo_moved_pod = true;
+  }
 }
 
 bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
@@ -345,6 +356,7 @@ std::vector<StartSkew> start_skews(const RunFacts& facts) {
 RunFacts read_facts(const History& history) {
   RunFacts facts;
   for (const Event& event : history.events) {
+    if (event.kind == kinds::kKubernetesPod) take_moved_pod(facts, event);
     const bool ours = event.kind.starts_with("run.") || event.kind.starts_with("fault.") ||
                       event.kind.starts_with("operator.") || event.kind == kinds::kPowerSeen;
     if (!ours) continue;

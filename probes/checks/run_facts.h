@@ -38,6 +38,7 @@ struct FaultFacts {
   bool not_confirmed = false;
   bool skipped = false;  // skipped; `problem` says why
   bool dirty = false;
+  bool undo_moved_pod = false;  // one of the service that had not started
   Text problem;
 
   // Seen to take effect, and not found to have ended early.

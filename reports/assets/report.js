@@ -260,6 +260,7 @@
     const service = probes.filter(p => p.service), others = probes.filter(p => !p.service && p.name.startsWith('node.'));
     if (phases.length) drawPhases(host);
     drawStrips(host, service, say('what users got'));
+    drawStrips(host, data.hops || [], say('which hops of their path worked'));
     drawLatency(host);
     drawLanes(host);
     drawStrips(host, others, say('which nodes answered'));

@@ -17,6 +17,16 @@ OrderedJson json_places(const std::vector<LintPlace>& places, const char* what) 
   return all;
 }
 
+OrderedJson json_loss(const NodeLoss& loss) {
+  const auto of_hop = [](const HopLoss& one) -> OrderedJson {
+    return {{"kind", hop_kind_name(one.hop.kind)},
+            {"name", one.hop.name},
+            {"until", one.until_name()},
+            {"wait_ms", one.wait_ms > 0 ? OrderedJson(one.wait_ms) : OrderedJson()}};
+  };
+  return {{"node", loss.node}, {"hops", json_list(loss.hops, of_hop)}};
+}
+
 }  // namespace
 
 std::string render_json(const LintReport& report, const View& /*view*/) {
@@ -43,13 +53,16 @@ std::string render_json(const LintReport& report, const View& /*view*/) {
                          {"run", cost->folder}};
     rules.push_back(std::move(one));
   }
-  const OrderedJson document{{"schema_version", 1},
-                             {"cluster", report.cluster},
-                             {"for_upgrade", report.for_upgrade},
-                             {"verdict", lint_state_name(report.verdict())},
-                             {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
-                             {"nodes", report.nodes},
-                             {"rules", rules}};
+  const OrderedJson document{
+      {"schema_version", 1},
+      {"cluster", report.cluster},
+      {"for_upgrade", report.for_upgrade},
+      {"verdict", lint_state_name(report.verdict())},
+      {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
+      {"nodes", report.nodes},
+      {"path", OrderedJson::parse(dump_json(hops_to_json(report.path.hops)))},
+      {"losses", json_list(report.losses, json_loss)},
+      {"rules", rules}};
   return dump_json(document, 2);
 }
 

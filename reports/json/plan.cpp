@@ -81,6 +81,7 @@ std::string render_json(const PlanReport& report, const View& /*view*/) {
                          {"round_trip_ms", or_null(report.round_trip_ms)},
                          {"volume_bytes", or_null(report.volume_bytes)},
                          {"journals", json_list(report.journals, of_count)},
+                         {"path_findings", report.path_findings},
                          {"best_step", of_best(best_stage(report))},
                          {"steps", json_list(report.steps, of_step)},
                          {"start", of_assessment(report.start)},

@@ -26,6 +26,13 @@ OrderedJson fault_json(const FaultResult& fault) {
           {"problem", fault.problem.english()}};
 }
 
+OrderedJson last_hop_json(const PathResult& path) {
+  if (!path.cause) return nullptr;
+  return {{"kind", hop_kind_name(path.cause->kind)},
+          {"name", path.cause->name},
+          {"reason", or_null(path.reason)}};
+}
+
 OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
   if (!answers) return nullptr;
   return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
@@ -63,6 +70,9 @@ OrderedJson rto_json(const RunReport& report) {
       {"down_at", at_ms(rto.down_at)},
       {"up_at", at_ms(rto.up_at)},
       {"past_ingress", past_ingress_json(report.past_ingress)},
+      {"last_hop", last_hop_json(report.path)},
+      {"only_slow_from_ms",
+       report.path.slow_from ? OrderedJson(to_ms(*report.path.slow_from)) : OrderedJson()},
       {"problem", rto.problem},
       {"ended_by_test_ms", or_null(rto.ended_by_test_ms)},
       {"redundancy_ended_by_test_ms", or_null(rto.redundancy_ms.value_or(Bounds()).ended_by_test)},

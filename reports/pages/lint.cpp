@@ -6,6 +6,7 @@
 
 #include "harness/lang/messages.h"
 #include "reports/pages/run_words.h"
+#include "reports/pages/user_path.h"
 
 namespace ernstfall {
 namespace {
@@ -136,6 +137,7 @@ Document page_of(const LintReport& report, const View& view) {
   const auto add = [&page](const Text& title, const Part& part) {
     page.sections.push_back({title, {part}});
   };
+  page.sections.push_back(path_section(report, view));
   add(Msg::lint_errors, found_rules(report, LintSeverity::error, Tone::bad, Msg::lint_error, view));
   add(Msg::lint_warnings,
       found_rules(report, LintSeverity::warning, Tone::between, Msg::lint_warning, view));

@@ -93,6 +93,8 @@ class PlanPage {
     Section section;
     if (!report_.not_asked.empty())
       section.parts.emplace_back(Paragraph{{Msg::plan_not_asked, {report_.not_asked}}});
+    section.parts.emplace_back(
+        Items{Msg::path_mend_first, {report_.path_findings.begin(), report_.path_findings.end()}});
     if (report_.end) {
       section.parts.emplace_back(Paragraph{best_stop_text(report_), Weight::lead});
       if (report_.end->cluster_class != ClusterClass::ha)

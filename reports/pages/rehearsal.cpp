@@ -34,7 +34,7 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
     return !ms ? Text(Msg::unknown) : *ms > 0 ? Text(DurationValue{*ms}) : Text(Msg::no);
   };
   Cards::Card predicted{Msg::reh_predicted, time(rehearsal.predicted_outage_ms)};
-  predicted.note = Msg::reh_predicted_by;
+  predicted.note = rehearsal.predicted_by;
   if (rehearsal.predicted_outage_ms) predicted.line = with_note(predicted.value, predicted.note);
   Cards::Card pause{Msg::reh_pause, time(rehearsal.pause_ms)};
   if (const auto bytes = rehearsal.resync_bytes; bytes > 0)

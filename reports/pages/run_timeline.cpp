@@ -210,6 +210,19 @@ std::string mark_in(Language language, const TimelineMark& mark) {
 
 namespace {
 
+// In the shape of a probe's strip.
+OrderedJson hop_strip(const HopCourse& course, Language language) {
+  OrderedJson strip{{"name", say(language, course.hop.title())}};
+  std::vector<Span> spans;
+  for (const HopSpan& span : course.spans)
+    spans.push_back({span.begin, span.end,
+                     span.state == HopSpan::State::up     ? Outcome::ok
+                     : span.state == HopSpan::State::down ? Outcome::failed
+                                                          : Outcome::missed});
+  strip["spans"] = OrderedJson::parse(spans_json(join_spans(std::move(spans))));
+  return strip;
+}
+
 // The timeline leaves out the cleanup, during which nothing is observed.
 double end_ms(const RunReport& report) {
   double end = report.watched_s * 1000;
@@ -246,6 +259,8 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
                              {"lane", mark.lane.name()},
                              {"text", mark_in(language, mark)},
                              {"severity", severity_name(mark.severity)}});
+  for (const HopCourse& course : report.path.hops)
+    if (!course.spans.empty()) head["hops"].push_back(hop_strip(course, language));
   if (language != Language::english) head["words"] = script_words(language);
   // A rehearsal breaks nothing, so its span is neither red nor called a fault.
   if (report.is_rehearsal()) {

@@ -30,7 +30,7 @@ endif()
 # A unity build compiles and links each of these groups of folders once. test_NAME is then a link to the group's program,
 # which picks its tests by the name that it was called with (tests/main.cpp).
 set(unity_test_groups
-  "faults run rehearsal inject remote"
+  "faults run path rehearsal inject remote"
   "probes load checks notify"
   "scenario suite cluster lint twin remedy init lab files core drbd process history")
 if(ERNSTFALL_SANITIZE)
@@ -93,6 +93,7 @@ unit_tests(reports 70 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)
 unit_tests(inject 110 ernstfall_inject ernstfall_mocks)
 unit_tests(run 90 ernstfall_run ernstfall_rehearsal ernstfall_reports ernstfall_mocks)
+unit_tests(path 5 ernstfall_path ernstfall_run)
 unit_tests(rehearsal 5 ernstfall_rehearsal ernstfall_mocks)
 unit_tests(lab 5 ernstfall_lab)
 unit_tests(files 5 ernstfall_faults ernstfall_checks ernstfall_lab)

@@ -11,6 +11,9 @@ inline constexpr ParamSpec kControl{
     "control", Kind::text, "role:control", false,
     "the node on which kubectl runs: the first of these nodes or of this role"};
 
+// For an undo that may have to send pods back to their node.
+inline constexpr Nanos kSteeringTakes = std::chrono::minutes(3);
+
 // plan_scripts() on the control node. The target's name and addresses are the first two arguments;
 // the fault's own begin at $3. Errc::usage for a `control` that is not a node.
 Result<FaultPlan> plan_on_control(const FaultRequest& fault, const NodeProgram& program, Argv args,

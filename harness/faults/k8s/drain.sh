@@ -1,7 +1,7 @@
 #!/bin/sh
 # drain: every pod leaves a node.
 # shellcheck disable=SC2046 # lists are split into words
-. ./nodes.sh
+. ./steer.sh
 
 # $3 seconds to wait; $4 yes: also pods that keep data in an emptyDir
 within=$3 emptydir=$4
@@ -28,8 +28,8 @@ ready() {
 apply() {
   node=$(kube_node) || no "Kubernetes has not exactly one node with the name $node_name"
   echo "$node" >"$keep/node"
-  pods_on "$node" >"$keep/found" || no "the API does not tell the pods of node $node"
-  that_leave <"$keep/found" >"$keep/pods"
+  pods -A >"$keep/before" || no "the API does not tell the pods of node $node"
+  awk -v node="$node" '$4 == node' "$keep/before" | that_leave >"$keep/pods"
   ready_with $(owners) >"$keep/had" || no "the API does not tell the pods"
   begin
   # Cordoned by somebody else: it stays so.
@@ -58,7 +58,10 @@ confirm() {
   say "$(wc -l <"$keep/pods") pods have left node $node, and its kubelet runs none of them"
 }
 
-undo() { uncordon_marked; }
+undo() {
+  uncordon_marked
+  bring_back "$keep/pods"
+}
 
 undone() {
   is_uncordoned

@@ -40,6 +40,7 @@ Result<FaultPlan> plan_drain(const FaultRequest& fault) {
                       {std::to_string(wait.count()), emptydir.number != 0 ? "yes" : "no"},
                       "drain " + fault.node.name, "every pod has left " + fault.node.name));
   std::get<ScriptAction>(plan.apply.front()).timeout = wait + kApiTakes;
+  std::get<ScriptAction>(plan.undo.front()).timeout = kSteeringTakes;
   return plan;
 }
 
@@ -100,7 +101,8 @@ std::vector<FaultType> k8s_faults() {
        .confirmed_by = "the API has no pod on the node but those of DaemonSets, and its kubelet "
                        "runs none of those that left",
        .undone_by = "uncordoned if the fault cordoned it (an annotation with its mark says so), "
-                    "even after a reboot; proven by mark and taint, and by as many Ready pods of "
+                    "even after a reboot, and pods that cannot start elsewhere are sent back; "
+                    "proven by mark and taint, and by as many Ready pods of "
                     "the same controllers as before",
        .plan = plan_drain,
        .traits = {FaultTrait::pods_deleted}},

@@ -29,7 +29,8 @@ constexpr std::string_view kPodsNeed =
 constexpr std::string_view kPodsConfirmedBy =
     "their UIDs are gone from the API, and the kubelets of their nodes do not run them any more";
 constexpr std::string_view kPodsUndoneBy =
-    "their controllers; proven by as many Ready pods of the same controllers as before";
+    "their controllers, and a new pod that cannot start on another node is sent back; proven by as "
+    "many Ready pods of the same controllers as before";
 
 bool made_of(const std::string& text, std::string_view signs) {
   return !text.empty() && text.front() != '-' && is_alphanumeric(text, signs);
@@ -58,13 +59,14 @@ Result<FaultPlan> plan_pods(const FaultRequest& fault, bool at_once) {
   ERNSTFALL_TRY(
       FaultPlan plan,
       plan_on_control(
-          fault, {embedded::k8s_pods_sh},
+          fault, {embedded::k8s_pods_sh, true},
           {pods.name_space, pods.selector, fmt::format("{:.0f}", count.number),
            anywhere.number != 0 ? "yes" : "no", at_once ? "1" : "own"},
           fmt::format("{} {} pods {} of namespace {}{}", at_once ? "kill" : "delete",
                       all ? std::string("all") : count.text, pods.selector, pods.name_space,
                       anywhere.number != 0 ? "" : " on " + fault.node.name),
           "the pods are gone"));
+  std::get<ScriptAction>(plan.undo.front()).timeout = kSteeringTakes;
   plan.ends_by_itself = true;
   return plan;
 }

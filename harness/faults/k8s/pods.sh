@@ -1,7 +1,7 @@
 #!/bin/sh
-# pods: deletes by name and UID, so that a pod that took the name meanwhile is left alone.
+# pods: deletes pods, and sees that their successors can start.
 # shellcheck disable=SC2046 # lists are split into words
-. ./nodes.sh
+. ./steer.sh
 
 # $3 namespace $4 selector $5 count, 0: all $6 yes: on whatever node $7 seconds of grace, or "own"
 ns=$3 selector=$4 count=$5 anywhere=$6 grace=$7
@@ -41,18 +41,13 @@ ready() {
 
 apply() {
   node=$(kube_node) || no "Kubernetes has not exactly one node with the name $node_name"
-  pods -n "$ns" -l "$selector" >"$keep/all" || no "the API does not tell the pods"
-  victims "$node" <"$keep/all" >"$keep/victims.new"
+  pods -n "$ns" -l "$selector" >"$keep/before" || no "the API does not tell the pods"
+  victims "$node" <"$keep/before" >"$keep/victims.new"
   [ -s "$keep/victims.new" ] || no "no Ready pod $selector is there any more"
   mv "$keep/victims.new" "$keep/victims"
   ready_with $(owners) >"$keep/had" || no "the API does not tell the pods"
-  period=
-  [ "$grace" = own ] || period="\"gracePeriodSeconds\":$grace,"
   begin
-  while read -r in name uid rest; do
-    printf '{"kind":"DeleteOptions","apiVersion":"v1",%s"preconditions":{"uid":"%s"}}' "$period" "$uid" |
-      kube 20 delete --raw "/api/v1/namespaces/$in/pods/$name" -f - >/dev/null 2>"$keep/why" || no "pod $name cannot be deleted: $(cat "$keep/why")"
-  done <"$keep/victims"
+  delete_pods "$grace" <"$keep/victims" || no "pod $name cannot be deleted: $(cat "$keep/why")"
 }
 
 # A pod that was forced out of the API may go on running: the kubelet is asked, too.
@@ -72,11 +67,14 @@ confirm() {
 # It is for their controllers to bring them back, and for `undone` to see that they did.
 undo() {
   [ -s "$keep/victims" ] || exit 0
+  uncordon_marked
+  bring_back "$keep/victims"
   say "$(wc -l <"$keep/victims") pods are their controllers' to replace"
 }
 
 undone() {
   if [ ! -s "$keep/had" ]; then say "no pod was deleted"; exit 0; fi
+  is_uncordoned
   left=$(not_gone) || exit 1
   [ -z "$left" ] || no "not gone yet: $(echo $left)"
   now=$(ready_with $(owners)) || no "the API does not tell the pods"

@@ -2,6 +2,7 @@
 #include "harness/rehearsal/trial/image.h"
 
 #include "embedded/rehearsal.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/rehearsal/pod.h"
 
 namespace ernstfall::trial {

@@ -1,6 +1,7 @@
 // pod_versions: the new version is the service's pod with another image, or as a manifest describes it.
 #include "embedded/rehearsal.h"
 #include "harness/core/lists.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/lang/stored.h"
 #include "harness/rehearsal/trial/container.h"
 #include "harness/rehearsal/trial/manifest.h"
@@ -14,7 +15,6 @@ using nlohmann::json;
 
 constexpr std::array kContainerLists{"initContainers", "containers"};
 constexpr int kUsualGraceSeconds = 30;
-constexpr int kUsualProbeSeconds = 10;
 
 std::string name_in(const json& container) {
   return json_text_at(container, {"name"});
@@ -38,20 +38,6 @@ bool is_always_pulled(const json& container) {
   const std::string policy = json_text_at(container, {"imagePullPolicy"});
   return policy == "Always" ||
          (policy.empty() && full_image_name(image_in(container)).ends_with(":latest"));
-}
-
-// Kubernetes sends users there only after its probes, on average half a period late.
-Nanos until_ready(const json& container, Nanos serving) {
-  for (const char* name : {"startupProbe", "readinessProbe"}) {
-    const json& probe = json_at(container, {name});
-    if (probe.is_null()) continue;
-    const Nanos delay =
-        std::chrono::seconds(json_integer_at(probe, {"initialDelaySeconds"}).value_or(0));
-    const Nanos period = std::chrono::seconds(
-        json_integer_at(probe, {"periodSeconds"}).value_or(kUsualProbeSeconds));
-    serving = std::max(serving, delay) + period / 2;
-  }
-  return serving;
 }
 
 class PodVersions final : public Versions {

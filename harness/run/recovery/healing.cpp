@@ -148,8 +148,9 @@ class Aftercare {
   Journal& journal_;
   const Cluster& cluster_ = healer_.nodes.cluster();
   const Footprint footprint_{cluster_, state_.undos};
-  ServiceCare care_{healer_.nodes, state_, cluster_.scaled(kServiceBackMax),
-                    step_report("repair: "), healer_.options.say};
+  ServiceCare care_{
+      healer_.nodes,           journal_,           state_, cluster_.scaled(kServiceBackMax),
+      step_report("repair: "), healer_.options.say};
   bool cared_ = false;
 };
 

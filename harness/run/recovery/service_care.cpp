@@ -8,6 +8,7 @@
 #include "harness/core/units.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
+#include "harness/run/recovery/steer_pods.h"
 #include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
@@ -19,6 +20,7 @@ namespace {
 constexpr Nanos kPatientAnswerMax = std::chrono::seconds(20);
 constexpr Nanos kAskServiceEvery = std::chrono::seconds(2);
 constexpr Nanos kStartAfterRepairMax = std::chrono::minutes(3);
+constexpr Nanos kLookForStrandedEvery = std::chrono::seconds(8);
 // One failed request is no broken service.
 constexpr int kLeastRequests = 3;
 
@@ -102,7 +104,15 @@ Nanos ServiceCare::grace() const {
   return std::min(patience_, cluster.scaled(cluster.runbook->repair_after));
 }
 
-Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& stop) const {
+bool ServiceCare::rescue_pods(const std::stop_token& stop) {
+  if (rescues_left_ == 0 || !next_rescue_.expired()) return false;
+  const bool moved = bring_pods_to_volume(nodes_, journal_, report_, stop);
+  next_rescue_ = Deadline::after(nodes_.cluster().scaled(kLookForStrandedEvery));
+  if (moved) --rescues_left_;
+  return moved;
+}
+
+Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& stop) {
   const Cluster& cluster = nodes_.cluster();
   for (int asked = 1;; ++asked) {
     const Status page = run_.service.health ? ask_health_page(nodes_, stop) : Status();
@@ -115,6 +125,7 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
                  : page                                     ? Msg::end_uploads_fail
                                                             : Msg::end_health_fails,
                  {inner(message_of(stored.error()))});
+    if (asked >= kLeastRequests && rescue_pods(stop)) deadline = Deadline::after(grace());
     if (asked >= kLeastRequests && deadline.expired()) return trouble;
     if (asked == kLeastRequests)
       say_(fmt::format("{}; waiting for up to {}", trouble.english(),
@@ -140,7 +151,8 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   say_(trouble.english() + "; taking the cluster file's repair steps");
   const Status repaired = plan_repair(nodes_, run_, stop).and_then([&](const auto& steps) {
     repaired_ = true;
-    return take_steps(nodes_, steps, report_, stop);
+    return with_pods_steered(
+        nodes_, journal_, [&] { return take_steps(nodes_, steps, report_, stop); }, stop);
   });
   if (!repaired)
     return clauses(trouble, {Msg::end_repair_failed, {inner(message_of(repaired.error()))}});

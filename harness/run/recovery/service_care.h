@@ -16,8 +16,10 @@ ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, Serv
 class ServiceCare {
  public:
   // `patience`: the longest that the service gets to recover by itself; scaled already.
-  ServiceCare(const NodeSet& nodes, JournalState run, Nanos patience, StepReport report, Say say)
+  ServiceCare(NodeSet& nodes, Journal& journal, JournalState run, Nanos patience, StepReport report,
+              Say say)
       : nodes_(nodes),
+        journal_(journal),
         run_(std::move(run)),
         patience_(patience),
         report_(std::move(report)),
@@ -28,19 +30,24 @@ class ServiceCare {
   // Why users are not served; empty if they are. Waits until `left_alone`, and then takes the repair
   // steps, which it does only once.
   Text ensure_served(Deadline left_alone, const std::stop_token& stop);
+  // For any wait in which users are cut off; it looks only every few seconds. True if it moved a pod.
+  bool rescue_pods(const std::stop_token& stop);
   bool has_repaired() const { return repaired_; }
   // The service has moved, and may need another repair.
   void allow_another_repair() { repaired_ = false; }
 
  private:
-  Text wait_until_served(Deadline deadline, const std::stop_token& stop) const;
+  Text wait_until_served(Deadline deadline, const std::stop_token& stop);
 
-  const NodeSet& nodes_;
+  NodeSet& nodes_;
+  Journal& journal_;
   JournalState run_;
   Nanos patience_;
   StepReport report_;
   Say say_;
   bool repaired_ = false;
+  int rescues_left_ = 3;
+  Deadline next_rescue_ = Deadline::after({});
 };
 
 // A rate limit or a broken client hides the service from us, and not from its users.

@@ -38,6 +38,7 @@ kubernetes_trouble() {
   esac
   printf '%s\n' "$all" | awk '
     $1 == "Node" && $4 != "True" {print "node " $3 " is not Ready"}
+    $1 == "Node" && $10 ~ /unschedulable/ {print "node " $3 " is cordoned"}
     ($1 == "Deployment" || $1 == "StatefulSet") && $6 + 0 < $5 + 0 {print $1 " " $2 "/" $3 " has " $6 + 0 " of " $5 " replicas"}
     $1 == "DaemonSet" && $8 + 0 < $7 + 0 {print $1 " " $2 "/" $3 " runs on " $8 + 0 " of " $7 " nodes"}
     $1 == "Pod" && $9 != "<none>" {print "pod " $2 "/" $3 " was told to end and has not"}

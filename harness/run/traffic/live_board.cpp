@@ -203,7 +203,16 @@ Status LiveBoard::append(const Event& event) {
     if (kubernetes_nodes_ == event.source)
       misses_kubernetes_ = event.kind == kinds::kKubernetesClosed;
   }
+  if (event.kind == kinds::kKubernetesPod || event.kind == kinds::kKubernetesWarning) {
+    const std::lock_guard lock(mutex_);
+    pods_.take(event);
+  }
   return inner_.append(event);
+}
+
+std::vector<PodState> LiveBoard::pods() const {
+  const std::lock_guard lock(mutex_);
+  return pluck(pods_.by_uid(), [](const auto& one) { return one.second; });
 }
 
 bool LiveBoard::misses_kubernetes() const {

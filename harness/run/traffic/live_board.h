@@ -12,6 +12,7 @@
 #include "harness/core/threads.h"
 #include "harness/history/history.h"
 #include "harness/lang/text.h"
+#include "harness/path/pod_states.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -67,6 +68,7 @@ class LiveBoard final : public HistoryWriter {
   bool promoted_since(TimeNs moment, const std::vector<std::string>& except) const;
   // Kubernetes' API has told of its nodes, but not since that watch was last interrupted.
   bool misses_kubernetes() const;
+  std::vector<PodState> pods() const;
   // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
   // Since when all service requests have succeeded; nullopt: not the case now.
@@ -105,6 +107,7 @@ class LiveBoard final : public HistoryWriter {
   std::string split_brain_;
   std::optional<SourceId> kubernetes_nodes_;
   bool misses_kubernetes_ = false;
+  PodStates pods_;
 };
 
 }  // namespace ernstfall

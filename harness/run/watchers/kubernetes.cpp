@@ -29,6 +29,30 @@ std::string ready_since(const json& node) {
   return {};
 }
 
+// The scheduler ends each message with a long account of preemption.
+std::string brief_message(const json& holder) {
+  const std::string message = text_of(holder, "message");
+  return elide(on_one_line(message.substr(0, message.find(". preemption:"))), kMaxDetailBytes);
+}
+
+// Other messages may quote a command or its output, and with it a secret.
+json why_pod_waits(const json& pod) {
+  for (const json& condition : json_at(pod, {"status", "conditions"}))
+    if (text_of(condition, "type") == "PodScheduled" && text_of(condition, "status") == "False")
+      return {{"reason", text_of(condition, "reason")}, {"message", brief_message(condition)}};
+  for (const char* list : {"initContainerStatuses", "containerStatuses"})
+    for (const json& container : json_at(pod, {"status", list})) {
+      const json& waiting = json_at(container, {"state", "waiting"});
+      const std::string reason = text_of(waiting, "reason");
+      if (reason.empty() || reason == "ContainerCreating" || reason == "PodInitializing") continue;
+      if (reason.find("Image") != std::string::npos)
+        return {{"reason", reason}, {"message", text_of(container, "image")}};
+      return {{"reason", reason},
+              {"message", reason == "CreateContainerConfigError" ? brief_message(waiting) : ""}};
+    }
+  return json::object();
+}
+
 // In the order of the cluster file: control nodes first, then any with Kubernetes.
 std::string control_node(const Cluster& cluster, const std::set<std::string>& kubernetes) {
   for (const Node& node : cluster.nodes)
@@ -67,22 +91,42 @@ std::optional<std::string> take_pod_change(std::string_view line, const Cluster&
   if (json_text_at(pod, {"kind"}) != "Pod") return std::nullopt;
   const std::string space = json_text_at(pod, {"metadata", "namespace"});
   const json host = json::array({{{"address", json_text_at(pod, {"status", "hostIP"})}}});
-  return dump_json({{"pod", space + "/" + json_text_at(pod, {"metadata", "name"})},
-                    {"uid", json_text_at(pod, {"metadata", "uid"})},
-                    {"node", own_node_name(cluster, json_text_at(pod, {"spec", "nodeName"}), host)},
-                    {"phase", json_text_at(pod, {"status", "phase"})},
-                    {"ready", kubernetes_condition(pod, "Ready") == "True"},
-                    {"leaving", !json_text_at(pod, {"metadata", "deletionTimestamp"}).empty()},
-                    {"gone", json_text_at(change, {"type"}) == "DELETED"},
-                    {"service", serves_users(cluster, pod)}});
+  json fields = why_pod_waits(pod);
+  fields.update({{"pod", space + "/" + json_text_at(pod, {"metadata", "name"})},
+                 {"uid", json_text_at(pod, {"metadata", "uid"})},
+                 {"node", own_node_name(cluster, json_text_at(pod, {"spec", "nodeName"}), host)},
+                 {"phase", json_text_at(pod, {"status", "phase"})},
+                 {"ready", kubernetes_condition(pod, "Ready") == "True"},
+                 {"leaving", !json_text_at(pod, {"metadata", "deletionTimestamp"}).empty()},
+                 {"gone", json_text_at(change, {"type"}) == "DELETED"},
+                 {"service", serves_users(cluster, pod)},
+                 {"owner", controller_of(pod)}});
+  return dump_json(fields);
+}
+
+std::optional<std::string> take_pod_warning(std::string_view line, const Cluster& /*cluster*/) {
+  const json change = json::parse(line, nullptr, false);
+  const json& event = json_at(change, {"object"});
+  const json& about = json_at(event, {"involvedObject"});
+  const std::string reason = text_of(event, "reason");
+  if (text_of(change, "type") == "DELETED" ||
+      !starts_with_any(reason, {"FailedMount", "FailedAttachVolume", "FailedCreate"}))
+    return std::nullopt;
+  json fields{
+      {"uid", text_of(about, "uid")}, {"reason", reason}, {"message", brief_message(event)}};
+  if (reason == "FailedCreate")
+    fields.update(
+        {{"owner", controller_of({{"metadata", {{"ownerReferences", json::array({about})}}}})},
+         {"namespace", text_of(about, "namespace")}});
+  return dump_json(fields);
 }
 
 std::optional<std::string> ApiNews::take(const std::string& change) {
   json fields = json::parse(change);
-  const std::string name = fields.value("uid", fields["node"].get<std::string>());
+  const std::string name = fields.value("uid", text_of(fields, "node"));
   const bool told_anew = told_.insert(name).second;
   if (std::exchange(known_[name], change) != change) return change;
-  if (!told_anew || fields.contains("pod")) return std::nullopt;
+  if (!told_anew || fields.contains("uid")) return std::nullopt;
   fields["again"] = true;
   return dump_json(fields);
 }
@@ -122,6 +166,8 @@ Status watch_kubernetes(Threads& threads, const NodeSet& nodes, HistoryWriter& h
   if (!control.empty()) {
     ERNSTFALL_CHECK(watch_api("nodes", kinds::kKubernetesNode, take_node_change));
     ERNSTFALL_CHECK(watch_api("pods", kinds::kKubernetesPod, take_pod_change));
+    if (cluster.serves_from_pods())
+      ERNSTFALL_CHECK(watch_api("events", kinds::kKubernetesWarning, take_pod_warning));
   }
   const Followed containers{
       .opened = kinds::kContainersOpen,

@@ -1,7 +1,7 @@
 // kubernetes: two views of Kubernetes: the API server's idea of nodes and pods, and what actually
 // runs on each node. They differ while a node is cut off.
 //
-// One `kubectl get --raw ...?watch` for the nodes and one for the pods on a control node, and one
+// One `kubectl get --raw ...?watch` each for nodes, pods and warnings on a control node, and one
 // small script on every node, for the whole run. While the control plane is down the API's view is
 // missing, and the history says so.
 #pragma once
@@ -22,6 +22,8 @@ namespace ernstfall {
 // An event of the API's watch as kinds::kKubernetesNode or kKubernetesPod; nullopt: none of those.
 std::optional<std::string> take_node_change(std::string_view line, const Cluster& cluster);
 std::optional<std::string> take_pod_change(std::string_view line, const Cluster& cluster);
+// The same as kKubernetesWarning, for the reasons that a pod's status does not show.
+std::optional<std::string> take_pod_warning(std::string_view line, const Cluster& cluster);
 // Filters API events down to changes. The API server ends each watch after an hour, and the new one
 // lists all objects again; nodes are then reported even if unchanged.
 class ApiNews {

@@ -3,6 +3,8 @@
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
 #include "harness/launch/signals.h"
+#include "harness/path/forecast.h"
+#include "harness/path/read_path.h"
 #include "harness/workflows/journals.h"
 #include "harness/workflows/plan/plan.h"
 #include "harness/workflows/remembered.h"
@@ -54,6 +56,9 @@ Status ask_nodes(const PlanSubject& subject, PlanReport& report) {
   report.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
   report.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
   report.journals = ask_journals(*nodes, own_runs(cluster), stop);
+  if (const auto path = read_path(*nodes, stop))
+    for (const auto& findings : {blocked_pods(*path), lone_pods(*path, cluster)})
+      for (const PathFinding& one : findings) report.path_findings.push_back(one.what);
   return {};
 }
 
@@ -70,6 +75,8 @@ Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject
     report.round_trip_ms = time.get<double>();
   if (const auto& size = answer.at("volume_bytes"); size.is_number())
     report.volume_bytes = size.get<std::uint64_t>();
+  for (const std::string& what : texts_of(answer, "path_findings"))
+    report.path_findings.emplace_back(what);
   for (const auto& count : answer.at("journals"))
     for (const YearEventEntry& entry : year_events())
       if (json_text_at(count, {"event"}) == entry.key)

@@ -6,6 +6,7 @@
 
 #include "harness/core/lists.h"
 #include "reports/analysis/assess/options.h"
+#include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/drbd_quorum.h"
 #include "reports/analysis/run/protocol_advice.h"
 
@@ -86,7 +87,8 @@ void add_data_options(Gap& gap, const Cluster& cluster,
 }
 
 Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster& cluster,
-           const std::vector<EarlyProtocol>& protocols, bool drbd_nine) {
+           const std::vector<const AssessedRun*>& runs, const std::vector<EarlyProtocol>& protocols,
+           bool drbd_nine) {
   Gap gap{result.rule, result.state, {}, {}, {}};
   const bool missed = result.state == RuleState::not_met;
   std::set<std::size_t> needs;
@@ -98,6 +100,12 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     if (!statement.need || !needs.insert(*statement.need).second) continue;
     const FaultNeed& need = assessment.needs[*statement.need].need;
     titles.push_back(need.title());
+    for (const AssessedRun* run : runs)
+      if (const Text& advice = run->run.report.path.first_advice;
+          missed &&
+          (result.rule == AssessRule::served_again || result.rule == AssessRule::target) &&
+          !advice.empty() && is_run_of(*run, need))
+        add_options(gap.options, {{advice, Msg::opt_hop_cost}});
     if (missed && !is_safety_rule(result.rule))
       add_options(gap.options, options_for(result.rule, need, cluster, drbd_nine));
   }
@@ -150,8 +158,13 @@ void find_single_points(Assessment& assessment, const Cluster& cluster,
     }
     if (worst == nullptr || !named.insert(key_of(cluster, result.need)).second) continue;
     const bool operator_helps = meets(assessment, AssessRule::served_again, i);
-    std::vector<TextValue> values{component_of(result.need), roles_of(cluster, result.need),
-                                  worst->run.report.rto.outage()};
+    std::vector<Text> parts = roles_of(cluster, result.need);
+    for (const HopCourse& course : worst->run.report.path.hops)
+      if (takes_node_away(worst->run.report) && course.hop.has_pods() &&
+          course.hop.kind != HopKind::pod && course.hop.is_certain &&
+          course.hop.is_only_on(result.need.node))
+        parts.push_back(course.hop.title());
+    std::vector<TextValue> values{component_of(result.need), parts, worst->run.report.rto.outage()};
     if (!operator_helps)
       values.emplace_back(DurationValue{held_ms(worst->run.report, worst->scenario)});
     assessment.single_points.push_back(
@@ -180,7 +193,7 @@ void find_gaps(Assessment& assessment, const Cluster& cluster,
     for (const RuleResult& result : assessment.rules)
       if (rule_entry(result.rule).needed == value && result.state != RuleState::met &&
           !result.is_waived)
-        next.gaps.push_back(gap_of(result, assessment, cluster, protocols, drbd_nine));
+        next.gaps.push_back(gap_of(result, assessment, cluster, runs, protocols, drbd_nine));
     if (!next.gaps.empty()) assessment.next.push_back(std::move(next));
   }
 }

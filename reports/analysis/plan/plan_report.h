@@ -76,6 +76,7 @@ struct PlanReport {
   std::optional<double> round_trip_ms;        // between the real Primary and its standby
   std::optional<std::uint64_t> volume_bytes;  // of the real Primary's disk
   std::vector<JournalCount> journals;         // of the real nodes
+  std::vector<Text> path_findings;            // on the real cluster, which the twin may not share
   std::optional<TwinOf> twin;
   std::map<std::string, std::string> twin_versions;
   std::optional<Assessment> start;

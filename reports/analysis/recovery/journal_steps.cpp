@@ -1,4 +1,6 @@
 // journal_steps: what the nodes' journals and the operator's steps prove.
+#include "reports/analysis/recovery/journal_steps.h"
+
 #include <fmt/core.h>
 
 #include <algorithm>
@@ -182,6 +184,13 @@ FoundStep started_on_node(const StepSearch& search) {
 }
 
 }  // namespace
+
+std::optional<TimeNs> first_mount_after(const RecoveryInput& input, TimeNs after) {
+  const auto found =
+      find_line(input, after, std::nullopt, step::kMounted, false,
+                [&input](const JournalLine& line) { return mounts_replica(line, input.cluster); });
+  return found ? std::optional(found->at) : std::nullopt;
+}
 
 const StepType step::kKubernetes{
     .name = "noticed by Kubernetes",

@@ -68,6 +68,11 @@ std::optional<Milestone> pod_told_to_end(const StepSearch& search) {
     return pod.value("leaving", false) && pod.value("service", false);
   });
   if (!found) return std::nullopt;
+  // After its kubelet has thrown a pod out, nobody waits for an eviction.
+  const auto failed = first_change(search, kinds::kKubernetesPod, [](const Json& pod) {
+    return pod.value("service", false) && pod.value("phase", "") == "Failed";
+  });
+  if (failed && failed->first < found->first) return std::nullopt;
   // An evicted pod stays in the API until its kubelet has ended it, and is no longer Running then.
   const auto gone = first_change(search, kinds::kKubernetesPod, [&found](const Json& pod) {
     return pod.value("gone", false) && pod.value("uid", "") == found->second.value("uid", "");

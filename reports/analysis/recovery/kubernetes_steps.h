@@ -16,6 +16,8 @@ bool lost_its_api(const StepSearch& search);
 std::optional<Milestone> node_not_ready(const StepSearch& search);
 // Termination of a service pod, or of a pod on a lost node.
 std::optional<Milestone> pod_told_to_end(const StepSearch& search);
+// Users were still cut off well after every pod on their path was Ready.
+bool outlasted_its_pods(const StepSearch& search);
 // The last node that was missing is Ready again.
 FoundStep nodes_ready_again(const StepSearch& search);
 // The last pod of the service that had begun to run by `until`.

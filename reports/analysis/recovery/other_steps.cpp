@@ -37,31 +37,6 @@ std::vector<Milestone> power_back(const StepSearch& search) {
   return found;
 }
 
-std::optional<Milestone> reachable_again(const History& history, const std::string& node,
-                                         TimeNs since) {
-  std::optional<Milestone> back;
-  TimeNs last_bad = since;
-  bool away = false;
-  for (const Sample& sample : history.samples) {
-    if (sample.source >= history.sources.size()) continue;
-    const Source& source = history.sources[sample.source];
-    if (source.kind != kNodeReach.name || source.node != node || sample.scheduled < since) continue;
-    if (sample.outcome == Outcome::missed) continue;
-    if (!is_available(sample.outcome)) {
-      away = true;
-      last_bad = std::max(last_bad, sample.started);
-    } else if (away && !back) {
-      back = Milestone{&step::kNodeReachable,
-                       sample.ended,
-                       std::min(last_bad, sample.ended),
-                       sample.ended,
-                       {Msg::proof_answers_again, {source.name}},
-                       node};
-    }
-  }
-  return back;
-}
-
 std::vector<Milestone> node_reachable(const StepSearch& search) {
   std::vector<Milestone> found;
   for (const FaultFacts& fault : search.run.facts.faults)
@@ -91,6 +66,31 @@ bool a_node_started(const RecoveryInput& run) {
 }
 
 }  // namespace
+
+std::optional<Milestone> reachable_again(const History& history, const std::string& node,
+                                         TimeNs since) {
+  std::optional<Milestone> back;
+  TimeNs last_bad = since;
+  bool away = false;
+  for (const Sample& sample : history.samples) {
+    if (sample.source >= history.sources.size()) continue;
+    const Source& source = history.sources[sample.source];
+    if (source.kind != kNodeReach.name || source.node != node || sample.scheduled < since) continue;
+    if (sample.outcome == Outcome::missed) continue;
+    if (!is_available(sample.outcome)) {
+      away = true;
+      last_bad = std::max(last_bad, sample.started);
+    } else if (away && !back) {
+      back = Milestone{&step::kNodeReachable,
+                       sample.ended,
+                       std::min(last_bad, sample.ended),
+                       sample.ended,
+                       {Msg::proof_answers_again, {source.name}},
+                       node};
+    }
+  }
+  return back;
+}
 
 const StepType step::kOperatorBegins{
     .name = "operator begins",

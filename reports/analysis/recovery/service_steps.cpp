@@ -2,7 +2,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
-#include "reports/analysis/recovery/steps.h"
+#include "reports/analysis/recovery/kubernetes_steps.h"
 
 namespace ernstfall {
 namespace {
@@ -21,30 +21,6 @@ FoundStep first_failure(const StepSearch& search) {
   return {milestone, {}};
 }
 
-FoundStep service_answers(const StepSearch& search) {
-  const RtoMeasurement& rto = search.run.rto;
-  if (!rto.outage) return {std::nullopt, Msg::gap_no_outage};
-  if (!rto.outage->ended_by) return {std::nullopt, Msg::gap_not_before_end};
-  Milestone milestone{.step = &step::kAnswers};
-  milestone.proof = {Msg::proof_lasting, {rto.probe->name}};
-  milestone.at = milestone.upper = *rto.outage->ended_by;
-  milestone.lower = std::min(rto.outage->ended_after, milestone.at);
-  return {milestone, {}};
-}
-
-FoundStep stable(const StepSearch& search) {
-  const FoundStep answers = service_answers(search);
-  if (!answers.milestone) return answers;
-  const TimeNs held = search.run.scenario.stable.count();
-  Milestone milestone = *answers.milestone;
-  milestone.step = &step::kStable;
-  milestone.proof = Msg::proof_stable;
-  milestone.at += held;
-  milestone.lower += held;
-  milestone.upper += held;
-  return {milestone, {}};
-}
-
 // The service stayed up, and answered again once the fault was undone.
 bool waited_for_undo(const RecoveryInput& run) {
   static constexpr FaultTraits kStops{FaultTrait::node_dies, FaultTrait::node_restarts,
@@ -57,6 +33,44 @@ bool waited_for_undo(const RecoveryInput& run) {
   const auto undo = run.facts.undo_begin_at();
   return traits.has_any(kHolds) && !traits.has_any(kStops) && undo &&
          *run.rto.outage->ended_by > *undo;
+}
+
+// The application's start explains only the time between a start that was seen and a Ready pod.
+Text what_governs_answers(const StepSearch& search) {
+  const PathResult* path = search.run.path;
+  const bool has_started = search.found(step::kStarted) != nullptr;
+  if (waited_for_undo(search.run)) return Msg::gov_fault;
+  if (path != nullptr && path->slow_from) return Msg::gov_slow;
+  if (outlasted_its_pods(search)) return Msg::gov_unexplained;
+  if (path != nullptr && path->cause && path->back_at && path->cause->kind == HopKind::ingress)
+    return Msg::gov_hop;
+  return has_started ? Msg::gov_application : Msg::gov_unexplained;
+}
+
+FoundStep service_answers(const StepSearch& search) {
+  const RtoMeasurement& rto = search.run.rto;
+  if (!rto.outage) return {std::nullopt, Msg::gap_no_outage};
+  if (!rto.outage->ended_by) return {std::nullopt, Msg::gap_not_before_end};
+  Milestone milestone{.step = &step::kAnswers};
+  milestone.proof = {Msg::proof_lasting, {rto.probe->name}};
+  milestone.at = milestone.upper = *rto.outage->ended_by;
+  milestone.lower = std::min(rto.outage->ended_after, milestone.at);
+  milestone.governed_by = what_governs_answers(search);
+  return {milestone, {}};
+}
+
+FoundStep stable(const StepSearch& search) {
+  const FoundStep answers = service_answers(search);
+  if (!answers.milestone) return answers;
+  const TimeNs held = search.run.scenario.stable.count();
+  Milestone milestone = *answers.milestone;
+  milestone.step = &step::kStable;
+  milestone.proof = Msg::proof_stable;
+  milestone.governed_by = {};
+  milestone.at += held;
+  milestone.lower += held;
+  milestone.upper += held;
+  return {milestone, {}};
 }
 
 }  // namespace
@@ -108,9 +122,6 @@ const StepType step::kAnswers{
     .words = Msg::step_answers,
     .waited_for = Msg::wait_service,
     .find = service_answers,
-    .governed_by = [](const RecoveryInput& run) -> Text {
-      return waited_for_undo(run) ? Msg::gov_fault : Msg::gov_application;
-    },
 };
 
 const StepType step::kStable{

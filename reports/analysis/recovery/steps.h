@@ -17,6 +17,7 @@
 #include "probes/checks/node_time.h"
 #include "probes/checks/rto.h"
 #include "probes/checks/run_facts.h"
+#include "reports/analysis/path/result.h"
 
 namespace ernstfall {
 
@@ -49,6 +50,7 @@ struct RecoveryInput {
   const std::vector<JournalLine>& journal;
   // The recorded settings, so that a phase can show the value that governs it.
   const std::map<std::string, std::string>& settings;
+  const PathResult* path = nullptr;
 };
 
 struct StepSearch {
@@ -82,16 +84,20 @@ namespace step {
 extern const StepType kBaseline;  // the phase before the fault, not a recovery step
 extern const StepType kEffect, kFirstFailure, kDrbd, kKubernetes, kEvicted, kPromoted, kMounted,
     kStarted, kAnswers, kStable, kRedundant, kOperatorBegins, kOperatorDone, kPowerBack,
-    kNodeReachable, kLabelled, kScheduled;
+    kNodeReachable, kLabelled, kScheduled, kHopBack, kPathWhole, kResponds;
 
 // In the expected order.
-inline constexpr std::array kAll{
-    &kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes, &kEvicted,   &kPromoted,
-    &kMounted,      &kStarted,      &kAnswers,       &kStable,     &kRedundant, &kOperatorBegins,
-    &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,   &kScheduled};
+inline constexpr std::array kAll{&kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes,
+                                 &kEvicted,      &kPromoted,     &kMounted,       &kStarted,
+                                 &kAnswers,      &kStable,       &kRedundant,     &kOperatorBegins,
+                                 &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,
+                                 &kScheduled,    &kHopBack,      &kPathWhole,     &kResponds};
 }  // namespace step
 
 // When the fault took effect, if it did.
 std::optional<Milestone> effect_of(const RunFacts& facts);
+// When a node that fell silent after `since` answered again.
+std::optional<Milestone> reachable_again(const History& history, const std::string& node,
+                                         TimeNs since);
 
 }  // namespace ernstfall

@@ -62,9 +62,10 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
   const bool attended_known =
       report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
   const bool no_failover = report.rto.recovered_by != RecoveredBy::operator_steps;
-  if (no_failover && report.attended && cluster.serves_from_pods())
+  const bool lacks_advice = no_failover && report.path.first_advice.empty();
+  if (lacks_advice && report.attended && cluster.serves_from_pods())
     report.next_steps.push_back(advice_of("pod-follows-volume").change);
-  else if (no_failover)
+  else if (lacks_advice)
     report.next_steps.push_back(
         attended_known
             ? Text(Msg::next_runbook_at_hand, {report.sibling->outage, report.sibling->scenario})
@@ -275,12 +276,16 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
     report.next_steps.push_back(Msg::series_advice);
   } else if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
     const std::size_t first = report.next_steps.size();
-    if (const OperatorFacts* failed = failed_runbook_step(facts))
+    const OperatorFacts* failed = failed_runbook_step(facts);
+    if (failed == nullptr && !report.path.first_advice.empty())
+      report.next_steps.push_back(report.path.first_advice);
+    if (failed != nullptr)
       report.next_steps.push_back({Msg::next_mend_runbook, {failed->step}});
     else if (promotion_helps(report, cluster) || outvoted(report, cluster))
       suggest_recovery(report, cluster, settings);
     else
       suggest_for_area(report);
+    for (const Text& advice : report.path.further_advice) report.next_steps.push_back(advice);
     if (report.next_steps.size() > first) report.outage_step = first;
   }
   if (outvoted(report, cluster) && !report.storage.refusing.empty())

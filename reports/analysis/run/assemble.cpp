@@ -12,6 +12,8 @@
 #include "probes/checks/rpo.h"
 #include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
+#include "reports/analysis/path/cause.h"
+#include "reports/analysis/path/prediction.h"
 #include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/recovery/timeline.h"
 #include "reports/analysis/run/advice.h"
@@ -209,11 +211,14 @@ void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts
   const NodeTimes times(input.history);
   const std::vector<JournalLine> journal = journal_lines(input.history);
   report.clocks = times.summaries();
-  if (report.has_many_faults()) return;
   std::map<std::string, std::string> settings = input.settings;
   settings.insert(facts.settings.begin(), facts.settings.end());
-  const RecoveryInput recovery{input.history, input.cluster, input.scenario, facts,   drbd,
-                               rto,           times,         journal,        settings};
+  RecoveryInput recovery{input.history, input.cluster, input.scenario, facts,   drbd,
+                         rto,           times,         journal,        settings};
+  report.path = judge_path(recovery, report.rto,
+                           report.has_many_faults() ? Timeline() : timeline_of(recovery));
+  if (report.has_many_faults()) return;
+  recovery.path = &report.path;
   Timeline timeline = timeline_of(recovery, report.rto.ended_by_test_at);
   report.phases = std::move(timeline.phases);
   report.recovery = std::move(timeline.recovery);
@@ -297,9 +302,11 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
   report.why = report.trial ? report.trial->summary : Text();
   for (RehearsalResult& one : report.rehearsals) {
     report.why = clauses(report.why, one.summary);
-    if (one.verdict == Verdict::pass && one.mounted_ms && one.service_up_ms)
-      one.predicted_outage_ms = silent_peer_noticed_ms(input.settings, input.cluster) +
-                                *one.mounted_ms + *one.service_up_ms;
+    predict_failover(one, input);
+    if (one.predicted_by.id == Msg::reh_blocked) {
+      report.why = clauses(report.why, one.predicted_by);
+      add_once(report.next_steps, Text(Msg::reh_fix_path));
+    }
     for (const RehearsalResult::Step& step : one.steps)
       if (!step.advice.empty()) add_once(report.next_steps, step.advice);
   }

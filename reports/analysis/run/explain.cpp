@@ -22,6 +22,9 @@ Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
   const StepType* const until = phase.until;
   // The proof names the node, which need not be the fault's target.
   if (until == &step::kRedundant) return {Msg::wait_ready, phase.proof.values};
+  if (until == &step::kHopBack) return {Msg::wait_hop, phase.proof.values};
+  if (phase.governed_by.id == Msg::gov_slow) return Msg::wait_slow;
+  if (phase.governed_by.id == Msg::gov_unexplained) return Msg::wait_unexplained;
   if (until == &step::kNodeReachable && !a_node_starts(report)) return Msg::wait_fault;
   const auto hangs = [](const FaultResult& fault) {
     return fault.traits.has(FaultTrait::process_hangs);
@@ -151,7 +154,9 @@ Text recovery_story(const RunReport& report, const RunFacts& facts, const Cluste
     story = sentences(
         story, {Msg::why_past_ingress,
                 {DurationValue{report.past_ingress->answered_ms}, report.past_ingress->node}});
-  story = sentences(story, breakdown(report));
+  // "That time" refers to the sentence about the test's undo.
+  story = rto.ended_by_test_at ? sentences({story, breakdown(report), report.path.story})
+                               : sentences({story, report.path.story, breakdown(report)});
   if (rto.failback && rto.failback->observed)
     story = sentences(story, {Msg::why_way_back, {*rto.failback}});
   if (rto.outages > 1 && !facts.first_restore_at())

@@ -23,6 +23,7 @@
 #include "probes/checks/rehearsal.h"
 #include "probes/checks/run_facts.h"
 #include "probes/checks/upgrade_trial.h"
+#include "reports/analysis/path/result.h"
 #include "reports/analysis/run/acceptance.h"
 #include "reports/analysis/run/environment.h"
 #include "reports/analysis/run/impact.h"
@@ -370,6 +371,7 @@ struct RunReport {
   std::vector<Impact> impacts;  // one for each step that took effect; none in a soak
   RtoResult rto;
   std::optional<PastIngress> past_ingress;  // for most of the outage
+  PathResult path;
   std::optional<double> rto_allowed_ms;
   // One per service probe. Runs are compared by the first.
   std::vector<ProbeLatency> latencies;

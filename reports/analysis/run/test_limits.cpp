@@ -6,7 +6,8 @@
 namespace ernstfall {
 
 bool only_kills_pods(const FaultFacts& fault) {
-  return fault.traits.has(FaultTrait::pods_deleted) && fault.traits.has(FaultTrait::process_dies);
+  return fault.traits.has(FaultTrait::pods_deleted) && fault.traits.has(FaultTrait::process_dies) &&
+         !fault.undo_moved_pod;
 }
 
 std::optional<TimeNs> test_stepped_in(const RunFacts& facts, TimeNs after, TimeNs before) {

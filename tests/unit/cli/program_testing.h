@@ -32,6 +32,12 @@ class Program : public ::testing::Test {
     EXPECT_TRUE(result) << to_string(result.error());
     return result ? *result : ProcessResult{};
   }
+  void unpack(const std::string& archive) {
+    ProcessSpec tar;
+    tar.argv = {"tar", "-xJf", archive, "-C", elsewhere_.path().string()};
+    const auto done = run_process_ok(tar, Deadline::after(std::chrono::seconds(60)), {});
+    ASSERT_TRUE(done) << to_string(done.error());
+  }
   std::vector<std::string> created() const {
     std::vector<std::string> names;
     for (const auto& entry : fs::directory_iterator(folder_.path()))

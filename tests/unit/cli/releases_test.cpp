@@ -18,13 +18,7 @@ using ::testing::IsEmpty;
 
 class Releases : public Program, public ::testing::WithParamInterface<const char*> {
  protected:
-  void SetUp() override {
-    ProcessSpec unpack;
-    const std::string archive = std::string("tests/golden/releases/") + GetParam() + ".tar.xz";
-    unpack.argv = {"tar", "-xJf", archive, "-C", elsewhere_.path().string()};
-    const auto done = run_process_ok(unpack, Deadline::after(std::chrono::seconds(60)), {});
-    ASSERT_TRUE(done) << to_string(done.error());
-  }
+  void SetUp() override { unpack(std::string("tests/golden/releases/") + GetParam() + ".tar.xz"); }
   std::string at(const std::string& path) const { return (elsewhere_.path() / path).string(); }
   std::vector<std::string> files(const std::string& folder, const std::string& parent) const {
     std::vector<std::string> found;

@@ -23,6 +23,22 @@ TEST_F(K8s, PodsOfTheNodeAreDeletedAndComeBack) {
   }
 }
 
+TEST_F(K8s, TheUndoBringsAStrandedPodBackAndKeepsTheOwnersCordon) {
+  bench.write("volume-on-prod", "");
+  bench.write("nodes", bench.read("nodes") + "NAME=old VERSION=1 READY=True CORDONED=true\n");
+  for (const auto& fault :
+       {plan("k8s.pod-delete", cloud), plan("k8s.pod-kill", cloud), plan("k8s.drain")}) {
+    bench.write("pods", kPods);
+    ASSERT_TRUE(bench.apply(*fault).ok);
+    ASSERT_THAT(bench.read("pods"), HasSubstr("READY=False"));
+    const auto fired = bench.fire(*fault);
+    EXPECT_TRUE(fired.ok) << fired.err;
+    EXPECT_THAT(bench.read("pods"), Not(HasSubstr("READY=False"))) << fault->fault;
+    EXPECT_THAT(bench.read("nodes"), Not(HasSubstr("BY=")));
+    EXPECT_THAT(bench.read("nodes"), HasSubstr("CORDONED=true NAME=old"));
+  }
+}
+
 TEST_F(K8s, PodsOfEveryNodeWhenAsked) {
   whole_way(
       *plan("k8s.pod-kill", {{"selector", "app=cloud"}, {"count", "0"}, {"anywhere", "true"}}));

@@ -14,7 +14,7 @@ using testing_support::ScriptBench;
 
 // Nodes and pods are lines of KEY=VALUE, with the names of the columns that the scripts ask for.
 // Files switch parts of it off: down, no-taint, no-controller, zombie (the kubelet lets pods run
-// on), deaf (requests are taken and nothing is done).
+// on), deaf (requests are taken and nothing is done), volume-on-prod (new pods start only there).
 inline constexpr std::string_view kFakeKubectl = R"pl(
 use strict;
 my $W = $ENV{W};
@@ -37,8 +37,9 @@ sub bring_back { # what the controller of a pod does
   my ($gone) = @_;
   return if on("no-controller") || !$gone->{OWNER};
   my @free = grep { ($_->{CORDONED} // "") ne "true" } @nodes;
-  my %new = (%$gone, UID => "n" . substr($gone->{UID}, 1), NAME => "$gone->{NAME}-new");
+  my %new = (%$gone, UID => "n" . $gone->{UID} =~ s/^u//r, NAME => "$gone->{NAME}-new");
   if (@free) { $new{NODE} = $free[-1]{NAME} } else { delete $new{NODE}; $new{READY} = "False" }
+  $new{READY} = $new{NODE} eq "k-prod" ? "True" : "False" if on("volume-on-prod");
   delete $new{LEAVING};
   push @pods, \%new;
 }
@@ -54,6 +55,7 @@ if ($w[0] eq "get" && $o{raw}) {
   } else { print "ok\n" }
 } elsif ($w[0] eq "get" && $w[1] eq "nodes") { show(@nodes) }
 elsif ($w[0] eq "get" && $w[1] eq "node") { my @n = grep { $_->{NAME} eq $w[2] } @nodes; @n or exit 1; show(@n) }
+elsif ($w[0] eq "get" && $w[1] eq "events") { print "$_->{UID} FailedMount\n" for grep { $_->{READY} ne "True" } @pods }
 elsif ($w[0] eq "get" && $w[1] eq "lease") { open(my $h, "<", "$W/lease") or exit 1; print <$h> }
 elsif ($w[0] eq "get" && $w[1] eq "pods") {
   my @p = @pods;

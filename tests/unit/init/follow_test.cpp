@@ -191,13 +191,17 @@ TEST(Follow, EveryPodOnTheVolumeToItsOwnerAndItsManager) {
   EXPECT_THAT(pluck(cluster.workloads, &Workload::name),
               ElementsAre("deployment/my-web", "statefulset/db", "cronjob/scan"));
   EXPECT_EQ(join(pluck(cluster.runbook->restore, &OperatorStep::name), ", "),
-            "allow pods on one, suspend application/cd/home, suspend helmrelease/flux/pg, end "
+            "wait until one.lan is Ready, allow pods on one.lan, "
+            "suspend application/cd/home, suspend helmrelease/flux/pg, end "
             "cronjob/scan, wait for the last job of cronjob/scan, "
             "end deployment/my-web, wait for the end of deployment/my-web, end statefulset/db, "
             "wait for the end of statefulset/db, "
-            "unmount on two, demote two, forget failed starts, promote one, mount on one, start "
+            "unmount on two, demote two, forget failed starts, promote one, mount on one, "
+            "keep pods off two, start "
             "cronjob/scan, start statefulset/db, "
-            "start deployment/my-web, resume application/cd/home, resume helmrelease/flux/pg");
+            "start deployment/my-web, resume application/cd/home, resume helmrelease/flux/pg, "
+            "wait for a node for the pod of deployment/my-web, "
+            "wait for a node for the pod of statefulset/db, allow pods on two");
   EXPECT_THAT(commands(cluster.runbook->repair),
               Contains("kubectl scale deployment/my-web --namespace a --replicas=2"));
   EXPECT_THAT(commands(cluster.runbook->steps),
@@ -205,6 +209,20 @@ TEST(Follow, EveryPodOnTheVolumeToItsOwnerAndItsManager) {
   EXPECT_THAT(draft_cluster(nodes, {}).value().notes.at("workloads"),
               AllOf(HasSubstr("daemonset/backup in c holds the volume"), Not(HasSubstr("exporter")),
                     Not(HasSubstr("ended"))));
+}
+
+TEST(Follow, NoParentOfAManagerUndoesItsSuspension) {
+  std::string lists = std::string(kTraefikRoute) + kWorkloads;
+  lists.insert(lists.find(R"("namespace":"cd")"),
+               R"("ownerReferences":[{"kind":"ApplicationSet","name":"all"}],)");
+  EXPECT_THAT(draft_cluster(pair_with(lists), {}).value().notes.at("workloads"),
+              HasSubstr("preservedFields"));
+  lists += R"(== application-sets
+{"items":[{"metadata":{"name":"all","namespace":"cd"},"spec":{"preservedFields":{"annotations":["argocd.argoproj.io/skip-reconcile"]}}}]}
+)";
+  EXPECT_THAT(commands(drafted(pair_with(lists), {}).value().runbook->restore),
+              AllOf(Contains(HasSubstr("skip-reconcile=true")),
+                    Contains(HasSubstr("--field-manager=flux-client-side-apply"))));
 }
 
 TEST(Follow, AUnitOnTheVolumeMovesWithItOrIsTheClientsService) {

@@ -90,6 +90,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(k8s, K8sFacts, claims),
       FACT(k8s, K8sFacts, volumes),
       FACT(k8s, K8sFacts, budgets),
+      FACT(k8s, K8sFacts, path),
       FACT(k8s, K8sFacts, outdated_traefik),
       losable("page", &ServiceFacts::page),
       losable("login", &ServiceFacts::login),
@@ -116,6 +117,14 @@ LintFacts with_defect(std::string_view rule) {
   if (rule == "service.maintenance") world.service().maintenance = true;
   if (rule == "service.certificate") world.service().certificate_days = 3;
   if (rule == "service.plain-text") world.service().config.url = "http://cloud.example/";
+  if (rule == "path.one-node") {
+    world.plant("load", "k8s", R"("app":"coredns")", R"("k8s-app":"kube-dns")");
+    world.plant("load", "k8s", R"("nodeName":"load")", R"("nodeName":"prod")");
+  }
+  if (rule == "path.failback") {
+    world.plant("load", "k8s", R"("volume":"cloud")", "");
+    world.cluster().runbook.emplace().restore.emplace_back().run = {"kubectl", "scale"};
+  }
   LintFacts facts = world.facts();
   if (rule.ends_with("-path"))
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();

@@ -61,12 +61,12 @@ TEST(LintRules, FindInTheHealthyLabOnlyWhatIsTrue) {
 }
 
 TEST(LintRules, EachHasItsPlantedDefect) {
-  // Those are below, or in upgrade_test.cpp.
-  std::set<std::string_view> planted{"host.reachable",          "drbd.quorum-of-two",
-                                     "service.answers",         "service.login",
-                                     "service.maintenance",     "service.certificate",
-                                     "service.plain-text",      "service.durable-uploads",
-                                     "upgrade.kubernetes-path", "upgrade.service-path"};
+  // Those are below, or in upgrade_test.cpp or missing_facts_test.cpp.
+  std::set<std::string_view> planted{
+      "host.reachable",       "drbd.quorum-of-two",      "service.answers",
+      "service.login",        "service.maintenance",     "service.certificate",
+      "service.plain-text",   "service.durable-uploads", "upgrade.kubernetes-path",
+      "upgrade.service-path", "path.one-node",           "path.failback"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";

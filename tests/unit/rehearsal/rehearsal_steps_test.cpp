@@ -4,6 +4,7 @@
 
 #include "harness/core/hash.h"
 #include "harness/core/json.h"
+#include "harness/kubernetes/objects.h"
 #include "harness/load/ledger.h"
 #include "harness/rehearsal/owed_files.h"
 #include "harness/rehearsal/pod.h"

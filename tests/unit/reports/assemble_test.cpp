@@ -212,7 +212,7 @@ TEST(Assemble, ANodeThatWasOnlyCutOffDidNotStart) {
 TEST(Assemble, UsersDoNotWaitForRedundancy) {
   const RunReport report = assembled(mocks::kill_prod({.service_up_s = 145, .end_s = 170}));
   EXPECT_THAT(report.why, HasSubstr("That time included"));
-  EXPECT_THAT(report.why, HasSubstr("25.7 s waiting for the service to answer"));
+  EXPECT_THAT(report.why, HasSubstr("25.7 s that are unexplained")) << "no start was recorded";
   EXPECT_THAT(report.why, Not(HasSubstr("redundancy")));
 }
 

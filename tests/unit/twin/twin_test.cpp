@@ -151,6 +151,20 @@ TEST(Twin, RunsKubernetesWithTheClustersTimeouts) {
   EXPECT_EQ(lab->overlays, owner->overlays);
 }
 
+TEST(Twin, OfAStockK3sHasItsPodsOnTheSameNodes) {
+  const Cluster home = parse_cluster(kHome, "home.yaml").value();
+  UserPath path = path_of(home);
+  path.add({HopKind::ingress, "Traefik", {"prod"}});
+  path.add({HopKind::dns, "CoreDNS", {"mirror", "load"}});
+  path.kubernetes = {{"prod", {.memory_bytes = 8e9}}, {"mirror", {.memory_bytes = 32e9}}};
+  const auto lab = read_back(*twin_of(home, facts("9.2.4"), {}, {}, LabK3s(), path));
+  ASSERT_TRUE(lab) << to_string(lab.error());
+  EXPECT_THAT(topology_text(*lab),
+              testing::HasSubstr("stock: {traefik: [prod], coredns: [load, mirror]}"));
+  EXPECT_GT(lab->find("mirror")->memory_bytes, lab->find("prod")->memory_bytes);
+  EXPECT_EQ(lab->overlays, load_topology(*named_topology("stock-k3s"))->overlays);
+}
+
 TEST(Twin, HasWhatOpenCloudNeedsToStart) {
   const auto lab = read_back(*twin({.opencloud = true}));  // without the environment variable
   ASSERT_TRUE(lab) << to_string(lab.error());

@@ -1,5 +1,5 @@
 // api_lists: each list is parsed when it is first needed.
-#include "harness/init/api_lists.h"
+#include "harness/kubernetes/api_lists.h"
 
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
@@ -34,20 +34,27 @@ const nlohmann::json& ApiLists::item(const std::string& section, const std::stri
   return kNone;
 }
 
+const nlohmann::json& ApiLists::bound_volume(const nlohmann::json& volume,
+                                             const std::string& name_space) const {
+  const std::string claim = json_text_at(volume, {"persistentVolumeClaim", "claimName"});
+  return item("persistent-volumes", "",
+              json_text_at(item("claims", name_space, claim), {"spec", "volumeName"}));
+}
+
 void ApiLists::add_storage(const nlohmann::json& pod_spec, const std::string& name_space,
                            PodStorage& storage) const {
   for (const nlohmann::json& volume : json_at(pod_spec, {"volumes"})) {
     if (only_watches_host(pod_spec, volume)) continue;
-    const nlohmann::json* source = &volume;
-    if (const std::string claim = json_text_at(volume, {"persistentVolumeClaim", "claimName"});
-        !claim.empty()) {
-      const std::string bound =
-          json_text_at(item("claims", name_space, claim), {"spec", "volumeName"});
-      source = &json_at(item("persistent-volumes", "", bound), {"spec"});
+    const nlohmann::json& bound = bound_volume(volume, name_space);
+    const nlohmann::json* source = bound.is_null() ? &volume : &json_at(bound, {"spec"});
+    for (const char* kind : {"hostPath", "local"}) {
+      const std::string path = json_text_at(*source, {kind, "path"});
+      if (path.empty()) continue;
+      add_once(storage.folders, path);
+      const std::string type = json_text_at(*source, {kind, "type"});
+      if (source->contains("local") || (!type.empty() && !type.ends_with("OrCreate")))
+        add_once(storage.required, path);
     }
-    for (const char* kind : {"hostPath", "local"})
-      if (const std::string path = json_text_at(*source, {kind, "path"}); !path.empty())
-        add_once(storage.folders, path);
     if (const std::string handle = json_text_at(*source, {"csi", "volumeHandle"}); !handle.empty())
       add_once(storage.csi_volumes, handle);
   }

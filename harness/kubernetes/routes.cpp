@@ -1,5 +1,5 @@
 // routes: from an Ingress, a Gateway's HTTPRoute or Traefik's IngressRoute to a Service and its pods.
-#include "harness/init/routes.h"
+#include "harness/kubernetes/routes.h"
 
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
@@ -51,6 +51,8 @@ struct Routes {
     route.pods.selector = label_selector(json_at(
         api.item("services", name_space, json_text_at(service, {"name"})), {"spec", "selector"}));
     if (route.pods.selector.empty()) return;
+    route.service = json_text_at(service, {"name"});
+    route.ingress_class = json_text_at(holder, {"spec", "ingressClassName"});
     for (const Json& pod : api.items("pods"))
       if (selects(route.pods, pod))
         api.add_storage(json_at(pod, {"spec"}), name_space, route.storage);

@@ -1,5 +1,5 @@
 // answers: splits the output of sections.sh.
-#include "harness/lint/answers.h"
+#include "harness/core/answers.h"
 
 #include "harness/core/text.h"
 

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/cluster/cluster.h"
-#include "harness/init/api_lists.h"
+#include "harness/kubernetes/api_lists.h"
 
 namespace ernstfall {
 

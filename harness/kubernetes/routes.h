@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "harness/cluster/cluster.h"
-#include "harness/init/api_lists.h"
+#include "harness/kubernetes/api_lists.h"
 
 namespace ernstfall {
 
@@ -13,6 +13,8 @@ struct Route {
   std::string url;  // with its path
   PodSelection pods;
   PodStorage storage = {};
+  std::string service = {};
+  std::string ingress_class = {};
 };
 
 std::vector<Route> read_routes(const ApiLists& api);

@@ -1,7 +1,9 @@
 // pod_owners: by owner references, Argo CD's list of resources, and Flux's labels.
-#include "harness/init/pod_owners.h"
+#include "harness/kubernetes/pod_owners.h"
 
+#include "harness/cluster/pods_runbook.h"
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 
 namespace ernstfall {
 namespace pod_owners {
@@ -19,6 +21,17 @@ Reference owner_of(const Json& object) {
   return {};
 }
 
+// An ApplicationSet removes the annotation that suspends its Application, unless it preserves it.
+std::string argo_manager(const ApiLists& api, const Json& application) {
+  const std::string name_space = object_namespace(application);
+  const Reference set = owner_of(application);
+  const Json& preserved = json_at(api.item("application-sets", name_space, set.name),
+                                  {"spec", "preservedFields", "annotations"});
+  if (set.kind == "applicationset" && !contains(preserved, Json(kArgoSuspends)))
+    return "applicationset/" + name_space + "/" + set.name;
+  return "application/" + name_space + "/" + object_name(application);
+}
+
 // Without selfHeal, Argo CD only shows a difference.
 std::string argo_application(const ApiLists& api, const std::string& kind, const Json& object) {
   for (const Json& application : api.items("applications"))
@@ -28,7 +41,7 @@ std::string argo_application(const ApiLists& api, const std::string& kind, const
           json_text_at(one, {"namespace"}) != object_namespace(object))
         continue;
       if (json_at(application, {"spec", "syncPolicy", "automated", "selfHeal"}) != true) return {};
-      return "application/" + object_namespace(application) + "/" + object_name(application);
+      return argo_manager(api, application);
     }
   // It may run in another cluster.
   const bool is_tracked =

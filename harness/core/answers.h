@@ -1,4 +1,4 @@
-// answers: what a program of `check` said about a node, section by section (sections.sh).
+// answers: what a script said about a node, section by section (harness/lint/sections.sh).
 #pragma once
 
 #include <map>

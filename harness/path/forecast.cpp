@@ -1,0 +1,146 @@
+// forecast: from Kubernetes' timings, the obstacles, and what the runbook does.
+#include "harness/path/forecast.h"
+
+#include <array>
+
+#include "harness/core/json.h"
+#include "harness/core/lists.h"
+#include "harness/core/units.h"
+#include "harness/kubernetes/objects.h"
+#include "harness/lang/stored.h"
+#include "harness/path/runbook_effects.h"
+
+namespace ernstfall {
+namespace {
+
+bool is_only_control_node(const Cluster& cluster, const std::string& node) {
+  return cluster.serves_from_pods() && nodes_with_api_key(cluster) == Argv{node};
+}
+
+Text why_nowhere_else(const Hop& hop) {
+  for (const Obstacle& obstacle : hop.obstacles)
+    if (obstacle.stage != Obstacle::Stage::pull) return labelled(obstacle.node, obstacle.what);
+  return {};
+}
+
+HopLoss loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& hop,
+                     const std::string& node) {
+  using Until = HopLoss::Until;
+  if (is_only_control_node(cluster, node)) return {hop, Until::node_back};
+  if (!hop.is_only_on(node)) return {hop, Until::not_ready, path.node_grace_ms};
+  if (hop.spares.empty()) return {hop, Until::node_back, 0, why_nowhere_else(hop)};
+  const std::vector<OperatorStep> steps = runbook_of(cluster).steps;
+  if (node == path.primary &&
+      ((hop.follows_volume && !hop.stays_ms) || replaces_pods(steps, hop))) {
+    const auto calls = std::ranges::count_if(
+        steps, [](const OperatorStep& step) { return contains(step.run, "kubectl"); });
+    return {hop, Until::failover, hop.start_ms + (path.kubectl_ms * static_cast<double>(calls))};
+  }
+  if (!hop.stays_ms) return {hop, Until::node_back, 0, Msg::loss_never_evicted};
+  return {hop, Until::eviction, path.node_grace_ms + *hop.stays_ms + hop.start_ms};
+}
+
+}  // namespace
+
+std::string_view HopLoss::until_name() const {
+  constexpr std::array<std::string_view, 4> kNames{"not-ready", "failover", "eviction",
+                                                   "node-back"};
+  return kNames.at(static_cast<std::size_t>(until));
+}
+
+Text HopLoss::how_long() const {
+  const FigureValue time{
+      format_roughly(std::chrono::milliseconds(static_cast<std::int64_t>(wait_ms)))};
+  if (until == Until::not_ready) return {Msg::loss_some_requests, {time}};
+  if (until == Until::eviction) return {Msg::loss_eviction, {time}};
+  if (until == Until::node_back)
+    return with_note(hop.is_only_on(hop.nodes.front()) ? Msg::loss_node_back : Msg::loss_partly,
+                     why);
+  return wait_ms > 0 ? Text(Msg::loss_after_failover, {time}) : Text(Msg::loss_failover);
+}
+
+NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::string& node) {
+  NodeLoss loss{node, {}, contains(path.standbys, node), is_only_control_node(cluster, node)};
+  for (const Hop& hop : path.hops) {
+    // A webhook matters only when the service needs a new pod.
+    if (!contains(hop.nodes, node) || (hop.kind == HopKind::admission && node != path.primary))
+      continue;
+    if (hop.has_pods())
+      loss.hops.push_back(loss_of_pods(path, cluster, hop, node));
+    else if (hop.is_only_on(node))
+      loss.hops.push_back(
+          {hop, hop.spares.empty() ? HopLoss::Until::node_back : HopLoss::Until::failover});
+  }
+  std::ranges::stable_sort(loss.hops, std::greater(),
+                           [](const HopLoss& one) { return std::pair(one.until, one.wait_ms); });
+  return loss;
+}
+
+std::vector<PathFinding> lone_pods(const UserPath& path, const Cluster& cluster) {
+  std::vector<PathFinding> found;
+  const Hop* entry = path.find(HopKind::entry);
+  for (const Hop& hop : path.hops) {
+    if (!hop.has_pods() || hop.kind == HopKind::pod || hop.nodes.empty() ||
+        path.kubernetes.size() < 2)
+      continue;
+    const std::string& node = hop.nodes.front();
+    const bool is_needed_anyway =
+        entry != nullptr ? entry->is_only_on(node) : is_only_control_node(cluster, node);
+    if (!hop.is_only_on(node) ||
+        (node != path.primary && (is_needed_anyway || hop.kind == HopKind::admission)))
+      continue;
+    HopLoss loss = loss_of_pods(path, cluster, hop, node);
+    if (loss.until == HopLoss::Until::failover) {
+      if (hop.on_volume) continue;
+      loss.wait_ms = 0;  // a measured time would make it a new finding every night
+    }
+    found.push_back(
+        {&hop, with_note({Msg::path_lone_what, {inner(hop.title()), node, inner(loss.how_long())}},
+                         hop.is_certain ? Text() : Msg::hop_if_needed)});
+  }
+  return found;
+}
+
+std::vector<PathFinding> blocked_pods(const UserPath& path) {
+  std::vector<PathFinding> found;
+  for (const Hop& hop : path.hops) {
+    if (!hop.on_volume &&
+        (!hop.spares.empty() || (hop.kind != HopKind::pod && !hop.is_only_on(path.primary))))
+      continue;
+    for (const Obstacle& obstacle : hop.obstacles)
+      if (path.standbys.empty() || contains(path.standbys, obstacle.node))
+        found.push_back(
+            {&hop,
+             {Msg::path_blocked_what, {inner(hop.title()), obstacle.node, inner(obstacle.what)}}});
+  }
+  return found;
+}
+
+PodFailover forecast_failover(const UserPath& path, const Cluster& cluster) {
+  PodFailover failover;
+  for (const HopLoss& loss : forecast_loss(path, cluster, path.primary).hops) {
+    if (!loss.hop.has_pods() || !loss.hop.is_certain) continue;
+    if (failover.slowest.empty()) failover.slowest = loss.hop.title();
+    if (loss.until == HopLoss::Until::node_back && failover.blocked.empty())
+      failover.blocked = {Msg::loss_of_hop, {inner(loss.hop.title()), inner(loss.how_long())}};
+    double& longest =
+        loss.until == HopLoss::Until::failover ? failover.start_ms : failover.eviction_ms;
+    longest = std::max(longest, loss.wait_ms);
+    if (loss.hop.on_volume) failover.start_ms = std::max(failover.start_ms, loss.hop.start_ms);
+  }
+  return failover;
+}
+
+Json pod_failover_to_json(const PodFailover& failover) {
+  return put_message(
+      "slowest", failover.slowest,
+      put_message("blocked", failover.blocked,
+                  {{"start_ms", failover.start_ms}, {"eviction_ms", failover.eviction_ms}}));
+}
+
+PodFailover pod_failover_from_json(const Json& fields) {
+  return {number_of(fields, "start_ms").value_or(0), number_of(fields, "eviction_ms").value_or(0),
+          message_at(fields, "slowest"), message_at(fields, "blocked")};
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,15 @@
+// pod_hops: follows the user's path through Kubernetes. Pure.
+#pragma once
+
+#include "harness/kubernetes/api_lists.h"
+#include "harness/path/path.h"
+
+namespace ernstfall {
+
+// An error if a list that the path rests on could not be read.
+Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api);
+// Takes in which of the pods' required folders a node without the volume lacks.
+void note_missing_folders(UserPath& path, const Cluster& cluster, const std::string& node,
+                          const Argv& missing);
+
+}  // namespace ernstfall

@@ -1,0 +1,23 @@
+// runbook_effects: what a runbook does to pods, as far as its commands show it.
+#pragma once
+
+#include "harness/cluster/pods_runbook.h"
+#include "harness/path/path.h"
+
+namespace ernstfall {
+
+bool failover_mentions(const Cluster& cluster, const std::string& word);
+// Whether the steps end the hop's pods on a lost node, so that nobody waits for their eviction.
+bool replaces_pods(const std::vector<OperatorStep>& steps, const Hop& hop);
+// What a runbook has to know to steer this path's pods between the Primary and `standby`.
+PodSteering steering_for(const UserPath& path, const std::string& standby);
+
+struct FailbackDefect {
+  Text what;
+  std::string lines;  // to add to `restore`, with comments that say where
+};
+// None if the failback should work, or calls a program of which nothing is known.
+std::optional<FailbackDefect> failback_defect(const UserPath& path, const Cluster& cluster,
+                                              const Runbook& runbook);
+
+}  // namespace ernstfall

@@ -1,0 +1,13 @@
+// course: when each hop worked, from what the run recorded about nodes, pods and DRBD.
+#pragma once
+
+#include "reports/analysis/recovery/steps.h"
+#include "reports/analysis/run/run_report.h"
+
+namespace ernstfall {
+
+// The fields of kinds::kPath; null for a run without it.
+Json recorded_path(const History& history);
+std::vector<HopCourse> courses_of(const RecoveryInput& run, const RecoverySteps& recovery);
+
+}  // namespace ernstfall

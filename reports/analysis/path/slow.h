@@ -1,0 +1,13 @@
+// slow: tells a service that answers too slowly from one that is down.
+#pragma once
+
+#include "harness/history/history.h"
+
+namespace ernstfall {
+
+// The start of the last part of an outage, in which the health page answered while the requests of
+// `probe` ran into their timeout. None if that part is too short to tell.
+std::optional<TimeNs> only_slow_from(const History& history, const Source& probe, TimeNs down,
+                                     TimeNs up);
+
+}  // namespace ernstfall

@@ -1,0 +1,109 @@
+// user_path: a row for each hop and a column for each node, and the same in words.
+#include "reports/pages/user_path.h"
+
+#include "harness/core/lists.h"
+#include "harness/lang/messages.h"
+#include "reports/writers/markup.h"
+
+namespace ernstfall {
+namespace {
+
+class PathPicture {
+ public:
+  PathPicture(const LintReport& report, Language language)
+      : hops_(report.path.hops), nodes_(report.nodes), language_(language) {
+    for (const Hop& hop : hops_)
+      for (const std::string& node : hop.nodes) add_once(nodes_, node);
+  }
+
+  std::string svg() {
+    const std::size_t height = y_of(hops_.size()) - (kRow / 4);
+    for (const std::string& node : nodes_)
+      back_ += fmt::format(
+          R"(<rect x="{}" y="0" width="{}" height="{}" rx="8"/><text class="node" x="{}" y="22">{}</text>)",
+          x_of(node) - (kColumn / 2) + 4, kColumn - 8, height, x_of(node),
+          escape_html(elide(node, 14)));
+    for (std::size_t row = 0; row < hops_.size(); ++row) draw_hop(row);
+    return fmt::format(
+        R"(<div class="path"><svg role="img" aria-label="{}" width="{}" height="{}">{}{}</svg></div>)",
+        escape_html(say(language_, Msg::path_title)), kLabels + (kColumn * nodes_.size()), height,
+        back_, marks_);
+  }
+
+ private:
+  static constexpr std::size_t kLabels = 290;
+  static constexpr std::size_t kColumn = 110;
+  static constexpr std::size_t kRow = 34;
+
+  static std::size_t y_of(std::size_t row) { return 52 + (kRow * row); }
+  std::size_t x_of(const std::string& node) const {
+    return kLabels + (kColumn / 2) +
+           (kColumn * static_cast<std::size_t>(std::ranges::find(nodes_, node) - nodes_.begin()));
+  }
+
+  void draw_hop(std::size_t row) {
+    const Hop& hop = hops_[row];
+    const std::size_t y = y_of(row);
+    marks_ += fmt::format(R"(<text x="{}" y="{}">{}</text>)", hop.is_need() ? 16 : 0, y + 5,
+                          escape_html(elide(say(language_, hop.title()), 40)));
+    for (const std::string& node : nodes_) {
+      if (contains(hop.nodes, node) || contains(hop.spares, node))
+        marks_ += fmt::format(R"(<circle class="{}" cx="{}" cy="{}" r="7"/>)",
+                              contains(hop.nodes, node) ? "here" : "spare", x_of(node), y);
+      else if (contains(hop.obstacles, &Obstacle::node, node))
+        marks_ += fmt::format(R"(<path class="blocked" d="M{},{} l12,12 m0,-12 l-12,12"/>)",
+                              x_of(node) - 6, y - 6);
+    }
+    if (hop.nodes.empty()) return;
+    for (const std::string& from : hops_[previous_].nodes)
+      for (const std::string& to : hop.nodes)
+        if (previous_ != row)
+          back_ += fmt::format(R"(<path class="{0}" d="M{1},{2} C{1},{3} {4},{3} {4},{5}"/>)",
+                               hop.is_need() ? "need" : "way", x_of(from), y_of(previous_),
+                               y - (kRow / 2), x_of(to), y);
+    if (!hop.is_need()) previous_ = row;
+  }
+
+  const std::vector<Hop>& hops_;
+  Argv nodes_;
+  Language language_;
+  std::size_t previous_ = 0;  // the last row that a request has passed
+  std::string back_;
+  std::string marks_;
+};
+
+// Hops that are away equally long share a line.
+std::vector<Text> loss_lines(const NodeLoss& loss) {
+  std::vector<Text> lines;
+  std::vector<Text> titles;
+  for (std::size_t i = 0; i < loss.hops.size(); ++i) {
+    const HopLoss& one = loss.hops[i];
+    titles.push_back(with_note(one.hop.title(), one.hop.is_certain ? Text() : Msg::hop_if_needed));
+    if (i + 1 == loss.hops.size() || loss.hops[i + 1].how_long() != one.how_long())
+      lines.push_back(labelled({Msg::name_only, {std::exchange(titles, {})}}, one.how_long()));
+  }
+  if (loss.is_only_control) lines.emplace_back(Msg::loss_control);
+  if (loss.has_second_copy) lines.emplace_back(Msg::loss_second_copy);
+  if (lines.empty()) lines.emplace_back(Msg::loss_nothing);
+  return lines;
+}
+
+}  // namespace
+
+Section path_section(const LintReport& report, const View& view) {
+  if (report.losses.empty()) return {};
+  Table table{Msg::loss_title, {{Msg::loss_node}, {Msg::loss_takes}}};
+  table.is_grid = true;
+  for (const NodeLoss& loss : report.losses) {
+    std::string node = loss.node;
+    for (const Text& line : loss_lines(loss)) table.rows.push_back({std::exchange(node, {}), line});
+  }
+  Section section{Msg::path_title,
+                  {Picture{{}, PathPicture(report, view.language).svg(), Msg::path_legend}, table}};
+  if (!report.path.unread.empty())
+    section.parts.emplace_back(
+        Paragraph{{Msg::path_unread, {join(report.path.unread, ", ")}}, Weight::small});
+  return section;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,11 @@
+// user_path: the path over the nodes, and what each node's loss takes away.
+#pragma once
+
+#include "harness/lint/lint.h"
+#include "reports/pages/run_words.h"
+
+namespace ernstfall {
+
+Section path_section(const LintReport& report, const View& view);
+
+}  // namespace ernstfall
