@@ -50,6 +50,15 @@ bool breaks_pod_security(const Json& pod, const std::string& level) {
          });
 }
 
+// A runbook may move a label, but not a node's name.
+std::string cure_for_affinity(const Json& required) {
+  for (const Json& term : json_at(required, {"nodeSelectorTerms"}))
+    for (const Json& expression : json_at(term, {"matchExpressions"}))
+      if (const std::string key = text_of(expression, "key"); key != "kubernetes.io/hostname")
+        return key + "=";
+  return {};
+}
+
 class ObstacleSearch {
  public:
   ObstacleSearch(const ApiLists& api, const OwnedPod& pod, const Json& node,
@@ -129,15 +138,18 @@ class ObstacleSearch {
         add({Msg::obstacle_selector,
              {fmt::format("nodeSelector {}={}", key, json_text_at(value, {}))}},
             key == "kubernetes.io/hostname" ? "nodeSelector" : key + "=");
-    if (!matches_node(json_at(spec_, {"affinity", "nodeAffinity", kRequiredAffinity}), node_))
-      add({Msg::obstacle_selector, {"nodeAffinity"}}, "label");
+    const Json& required = json_at(spec_, {"affinity", "nodeAffinity", kRequiredAffinity});
+    if (!matches_node(required, node_))
+      add({Msg::obstacle_selector, {"nodeAffinity"}}, cure_for_affinity(required));
   }
 
   void check_volumes() {
     for (const Json& volume : json_at(spec_, {"volumes"})) {
       const Json& bound = api_.bound_volume(volume, namespace_);
-      if (!matches_node(json_at(bound, {"spec", "nodeAffinity", "required"}), node_))
-        add({Msg::obstacle_volume, {object_name(bound), text_of(spec_, "nodeName")}}, "label");
+      const Json& required = json_at(bound, {"spec", "nodeAffinity", "required"});
+      if (!matches_node(required, node_))
+        add({Msg::obstacle_volume, {object_name(bound), text_of(spec_, "nodeName")}},
+            cure_for_affinity(required));
       const std::string claim = json_text_at(volume, {"persistentVolumeClaim", "claimName"});
       if (json_at(api_.item("claims", namespace_, claim), {"metadata"})
               .contains("deletionTimestamp"))

@@ -196,7 +196,7 @@ inline const Planted kPlanted[] = {
      "cloud-data: only on prod"},
     {"path.standby", "load", "k8s", R"("values":["prod","mirror"])", R"("values":["prod"])",
      "the service's pod on mirror: its volume cloud-data is bound to prod"},
-    {"path.stray-pod", "load", "k8s", R"("volume":"cloud")", "",
+    {"path.stray-pod", "load", "k8s", R"("serves":"cloud")", "",
      "the service's pod may be put on mirror"},
     {"k8s.no-readiness", "load", "k8s", R"("readinessProbe")", R"("startupProbe")",
      "default/cloud-d5fbb8c75-mn4v7"},

@@ -77,6 +77,8 @@ class LintWorld {
     config.url = "https://cloud.example/";
     config.pods = PodSelection{"default", "app=cloud"};
     cluster_.service = config;
+    cluster_.runbook.emplace().steps.emplace_back().run =
+        words_of("kubectl label node mirror serves=cloud");
     service_ = ServiceFacts{config, 200, 207, 60, false, 200};
     service_->product = kOpenCloudProduct;
     service_->version = "4.0.1";

@@ -122,7 +122,7 @@ LintFacts with_defect(std::string_view rule) {
     world.plant("load", "k8s", R"("nodeName":"load")", R"("nodeName":"prod")");
   }
   if (rule == "path.failback") {
-    world.plant("load", "k8s", R"("volume":"cloud")", "");
+    world.plant("load", "k8s", R"("serves":"cloud")", "");
     world.cluster().runbook.emplace().restore.emplace_back().run = {"kubectl", "scale"};
   }
   LintFacts facts = world.facts();
