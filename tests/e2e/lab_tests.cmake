@@ -26,6 +26,8 @@ set(tier release)
 lab_test(owner 320 owner LOAD machine
          COVERS harness/kubernetes/ harness/faults/k8s/ harness/rehearsal/pod harness/run/preflight harness/run/state/state
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
+lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
+         COVERS harness/path/ harness/cluster/pod_steering harness/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
 lab_test(steps 1200 steps take wrong_keys lost_witness "drops 4 7 8.5" power_cut roll_back LOAD machine
          COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
@@ -82,6 +84,11 @@ lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/pr
 lab_test(k3s 790 k3s COVERS harness/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
 lab_test(quorum 630 quorum COVERS lab/drbd_modules lab/topologies/quorum tests/e2e/faults-drbd9)
 lab_test(owner_takeover 340 owner_takeover LOAD machine COVERS lab/topologies/owner-takeover)
+lab_test(stock_questions 1400 stock questions four_faults LOAD machine COVERS lab/topologies/stock-k3s)
+lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_root_disk killed_in_drain LOAD machine
+         COVERS harness/faults/k8s/ harness/run/recovery/steer_pods harness/run/recovery/kubelet_limits)
+lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_prod image_not_on_mirror volume_bound_to_prod
+         LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
 lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
 lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
 lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet)
