@@ -11,6 +11,11 @@ victims() { # NODE
     sort -k 2,2 | if [ "$count" = 0 ]; then cat; else head -n "$count"; fi
 }
 owners() { awk '{print $8}' "$keep/victims" | sort -u; }
+# After a partition, K3s' tunnel to the kubelet loses a request.
+running_on() { # NODE
+  for _ in 1 2; do ! kube 20 get --raw "/api/v1/nodes/$1/proxy/runningpods/" 2>/dev/null || return 0; done
+  return 1
+}
 # Those of the pods that the API still has.
 not_gone() {
   all=$(pods -n "$ns") || no "the API does not tell the pods"
@@ -35,7 +40,7 @@ ready() {
   slow=$(printf '%s\n' "$list" | awk -v grace="$grace" 'grace == "own" && $9 > 45 {print $2 " (" $9 " s)"}')
   [ -z "$slow" ] || no "these pods may take longer to end than anybody waits here: $(echo $slow); k8s.pod-kill does not ask them"
   for on in $(printf '%s\n' "$list" | awk '{print $4}' | sort -u); do
-    kube 20 get --raw "/api/v1/nodes/$on/proxy/runningpods/" >/dev/null 2>&1 || no "the kubelet of node $on does not tell what it runs"
+    running_on "$on" >/dev/null || no "the kubelet of node $on does not tell what it runs"
   done
 }
 
@@ -56,7 +61,7 @@ confirm() {
   left=$(not_gone) || exit 1
   [ -z "$left" ] || no "the API still has $(echo $left)"
   for on in $(awk '{print $4}' "$keep/victims" | sort -u); do
-    running=$(kube 20 get --raw "/api/v1/nodes/$on/proxy/runningpods/" 2>/dev/null) || no "the kubelet of node $on does not tell what it runs"
+    running=$(running_on "$on") || no "the kubelet of node $on does not tell what it runs"
     for uid in $(awk -v on="$on" '$4 == on {print $3}' "$keep/victims"); do
       case $running in *"\"$uid\""*) no "the kubelet of node $on still runs $uid" ;; esac
     done
