@@ -1,4 +1,5 @@
 // lab_down: stops a lab's processes and optionally deletes its files.
+#include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/machines/container.h"
 #include "lab/machines/libvirt.h"
@@ -14,6 +15,7 @@ Status lab_down(const std::string& lab, bool purge) {
   const Deadline deadline = Deadline::after(std::chrono::seconds(30));
   if (const auto topology = store.topology(); topology && topology->libvirt)
     ERNSTFALL_CHECK(end_libvirt_lab(store, *topology, purge));
+  if (const auto k3d = K3dLab::open(lab)) ERNSTFALL_CHECK(k3d->down(purge));
   for (const ProcessId& process : marked_processes(folder))
     ERNSTFALL_CHECK(kill_process(process, deadline));
   remove_container_groups(lab);

@@ -1,4 +1,7 @@
 // lab_node: one machine of a lab: how it is reached, its power and its console.
+#include <unistd.h>
+
+#include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/machines/choose.h"
 #include "lab/machines/machine.h"
@@ -25,6 +28,13 @@ Result<std::unique_ptr<Machine>> machine_of(const std::string& lab, const std::s
 }  // namespace
 
 Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std::string& node) {
+  if (const auto k3d = K3dLab::open(lab)) {
+    ERNSTFALL_TRY(const std::string container, k3d->container_of(node));
+    // As with ssh, a further word is a line for the shell.
+    const bool has_terminal = ::isatty(STDIN_FILENO) != 0 && ::isatty(STDOUT_FILENO) != 0;
+    return Argv{"docker", "exec", has_terminal ? "-it" : "-i", container,
+                "sh",     "-c",   R"(eval "${1:-exec sh}")",   "sh"};
+  }
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
   ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
@@ -44,6 +54,7 @@ Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std:
 
 Status lab_power(const std::string& lab, const std::string& node, LabPower what, Deadline deadline,
                  const std::stop_token& stop) {
+  if (const auto k3d = K3dLab::open(lab)) return k3d->power(node, what, deadline, stop);
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
   ERNSTFALL_TRY(const LabNode* found, node_of_lab(topology, lab, node));
@@ -59,12 +70,14 @@ Status lab_power(const std::string& lab, const std::string& node, LabPower what,
 }
 
 Result<bool> lab_power_status(const std::string& lab, const std::string& node) {
+  if (const auto k3d = K3dLab::open(lab)) return k3d->is_on(node);
   ERNSTFALL_TRY(const auto machine, machine_of(lab, node));
   return machine->is_on({});
 }
 
 Result<std::string> lab_console(const std::string& lab, const std::string& node,
                                 const std::stop_token& stop) {
+  if (const auto k3d = K3dLab::open(lab)) return k3d->console(node, stop);
   ERNSTFALL_TRY(const auto machine, machine_of(lab, node));
   return machine->console(stop);
 }

@@ -1,5 +1,6 @@
 // lab_status: what a lab consists of and whether it is up; nothing is changed.
 #include "lab/drbd_modules.h"
+#include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/machines/choose.h"
 #include "lab/machines/machine.h"
@@ -10,6 +11,7 @@ namespace ernstfall {
 namespace fs = std::filesystem;
 
 Result<LabStatus> lab_status(const std::string& lab) {
+  if (const auto k3d = K3dLab::open(lab)) return k3d->status();
   LabStatus status;
   status.name = lab;
   const auto store = LabStore::open(lab);
@@ -43,6 +45,7 @@ Result<std::string> lab_kernel(const fs::path& topology_file, const Say& say,
   ERNSTFALL_TRY(const fs::path file,
                 named_topology(topology_file.empty() ? "homelab" : topology_file));
   ERNSTFALL_TRY(const Topology topology, load_topology(file));
+  if (topology.k3d) return "the nodes of k3d share this machine's kernel\n";
   return describe_kernels(topology, say, stop);
 }
 

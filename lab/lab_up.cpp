@@ -10,6 +10,7 @@
 #include "lab/drbd_modules.h"
 #include "lab/guest.h"
 #include "lab/identity.h"
+#include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/machines/choose.h"
 #include "lab/machines/libvirt.h"
@@ -273,14 +274,17 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
     has_machines = state && !state->machines.empty() && !options.fresh;
     const auto known = existing->topology();
     const auto known_text = read_file(existing->file("topology.yaml"));
-    if (!options.fresh && known && known_text && *known_text != text)
+    if (known && known_text && *known_text != text &&
+        (!options.fresh || known->k3d.has_value() != topology.k3d.has_value()))
       return fail(Errc::refused, "lab {} was made from another topology; first: {}", name,
                   lab_command("down --purge", name));
     if (has_machines) {
       ERNSTFALL_TRY(topology, load_topology(file, existing->given_programs()));
     }
   }
-  if (!has_machines) {
+  if (topology.k3d) {
+    ERNSTFALL_CHECK(K3dLab::check_this_machine(name, stop));
+  } else if (!has_machines) {
     ERNSTFALL_CHECK(check_this_machine(topology, stop));
     ERNSTFALL_CHECK(find_drbd_modules(topology));
   }
@@ -288,6 +292,7 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop) {
   ERNSTFALL_CHECK(store.remember(topology.given));
   if (file != store.file("topology.yaml"))
     ERNSTFALL_CHECK(write_file_atomic(store.file(kTopologyPath), fs::absolute(file).string()));
+  if (topology.k3d) return K3dLab(store).up(*topology.k3d, options, stop);
   ERNSTFALL_CHECK(BringUp(store, topology, options, stop).execute());
   ERNSTFALL_TRY(const LabState state, store.state());
   ERNSTFALL_TRY(Guests guests, Guests::open(store, topology));

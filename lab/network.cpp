@@ -136,7 +136,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
 Status enter_lab_namespace(const std::string& lab) {
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
-  if (topology.libvirt) return {};
+  if (topology.libvirt || topology.k3d) return {};
   ERNSTFALL_TRY(const ProcessId process, holder(store));
   const std::string net = namespace_file(process.pid, "net");
   if (same_namespace(net, "/proc/self/ns/net")) return {};

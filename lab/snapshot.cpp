@@ -5,6 +5,7 @@
 
 #include "harness/core/parallel.h"
 #include "lab/guest.h"
+#include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/network.h"
 
@@ -77,6 +78,9 @@ Status save_all(const std::string& lab, const std::stop_token& stop, const Say& 
 }
 
 Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const Say& say) {
+  if (K3dLab::open(lab))
+    return fail(Errc::usage, "a k3d lab has no snapshots; to make it anew: {}",
+                lab_command("reset", lab));
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
   ERNSTFALL_TRY(const LabState state, store.state());
@@ -97,6 +101,8 @@ Status lab_snapshot(const std::string& lab, const std::stop_token& stop, const S
 }
 
 Status lab_reset(const std::string& lab, const std::stop_token& stop, const Say& say) {
+  if (K3dLab::open(lab))
+    return lab_up({.name = lab, .topology = {}, .fresh = true, .say = say}, stop);
   ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
   ERNSTFALL_TRY(const Topology topology, store.topology());
   ERNSTFALL_TRY(const LabState state, store.state());

@@ -11,6 +11,7 @@
 
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/text.h"
+#include "lab/k3d/k3d_key.h"
 #include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
 #include "lab/topology_life.h"
@@ -96,6 +97,8 @@ class TopologyKeys {
               required("name: `a-z`, `0-9`, `-`, at most 32"));
     if (!is_lab_name(lab.name))
       keys.refuse("lab", "lab: expected a name of a-z, 0-9 and -, at most 32 long");
+    k3d_key(keys, lab, with_overlays_ ? folder_ : "");
+    if (lab.k3d && keys.reading()) return;
     keys.text("network", lab.network, {yaml::text_like("^[0-9.]+[.]0/[0-9]+$")},
               "IPv4, /8 to /29, ending in `.0`; the host takes the first address. Visible only in "
               "the lab's network namespace");
@@ -118,8 +121,12 @@ class TopologyKeys {
                                          "32 long";
         }};
     const auto one = [&](Keys& inner, LabNode& value) { node(inner, value, lab); };
-    keys.named("nodes", lab.nodes, "node", one,
-               required("name (as for `lab`; the host name) -> node, at least one"), host_name);
+    About nodes("name (as for `lab`; the host name) -> node, at least one",
+                "required, unless there is `k3d`");
+    nodes.is_required = keys.reading();
+    keys.named("nodes", lab.nodes, "node", one, nodes, host_name);
+    keys.schema(
+        OrderedJson::parse(R"({"oneOf": [{"required": ["nodes"]}, {"required": ["k3d"]}]})"));
     keys.refuse_empty("nodes", "the lab has no nodes");
     keys.choice("timings", lab.default_timings, {"short", "default"},
                 "`short`, for quick tests, or `default`: those that DRBD and Kubernetes come with");

@@ -45,6 +45,15 @@ struct LabK3s {
   std::optional<StockK3s> stock;
 };
 
+// A cluster that k3d makes. Such a lab has none of the other parts of a topology.
+struct LabK3d {
+  std::string image;  // of K3s; empty: k3d's default
+  Argv arguments;
+  Argv manifests;
+  int port = 0;  // 0: a free one
+  std::uint64_t volume_bytes = 64U << 20U;
+};
+
 // Programs that Debian lacks and the user supplies. They decide what `auto` means in a topology.
 struct GivenPrograms {
   bool drbd_nine = false;
@@ -105,6 +114,7 @@ struct Topology {
   LabNeighbours neighbours;
   std::optional<LibvirtHost> libvirt;
   std::optional<LabK3s> k3s;
+  std::optional<LabK3d> k3d;
   // DRBD pair; empty resource: none.
   std::string drbd_resource;
   bool drbd_nine = false;                  // else 8.4, included in Debian's kernels

@@ -125,6 +125,8 @@ const ProbeType kNodeReach{
     .default_timeout = std::chrono::seconds(1),
     .make = node_reach::make_node_reach,
     .needs_node = true,
+    // A container's address can pass to another one during the run.
+    .applies = [](const Cluster&, const Node& node) { return !node.is_in_docker(); },
 };
 
 }  // namespace ernstfall

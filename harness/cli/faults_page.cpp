@@ -61,6 +61,7 @@ std::string fault_section(const FaultType& fault, const FaultFamily& family) {
   if (fault.takes != Takes::nothing)
     text += fault.takes == Takes::copy ? " Takes a copy." : " Takes the node and its copy.";
   if (fault.needs_own_kernel) text += " Not in containers.";
+  if (fault.works_in_docker) text += " Also [on k3d](../how-to/k3d.md#faults).";
   if (fault.destructive) text += " **May destroy data.**";
   text += fmt::format("\n\n* **Needs:** {}\n* **Confirmation:** {}\n* **Undo:** {}\n",
                       text_or_link(fault, family, &FaultType::precondition),

@@ -9,8 +9,7 @@ namespace ernstfall::cli {
 void add_init(CLI::App& app, Context& context) {
   const auto [command, options] = add_command<InitRequest>(
       app, context, "init", init_cluster, "read the nodes, write a cluster file, and run `check`");
-  command->add_option("nodes", options->nodes, "every node, as given to ssh: root@192.0.2.11")
-      ->required();
+  command->add_option("nodes", options->nodes, "every node, as given to ssh: root@192.0.2.11");
   command->add_option("--output", options->output, "the new file")->capture_default_str();
   command->add_option("--name", options->choice.name, "cluster name (default: the file name)");
   command->add_option("--url", options->choice.url,
@@ -37,6 +36,8 @@ void add_init(CLI::App& app, Context& context) {
       ->add_option("--time-scale", options->choice.time_scale,
                    "for slow nodes: multiplies every deadline")
       ->check(CLI::Range(1.0, 1000.0));
+  command->add_option("--k3d", options->k3d, "instead of nodes: the name of a k3d cluster")
+      ->excludes("nodes", "--power", "--identity", "--known-hosts", "--resource");
   add_language_option(*command, options->language);
 }
 

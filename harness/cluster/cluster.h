@@ -31,7 +31,7 @@ Result<std::string> read_secret(const SecretRef& secret);
 // How a node's power is switched. Each kind confirms the state that it set. A field is the key of
 // the same name in the cluster file; the kind determines which apply.
 struct PowerConfig {
-  enum class Kind { none, lab, command, libvirt, netcup, amt, redfish, ipmi };
+  enum class Kind { none, lab, command, libvirt, netcup, amt, redfish, ipmi, docker };
   Kind kind = Kind::none;
   std::string lab;  // lab: name of the lab; the node has the same name there
   // command: argv run on this machine; `status` prints "on" or "off" as its first word.
@@ -73,7 +73,10 @@ struct Node {
   bool has_role(std::string_view role) const;
   bool has_copy() const { return has_role("drbd-primary") || has_role("drbd-secondary"); }
   std::vector<std::string> addresses() const;  // all of them, `address` first
+  bool is_in_docker() const { return ssh.transport == Transport::docker; }
 };
+// Its address is the container's name, which is its name in Kubernetes too.
+Node docker_node(const std::string& name, const std::string& container);
 
 // A further resource that the service lies on. It runs on the same nodes as the first.
 struct FurtherResource {
@@ -118,6 +121,12 @@ struct Workload {
   bool is_cron_job() const { return name.starts_with("cronjob/"); }
 };
 
+// Containers that run without Kubernetes.
+struct ServiceContainers {
+  std::string engine = "docker";  // or "podman"
+  std::vector<std::string> names = {};
+};
+
 struct ServiceConfig {
   std::string url;              // user-facing URL: https://cloud.example/
   std::string resolve_address;  // connect there instead of asking DNS; empty: DNS
@@ -137,6 +146,8 @@ struct ServiceConfig {
   HealthRequest health = {};
   std::optional<Nanos> timeout = {};  // how long users wait for an answer
   Argv client = {};                   // instead of `url`: a program that stores and reads values
+  std::optional<ServiceContainers> containers = {};  // instead of `units` and `pods`
+  std::string volume = {};  // the mount point of its data, where there is no DRBD
 
   bool has_client() const { return !client.empty(); }
   // An own `files_path` may be open to everybody.
@@ -280,6 +291,12 @@ struct Cluster {
   std::vector<Cluster> further_resources() const;
   std::vector<Cluster> each_resource() const;  // the cluster itself, then those
   bool serves_from_pods() const { return service && service->pods; }
+  bool serves_from_containers() const { return service && service->containers; }
+  bool is_in_docker() const;  // whether any node is
+  // Several pods of the service are meant to run at once.
+  bool has_replicated_pods() const {
+    return !drbd && !workloads.empty() && workloads.front().replicas > 1;
+  }
   bool has_web_service() const { return service && !service->has_client(); }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // From the cluster file; defaults to the alerts of its Prometheus.

@@ -54,9 +54,9 @@ void keep_meaning(Keys& keys, SshAccess& ssh) {
 }
 
 void ssh_keys(Keys& keys, SshAccess& ssh) {
-  keys.choice(
-      "transport", ssh.transport, {"libssh2", "openssh", "local", "auto"},
-      "`auto` uses libssh2 if it can match `ssh`, otherwise `openssh`; `local` is this machine");
+  keys.choice("transport", ssh.transport, {"libssh2", "openssh", "local", "auto", "docker"},
+              "`auto` uses libssh2 if it can match `ssh`, otherwise `openssh`; `local` is this "
+              "machine; `docker` is the container that `host` names");
   keys.text("host", ssh.host, address_format(),
             {"host name, address or ssh_config alias", "`address`"});
   keys.integer("port", ssh.port, 1, 65535,
@@ -88,8 +88,10 @@ void node_keys(Keys& keys, Node& node) {
                                 : std::string();
   };
   keys.place(node.place);
-  keys.text("address", node.address, address_format(),
-            required("IP address or host name, for probes"));
+  keys.text(
+      "address", node.address, address_format(),
+      required(
+          "IP address or host name, for probes; with `transport: docker`, the container's name"));
   keys.words("addresses", node.more_addresses, {yaml::any_text().schema, ip_problem},
              "further IP addresses of the node (a storage network, IPv6): network faults between "
              "nodes hit all of them");
@@ -104,6 +106,8 @@ void node_keys(Keys& keys, Node& node) {
   if (keys.reading()) node.ssh.host = node.address;
   keys.mapping("ssh", node.ssh, ssh_keys, {"how to reach it", "see below"});
   power_key(keys, node);
+  if (node.power.kind == PowerConfig::Kind::docker && !node.is_in_docker())
+    keys.refuse("power", "power: the kind docker needs \"ssh: {transport: docker}\"");
 }
 
 void mount_key(Keys& keys, std::string& mount, const yaml::About& about) {
@@ -192,6 +196,8 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.mapping("guards", cluster.guards, guards, {"limits on what a run may do", "see below"});
   const auto drbd = [&](Keys& inner, DrbdConfig& value) { drbd_keys(inner, value, cluster); };
   keys.mapping("drbd", cluster.drbd, drbd, "the replicated resource");
+  if (cluster.is_in_docker())
+    keys.refuse("drbd", "drbd: nodes in Docker have no kernel of their own for it");
   const auto service = [&](Keys& inner, ServiceConfig& value) {
     service_keys(inner, value, cluster);
   };
@@ -281,6 +287,19 @@ std::vector<std::string> Node::addresses() const {
   std::vector<std::string> all{address};
   all.insert(all.end(), more_addresses.begin(), more_addresses.end());
   return all;
+}
+
+Node docker_node(const std::string& name, const std::string& container) {
+  Node node;
+  node.name = name;
+  node.address = node.ssh.host = container;
+  node.ssh.transport = Transport::docker;
+  node.power.kind = PowerConfig::Kind::docker;
+  return node;
+}
+
+bool Cluster::is_in_docker() const {
+  return std::ranges::any_of(nodes, &Node::is_in_docker);
 }
 
 bool Node::has_role(std::string_view role) const {

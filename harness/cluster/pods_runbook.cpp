@@ -159,12 +159,15 @@ std::vector<OperatorStep> restart_service(const Cluster& cluster) {
     std::ranges::move(start_workloads(cluster, "{control}"), std::back_inserter(steps));
     return steps;
   }
-  if (!cluster.service || cluster.service->units.empty()) return {};
-  return {{"restart the service",
-           "{service-node}",
-           {"systemctl", "restart", "{service}"},
-           seconds(120),
-           1}};
+  if (!cluster.service) return {};
+  Argv restart{"systemctl", "restart", "{service}"};
+  if (const auto& containers = cluster.service->containers) {
+    restart = containers->names;
+    restart.insert(restart.begin(), {containers->engine, "restart"});
+  } else if (cluster.service->units.empty()) {
+    return {};
+  }
+  return {{"restart the service", "{service-node}", restart, seconds(120), 1}};
 }
 
 bool has_runbook(const Cluster& cluster) {

@@ -12,7 +12,7 @@ using yaml::required;
 using PowerKind = PowerConfig::Kind;
 
 // In the order of the enum.
-constexpr std::array<std::pair<const char*, const char*>, 8> kPowerKinds{{
+constexpr std::array<std::pair<const char*, const char*>, 9> kPowerKinds{{
     {"none", "never switched; faults that need power are refused"},
     {"lab", "the lab machine of the same name"},
     {"command",
@@ -23,6 +23,7 @@ constexpr std::array<std::pair<const char*, const char*>, 8> kPowerKinds{{
     {"amt", "Intel AMT, through WS-Management with digest authentication"},
     {"redfish", "a management controller (BMC), through Redfish"},
     {"ipmi", "a management controller, with `ipmitool -I lanplus` (package `ipmitool`)"},
+    {"docker", "the container of a node with `transport: docker`; off is `docker kill`"},
 }};
 
 // `1` means the same as `"1"`.
@@ -51,6 +52,7 @@ void keys_of_kind(Keys& keys, PowerConfig& power) {
   const About password = required("the user's password");
   switch (power.kind) {
     case PowerKind::none:
+    case PowerKind::docker:
       return;
     case PowerKind::lab:
       return keys.text("lab", power.lab, required("name of the lab"));

@@ -41,6 +41,17 @@ void pod_keys(Keys& keys, PodSelection& pods) {
             required("their labels, such as `app=cloud` or `app=cloud,tier=web`"));
 }
 
+void container_keys(Keys& keys, ServiceContainers& containers) {
+  bool is_podman = containers.engine == "podman";
+  keys.choice("engine", is_podman, {"docker", "podman"}, "`docker` or `podman`, run by root");
+  containers.engine = is_podman ? "podman" : "docker";
+  keys.distinct_words("names", containers.names,
+                      yaml::like("^[A-Za-z0-9][-A-Za-z0-9_.]*$",
+                                 "; expected a container's name, as cloud-opencloud-1"),
+                      required("those that use the volume"));
+  keys.refuse_empty("names", "names: expected at least one container");
+}
+
 void workload_keys(Keys& keys, Workload& workload) {
   keys.text("name", workload.name,
             yaml::like("^(deployment|statefulset|cronjob)/[a-z0-9][-a-z0-9.]*$",
@@ -111,6 +122,13 @@ void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
              "only faults on these as service failures");
   keys.mapping("pods", service.pods, pod_keys,
                {"the service's Kubernetes pods, of which one runs at a time", "none"});
+  keys.mapping("containers", service.containers, container_keys,
+               {"the service's containers, if Docker or Podman runs it", "none"});
+  if (service.pods || !service.units.empty())
+    keys.refuse("containers", R"(containers: not beside "pods" or "units")");
+  keys.text("volume", service.volume, yaml::like("^/", "; expected a path, as /srv/cloud"),
+            {"without `drbd`: where the nodes mount its data; `{volume}` in scenarios", "none"});
+  if (cluster.drbd) keys.refuse("volume", R"(volume: with "drbd", its "mount" is the volume)");
   if (!keys.writing() || !service.has_client())
     keys.mapping("health", service.health, health_keys,
                  {"the service's health check: `\"{health}\"` in scenarios",

@@ -6,5 +6,6 @@ drbd_is_there() {
 }
 # Its tools may be in a container, as with Piraeus. A module without tools and devices has nothing to lose.
 has_drbd() {
+  [ -z "${ERNSTFALL_IN_DOCKER:-}" ] || return 1 # it would be the host's
   drbd_is_there || grep -qs '^/dev/drbd[0-9/]' /proc/mounts || { [ -e /proc/drbd ] && command -v drbdsetup >/dev/null; }
 }

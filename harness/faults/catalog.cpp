@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/core/lists.h"
+#include "harness/faults/docker/refusals.h"
 #include "harness/faults/node_script.h"
 
 namespace ernstfall {
@@ -106,7 +107,9 @@ Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step) {
         type->name, cluster, cluster);
   }
   ERNSTFALL_TRY(const Params params, checked_params(*type, step));
-  ERNSTFALL_TRY(FaultPlan plan, type->plan({target, *type, step, params}));
+  const FaultRequest request{target, *type, step, params};
+  if (node.is_in_docker()) ERNSTFALL_CHECK(faults::check_fits_docker(request));
+  ERNSTFALL_TRY(FaultPlan plan, type->plan(request));
   if (type->needs_own_kernel)
     plan.preconditions.insert(plan.preconditions.begin(), own_kernel(target));
   for (const char* name : {"mount", "device", "pool"})

@@ -1,5 +1,6 @@
 // check_plans: plans every fault of a scenario offline, so refusals come before any node is
 // contacted.
+#include "harness/core/lists.h"
 #include "harness/faults/fault.h"
 
 namespace ernstfall {
@@ -66,7 +67,7 @@ Status check_fault_plans(const Scenario& scenario, const Cluster& cluster) {
     if (selector.asks_nodes() && wrong.size() < selector.candidates.size()) continue;
     for (const Error& error : wrong) {
       const std::string place = error.code == Errc::refused ? step.on_place : step.place;
-      lines.push_back((place.empty() ? scenario.source.string() : place) + ": " + to_string(error));
+      add_once(lines, (place.empty() ? scenario.source.string() : place) + ": " + to_string(error));
       only_refused = only_refused && error.code == Errc::refused;
     }
   }

@@ -16,6 +16,9 @@
 
 namespace ernstfall {
 
+// The addresses that the nodes in Docker have now; none for one that does not answer.
+using DockerAddresses = std::map<std::string, Argv>;
+
 // What a fault may know about its target when it plans: read in preflight.
 struct FaultTarget {
   const Node& node;
@@ -23,6 +26,7 @@ struct FaultTarget {
   const Cluster* cluster = nullptr;  // the others; nullptr only in tests of faults that need none
   std::string token = "00000000";    // our mark for this fault on this node
   ControlPath control = {};          // exempt from every fault; without a source there is none
+  DockerAddresses docker_addresses = {};  // empty while a scenario is only checked
 };
 
 struct FaultType;
@@ -57,6 +61,7 @@ struct FaultType {
   std::string_view undone_by;
   // Pure. Errc::refused when the target does not allow it.
   Result<FaultPlan> (*plan)(const FaultRequest&);
+  bool works_in_docker = false;  // with the programs of K3s' image, and without reaching the host
   bool needs_power_control = false;  // refused where the power cannot be switched back on
   // Refused in a container: its clock, memory, processors and disks belong to the host.
   bool needs_own_kernel = false;

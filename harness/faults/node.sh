@@ -10,6 +10,8 @@
 #   undone   proves that nothing of the effect is left
 
 export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+in_docker() { [ -n "${ERNSTFALL_IN_DOCKER:-}" ]; }
+if in_docker; then PATH=$PATH:/bin/aux; fi # K3s' image has nft there
 time_scale=${time_scale:-1} # of the cluster file: it multiplies every time limit
 start_at= # the moment at which to begin is no argument of the fault
 case $1 in at:*) start_at=${1#at:}; shift ;; esac
@@ -29,6 +31,7 @@ forget() {
   rm -f "$keep/fire"
   rm -rf "$keep"
   rmdir "${keep%/*}" 2>/dev/null
+  ! in_docker || return 0
   case $keep in
     /var/lib/*)
       sync /var/lib
@@ -102,7 +105,7 @@ take_turn() {
 # After the undo: timer, boot unit and folder go; then nothing of ours is left on the node.
 disarm() {
   if [ ! -d "$keep" ]; then
-    journalctl -q -t ernstfall -o cat -n 100 --no-pager 2>/dev/null | grep "^$token " | tail -n 1
+    if in_docker; then cat /run/ernstfall.log; else journalctl -q -t ernstfall -o cat -n 100 --no-pager; fi 2>/dev/null | grep "^$token " | tail -n 1
   fi
   systemctl stop "$mark.timer" "$mark.service" 2>/dev/null
   systemctl reset-failed "$mark.timer" "$mark.service" 2>/dev/null

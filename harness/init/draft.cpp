@@ -48,6 +48,7 @@ Result<std::vector<Node>> draft_nodes(const std::vector<SurveyedNode>& surveyed)
     std::copy_if(own.begin(), own.end(), std::back_inserter(node.more_addresses),
                  [&node](const std::string& address) { return address != node.address; });
     node.ssh = one.ssh;
+    if (node.is_in_docker()) node = docker_node(one.name, one.ssh.host);
     if (one.control) node.roles.emplace_back("control");
     nodes.push_back(std::move(node));
   }
@@ -260,7 +261,7 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
     draft_units(nodes, draft);
   draft_volume_users(nodes, draft);
   draft_path(nodes, draft);
-  draft_entry(choice, draft);
+  if (!draft.cluster.is_in_docker()) draft_entry(choice, draft);
   draft.users_reach = who_waits_for_users(draft.cluster);
   draft.cluster.runbook = draft_runbook(nodes, draft);
   draft_repair(nodes, draft);

@@ -18,6 +18,7 @@ struct Draft {
   bool url_is_assumed = false;
   std::vector<std::string> volume_places;  // where the resources are mounted, bind mounts included
   std::vector<std::string> other_units;    // that use them, and are not the service's
+  std::vector<NodeContainer> containers;   // of the Primary, that move with the volume
   std::string primary_in_kubernetes;       // its name there, if pods use the volume
   UserPath path;
 };

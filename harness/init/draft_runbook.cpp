@@ -4,6 +4,7 @@
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
 #include "harness/init/draft.h"
+#include "harness/init/draft_containers.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/path/runbook_effects.h"
 
@@ -56,6 +57,7 @@ class RunbookDraft {
   RunbookDraft(const Draft& draft, const std::vector<SurveyedNode>& nodes, const Node& primary,
                const Node& standby)
       : draft_(draft),
+        nodes_(nodes),
         cluster_(draft.cluster),
         primary_(primary),
         standby_(standby),
@@ -112,8 +114,12 @@ class RunbookDraft {
           120, 3);
   }
   bool has_units() const { return cluster_.service && !cluster_.service->units.empty(); }
+  const SurveyedNode& surveyed(const Node& node) const {
+    return *find_by(nodes_, &SurveyedNode::name, node.name);
+  }
 
   void serve_on(const Node& node) {
+    add(stop_early_containers(draft_, surveyed(node)));
     for (const Volume& volume : volumes_) {
       // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
       add("promote " + node.name + of(volume), node.name, {"drbdadm", "primary", volume.resource},
@@ -125,6 +131,7 @@ class RunbookDraft {
         add(name, node.name, {"mount", volume.device, volume.mount}, 30, 3);
     }
     other_units("start", node);
+    add(start_containers(draft_, surveyed(node)));
     if (has_units())
       add("start the service on " + node.name, node.name, {"systemctl", "start", "{service}"}, 60,
           5);
@@ -134,6 +141,7 @@ class RunbookDraft {
     add(stop_workloads(cluster_, control()));
     if (has_units())
       add("stop the service on " + node.name, node.name, {"systemctl", "stop", "{service}"}, 30, 3);
+    add(stop_containers(draft_, surveyed(node)));
     other_units("stop", node);
     // Backwards, as one volume may be mounted within another.
     for (auto volume = volumes_.rbegin(); volume != volumes_.rend(); ++volume) {
@@ -169,6 +177,7 @@ class RunbookDraft {
   }
 
   const Draft& draft_;
+  const std::vector<SurveyedNode>& nodes_;
   const Cluster& cluster_;
   const Node& primary_;
   const Node& standby_;
@@ -193,6 +202,13 @@ void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   if (!cluster.service) return;
   std::vector<OperatorStep> steps = restart_service(cluster);
   if (steps.empty()) return;
+  // systemd removes its container when that ends, so the engine cannot restart it.
+  Argv units = pluck(draft.containers, &NodeContainer::unit);
+  std::erase(units, "");
+  if (cluster.serves_from_containers() && !units.empty()) {
+    units.insert(units.begin(), {"systemctl", "restart"});
+    steps.front().run = units;
+  }
   if (const std::string why = why_no_restart(nodes, *cluster.service); !why.empty()) {
     draft.notes["runbook.repair"] = "none: " + why;
     return;
@@ -220,7 +236,8 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   if (!runbook.finds_way_in() && !cluster.serves_from_pods() &&
       with_role("ingress") != cluster.nodes.end())
     unseen.push_back("how users are sent to " + standby->name);
-  if (cluster.workloads.empty() && draft.other_units.empty() && restart_service(cluster).empty())
+  if (cluster.workloads.empty() && draft.other_units.empty() && draft.containers.empty() &&
+      restart_service(cluster).empty())
     unseen.emplace_back("how to start and stop the service that uses the volume");
   if (!unseen.empty()) draft.notes["runbook"] = "not seen, so add it: " + join(unseen, ", and ");
   return runbook.make();

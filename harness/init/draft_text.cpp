@@ -66,6 +66,7 @@ std::string ssh_text(const Node& node) {
     if (!value.empty()) keys.push_back(fmt::format("{}: {}", key, yaml_text(value)));
   };
   if (ssh.transport == Transport::openssh) add("transport", "openssh");
+  if (node.is_in_docker()) add("transport", "docker");
   if (ssh.host != node.address) add("host", ssh.host);
   // Without a key of its own the user's ssh_config may know another port.
   if (ssh.port != 0 && (ssh.port != 22 || ssh.identity_file.empty()))
@@ -83,6 +84,7 @@ std::string node_text(const Node& node) {
     text += "    addresses: " + yaml_list(node.more_addresses) + "\n";
   if (!node.roles.empty()) text += "    roles: " + yaml_list(node.roles) + "\n";
   text += "    ssh: " + ssh_text(node) + "\n";
+  if (node.power.kind == PowerConfig::Kind::docker) text += "    power: {kind: docker}\n";
   if (node.power.kind == PowerConfig::Kind::command)
     text += fmt::format("    power: {{kind: command, \"on\": {}, \"off\": {}, status: {}}}\n",
                         yaml_list(node.power.on), yaml_list(node.power.off),
@@ -173,9 +175,14 @@ class DraftWriter {
       add("pods",
           fmt::format("{{namespace: {}, selector: {}}}", yaml_text(service->pods->name_space),
                       yaml_text(service->pods->selector)));
+    if (service->containers)
+      add("containers", fmt::format("{{engine: {}, names: {}}}", service->containers->engine,
+                                    yaml_list(service->containers->names)));
+    add_text("volume", service->volume);
     if (service->health.path != HealthRequest().path)
       add("health", fmt::format("{{path: {}}}", yaml_text(service->health.path)));
-    if (service->user.empty()) return service->has_client() ? text : text + kNoUser;
+    if (service->user.empty())
+      return service->has_client() || draft_.cluster.is_in_docker() ? text : text + kNoUser;
     if (draft_.url_is_assumed) indent = "  # ";
     add_text("user", service->user);
     const SecretRef& password = service->password;

@@ -2,6 +2,7 @@
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
 #include "harness/init/draft.h"
+#include "harness/init/draft_containers.h"
 #include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
@@ -82,6 +83,7 @@ void draft_other_units(const std::vector<SurveyedNode>& nodes, Draft& draft) {
 void draft_volume_users(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   draft_workloads(nodes, draft);
   draft_other_units(nodes, draft);
+  draft_containers(nodes, draft);
   auto& service = draft.cluster.service;
   const std::vector<Workload>& workloads = draft.cluster.workloads;
   if (!service) {
@@ -90,7 +92,7 @@ void draft_volume_users(const std::vector<SurveyedNode>& nodes, Draft& draft) {
         "database or a share";
     return;
   }
-  if (service->pods || !service->units.empty()) return;
+  if (service->pods || service->containers || !service->units.empty()) return;
   if (workloads.size() == 1 && !workloads.front().is_cron_job()) {
     service->pods = workloads.front().pods;
     draft.notes["service.pods"] =

@@ -97,6 +97,7 @@ SshAccess said_by_openssh(SshAccess typed) {
 // Spells out the SSH settings if they work that way too. The file then works with another
 // ssh_config, such as that of the nightly service.
 SshAccess for_cluster_file(const SshAccess& typed, double time_scale, const std::stop_token& stop) {
+  if (typed.transport == Transport::docker) return typed;
   const auto full = said_in_full(typed);
   if (!full) return said_by_openssh(typed);
   const auto remote = make_remote(full->host, *full, time_scale);
@@ -196,6 +197,10 @@ SurveyedNode read_survey(const SshAccess& ssh, const Answers& answers) {
       node.reached.push_back(std::move(address));
   node.control =
       answers.text("services") || answers.text("services").error().code != Errc::unsupported;
+  if (auto containers = read_containers(answers))
+    node.containers = std::move(*containers);
+  else if (containers.error().code != Errc::unsupported)
+    node.unknown.push_back("containers: " + containers.error().what);
   node.answers = answers;
   const ApiLists api(answers);
   node.routes = read_routes(api);

@@ -11,6 +11,7 @@
 #include "harness/drbd/members.h"
 #include "harness/kubernetes/pod_owners.h"
 #include "harness/kubernetes/routes.h"
+#include "harness/path/containers.h"
 
 namespace ernstfall {
 
@@ -57,6 +58,7 @@ struct SurveyedNode {
   bool control = false;                        // it has a key for the API of Kubernetes
   std::vector<Route> routes;                   // as that API has them
   std::vector<OwnedPod> pods;
+  std::vector<NodeContainer> containers;
   Answers answers{std::string_view()};
   std::vector<std::string> unknown;  // "listeners: ss ended with 1"
 

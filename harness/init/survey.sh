@@ -4,6 +4,7 @@
 . ../drbd/secret.sh
 . ../kubernetes/lists.sh
 . ../lint/any_drbd.sh
+. ../path/engines.sh
 
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived
 # adds it. A second address of a network may move to another node: it is said to be in none.
@@ -94,15 +95,16 @@ tell addresses addresses
 tell reached reached
 ! command -v drbdadm >/dev/null || tell resources resources
 ! has_drbd || tell events2 every_resource
-tell managers managers
+[ -n "${ERNSTFALL_IN_DOCKER:-}" ] || tell managers managers
 if command -v drbdadm >/dev/null; then
   tell volumes volumes
   tell devices-below devices_below
   tell promoters promoters
+  tell_containers
   ! command -v systemctl >/dev/null || { tell mounts mounts; tell needs needs; tell volume-users volume_users; }
 fi
 tell backends backends
-tell listeners listeners
+[ -n "${ERNSTFALL_IN_DOCKER:-}" ] || tell listeners listeners
 ! command -v openssl >/dev/null || tell certificate-names certificate_names
 if has_key; then
   tell_cluster

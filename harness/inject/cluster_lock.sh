@@ -7,7 +7,7 @@ export LC_ALL=C
 main() {
   umask 077
   mkdir -p /run/ernstfall-lock || exit 1
-  exec 9>/run/ernstfall-lock/mutex && flock -w 10 9 || exit 1
+  exec 9>/run/ernstfall-lock/mutex && timeout 10 flock 9 || exit 1 # the flock of BusyBox has no time limit
   now=$(cut -d. -f1 /proc/uptime)
   until=0 owner=
   [ ! -e /run/ernstfall-lock/owner ] || read -r until owner </run/ernstfall-lock/owner

@@ -1,18 +1,35 @@
 #!/bin/sh
-# dead_man: a systemd timer that undoes a fault without us.
+# dead_man: a timer that undoes a fault without us: one of systemd, or in a container a process of its own.
 . ../faults/node.sh
 
+log() { if in_docker; then say "$*" >>/run/ernstfall.log; else logger -t ernstfall "$*"; fi; }
+# The process counts seconds since the last heartbeat, a file in memory that a full disk cannot hold up. It ends with $keep.
+start_countdown() { # SECONDS
+  # shellcheck disable=SC2016 # its own arguments
+  setsid sh -c 'left=$3
+    while [ -e "$1/fire" ] && [ "$left" -gt 0 ]; do
+      sleep 1
+      if [ -e "$2" ]; then rm -f "$2"; left=$3; else left=$((left - 1)); fi
+    done
+    rm -f "$1/countdown" "$2"
+    while [ -e "$1/fire" ] && ! sh "$1/fire"; do sleep 5; done' sh "$keep" "/run/$mark.beat" "$1" </dev/null >/dev/null 2>&1 &
+  say $! >"$keep/countdown" || no "$keep/countdown cannot be written"
+}
+
 prepare() {
-  [ -d /run/systemd/system ] || no "systemd does not run this node, so that nothing could undo a fault without us"
-  need systemd-run systemd
+  if ! in_docker; then
+    [ -d /run/systemd/system ] || no "systemd does not run this node, so that nothing could undo a fault without us"
+    need systemd-run systemd
+    need logger bsdutils
+  fi
   need flock util-linux
-  need logger bsdutils
   # shellcheck disable=SC2174 # what is above is the system's own
   mkdir -p -m 700 "${keep%/*}" && mkdir -m 700 "$keep" || no "$keep cannot be made"
 }
 
 # $1: seconds; $2: yes when it has to work after a reboot. The three files are written by then.
 arm() {
+  if in_docker; then start_countdown "$1"; return; fi
   sync "$keep/undo" "$keep/undone" "$keep/fire" 2>/dev/null
   if [ "$2" = yes ]; then
     unit=/etc/systemd/system/$mark-boot.service
@@ -34,7 +51,11 @@ arm() {
 }
 
 # Its timer, and whether it fires: "active inactive" while it waits.
-states() { systemctl show -p ActiveState --value "$mark.timer" "$mark.service" | tr -s '\n' ' '; }
+states() {
+  if ! in_docker; then systemctl show -p ActiveState --value "$mark.timer" "$mark.service" | tr -s '\n' ' '
+  elif [ -s "$keep/countdown" ] && kill -0 "$(cat "$keep/countdown")" 2>/dev/null; then printf 'active inactive '
+  else printf 'inactive inactive '; fi
+}
 
 # $1 $2 $3: SHA-256 of undo, undone and fire.
 prove() {
@@ -43,25 +64,25 @@ prove() {
     active*) no "the dead-man is firing" ;;
     *) no "the dead-man's timer is not active" ;;
   esac
-  wrong=$(printf '%s  %s\n' "$1" "$keep/undo" "$2" "$keep/undone" "$3" "$keep/fire" | sha256sum --check --quiet 2>/dev/null) ||
-    no "${wrong%%:*} is not what we sent"
+  wrong=$(printf '%s  %s\n' "$1" "$keep/undo" "$2" "$keep/undone" "$3" "$keep/fire" | sha256sum -c 2>/dev/null) ||
+    no "$(say "$wrong" | grep -v -m 1 ': OK$' | cut -d : -f 1) is not what we sent"
 }
 
 extend() {
   now=$(states)
   case $now in *' inactive '*) ;; *) no "the dead-man is firing" ;; esac
   [ "$now" = 'active inactive ' ] && [ -e "$keep/undo" ] || no "the dead-man has fired, or someone removed it"
-  systemctl restart "$mark.timer" || no "the dead-man's timer does not begin anew"
+  if in_docker; then touch "/run/$mark.beat"; else systemctl restart "$mark.timer"; fi || no "the dead-man's timer does not begin anew"
 }
 
 # Run by the timer's service, at boot, and by `heal` when there is no journal.
 fire() {
   if ! { sh "$keep/undo" && sh "$keep/undone" >/dev/null; }; then
     [ -d "$keep" ] || exit 0 # somebody else has undone it meanwhile
-    logger -t ernstfall "$token: the dead-man's undo failed; again in 5 s"
+    log "$token: the dead-man's undo failed; again in 5 s"
     exit 1
   fi
-  logger -t ernstfall "$token undone by its dead-man at $(date -u +%FT%TZ)"
+  log "$token undone by its dead-man at $(date -u +%FT%TZ)"
   forget
   systemctl stop "$mark.timer" 2>/dev/null
   exit 0

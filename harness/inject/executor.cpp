@@ -6,6 +6,7 @@
 
 #include "harness/core/threads.h"
 #include "harness/core/units.h"
+#include "harness/faults/node_script.h"
 #include "harness/inject/large_upload.h"
 #include "harness/inject/refused_login.h"
 #include "harness/lang/messages.h"
@@ -240,8 +241,11 @@ Result<std::string> Executor::boot_id(const std::string& node, Deadline deadline
                                       const std::stop_token& stop) {
   Remote* remote = nodes_.remote(node);
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", node);
-  ERNSTFALL_TRY(const std::string out,
-                exec_ok(*remote, {"cat", "/proc/sys/kernel/random/boot_id"}, deadline, stop));
+  const Argv ask =
+      nodes_.cluster().find_node(node)->is_in_docker()
+          ? Argv{"sh", "-c", fmt::format("{}container_boot_id", embedded::docker_boot_id_sh)}
+          : Argv{"cat", "/proc/sys/kernel/random/boot_id"};
+  ERNSTFALL_TRY(const std::string out, exec_ok(*remote, ask, deadline, stop));
   const std::string id(trim(out));
   if (id.size() != 36)
     return fail_at(Errc::protocol, node, "the boot id reads \"{}\"", elide(id, 60));
@@ -251,6 +255,8 @@ Result<std::string> Executor::boot_id(const std::string& node, Deadline deadline
 // "running", "starting", "stopping" ...; the exit code adds nothing.
 Result<std::string> Executor::system_state(const std::string& node, Deadline deadline,
                                            const std::stop_token& stop) {
+  // A container has no start-up of its own. The run waits for Kubernetes afterwards.
+  if (nodes_.cluster().find_node(node)->is_in_docker()) return "running";
   ERNSTFALL_TRY(
       const ExecResult state,
       nodes_.remote(node)->exec({{"systemctl", "is-system-running"}, {}, 4096}, deadline, stop));

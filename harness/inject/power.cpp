@@ -19,6 +19,8 @@ Result<std::unique_ptr<Power>> make_power(const Node& node, double time_scale) {
       return confirm_power(node.name, make_redfish_switch(node.power), time_scale);
     case PowerConfig::Kind::ipmi:
       return confirm_power(node.name, make_ipmi_switch(node.power), time_scale);
+    case PowerConfig::Kind::docker:
+      return confirm_power(node.name, make_docker_switch(node.ssh.host), time_scale);
     case PowerConfig::Kind::none:
       break;
   }

@@ -1,7 +1,7 @@
 // power: one implementation per kind of power control. Each confirms the state that it set.
 //
 //   NodeSet -> Power <- LabNodePower, CommandPower
-//                    <- ConfirmedPower -> PowerSwitch <- libvirt, netcup, amt, redfish, ipmi
+//                    <- ConfirmedPower -> PowerSwitch <- libvirt, netcup, amt, redfish, ipmi, docker
 //
 // Adding one: a file power_KIND.cpp with a PowerSwitch, a PowerConfig::Kind, and a line in
 // make_power().
@@ -58,6 +58,7 @@ std::unique_ptr<PowerSwitch> make_netcup_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_amt_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_redfish_switch(const PowerConfig& config);
 std::unique_ptr<PowerSwitch> make_ipmi_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_docker_switch(const std::string& container);
 
 // Switches only if needed, and polls until done. Errors name the node and the control.
 std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch,

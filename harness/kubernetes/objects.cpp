@@ -19,6 +19,9 @@ std::string kubernetes_condition(const json& object, std::string_view type) {
 
 std::string own_node_name(const Cluster& cluster, const std::string& name, const json& addresses) {
   if (cluster.find_node(name) != nullptr) return name;
+  if (const Node* node = find_by(cluster.nodes, &Node::address, name);
+      node != nullptr && node->is_in_docker())
+    return node->name;
   for (const Node& node : cluster.nodes) {
     const std::vector<std::string> own = node.addresses();
     for (const json& address : addresses)

@@ -43,6 +43,7 @@ struct Entrance {
 
 struct Routes {
   const ApiLists& api;
+  std::string any_host;
   std::vector<Route> all = {};
 
   void add(Entrance entrance, const Json& service, const Json& holder) {
@@ -58,6 +59,7 @@ struct Routes {
         api.add_storage(json_at(pod, {"spec"}), name_space, route.storage);
     if (entrance.prefixes.empty()) entrance.prefixes = {"/"};
     std::erase(entrance.hosts, "");
+    if (entrance.hosts.empty() && !any_host.empty()) entrance.hosts = {any_host};
     for (const std::string& host : entrance.hosts)
       for (const std::string& prefix : entrance.prefixes) {
         // Some controllers take a regular expression.
@@ -118,8 +120,8 @@ struct Routes {
 }  // namespace
 }  // namespace routes
 
-std::vector<Route> read_routes(const ApiLists& api) {
-  routes::Routes found{api};
+std::vector<Route> read_routes(const ApiLists& api, const std::string& any_host) {
+  routes::Routes found{api, any_host};
   for (const Json& one : api.items("ingresses")) found.add_ingress(one);
   for (const Json& one : api.items("http-routes")) found.add_http_route(one);
   for (const char* section : {"traefik-routes", "traefik-2-routes"})

@@ -17,7 +17,8 @@ struct Route {
   std::string ingress_class = {};
 };
 
-std::vector<Route> read_routes(const ApiLists& api);
+// A route without a host takes `any_host`, or is left out if that is empty.
+std::vector<Route> read_routes(const ApiLists& api, const std::string& any_host = {});
 // The one with the longest path that `url` lies under; nullptr: there is none.
 const Route* route_to(const std::vector<Route>& routes, const std::string& url);
 

@@ -135,3 +135,4 @@ MESSAGE(owed_never_applied, "{0}: never applied; the timer for its undo may stil
 MESSAGE(owed_undo, "undo {0}", "Rücknahme {0}")
 MESSAGE(why_several_outages, "Users were cut off {0} times during this run; the figure is for one of these outages.", "Benutzer waren in diesem Lauf {0}-mal abgeschnitten; der Wert gilt für einen dieser Ausfälle.")
 MESSAGE(why_no_service, "The cluster file names no service, so the outage, lost writes of users and the class were not measured; add `service.url` or `service.client`.", "Die Cluster-Datei nennt keinen Dienst; Ausfallzeit, verlorene Schreibvorgänge der Benutzer und Klasse wurden daher nicht gemessen. Ergänzen Sie `service.url` oder `service.client`.")
+MESSAGE(limit_docker, "Durability was not tested: nodes in Docker have no DRBD, and the host's page cache survives a kill.", "Die Dauerhaftigkeit wurde nicht geprüft: Knoten in Docker haben kein DRBD, und der Seitencache des Hosts übersteht das Abschalten.")

@@ -18,6 +18,7 @@
 #include "harness/lint/k8s_facts.h"
 #include "harness/lint/service_facts.h"
 #include "harness/lint/upgrade_target.h"
+#include "harness/path/containers.h"
 
 namespace ernstfall {
 
@@ -95,6 +96,7 @@ struct HostFacts {
   Result<std::string> second_ingress;         // its HTTP status; "000": none
   Result<std::vector<ExpiryFacts>> ingress_certificate;
   Result<std::vector<std::string>> old_steps;
+  Result<std::vector<NodeContainer>> containers;
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
   bool shares_its_kernel()

@@ -64,7 +64,10 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
       if (cluster.service)
         facts.service = ask_service(*cluster.service, timeout, stop, nodes.world());
     });
-    facts.hosts = in_parallel(cluster.nodes, [&](const Node& node) {
+    // A container would report the host's disks, clock and kernel.
+    std::vector<Node> machines = cluster.nodes;
+    std::erase_if(machines, [](const Node& node) { return node.is_in_docker(); });
+    facts.hosts = in_parallel(machines, [&](const Node& node) {
       const double from = seconds_since_1970();
       const Answers said = answers(node.name, embedded::host_sh, {});
       return host_facts(node.name, said, {from, seconds_since_1970()});

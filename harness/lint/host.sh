@@ -5,6 +5,7 @@
 . ./ha.sh
 . ./thin_pools.sh
 . ../kubernetes/kubernetes.sh
+. ../path/engines.sh
 
 ext4_errors() {
   for errors in /sys/fs/ext4/*/errors_count; do
@@ -127,5 +128,6 @@ fi
 [ ! -d "$kubernetes_snapshots" ] && [ ! -d "$kubernetes_data/server" ] || tell etcd-snapshot etcd_snapshot
 [ ! -d /var/backups/kubernetes ] || tell datastore-backup newest_file /var/backups/kubernetes
 tell_ha
+! has_drbd || tell_containers
 tell time-sync timedatectl show -p NTPSynchronized --value
 whole

@@ -203,6 +203,7 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.has_third_vote = answers.lines("votes").map(parse_third_vote);
   host.ha_holds = answers.lines("ha-holds");
   host.second_ingress = word("second-ingress");
+  host.containers = read_containers(answers);
   host.old_steps = answers.lines("old-steps");
   const auto age = [&clock](const std::string& text) {
     return clock.and_then([&](double now) { return parse_snapshot(text, now); });

@@ -146,6 +146,8 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   report.cluster = facts.cluster.name;
   report.for_upgrade = choice.for_upgrade;
   for (const HostFacts& host : facts.hosts) report.nodes.push_back(host.node);
+  for (const Node& node : facts.cluster.nodes)
+    if (node.is_in_docker()) report.nodes.push_back(node.name);
   for (const LintRule* rule : lint_rules()) {
     if (choice.for_upgrade && !rule->blocks_upgrade) continue;
     if (!choice.rules.empty() && !contains(choice.rules, rule->id)) continue;

@@ -15,13 +15,14 @@ struct HopKindEntry {
   std::string_view name;
   Msg title;
 };
-constexpr std::array<HopKindEntry, 11> kHopKinds{{
+constexpr std::array<HopKindEntry, 12> kHopKinds{{
     {HopKind::name, "name", Msg::hop_name},
     {HopKind::entry, "entry", Msg::hop_entry},
     {HopKind::ingress, "ingress", Msg::hop_ingress},
     {HopKind::service, "service", Msg::hop_service},
     {HopKind::pod, "pod", Msg::hop_pod},
     {HopKind::unit, "unit", Msg::hop_unit},
+    {HopKind::container, "container", Msg::hop_container},
     {HopKind::dns, "dns", Msg::hop_dns},
     {HopKind::dependency, "dependency", Msg::hop_dependency},
     {HopKind::admission, "admission", Msg::hop_admission},
@@ -44,8 +45,10 @@ void add_service_hops(UserPath& path, const Cluster& cluster, const ServiceConfi
       path.add({HopKind::entry, join(entries, ", "), entries});
     enter_at(path, cluster, service.resolve_address);
   }
-  if (service.pods || service.units.empty()) return;
-  Hop unit{HopKind::unit, join(service.units, ", "), nodes_in_role(cluster, "service")};
+  if (service.pods || (service.units.empty() && !service.containers)) return;
+  Hop unit{service.containers ? HopKind::container : HopKind::unit,
+           join(service.containers ? service.containers->names : service.units, ", "),
+           nodes_in_role(cluster, "service")};
   unit.on_volume = !path.primary.empty() &&
                    (unit.nodes.empty() || std::ranges::any_of(cluster.nodes, [](const Node& node) {
                       return node.has_copy() && node.has_role("service");

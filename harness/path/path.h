@@ -21,6 +21,7 @@ enum class HopKind : std::uint8_t {
   service,
   pod,
   unit,
+  container,
   dns,
   dependency,
   admission,

@@ -181,7 +181,10 @@ class PodPath {
 
   void add_way_in() {
     if (!cluster_.service || cluster_.service->has_client()) return;
-    const Route* route = route_to(routes_, cluster_.service->url);
+    const std::string& url = cluster_.service->url;
+    const std::vector<Route> routes =
+        cluster_.is_in_docker() ? read_routes(api_, host_of_url(url)) : routes_;
+    const Route* route = route_to(routes, url);
     if (route != nullptr) path_.add({HopKind::service, route->service});
     const auto is_of_class = [route](const OwnedPod& one) {
       return route != nullptr && is_ingress_controller(one.pod) &&

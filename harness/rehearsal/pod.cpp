@@ -46,7 +46,32 @@ Argv secret_values(const json& environment) {
   return values;
 }
 
+// As containerd would describe it, with the engine's name before that of the image.
+Result<Argv> engine_configs(const NodeCall& primary, const ServiceContainers& containers) {
+  ERNSTFALL_TRY(const Argv said, primary(embedded::pod_sh, {"engine_config", containers.engine,
+                                                            containers.names.front()}));
+  json config = json::parse(said.size() == 2 ? said[1] : "", nullptr, false);
+  if (!config.is_object())
+    return fail(Errc::protocol, "{} does not describe the container", containers.engine);
+  config["annotations"] = {{"io.kubernetes.cri.image-name", containers.engine + " " + said[0]}};
+  return Argv{dump_json(config)};
+}
+
+Result<Argv> running_configs(const NodeCall& primary, const std::string& node,
+                             const ServiceConfig& service) {
+  if (service.containers) return engine_configs(primary, *service.containers);
+  if (!service.pods) return Argv();
+  return primary(embedded::pod_sh,
+                 {"container_configs", node, service.pods->name_space, service.pods->selector});
+}
+
 }  // namespace
+
+Text why_too_many_containers(const Cluster& cluster) {
+  if (!cluster.service || !cluster.service->containers) return {};
+  const Argv& names = cluster.service->containers->names;
+  return names.size() > 1 ? Text(Msg::reh_several_containers, {join(names, ", ")}) : Text();
+}
 
 json writable_image_volume() {
   return {{"type", "tmpfs"},
@@ -68,7 +93,8 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
   ConfinedContainer container;
   container.image = json_text_at(real, {"annotations", "io.kubernetes.cri.image-name"});
   if (container.image.empty()) return fail(Errc::protocol, "containerd names no image");
-  container.image = full_image_name(container.image);
+  if (container.image.find(' ') == std::string::npos)
+    container.image = full_image_name(container.image);
   if (is_privileged(real)) return fail_with(Errc::unsupported, Msg::reh_privileged);
   container.secrets = secret_values(json_at(real, {"process", "env"}));
 
@@ -105,9 +131,8 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
 
 Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
                                                 const Cluster& cluster, const std::string& mark) {
-  const PodSelection& pods = *cluster.service->pods;
-  ERNSTFALL_TRY(const Argv configs, primary(embedded::pod_sh, {"container_configs", node,
-                                                               pods.name_space, pods.selector}));
+  ERNSTFALL_TRY(const Argv configs,
+                running_configs(primary, node, cluster.service.value_or(ServiceConfig())));
   std::vector<ConfinedContainer> containers;
   for (const std::string& config : configs) {
     ERNSTFALL_TRY(ConfinedContainer container, confine_container(config, mark, containers.size()));

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "harness/cluster/cluster.h"
+#include "harness/lang/text.h"
 #include "harness/rehearsal/node_call.h"
 
 namespace ernstfall {
@@ -25,7 +26,9 @@ std::size_t other_claims(const std::vector<ConfinedContainer>& containers);
 // Pure. `mark` is the fault's. Errc::unsupported for a container that could reach DRBD.
 Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
                                             std::size_t number);
-// With `sources` as prepare_container() in pod.sh takes them.
+// Empty unless Docker or Podman runs the service in more than one.
+Text why_too_many_containers(const Cluster& cluster);
+// Also reads a container of Docker or Podman. With `sources` as prepare_container() in pod.sh takes them.
 Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
                                                 const Cluster& cluster, const std::string& mark);
 

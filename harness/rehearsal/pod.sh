@@ -1,7 +1,7 @@
 #!/bin/sh
 # pod: reads the service's containers where they run, and sets them up again on the standby. Kubernetes never hears of them,
 # so it sends no user there, and the dead-man needs no API to remove them.
-. ./service.sh
+. ./engine.sh
 . ../faults/k8s/containers.sh
 
 # What the runtime was given for each container, one JSON object a line. It holds the pod's secrets.
@@ -31,7 +31,9 @@ describe_sources() { # MOUNT SOURCE...
     fi
     case $source in
       */pods/*/volumes/*~csi/* | */pods/*/volumes/*~nfs/* | */pods/*/volumes/*~local-volume/*) pack claim "$source" ;;
-      */pods/*-*-*/* | */sandboxes/*) pack files "$source" ;;
+      */volumes/*/_data) pack claim "$source" ;;
+      */pods/*-*-*/* | */sandboxes/* | */containers/*/hosts | */containers/*/hostname | */containers/*/resolv.conf | *-containers/*/userdata/*)
+        pack files "$source" ;;
       *) case $(findmnt -nfv -o SOURCE -T "$source") in /dev/drbd* | *:/* | //*) pack claim "$source" ;; *) say "path $source" ;; esac ;;
     esac
   done
@@ -54,7 +56,14 @@ has_image() { # NAME
   say "$images" | grep -qxF "$1"
 }
 # Once for all containers that use it. One that a trial has fetched is known by its digest, in a namespace of our own.
-mount_image() { # NAME: sets $image
+mount_image() { # NAME, or "ENGINE NAME": sets $image
+  case $1 in *' '*)
+    runc=$(command -v runc || command -v crun) || no "neither runc nor crun is installed here"
+    ln -sf "$runc" "$keep/runc"
+    unpack_image "${1% *}" "${1#* }"
+    return ;;
+  esac
+  find_runtime
   image=$room/image-$(say "$1" | sha256sum | cut -c 1-16)
   if grep -qsxF "$1" "$keep/fetched"; then export ctr_space="$mark"; fi
   [ ! -d "$image" ] || return 0
@@ -81,7 +90,6 @@ place_source() { # SOURCE LINK
   ln -s "$found" "$2"
 }
 prepare_container() { # MOUNT NUMBER IMAGE CONFIG SOURCE...: the config expects source N at mounts/N of its bundle
-  find_runtime
   make_sandbox "$1"
   bundle=$room/bundle-$2 name=$prefix$2
   mount_image "$3"

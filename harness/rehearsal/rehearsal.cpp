@@ -63,7 +63,9 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
   run.phase("examine", fmt::format("the replicas on {} and {}", primary_, standby_));
   if (run.cluster.service)
     secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
-  if (run.cluster.serves_from_pods() && param("service").number != 0)
+  if (why_too_many_containers(run.cluster).empty() &&
+      (run.cluster.serves_from_pods() || run.cluster.serves_from_containers()) &&
+      param("service").number != 0)
     containers_ = read_pod(on(primary_), primary_, run.cluster, "ernstfall-" + token_);
   if (containers_)
     for (const ConfinedContainer& container : *containers_)
@@ -254,7 +256,7 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
 
 bool Rehearsal::start_service(const OwedFiles& files) {
   const auto& service = run_.cluster.service;
-  const bool known = service && (service->pods || !service->units.empty());
+  const bool known = service && (service->pods || service->containers || !service->units.empty());
   if (!known || param("service").number == 0) {
     record("service", fail_with(Errc::unsupported, known ? Msg::reh_turned_off : Msg::reh_no_units),
            {{"wanted", false}});
@@ -264,9 +266,11 @@ bool Rehearsal::start_service(const OwedFiles& files) {
     record("service", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
     return false;
   }
-  if (!run_.cluster.drbd->also.empty()) {
-    record("service", fail_with(Errc::unsupported, only_first_resource(run_.cluster)),
-           {{"wanted", false}});
+  const Text obstacle = run_.cluster.further_resources().empty()
+                            ? why_too_many_containers(run_.cluster)
+                            : only_first_resource(run_.cluster);
+  if (!obstacle.empty()) {
+    record("service", fail_with(Errc::unsupported, obstacle), {{"wanted", false}});
     return false;
   }
   nlohmann::json numbers;

@@ -109,13 +109,9 @@ class OpensshRemote final : public Remote {
     const std::string mark = random_mark();
     MarkedOutput out(mark, command.max_output_bytes);
     MarkedOutput err(mark, command.max_output_bytes);
-    const auto watcher = [&](bool is_stderr, std::string_view bytes) {
-      (is_stderr ? err : out).feed(bytes);
-      return out.complete() && err.complete();
-    };
     auto ended =
-        run_process_watched(client_->spec(command, exec_line(command.argv, mark, command.by_sudo)),
-                            watcher, deadline, stop);
+        run_until_marks(client_->spec(command, exec_line(command.argv, mark, command.by_sudo)), out,
+                        err, deadline, stop);
     if (!ended) return failed_to_run(std::move(ended.error()));
     if (out.complete() && err.complete()) {
       client_->reached();

@@ -107,6 +107,16 @@ ExecResult to_exec_result(ProcessResult local) {
   return result;
 }
 
+Result<ProcessResult> run_until_marks(const ProcessSpec& process, MarkedOutput& out,
+                                      MarkedOutput& err, Deadline deadline,
+                                      const std::stop_token& stop) {
+  const auto watcher = [&](bool is_stderr, std::string_view bytes) {
+    (is_stderr ? err : out).feed(bytes);
+    return out.complete() && err.complete();
+  };
+  return run_process_watched(process, watcher, deadline, stop);
+}
+
 Result<std::unique_ptr<LineStream>> open_process_stream(Carrier carrier,
                                                         const RemoteCommand& command,
                                                         Deadline deadline,

@@ -18,6 +18,10 @@ struct Carrier {
   std::function<Result<ExecResult>(const ProcessResult&)> how_ended = {};
 };
 ExecResult to_exec_result(ProcessResult local);
+// Runs a process that carries exec_line(), until it ends or both outputs are complete.
+Result<ProcessResult> run_until_marks(const ProcessSpec& process, MarkedOutput& out,
+                                      MarkedOutput& err, Deadline deadline,
+                                      const std::stop_token& stop);
 
 // Returns when the command has started.
 Result<std::unique_ptr<LineStream>> open_process_stream(Carrier carrier,

@@ -5,10 +5,12 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <array>
 #include <cmath>
 #include <cstdlib>
 
 #include "harness/core/text.h"
+#include "harness/process/tool.h"
 #include "harness/remote/known_hosts.h"
 #include "harness/remote/ssh_key_file.h"
 #include "harness/remote/sudo.h"
@@ -51,6 +53,8 @@ std::string ExecResult::summary() const {
 
 Status check_ssh_access(const std::string& node_name, const SshAccess& access) {
   if (access.transport == Transport::local) return {};
+  if (access.transport == Transport::docker)
+    return need_tools(std::array{Tool{"docker", "docker.io"}});
   ERNSTFALL_CHECK(checked(node_name, access));
   return {};
 }
@@ -62,6 +66,8 @@ Result<std::unique_ptr<Remote>> make_remote(const std::string& node_name, const 
   };
   if (access.transport == Transport::local)
     return finished(make_local_remote(node_name), ::geteuid() == 0);
+  if (access.transport == Transport::docker)
+    return finished(make_docker_remote(node_name, access.host), true);
   ERNSTFALL_TRY(SshSettings settings, checked(node_name, access));
   for (Nanos* limit : {&settings.access.connect_timeout, &settings.access.keepalive})
     *limit = std::chrono::duration_cast<Nanos>(*limit * time_scale);

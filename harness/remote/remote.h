@@ -4,6 +4,7 @@
 //     ssh2_remote     libssh2, one owner thread per node
 //     openssh_remote  the ssh client with ControlMaster: jump hosts, agents, certificates ...
 //     either_remote   the first where it can, the second where it cannot (default)
+//     docker_remote   a container, such as a node of k3d, through the Docker client
 //     local_remote    this machine (tests, single-host use)
 //     fake_remote     in tests/mocks
 //
@@ -23,7 +24,7 @@
 
 namespace ernstfall {
 
-enum class Transport { libssh2, openssh, local, automatic };
+enum class Transport { libssh2, openssh, local, automatic, docker };
 
 // Whether an ordinary user's commands go through sudo. Whatever changes a node needs `required`:
 // without root a proof may see no fault only because it may not look.
@@ -37,7 +38,7 @@ enum class Sudo { never, if_allowed, required };
 // to root.
 struct SshAccess {
   Transport transport = Transport::automatic;
-  std::string host;              // address, or an alias of ssh_config
+  std::string host;              // address, alias of ssh_config, or name of a container
   int port = 0;                  // 0: open
   std::string user;              // empty: open, as all below
   std::string identity_file;     // private key

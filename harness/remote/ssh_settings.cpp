@@ -237,6 +237,7 @@ int ssh_port(const SshAccess& access) {
 }
 
 std::string ssh_place(const SshAccess& access) {
+  if (access.transport == Transport::docker) return "container " + access.host;
   const auto settings = ssh_settings(access);
   const SshAccess& full = settings ? settings->access : access;
   return fmt::format("{}:{}{}{}", full.host, ssh_port(access),

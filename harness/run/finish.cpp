@@ -3,6 +3,7 @@
 #include "harness/core/threads.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/stored.h"
+#include "harness/process/docker.h"
 #include "harness/run/phases.h"
 #include "harness/run/state/footprint.h"
 #include "probes/service_folder.h"
@@ -30,6 +31,13 @@ void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder,
   in_parallel(nodes.cluster().nodes, [&](const Node& node) {
     const std::filesystem::path folder = run_folder / "nodes" / node.name;
     if (!make_directories(folder)) return;
+    // A container has no journal, and its kernel's messages are the host's.
+    if (node.is_in_docker()) {
+      const auto log = container_log(node.ssh.host, deadline, stop);
+      (void)write_file_atomic(folder / (log ? "container.txt" : "missing.txt"),
+                              log ? *log : to_string(log.error()));
+      return;
+    }
     std::string missing;
     for (const auto& [file, argv] : kLogs) {
       const auto result = nodes.remote(node.name)->exec({argv, {}, 4U << 20U}, deadline, stop);
@@ -111,7 +119,8 @@ void collect(RunContext& run) {
   // A long run has written many files, and on a durable volume each removal crosses the line.
   if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 3;
   if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
-  const auto removed = run.traffic->cleanup(run.within(cleanup_max));
+  const auto removed =
+      may_leave_files(run) ? run.traffic->cleanup(run.within(cleanup_max)) : Status();
   if (removed)
     (void)run.journal->record("files-removed", json::object());
   else

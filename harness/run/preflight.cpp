@@ -126,6 +126,7 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
   const Cluster& cluster = nodes.cluster();
   const FaultStep& step = planned.step;
   ERNSTFALL_TRY(const std::vector<std::string> targets, choose_targets(nodes, step, seed, stop));
+  const DockerAddresses addresses = docker_addresses(nodes, stop);
   planned.plans.resize(targets.size());
   planned.planned_for.resize(targets.size());
   for (std::size_t i = 0; i < targets.size(); ++i) {
@@ -135,11 +136,11 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
     const auto control = nodes.remote(target)->control_path(deadline, stop);
     if (!control && control.error().code != Errc::unsupported)
       return tl::unexpected(control.error());
-    const PlannedStep::Target now{target, boot_id, control.value_or(ControlPath{})};
+    const PlannedStep::Target now{target, boot_id, control.value_or(ControlPath{}), addresses};
     FaultPlan& plan = planned.plans[i];
     if (planned.planned_for[i] != now) {
-      const FaultTarget facts{*cluster.find_node(target), boot_id, &cluster, make_token(),
-                              now.control};
+      const FaultTarget facts{
+          *cluster.find_node(target), boot_id, &cluster, make_token(), now.control, addresses};
       ERNSTFALL_TRY(plan, plan_fault(facts, step));
       planned.planned_for[i] = now;
     }

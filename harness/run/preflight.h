@@ -29,6 +29,7 @@ struct PlannedStep {
     std::string node;
     std::string boot_id;
     ControlPath control;
+    DockerAddresses docker_addresses = {};
     bool operator==(const Target&) const = default;
   };
   std::vector<Target> planned_for = {};

@@ -101,8 +101,7 @@ Status note_what_works(RunContext& run) {
 }
 
 Status start_traffic(RunContext& run) {
-  if (!run.scenario.probes.empty() || !run.scenario.loads.empty() || run.scenario.has_user_load() ||
-      tries_uploads(run))
+  if (may_leave_files(run))
     ERNSTFALL_CHECK(
         run.journal->record("files-planned", {{"canary_paths", canary_paths(run.scenario)}}));
   ERNSTFALL_TRY(run.fitted, fit_rates(run.nodes, run.scenario, run.id(), *run.board, run.source,
@@ -114,6 +113,16 @@ Status start_traffic(RunContext& run) {
 }
 
 }  // namespace
+
+// A service without a login may know no WebDAV, and would turn down the removal for half a minute.
+bool may_leave_files(const RunContext& run) {
+  const bool can_store = !run.cluster.service || run.cluster.service->can_store();
+  return !run.scenario.loads.empty() || run.scenario.has_user_load() || tries_uploads(run) ||
+         std::ranges::any_of(run.scenario.probes, [can_store](const ProbeSpec& spec) {
+           const ProbeType* type = find_probe(spec.probe);
+           return can_store || type == nullptr || type->needs_login;
+         });
+}
 
 Status open_run(RunContext& run) {
   ERNSTFALL_TRY(const std::filesystem::path lock_path, cluster_lock_path(run.cluster));

@@ -4,6 +4,7 @@
 
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/lists.h"
+#include "harness/scenario/fit_to_docker.h"
 #include "harness/scenario/scenario.h"
 
 namespace ernstfall {
@@ -27,11 +28,25 @@ Found node_for(const Cluster& cluster, std::string_view role, std::string_view e
   return std::nullopt;
 }
 
+// In Docker, the first two nodes that may run the service stand for the pair.
+Found serving_node(const Cluster& cluster, int skipped) {
+  for (const Node& node : cluster.nodes)
+    if (node.has_role("service") && skipped-- == 0) return node.name;
+  return std::nullopt;
+}
+
+Found ingress(const Cluster& cluster) {
+  const Found found = node_for(cluster, "ingress", "load");
+  return found || !cluster.is_in_docker() ? found : node_for(cluster, "control", {});
+}
+
 Found primary(const Cluster& cluster) {
+  if (cluster.is_in_docker()) return serving_node(cluster, 0);
   return node_for(cluster, "drbd-primary", "prod");
 }
 
 Found standby(const Cluster& cluster) {
+  if (cluster.is_in_docker()) return serving_node(cluster, 1);
   return node_for(cluster, "drbd-secondary", "mirror");
 }
 
@@ -77,8 +92,7 @@ constexpr std::array kWords{
     Word{"each-standby", "each standby in turn", "node with the role `drbd-secondary`", standby,
          true},
     Word{"service-node", "the service's node", "node with the role `service`", service_node, true},
-    Word{"ingress", "the ingress", "node with the role `ingress`",
-         [](const Cluster& cluster) { return node_for(cluster, "ingress", "load"); }},
+    Word{"ingress", "the ingress", "node with the role `ingress`", ingress},
     Word{"second-ingress", "the second ingress", "second node with the role `ingress`",
          second_ingress},
     Word{"control", "the control node", "node with the role `control`",
@@ -88,7 +102,12 @@ constexpr std::array kWords{
     Word{"nodes", "every node that is not protected", "node that is not `protected`",
          unprotected_nodes, true},
     Word{"resource", "the DRBD resource", kNoDrbd, of_drbd<&DrbdConfig::resource>},
-    Word{"volume", "the volume's mount point", kNoMount, of_drbd<&DrbdConfig::mount>},
+    Word{"volume", "the volume's mount point",
+         "`drbd`, with a path as its `mount`, or `service.volume`",
+         [](const Cluster& cluster) -> Found {
+           if (cluster.service && !cluster.service->volume.empty()) return cluster.service->volume;
+           return of_drbd<&DrbdConfig::mount>(cluster);
+         }},
     Word{"disk", "the disk below DRBD", kNoDrbd, of_drbd<&DrbdConfig::disk>},
     Word{"unit", "the service", "`service.units`",
          [](const Cluster& cluster) -> Found {
@@ -280,6 +299,7 @@ std::vector<LoadSpec> for_each_volume(const std::vector<LoadSpec>& loads, const 
 
 Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
   Fitting fitting(scenario.source, cluster);
+  if (cluster.is_in_docker()) fit_to_docker(scenario, cluster);
   // A scenario that asks for "{health}" was written for any cluster.
   if (!cluster.has_web_service() && std::erase_if(scenario.probes, asks_health) > 0 &&
       !cluster.service)

@@ -125,7 +125,7 @@ class Pricing {
     const auto also = [&](std::string_view effect) {
       add_once(price_.side_effects, fmt::format("{} on {}: {}", step.fault, step.on, effect));
     };
-    if (reach.crashes && type.traits.has(FaultTrait::peer_silent)) {
+    if (reach.crashes && type.traits.has(FaultTrait::peer_silent) && !cluster_.is_in_docker()) {
       price_.loses_unflushed_writes = true;
       also("what real users wrote there and was not flushed yet is lost, too");
     }

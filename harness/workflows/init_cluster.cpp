@@ -4,6 +4,7 @@
 #include <filesystem>
 
 #include "harness/core/units.h"
+#include "harness/init/k3d.h"
 #include "harness/inject/power.h"
 #include "harness/launch/signals.h"
 #include "harness/lint/service_facts.h"
@@ -21,6 +22,8 @@ constexpr std::size_t kMostUrlsAsked = 30;
 
 // Anything not given on the command line is left to ssh's defaults.
 Result<std::vector<SshAccess>> typed_nodes(const InitRequest& arguments) {
+  if (arguments.nodes.empty())
+    return fail(Errc::usage, "init: expected the nodes, as in root@192.0.2.11, or --k3d NAME");
   std::vector<SshAccess> nodes;
   for (const std::string& text : arguments.nodes) {
     ERNSTFALL_TRY(SshAccess ssh, parse_ssh_target(text));
@@ -127,15 +130,19 @@ Result<ExitCode> init_cluster(InitRequest arguments) {
   if (!choice.ca_file.empty()) choice.ca_file = fs::absolute(choice.ca_file).string();
   if (!choice.password.name.empty())
     choice.password = {SecretRef::Kind::file, fs::absolute(choice.password.name).string()};
-  ERNSTFALL_TRY(const std::vector<SshAccess> targets, typed_nodes(arguments));
+  const bool is_k3d = !arguments.k3d.empty();
+  ERNSTFALL_TRY(const K3dClusters k3d, is_k3d ? k3d_clusters(stop_on_signals()) : K3dClusters());
+  ERNSTFALL_TRY(const std::vector<SshAccess> targets,
+                is_k3d ? k3d_nodes(k3d, arguments.k3d) : typed_nodes(arguments));
   ERNSTFALL_TRY(const std::vector<SurveyedNode> nodes,
                 survey_nodes(targets, stop_on_signals(), choice.time_scale));
   for (const SurveyedNode& node : nodes)
     for (const std::string& unknown : node.unknown)
       fmt::print(stderr, "ernstfall: {}: not known: {}\n", node.name, unknown);
   choice.resolve = [](const std::string& host) { return resolve_to_literal(host).value_or(""); };
-  choice.clouds = find_clouds(nodes, choice);
-  ERNSTFALL_TRY(Draft draft, draft_cluster(nodes, arguments.choice));
+  if (!is_k3d) choice.clouds = find_clouds(nodes, choice);
+  ERNSTFALL_TRY(Draft draft, is_k3d ? draft_k3d(nodes, k3d, arguments.k3d, choice)
+                                    : draft_cluster(nodes, choice));
   find_service(draft);
   try_service(draft);
   ERNSTFALL_CHECK(check_power(draft.cluster));

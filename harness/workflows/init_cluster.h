@@ -9,6 +9,7 @@ namespace ernstfall {
 
 struct InitRequest {
   std::vector<std::string> nodes;
+  std::string k3d;  // the name of a k3d cluster, instead of `nodes`
   std::string output = "cluster.yaml";
   DraftChoice choice;
   std::string power;

@@ -104,6 +104,10 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
 
 Result<ExitCode> print_limits(const Cluster& cluster, const RunRequest& request,
                               const std::stop_token& stop) {
+  if (cluster.is_in_docker())
+    return fail(
+        Errc::usage,
+        "nodes in Docker share the host's memory and disks, so they have no limits of their own");
   ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
                 load_scenarios_for(cluster, request.scenarios));
   ERNSTFALL_TRY(const LimitsReport report, refresh_limits(cluster, scenarios, request, stop));

@@ -6,6 +6,7 @@
 #include "harness/faults/fault.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
+#include "harness/rehearsal/pod.h"
 #include "harness/rehearsal/trial/manifest.h"
 #include "harness/workflows/awake.h"
 #include "harness/workflows/run_and_print.h"
@@ -16,19 +17,30 @@ namespace {
 constexpr Nanos kTrialBesideMigration = std::chrono::hours(2);  // for a download and three listings
 constexpr Nanos kLongestMigration = std::chrono::hours(12);
 
-Status check_new_version(const Cluster& cluster, const UpgradeOptions& upgrade) {
-  const bool has_pods = cluster.serves_from_pods();
-  if (!cluster.has_web_service() || (!has_pods && cluster.service->units.empty()))
+Status check_new_container(const Cluster& cluster, const UpgradeOptions& upgrade) {
+  if (!cluster.serves_from_containers()) return {};
+  if (const Text why = why_too_many_containers(cluster); !why.empty())
+    return fail(Errc::usage, "{}", why.english());
+  if (upgrade.image.empty() || !upgrade.command.empty() || !upgrade.manifest_file.empty())
     return fail(Errc::usage,
-                "an upgrade trial needs `service.url` in the cluster file, and `service.pods` or "
+                "the service runs as a container; expected its new version in --image");
+  return {};
+}
+
+Status check_new_version(const Cluster& cluster, const UpgradeOptions& upgrade) {
+  const bool has_image = cluster.serves_from_pods() || cluster.serves_from_containers();
+  if (!cluster.has_web_service() || (!has_image && cluster.service->units.empty()))
+    return fail(Errc::usage,
+                "an upgrade trial needs `service.url` in the cluster file, and `service.pods`, "
+                "`service.containers` or "
                 "`service.units`");
   if (cluster.drbd && !cluster.drbd->also.empty())
     return fail(Errc::usage,
                 "an upgrade trial copies one DRBD resource, but the service lies on several");
-  if (has_pods && (!upgrade.names_version() || !upgrade.command.empty()))
+  if (has_image && (!upgrade.names_version() || !upgrade.command.empty()))
     return fail(Errc::usage,
                 "the service runs as a pod; expected its new version in --image or --manifest");
-  if (!has_pods &&
+  if (!has_image &&
       (trim(upgrade.command).empty() || !upgrade.image.empty() || !upgrade.manifest_file.empty()))
     return fail(Errc::usage, "the service runs as a unit; expected its new version in --command");
   if (!is_alphanumeric(upgrade.image, "._-/:@") || upgrade.image.starts_with('-') ||
@@ -41,7 +53,7 @@ Status check_new_version(const Cluster& cluster, const UpgradeOptions& upgrade) 
     return unit == upgrade.target || unit == upgrade.target + ".service" ||
            unit + ".service" == upgrade.target;
   };
-  if (!has_pods && (units.size() > 1 || !upgrade.target.empty()) &&
+  if (!has_image && (units.size() > 1 || !upgrade.target.empty()) &&
       std::ranges::none_of(units, is_target))
     return fail(Errc::usage, "--unit has to name the unit that gets the command{}",
                 yaml::suggestion(upgrade.target, units));
@@ -88,6 +100,7 @@ Result<Scenario> trial_scenario(const Cluster& cluster, const UpgradeOptions& up
 
 Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& upgrade,
                                 const RunRequest& request) {
+  ERNSTFALL_CHECK(check_new_container(cluster, upgrade));
   ERNSTFALL_CHECK(check_new_version(cluster, upgrade));
   PlannedTrial planned{{}, request};
   TrialRequest& wanted = planned.request.rehearsal.trial.emplace(upgrade);

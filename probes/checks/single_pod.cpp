@@ -65,7 +65,9 @@ void compare(const DrbdTimeline& drbd, const PodRun& first, const PodRun& second
 }
 
 bool applies(const Cluster& cluster, const Scenario&) {
-  return cluster.serves_from_pods();
+  // In Docker, a service without a volume has no data that two pods could share.
+  return cluster.serves_from_pods() && !cluster.has_replicated_pods() &&
+         !(cluster.is_in_docker() && cluster.service->volume.empty());
 }
 
 CheckResult judge(const CheckContext& context) {

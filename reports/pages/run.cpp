@@ -75,6 +75,7 @@ Section explanation(const RunReport& report, const View& view) {
   }
   section.parts.emplace_back(
       Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
+  if (report.in_docker) section.parts.emplace_back(Paragraph{Msg::limit_docker});
   add_aftermath(report, section);
   if (!view.one_screen && report.rates && (report.rates->lowered() || !report.rates->known))
     section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});

@@ -51,7 +51,7 @@ declare -A flags_of subcommands_of
 read_help() { # SUBCOMMAND...
   local command="ernstfall${*:+ $*}" help name
   help=$("$program" "$@" --help)
-  flags_of[$command]=$(matches -oE '^ {1,8}(-[a-z], *)?--[^ ]+' <<<"$help" | matches -oE -- '--[a-z-]+' | tr '\n' ' ')
+  flags_of[$command]=$(matches -oE '^ {1,8}(-[a-z], *)?--[^ ]+' <<<"$help" | matches -oE -- '--[a-z0-9-]+' | tr '\n' ' ')
   subcommands_of[$command]=$(sed -n '/^\(Subcommands\|Commands .*\):$/I,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<<"$help")
   for name in ${subcommands_of[$command]}; do read_help "$@" "$name"; done
 }
@@ -87,7 +87,7 @@ check_commands() { # PAGE
     code_spans "$1" | matches -E "^(${subcommands_of[ernstfall]//$'\n'/|}) "
     table_commands "$1"
   } | while read -ra words; do check_arguments "${words[@]}"; done
-  code_spans "$1" | matches -oE '^--[a-z-]+' | while read -r flag; do
+  code_spans "$1" | matches -oE '^--[a-z0-9-]+' | while read -r flag; do
     [[ " ${flags_of[*]} $foreign_flags " == *" $flag "* ]] || echo "no such flag: $flag"
   done
 }

@@ -77,6 +77,7 @@ std::vector<FaultType> file_system_faults() {
        .confirmed_by = "statfs, and ENOSPC for an ordinary user if less than 16 MiB is left",
        .undone_by = "the fault's one file is removed, even after a reboot; proven by its absence",
        .plan = plan_fill,
+       .works_in_docker = true,
        .traits = {FaultTrait::volume_full}},
 
       {.name = "disk.freeze",

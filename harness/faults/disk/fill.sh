@@ -55,6 +55,9 @@ apply() {
   [ "$(space_free)" -le $((leave + slack)) ] || no "$(space_free) bytes are still free: $(cat "$keep/why")"
 }
 
+# The setpriv of BusyBox cannot change the user.
+as_nobody() { if in_docker; then chroot --userspec=65534:65534 / "$@"; else setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; fi; }
+
 # As somebody without root's privilege, who may not use what is reserved for root.
 confirm() {
   know_level "$@"
@@ -62,7 +65,7 @@ confirm() {
   free=$(space_free)
   [ "$free" -le $((leave + slack)) ] || no "$free bytes are free, more than $leave"
   if [ "$free" -ge 16777216 ]; then say "df: $free bytes available"; exit 0; fi
-  why=$({ setpriv --reuid 65534 --regid 65534 --clear-groups dd if=/dev/zero bs=64k count=$((free / 65536 + 64)) conv=fsync \
+  why=$({ as_nobody dd if=/dev/zero bs=64k count=$((free / 65536 + 64)) conv=fsync \
     >"$file.probe"; } 2>&1)
   failed=$?
   rm -f "$file.probe"

@@ -5,6 +5,13 @@
 # The last line of a mount point in the table is the one that is seen. Spaces there are \040.
 mount=$1
 line_of_mount() { awk -v at="$(printf '%s' "$mount" | sed 's/ /\\\\040/g')" '$2 == at {line = $0} END {print line}' /proc/mounts; }
+# A folder that is only part of a file system, such as of the host's /tmp, is not the container's own. /run holds our undo.
+is_bounded() {
+  case $mount in /run | /var/run | /dev | /sys/*) return 1 ;; esac
+  case $fstype:$source in tmpfs:* | *:/dev/loop*) ;; *) return 1 ;; esac
+  cut -d ' ' -f 4,5 /proc/self/mountinfo | grep -qxF "/ $(echo "$line" | cut -d ' ' -f 2)" &&
+    [ $(($(stat -f -c '%b * %S' "$mount"))) -le 1073741824 ]
+}
 mount_ready() {
   need mountpoint util-linux
   mountpoint -q "$mount" || no "$mount is not a mount point"
@@ -13,9 +20,13 @@ mount_ready() {
   source=$(echo "$line" | awk '{print $1}')
   fstype=$(echo "$line" | awk '{print $3}')
   options=$(echo "$line" | awk '{print $4}')
-  # A container's disks are those of the machine below it, unless it has a file system in a file of its own.
-  case $source in /dev/loop*) ;; *) own_kernel ;; esac
-  [ -b "$source" ] || no "$mount is a $fstype of \"$source\", not a file system on a block device"
+  if in_docker; then
+    is_bounded || no "$mount shares the host's disk or memory; expected a tmpfs or loop device of at most 1 GiB"
+  else
+    # A container's disks are those of the machine below it, unless it has a file system in a file of its own.
+    case $source in /dev/loop*) ;; *) own_kernel ;; esac
+    [ -b "$source" ] || no "$mount is a $fstype of \"$source\", not a file system on a block device"
+  fi
   [ -z "$(ls -d "$mount"/.ernstfall-* 2>/dev/null)" ] || no "a file of an earlier fault is in $mount: ernstfall heal removes it"
 }
 mount_writable() {

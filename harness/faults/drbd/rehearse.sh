@@ -87,6 +87,15 @@ remove_fetched() (
   sh "$keep/ctr" namespaces rm "$mark"
 ) >/dev/null 2>&1
 
+# Containers and images of Docker or Podman. Prints those for which the command succeeds.
+for_each_noted() { # FILE WORDS...
+  local list="$keep/$1" engine name
+  shift
+  [ ! -e "$list" ] || while read -r engine name; do
+    ! timeout $((20 * time_scale)) "$engine" "$@" -- "$name" </dev/null >/dev/null 2>&1 || say "$name"
+  done <"$list"
+}
+
 # The disk gets its table back even if something holds on to the copy: each wait before that has a limit.
 undo() {
   trap '' HUP PIPE
@@ -102,6 +111,8 @@ undo() {
     while read -r image; do sh "$keep/ctr" images unmount --rm "$image" >/dev/null 2>&1; done <"$keep/images"
   fi
   if [ -e "$keep/fetched" ]; then remove_fetched; fi
+  for_each_noted created rm --force --volumes
+  for_each_noted pulled rmi
   if [ -d "$room" ]; then umount --lazy "$room" 2>/dev/null; rmdir "$room"; fi
   return 0
 }
@@ -119,5 +130,9 @@ undone() {
   case $left in *"$mark"*) no "a snapshot named $mark is still there" ;; esac
   if [ -e "$keep/fetched" ]; then left=$(sh "$keep/ctr" namespaces list --quiet) || no "containerd does not answer"; fi
   case $left in *"$mark"*) no "containerd still has the namespace $mark" ;; esac
+  engine=$(cat "$keep/created" "$keep/pulled" 2>/dev/null | sed -n '1s/ .*//p')
+  [ -z "$engine" ] || timeout $((20 * time_scale)) "$engine" ps -q >/dev/null || no "$engine does not answer"
+  left=$(for_each_noted created container inspect; for_each_noted pulled image inspect)
+  [ -z "$left" ] || no "$engine still has $left"
   say "the copy is gone, and $res has its disk as before"
 }

@@ -87,7 +87,8 @@ std::vector<FaultType> k8s_faults() {
        .confirmed_by = "the node is unschedulable, and the control plane has tainted it for that",
        .undone_by = "uncordoned if it has the fault's mark, an annotation set in the request that "
                     "cordoned it, even after a reboot; proven by mark and taint",
-       .plan = plan_cordon},
+       .plan = plan_cordon,
+       .works_in_docker = true},
 
       {.name = "k8s.drain",
        .summary = "drain a Kubernetes node",
@@ -105,6 +106,7 @@ std::vector<FaultType> k8s_faults() {
                     "proven by mark and taint, and by as many Ready pods of "
                     "the same controllers as before",
        .plan = plan_drain,
+       .works_in_docker = true,
        .traits = {FaultTrait::pods_deleted}},
 
       {.name = "k8s.node-stop",

@@ -84,11 +84,13 @@ Result<FaultPlan> plan_pod_kill(const FaultRequest& fault) {
 // k8s.pod-pause: a pod hangs. Only a liveness probe makes Kubernetes do anything about it.
 Result<FaultPlan> plan_pod_pause(const FaultRequest& fault) {
   ERNSTFALL_TRY(const PodSelection pods, pods_of(fault));
-  return plan_scripts(fault, {embedded::k8s_pod_pause_sh},
-                      {fault.node.name, pods.name_space, pods.selector},
-                      fmt::format("freeze the pods {} of namespace {} on {}", pods.selector,
-                                  pods.name_space, fault.node.name),
-                      "the pods' containers stand still");
+  return plan_scripts(
+      fault,
+      {fault.node.is_in_docker() ? embedded::docker_pod_pause_sh : embedded::k8s_pod_pause_sh},
+      {fault.node.name, pods.name_space, pods.selector},
+      fmt::format("freeze the pods {} of namespace {} on {}", pods.selector, pods.name_space,
+                  fault.node.name),
+      "the pods' containers stand still");
 }
 
 }  // namespace
@@ -104,6 +106,7 @@ std::vector<FaultType> pod_faults() {
        .confirmed_by = kPodsConfirmedBy,
        .undone_by = kPodsUndoneBy,
        .plan = plan_pod_delete,
+       .works_in_docker = true,
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 
       {.name = "k8s.pod-kill",
@@ -113,6 +116,7 @@ std::vector<FaultType> pod_faults() {
        .confirmed_by = kPodsConfirmedBy,
        .undone_by = kPodsUndoneBy,
        .plan = plan_pod_kill,
+       .works_in_docker = true,
        .traits = {FaultTrait::process_dies, FaultTrait::pods_deleted, FaultTrait::ends_by_itself}},
 
       {.name = "k8s.pod-pause",
@@ -122,6 +126,7 @@ std::vector<FaultType> pod_faults() {
        .confirmed_by = "the kernel says frozen, and the containers use no CPU for a second",
        .undone_by = "the containers that still exist are thawed; proven by the kernel's state",
        .plan = plan_pod_pause,
+       .works_in_docker = true,
        .traits = {FaultTrait::process_hangs}},
   };
 }

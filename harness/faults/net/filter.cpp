@@ -20,6 +20,10 @@ FaultPlan plan_filter(const FaultRequest& fault, const Scope& scope, const Filte
                            in_seconds(filter.up), filter.answers ? "yes" : "no"});
   std::string intended =
       fmt::format("{} packets {}", filter.reject ? "reject" : "drop", scope.words);
+  if (filter.above_bits_per_s > 0) {
+    args.push_back(fmt::format("{:.0f}", filter.above_bits_per_s / 8));
+    intended += ", above " + fault.param("rate").text;
+  }
   if (filter.longer_than > 0) intended += fmt::format(", longer than {} bytes", filter.longer_than);
   if (filter.down.count() > 0 && filter.up.count() == 0)
     intended += ", for " + format_duration(filter.down);

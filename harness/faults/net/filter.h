@@ -12,7 +12,8 @@ struct Filter {
   bool loopback = false;  // also packets of the node to itself (a local DNS resolver)
   Nanos down{};  // flapping: dropped for `down`, then let through for `up`; 0: all the time
   Nanos up{};
-  bool answers = false;  // refused unless all queried hosts answer on the ports first
+  bool answers = false;         // refused unless all queried hosts answer on the ports first
+  double above_bits_per_s = 0;  // only what exceeds this rate; 0: all
 };
 
 // FaultType texts shared by these faults.

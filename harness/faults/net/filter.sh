@@ -8,9 +8,11 @@ knock() { # PEER PORT
   timeout "$time_scale" bash -c 'echo >"/dev/udp/$1/$2"; exec 3<>"/dev/tcp/$1/$2"' - "$1" "$2" 2>/dev/null
 }
 
-action=$6 longer=$7 loopback=$8 down=$9 up=${10}
+action=$6 longer=$7 loopback=$8 down=$9 up=${10} bytes_per_s=${12:-0}
 size=
 [ "$longer" = 0 ] || size="meta length > $longer"
+# Between containers, one packet can have 64 KiB.
+[ "$bytes_per_s" = 0 ] || size="limit rate over $bytes_per_s bytes/second burst 65536 bytes"
 verdicts() { # MATCH: what happens to packets that match
   if [ "$action" = drop ]; then
     echo "$1 $size counter drop"
@@ -124,8 +126,14 @@ tc_rules() {
 }
 
 # $1 control $2 ssh port $3 direction $4 peers $5 ports $6 drop|reject $7 longer than $8 loopback
-# $9 down ${10} up (0: down only once) ${11} yes: who is asked has to answer before
+# $9 down ${10} up (0: down only once) ${11} yes: who is asked has to answer before ${12} bytes a second that pass
 ready() {
+  if in_docker; then
+    [ "$(way)" = nft ] || no "nft cannot do this here ($(nft_says)); use a newer image of K3s"
+    # Only a container with a network of its own has one end of a veth pair for its eth0.
+    [ "$(cat /sys/class/net/eth0/iflink)" != "$(cat /sys/class/net/eth0/ifindex)" ] && [ ! -e /sys/class/net/docker0 ] ||
+      no "the container shares the host's network, and the fault would cut off the host"
+  fi
   need ping iputils-ping
   [ "$5" = any ] || need bash bash
   if [ "$(way)" = tc ]; then
@@ -208,7 +216,9 @@ confirm() {
     systemctl is-active --quiet "$mark-flap.service" || no "the flapping has ended"
   fi
   for peer in $(asked); do
-    if [ "$longer" != 0 ]; then
+    if [ "$bytes_per_s" != 0 ]; then
+      ping -q -c $((bytes_per_s / 20000 + 8)) -i 0.001 -s 60000 -W 1 "$peer" >/dev/null 2>&1
+    elif [ "$longer" != 0 ]; then
       ! long "$peer" || no "$peer still answers a ping of $((longer + 1)) bytes"
     elif [ "$ports" != any ]; then
       for p in $(echo "$ports" | tr ',-' '  '); do

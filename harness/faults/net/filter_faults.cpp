@@ -137,6 +137,7 @@ std::vector<FaultType> filter_faults() {
        .confirmed_by = "the rules have matched packets, and the node cannot ping the harness",
        .undone_by = kFilterUndoneBy,
        .plan = plan_isolate,
+       .works_in_docker = true,
        .takes = Takes::copy,
        .node_fate = NodeFate::away,
        .traits = {FaultTrait::node_isolated, FaultTrait::peer_silent, FaultTrait::quorum_lost}},
@@ -151,6 +152,7 @@ std::vector<FaultType> filter_faults() {
        .confirmed_by = "the rules have matched packets, and the others do not answer a ping",
        .undone_by = kFilterUndoneBy,
        .plan = plan_one_way,
+       .works_in_docker = true,
        .traits = {FaultTrait::link_cut, FaultTrait::peer_silent}},
 
       {.name = "net.partition",
@@ -165,6 +167,7 @@ std::vector<FaultType> filter_faults() {
        .confirmed_by = "the rules have matched packets, and the others do not answer a ping",
        .undone_by = kFilterUndoneBy,
        .plan = plan_partition,
+       .works_in_docker = true,
        .traits = {FaultTrait::link_cut, FaultTrait::peer_silent}},
 
       {.name = "net.port-block",

@@ -51,9 +51,14 @@ Result<std::string> decode_peers(const std::string& text, const FaultRequest& fa
   }
   const std::vector<std::string> own = fault.node.addresses();
   for (const std::string& name : names) {
+    const Node& peer = *fault.cluster->find_node(name);
+    const Argv addresses =
+        fault.docker_addresses.contains(name) ? fault.docker_addresses.at(name) : peer.addresses();
+    if (addresses.empty())
+      return fail(Errc::refused, "from: {} does not answer, so its address is not known", name);
     bool has_its_own = false;
-    for (const std::string& address : fault.cluster->find_node(name)->addresses()) {
-      if (!is_ip_address(address))
+    for (const std::string& address : addresses) {
+      if (!is_ip_address(address) && !peer.is_in_docker())
         return fail(Errc::usage,
                     "from: the cluster file knows {} as \"{}\"; packets have numeric addresses: "
                     "give it one, or name all under \"addresses\"",

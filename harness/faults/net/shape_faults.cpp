@@ -1,4 +1,5 @@
 // shape_faults: packets that are late, lost, duplicated or damaged (shape.h).
+#include "harness/faults/net/filter.h"
 #include "harness/faults/net/shape.h"
 #include "harness/faults/shortages.h"
 
@@ -134,6 +135,15 @@ Result<FaultPlan> plan_throttle(const FaultRequest& fault) {
   const ParamValue& rate = fault.param("rate");
   const ParamValue& queue = fault.param("queue");
   ERNSTFALL_TRY(const ShapePart slow, slowness(fault, rate, queue));
+  // K3s' image has no tc that could make a queue, so nft drops the excess there.
+  if (fault.node.is_in_docker()) {
+    constexpr double kMostBitsPerSecond = 100e6;  // the confirmation has to exceed it
+    if (rate.number > kMostBitsPerSecond)
+      return fail(Errc::usage, "net.throttle: rate is {}; expected at most 100Mbit in Docker",
+                  rate.text);
+    ERNSTFALL_TRY(const Scope scope, scope_of(fault));
+    return plan_filter(fault, scope, {.above_bits_per_s = rate.number});
+  }
   return plan_shape(fault,
                     {.queue = slow.queue, .words = slow.words + " the", .effects = {slow.effect}});
 }
@@ -239,7 +249,8 @@ std::vector<FaultType> shape_faults() {
        .precondition = kShapeNeeds,
        .confirmed_by = "a burst of packets was held back by the queue",
        .undone_by = kShapeUndoneBy,
-       .plan = plan_throttle},
+       .plan = plan_throttle,
+       .works_in_docker = true},
   };
 }
 

@@ -81,9 +81,12 @@ Result<FaultPlan> plan_freeze(const FaultRequest& fault) {
   if (!is_alphanumeric(units, "@:_.-\\ "))
     return fail(Errc::usage, "node.freeze: except is \"{}\"; expected units, separated by commas",
                 except.text);
-  return plan_scripts(fault, {embedded::node_freeze_sh}, {units},
-                      "freeze every service of " + fault.node.name,
-                      "services and users of " + fault.node.name + " stand still");
+  if (fault.node.is_in_docker() && !units.empty())
+    return fail(Errc::usage, "node.freeze: except names units, and a container has none");
+  return plan_scripts(
+      fault, {fault.node.is_in_docker() ? embedded::docker_freeze_sh : embedded::node_freeze_sh},
+      {units}, "freeze every service of " + fault.node.name,
+      "services and users of " + fault.node.name + " stand still");
 }
 
 // node.power-cycle: cuts a node's power and restores it at once; the node returns by itself.
@@ -186,6 +189,7 @@ std::vector<FaultType> node_faults() {
        .confirmed_by = "the kernel reports every group as frozen, and none uses CPU for a second",
        .undone_by = "the same groups are thawed; proven by the kernel's state",
        .plan = plan_freeze,
+       .works_in_docker = true,
        .takes = Takes::node,
        .node_fate = NodeFate::away,
        .traits = {FaultTrait::node_hangs}},
@@ -198,6 +202,7 @@ std::vector<FaultType> node_faults() {
        .undone_by =
            "power on if it is off; proven by SSH with a new boot id and a finished start-up",
        .plan = plan_power_cycle,
+       .works_in_docker = true,
        .needs_power_control = true,
        .takes = Takes::node,
        .node_fate = NodeFate::restarts,
@@ -211,6 +216,7 @@ std::vector<FaultType> node_faults() {
        .confirmed_by = "the power control says off, and the node does not answer",
        .undone_by = "power on; proven by SSH with a new boot id and a finished start-up",
        .plan = plan_power_off,
+       .works_in_docker = true,
        .needs_power_control = true,
        .takes = Takes::node,
        .node_fate = NodeFate::off,

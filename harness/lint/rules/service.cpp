@@ -9,6 +9,21 @@ std::string curl(const ServiceConfig& service) {
   return "curl -v " + shell_quote_word(service.url);
 }
 
+void judge_restart_policies(const LintFacts& facts, Look& look) {
+  for (const HostFacts& host : facts.hosts) {
+    if (!facts.cluster.runs_drbd(host.node)) continue;
+    look.at(host.node);
+    const auto* containers = look.need(host.containers);
+    if (containers == nullptr) continue;
+    for (const NodeContainer& one : *containers)
+      if (std::ranges::any_of(facts.cluster.each_resource(), [&one](const Cluster& view) {
+            return view.drbd && !view.drbd->mount.empty() && one.starts_without(view.drbd->mount);
+          }))
+        look.found(one.name + ": restart=" + one.restart_policy,
+                   shell_quote(Argv{one.engine, "update", "--restart=no", one.name}));
+  }
+}
+
 // As the probes and the ledger ask for them; curl wants to know the password itself.
 std::string curl_files(const ServiceConfig& service) {
   return fmt::format("curl -i -u {} -X PROPFIND -H 'Depth: 0' {}", shell_quote_word(service.user),
@@ -100,6 +115,12 @@ const LintRule kServiceRules[] = {
      .source = "docs/explanation/failover.md",
      .remedy = "durable-uploads",
      .judge = judge_durable_uploads},
+    {.id = "service.restart-policy",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_restart_policy,
+     .why = Msg::lint_restart_policy_why,
+     .source = "docs/how-to/containers.md",
+     .judge = judge_restart_policies},
     {.id = "service.certificate",
      .severity = LintSeverity::error,
      .title = Msg::lint_certificate,

@@ -35,16 +35,17 @@ Argv account(const Image& image, std::size_t size, const std::string& name_or_id
 }
 
 Result<json> user_of(const ContainerParts& parts) {
-  Argv wanted = split(json_text_at(parts.image.defaults, {"User"}) + ":", ':');
+  // Only pod_of_container() sets "user", which may be a name.
+  const std::string named = parts.spec.contains("user") ? text_of(parts.spec, "user")
+                                                        : text_of(parts.image.defaults, "User");
+  Argv wanted = split(named + ":", ':');
   if (const json& id = security(parts, "runAsUser"); id.is_number()) wanted = {dump_json(id), ""};
   if (const json& id = security(parts, "runAsGroup"); id.is_number()) wanted[1] = dump_json(id);
   const Argv user = account(parts.image, kPasswdFields, wanted[0].empty() ? "0" : wanted[0]);
   const auto uid = parse_number<std::uint32_t>(user[2]);
   const auto gid = parse_number<std::uint32_t>(
       wanted[1].empty() ? user[3] : account(parts.image, kGroupFields, wanted[1])[2]);
-  if (!uid || !gid)
-    return fail_with(Errc::corrupt,
-                     {Msg::try_no_object, {"User", json_text_at(parts.image.defaults, {"User"})}});
+  if (!uid || !gid) return fail_with(Errc::corrupt, {Msg::try_no_object, {"User", named}});
   if (security(parts, "runAsNonRoot") == true &&
       parse_number<std::uint32_t>(wanted[0]).value_or(0) == 0)
     return fail_with(Errc::corrupt, Msg::try_is_root);

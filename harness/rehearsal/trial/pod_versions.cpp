@@ -4,6 +4,7 @@
 #include "harness/kubernetes/objects.h"
 #include "harness/lang/stored.h"
 #include "harness/rehearsal/trial/container.h"
+#include "harness/rehearsal/trial/engine_pod.h"
 #include "harness/rehearsal/trial/manifest.h"
 #include "harness/rehearsal/trial/pod_volumes.h"
 #include "harness/rehearsal/trial/versions.h"
@@ -42,7 +43,9 @@ bool is_always_pulled(const json& container) {
 
 class PodVersions final : public Versions {
  public:
-  explicit PodVersions(const Site& site) : site_(site) {
+  explicit PodVersions(const Site& site)
+      : site_(site),
+        outside_kubernetes_(site.cluster.service.value_or(ServiceConfig()).containers) {
     if (!site.request.manifest_json.empty()) manifest_ = json::parse(site.request.manifest_json);
   }
 
@@ -115,6 +118,7 @@ class PodVersions final : public Versions {
   }
 
   Result<json> running_pod() const {
+    if (outside_kubernetes_) return read_container_as_pod(site_.primary, *outside_kubernetes_);
     const std::string& selector = site_.cluster.service->pods->selector;
     ERNSTFALL_TRY(const json pods,
                   get({"pods", "-l", selector, "--field-selector", "status.phase=Running"}));
@@ -160,6 +164,11 @@ class PodVersions final : public Versions {
         if (image_in(container) == before) container["image"] = site_.request.image;
   }
 
+  Result<Image> fetch_one(const std::string& name, bool may_have_moved) const {
+    return outside_kubernetes_ ? fetch_engine_image(site_.copy, outside_kubernetes_->engine, name)
+                               : fetch_image(site_.copy, name, may_have_moved);
+  }
+
   Status fetch_images(Form& form) {
     const bool is_new = &form == &new_;
     for (const char* list : kContainerLists)
@@ -173,9 +182,9 @@ class PodVersions final : public Versions {
           form.images[name] = old_.images.at(name);
           continue;
         }
-        ERNSTFALL_TRY(form.images[name],
-                      fetch_image(site_.copy, is_new ? name : running_image(form.object, container),
-                                  may_have_moved));
+        ERNSTFALL_TRY(
+            form.images[name],
+            fetch_one(is_new ? name : running_image(form.object, container), may_have_moved));
       }
     return {};
   }
@@ -207,6 +216,7 @@ class PodVersions final : public Versions {
   }
 
   const Site& site_;
+  std::optional<ServiceContainers> outside_kubernetes_;
   json manifest_;
   Form old_;
   Form new_;

@@ -141,6 +141,7 @@ Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
   if (!needs_power && !any_step(&FaultReach::cuts_paths)) return found;
   Ways ways(cluster, state, found);
   for (const Node& node : cluster.nodes) {
+    if (node.is_in_docker()) continue;
     const Deadline deadline = Deadline::after(cluster.scaled(std::chrono::seconds(20)));
     ways.add_ssh(
         node, nodes.remote(node.name)->control_path(deadline, stop).value_or(ControlPath()).source);

@@ -1,7 +1,7 @@
 #!/bin/sh
 # sweep: removes whatever has a mark of ours.
 
-export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin
+export LC_ALL=C PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin:/bin/aux
 did() { printf 'done %s\n' "$*"; }
 could_not() { printf 'problem %s\n' "$*"; }
 # A fault's mark is eight hex digits. Nights that begin on this node keep their runs in /var/lib/ernstfall, and have a timer.

@@ -3,6 +3,7 @@
 # resource of DRBD, empty where the node runs none; $3 seconds for a write. It starts as few programs as it can, and leaves
 # sorting and choosing to us: it runs beside the service, also on a node that is slow or recovering.
 . ../../faults/volume.sh
+. ../../faults/docker/boot_id.sh
 . ../../drbd/secret.sh
 . ../../drbd/present.sh
 
@@ -13,6 +14,7 @@ renice -n 10 -p $$ >/dev/null 2>&1
 
 refused_writes() { # SECONDS: one mount of each device that is meant to take writes
   echo '== refused-writes'
+  [ -z "${ERNSTFALL_IN_DOCKER:-}" ] || return 0
   while read -r device mount type options rest; do
     case $device:$type:$options in /dev/*:ext[234]:rw* | /dev/*:xfs:rw* | /dev/*:btrfs:rw* | /dev/*:f2fs:rw*) ;; *) continue ;; esac
     case $mount in /run/* | */pods/*/volumes/*~* | */pods/*/volume-subpaths/* | /var/lib/kubelet/* | /var/lib/docker/* | /var/lib/containers/*) continue ;; esac
@@ -104,7 +106,8 @@ fi
 replica
 if [ "$depth" = health ]; then echo '== nft-tables'; nft list tables 2>/dev/null; exit 0; fi
 echo '== nft'; nft -s list ruleset 2>/dev/null
-echo '== boot'; read -r boot </proc/sys/kernel/random/boot_id; echo "$boot"
+echo '== boot'
+if [ -n "${ERNSTFALL_IN_DOCKER:-}" ]; then container_boot_id; else read -r boot </proc/sys/kernel/random/boot_id; echo "$boot"; fi
 echo '== jobs'; passing_jobs
 if [ "$depth" = fingerprint ]; then # what the node consists of: asked once
   echo '== addresses'; ip -o addr show 2>/dev/null
@@ -119,6 +122,8 @@ if [ "$depth" = fingerprint ]; then # what the node consists of: asked once
   done
 fi
 if [ -r "$kubeconfig" ]; then echo '== kubernetes'; kubernetes_trouble; fi
+# A container's disks and kernel settings are the host's, and Docker makes its devices anew at each start.
+[ -z "${ERNSTFALL_IN_DOCKER:-}" ] || exit 0
 echo '== mounts'
 while read -r device mount type options rest; do
   case $device in /dev/*) echo "$device $mount $type $options" ;; esac

@@ -54,7 +54,8 @@ Result<std::vector<std::string>> pod_nodes(const NodeSet& nodes, const std::stop
     }
     std::sort(found.begin(), found.end());
     found.erase(std::unique(found.begin(), found.end()), found.end());
-    if (found.size() == 1) return found;
+    if (found.size() == 1 || (!found.empty() && cluster.has_replicated_pods()))
+      return Argv{found.front()};
     return fail(Errc::unreachable, "service-node: {} a Ready pod {} now",
                 found.empty() ? std::string("no node runs") : join(found, " and ") + " run",
                 pods.selector);
@@ -101,6 +102,21 @@ Result<std::vector<std::string>> choose_targets(const NodeSet& nodes, const Faul
   std::mt19937_64 random(seed);
   random.discard(std::stoull(sha256_hex(step.place + step.fault).substr(0, 4), nullptr, 16));
   return draw_targets(selector, random);
+}
+
+DockerAddresses docker_addresses(const NodeSet& nodes, const std::stop_token& stop) {
+  DockerAddresses all;
+  for (const Node& node : nodes.cluster().nodes) {
+    if (!node.is_in_docker()) continue;
+    Argv& own = all[node.name];
+    const auto said =
+        exec_ok(*nodes.remote(node.name), {"ip", "-o", "addr", "show", "scope", "global"},
+                Deadline::after(nodes.cluster().scaled(kAskRolesMax)), stop);
+    for (const std::string& line : split(said.value_or(""), '\n'))
+      if (const Argv words = words_of(line); words.size() > 3 && words[1].starts_with("eth"))
+        own.push_back(words[3].substr(0, words[3].find('/')));
+  }
+  return all;
 }
 
 std::vector<std::string> draw_targets(const Selector& selector, std::mt19937_64& random) {

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "harness/faults/fault.h"
 #include "harness/inject/executor.h"
 #include "harness/scenario/scenario.h"
 
@@ -19,5 +20,8 @@ std::vector<std::string> draw_targets(const Selector& selector, std::mt19937_64&
 // the role.
 Result<std::vector<std::string>> choose_targets(const NodeSet& nodes, const FaultStep& step,
                                                 std::uint64_t seed, const std::stop_token& stop);
+
+// Asks the containers themselves, because Kubernetes keeps old addresses after a restart.
+DockerAddresses docker_addresses(const NodeSet& nodes, const std::stop_token& stop);
 
 }  // namespace ernstfall

@@ -68,7 +68,8 @@ std::vector<std::string> journal_nodes(const Cluster& cluster, const Scenario& s
   for (const FaultStep& fault : scenario.faults) add(fault.on);
   std::vector<std::string> names;
   for (const Node& node : cluster.nodes)
-    if (wanted.count(node.name) > 0 || node.has_role("service") || node.has_role("control"))
+    if (!node.is_in_docker() &&
+        (wanted.contains(node.name) || node.has_role("service") || node.has_role("control")))
       names.push_back(node.name);
   return names;
 }

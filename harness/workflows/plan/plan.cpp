@@ -105,6 +105,8 @@ void leave_out_dependents(PlanReport& report) {
 
 Result<ExitCode> plan_cluster(const PlanRequest& request) {
   ERNSTFALL_TRY(const PlanSubject subject, read_subject(request));
+  if (subject.cluster.is_in_docker())
+    return fail(Errc::usage, "the steps of a plan need DRBD, which nodes in Docker do not have");
   ERNSTFALL_TRY(PlanReport report, list_steps(request, subject));
   if (request.folder.empty() && !request.dry_run)
     return fail(Errc::usage, "--output: expected a folder for the runs");

@@ -324,6 +324,10 @@ Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
     }
   }
   decide(assessment);
+  if (cluster.is_in_docker() && assessment.cluster_class != ClusterClass::unsafe) {
+    assessment.cluster_class = ClusterClass::unknown;
+    assessment.why = {Msg::limit_docker};
+  }
   assessment.everyday = everyday_results(sorted.readable, cluster);
   note_untested_events(assessment);
   assessment.year = year_of(assessment, runs, cluster);

@@ -163,9 +163,14 @@ class CauseSearch {
 
   // A hop that came back after users did was not needed.
   const Gap* last_back() {
+    // Pods that were replaced together come back together, so a need has to be clearly the last.
+    const auto lateness = [this](const Gap& gap) {
+      return gap.hop().is_need() ? std::min(gap.end, up_) - kReportedLate : gap.end;
+    };
     const Gap* last = nullptr;
     for (const Gap& gap : gaps_)
-      if (gap.end <= up_ + kReportedLate && (last == nullptr || gap.end > last->end)) last = &gap;
+      if (gap.end <= up_ + kReportedLate && (last == nullptr || lateness(gap) > lateness(*last)))
+        last = &gap;
     if (last == nullptr || !is_worth_naming(last->hop())) return last;
     const Gap* need = last->hop().kind == HopKind::pod ? awaited_by(*last) : nullptr;
     const Gap* cause = need != nullptr ? need : last;
@@ -183,6 +188,10 @@ class CauseSearch {
 
   void explain(const Gap& gap) {
     const Hop& hop = gap.hop();
+    // A span that is down names a node only for a lost replica that still got requests.
+    if (const std::string& lost = gap.course->at(gap.begin)->node;
+        !lost.empty() && !hop.is_only_on(lost))
+      tell({Msg::cause_lost_replica, {lost}});
     if (is_lost_helper(gap)) {
       const HopSpan* back = gap.course->at(gap.end);
       const bool has_moved = gap.end <= up_ + kReportedLate && back != nullptr &&

@@ -118,8 +118,9 @@ class Courses {
   std::pair<TimeNs, TimeNs> restart_of(const Hop& hop) const {
     const Boundary* back = find_by(recovery_.boundaries, &Boundary::step,
                                    hop.kind == HopKind::volume ? &step::kMounted : &step::kStarted);
-    if ((hop.kind != HopKind::volume && hop.kind != HopKind::unit) || back == nullptr ||
-        !back->at || !run_.rto.outage)
+    if ((hop.kind != HopKind::volume && hop.kind != HopKind::unit &&
+         hop.kind != HopKind::container) ||
+        back == nullptr || !back->at || !run_.rto.outage)
       return {};
     const TimeNs lost = run_.rto.outage->first_bad_at;
     const auto mounted = hop.kind == HopKind::volume ? first_mount_after(run_, lost) : std::nullopt;
@@ -152,6 +153,10 @@ class Courses {
   void look_at_pods(HopCourse& course, TimeNs at) {
     const bool is_service = course.hop.kind == HopKind::service;
     if (!course.hop.has_pods() && !is_service) return;
+    if (course.hop.kind == HopKind::pod && run_.cluster.has_replicated_pods())
+      for (const auto& [uid, pod] : pods_.by_uid())
+        if (pod.is_ready && pod.is_service && is_away(pod.node, at, heard_at_[uid]))
+          return set(course, at, HopState::down, pod.node);
     bool is_lost = false;
     for (const auto& [uid, pod] : pods_.by_uid()) {
       if (!pod.is_ready || !(is_service ? pod.is_service : pod.belongs_to(course.hop))) continue;

@@ -263,6 +263,11 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
     return;
   }
   if (report.faults.empty()) return;
+  // All other advice is about DRBD or the machines.
+  if (report.in_docker) {
+    if (!report.path.first_advice.empty()) report.next_steps.push_back(report.path.first_advice);
+    return;
+  }
   const bool protocol = suggest_protocol(report, settings);
   if (report.cluster_class == ClusterClass::unknown) {
     for (const ClassReason& reason : report.class_reasons)

@@ -339,6 +339,7 @@ Text truncation_text(const History& history) {
 void take_identity(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
   report.run_id = input.history.header.run_id;
   report.cluster = input.cluster.name;
+  report.in_docker = input.cluster.is_in_docker();
   report.twin = input.cluster.twin;
   report.scenario = input.scenario.name;
   report.title = input.scenario.title.empty() ? input.scenario.name : input.scenario.title;

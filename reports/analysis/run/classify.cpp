@@ -73,7 +73,7 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
   rules.blocks = verdict_of(worst_check(report, Invariant::data));
   if (report.rpo.lost + report.rpo.broken > 0 || loss_by_stale_read(report) != nullptr)
     rules.nothing_lost = Verdict::fail;
-  else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass)
+  else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass && !report.in_docker)
     rules.nothing_lost = Verdict::pass;
   if (report.rto.lower_ms && (report.rto.upper_ms || report.rto.outage_observed)) {
     const bool during = !report.rto.outage_observed ||
@@ -128,6 +128,9 @@ int class_rank(ClusterClass value) {
 void classify(RunReport& report, const RunFacts& facts) {
   const Rules rules = judge(report, facts);
   report.cluster_class = class_of(rules);
+  // Even backup-like promises a second copy of the data.
+  if (report.in_docker && report.cluster_class != ClusterClass::unsafe)
+    report.cluster_class = ClusterClass::unknown;
   const auto add = [&](Msg rule, Verdict verdict, Text evidence) {
     report.class_reasons.push_back(
         {rule, verdict == Verdict::pass, std::move(evidence), verdict != Verdict::unknown});
@@ -146,7 +149,9 @@ void classify(RunReport& report, const RunFacts& facts) {
     add(Msg::reason_blocks, rules.blocks, message_of(worst_check(report, Invariant::data)));
   const CheckResult* stale = loss_by_stale_read(report);
   add(Msg::reason_nothing_lost, rules.nothing_lost,
-      message_of(stale != nullptr ? stale : check_of(report, kRpo.name)));
+      report.in_docker && rules.nothing_lost == Verdict::unknown
+          ? Text(Msg::limit_docker)
+          : message_of(stale != nullptr ? stale : check_of(report, kRpo.name)));
   const Text recovered = how_recovered(report.rto.recovered_by);
   add(Msg::reason_served, rules.recovered_in_fault,
       report.rto.problem.empty()

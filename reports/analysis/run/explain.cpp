@@ -273,6 +273,7 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
 void state_limits(RunReport& report, const RunFacts& facts, const Cluster& cluster,
                   const Scenario& scenario) {
   auto& list = report.not_measured;
+  if (report.in_docker) list.emplace_back(Msg::limit_docker);
   list.push_back(Msg::limit_other_faults);
   list.push_back(Msg::limit_one_run);
   if (report.rates && report.rates->lowered() && !report.rto.probe.empty())

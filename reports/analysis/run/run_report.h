@@ -348,6 +348,7 @@ struct RunReport {
   double watched_s = 0;  // until the probes were stopped; cleaning up follows
   std::uint64_t seed = 0;
   std::map<std::string, std::string> versions;
+  bool in_docker = false;        // so durability was not tested
   std::optional<TwinOf> twin;    // for a lab that copies a real cluster
   std::vector<NodePower> power;  // every node, in the order of the cluster file
   std::string evidence_level;    // "E0" | "E5"

@@ -181,7 +181,7 @@ TEST(ClusterFile, TheKindsOfPowerControlHaveTheirNamesInTheOrderOfTheEnum) {
   const std::vector<std::string> names = power_kind_names();
   for (std::size_t i = 0; i < names.size(); ++i)
     EXPECT_EQ(power_kind_name(static_cast<PowerConfig::Kind>(i)), names[i]);
-  EXPECT_EQ(names.back(), power_kind_name(PowerConfig::Kind::ipmi));
+  EXPECT_EQ(names.back(), power_kind_name(PowerConfig::Kind::docker));
 }
 
 TEST(ClusterFile, HomeAndParentFoldersAreResolved) {

@@ -130,6 +130,60 @@ TEST(Follow, NeitherDockersDaemonNorPacemakerIsTheService) {
                     .service->units.empty());
 }
 
+std::string container(const std::string& name, const std::string& source,
+                      const std::string& labels) {
+  return fmt::format(
+      R"([{{"Name": "/{}", "State": {{"Running": true}}, "Mounts": [{{"Source": "{}"}}], "Config": {{"Labels": {{{}}}}}}}])"
+      "\n",
+      name, source, labels);
+}
+// Only the Primary has them. Both nodes run nginx.
+Cluster with_containers(const std::string& sections) {
+  auto nodes =
+      pair_with("== listeners\n443 nginx.service *\n9200 docker.service 127.0.0.1\n" + sections);
+  nodes.back().containers.clear();
+  return drafted(nodes, {.url = kCloud, .resources = {"mail"}}).value();
+}
+
+TEST(Follow, AComposeProjectMovesWithTheVolumeBehindItsNamedVolume) {
+  const std::string labels =
+      R"("com.docker.compose.project": "home", "com.docker.compose.project.working_dir": "/opt", )"
+      R"("com.docker.compose.project.config_files": "a.yml", "com.docker.compose.service": )";
+  const Cluster cluster = with_containers(
+      "== docker-compose\ndocker compose\n== docker-places\n/srv/mail /volumes/x/_data\n== "
+      "docker-containers\n" +
+      container("home-cloud-1", "/volumes/x/_data", labels + "\"cloud\"") +
+      container("home-proxy-1", "/etc", labels + "\"proxy\"") +
+      container("other", "/srv/mailbox", ""));
+  const std::string compose =
+      "env --chdir=/opt docker compose --project-name home --file /opt/a.yml ";
+  const Runbook runbook = cluster.runbook.value_or(Runbook());
+  EXPECT_THAT(commands(runbook.steps),
+              ElementsAre(HasSubstr("stop docker home-cloud-1"), "drbdadm primary mail",
+                          "mount /dev/drbd1 /srv/mail", compose + "up --detach cloud proxy"));
+  EXPECT_EQ(commands(runbook.restore).at(0), compose + "stop cloud proxy");
+  EXPECT_THAT(commands(runbook.repair), ElementsAre("docker restart home-cloud-1"));
+}
+
+TEST(Follow, AContainerOfSystemdIsLeftToIt) {
+  const Runbook runbook = with_containers("== podman-containers\n" +
+                                          container("cloud", "/srv/mail/data",
+                                                    R"("PODMAN_SYSTEMD_UNIT": "cloud.service")"))
+                              .runbook.value_or(Runbook());
+  EXPECT_THAT(commands(runbook.steps),
+              AllOf(Contains("systemctl start cloud.service"), Not(Contains(HasSubstr("podman")))));
+  EXPECT_THAT(commands(runbook.repair), ElementsAre("systemctl restart cloud.service"));
+}
+
+TEST(Follow, AUnitOnTheVolumeStaysTheServiceBesideAContainer) {
+  const Cluster cluster =
+      with_containers("== volume-users\n/srv/mail nginx.service\n== docker-containers\n" +
+                      container("db", "/srv/mail/db", ""));
+  EXPECT_FALSE(cluster.serves_from_containers());
+  EXPECT_THAT(commands(cluster.runbook.value_or(Runbook()).restore),
+              AllOf(Contains("docker stop db"), Contains("docker start db")));
+}
+
 TEST(Follow, AManagerIsAskedAndNotRaced) {
   for (const auto& [said, command] :
        {std::pair{"drbd-reactor\n== promoters\nweb photos\nother mail\n",

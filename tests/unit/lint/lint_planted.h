@@ -23,6 +23,8 @@ inline const Planted kPlanted[] = {
      "IngressRoute default/web: traefik.containo.us/v1alpha1"},
     {"upgrade.secure-boot", "mirror", "drbd", "6.12.1 trusted", "6.12.1 unsigned",
      "the module for 6.12.1 is not signed"},
+    {"service.restart-policy", "prod", "host", R"("Name": "no")", R"("Name": "unless-stopped")",
+     "cloud: restart=unless-stopped"},
     {"host.run-in-progress", "load", "host", "== ours\n",
      "== ours\nlock 57 20261219 on desk (pid 7)\n", "lock 57 20261219 on desk (pid 7)"},
     {"host.disk-space", "mirror", "host", "36837748      37%", "  1837748      97%",

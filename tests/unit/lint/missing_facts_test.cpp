@@ -73,6 +73,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, second_ingress),
       FACT(hosts, HostFacts, ingress_certificate),
       FACT(hosts, HostFacts, old_steps),
+      FACT(hosts, HostFacts, containers),
       FACT(drbd, DrbdFacts, version),
       FACT(drbd, DrbdFacts, state),
       FACT(drbd, DrbdFacts, options),

@@ -4,6 +4,7 @@
 
 #include "harness/config/json_value.h"
 #include "harness/rehearsal/trial/container.h"
+#include "harness/rehearsal/trial/engine_pod.h"
 #include "harness/rehearsal/trial/manifest.h"
 
 namespace ernstfall::trial::pod_test {
@@ -17,6 +18,24 @@ using ::testing::Not;
 
 json parsed(const std::string& text) {
   return json_of_documents(text, "new.yaml").value().at(0);
+}
+
+TEST(ContainerAsPod, KeepsOnlyWhatDoesNotComeFromItsImage) {
+  const json image =
+      parsed("Config: {Entrypoint: [cloud], Cmd: [server], Env: [VERSION=1], User: cloud}");
+  const auto spec = [&image](const char* container) -> json {
+    return pod_of_container(parsed(container), image)["spec"]["containers"][0];
+  };
+  const json plain =
+      spec("Config: {Entrypoint: [cloud], Cmd: [server], Env: [VERSION=1, A=$(B)=], User: cloud}");
+  EXPECT_EQ(plain["env"], parsed("env: [{name: A, value: $$(B)=}]")["env"]);
+  for (const char* key : {"command", "args", "user"}) EXPECT_FALSE(plain.contains(key)) << key;
+  for (const char* own :
+       {"Config: {Entrypoint: [sh, -c], Cmd: [a b], User: www}",
+        "{Path: sh, Args: [-c, a b], Config: {Entrypoint: sh -c, Cmd: [a b], User: www}}"}) {
+    EXPECT_EQ(spec(own)["command"], json({"sh", "-c", "a b"})) << own;
+    EXPECT_EQ(spec(own)["user"], "www");
+  }
 }
 
 Pod pod() {
