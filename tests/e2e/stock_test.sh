@@ -11,7 +11,7 @@ topology=stock-k3s look_max=240
 unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 
-write_cluster_file() { check "init" init root --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password"; }
+write_cluster_file() { check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password"; }
 is_whole() {
   on_node load "kubectl get pods -l app=cloud --field-selector=status.phase=Running -o jsonpath='{.items[*].spec.nodeName}' | grep -x prod &&
     ! kubectl get nodes | grep SchedulingDisabled"

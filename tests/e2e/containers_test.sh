@@ -1,0 +1,70 @@
+#!/usr/bin/env bash
+# containers_test: a service in Docker Compose or Podman on DRBD, with the cluster file that `init` writes.
+# usage: containers_test PROGRAM [--lab NAME] [--output FOLDER] CASE...     the first case is with_compose or with_podman
+set -uo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$top/tests/e2e/as_owner.sh"
+topology=$top/tests/e2e/topologies/containers.yaml look_max=180
+bring_lab_up
+at_exit() { [ -z "$output" ] || cp -r "$work"/{home.yaml,home/runs,*.log} "$output"; }
+
+send() { "$program" lab ssh "$1" --lab "$lab" -- install -D /dev/stdin "$3" <"$top/tests/e2e/containers/$2"; } # NODE FILE PATH
+replace_apache() { # NODE
+  send "$1" make-images /root/make-images
+  plant "$1" "/root/make-images $engine && systemctl disable --now apache2"
+}
+write_cluster_file() {
+  plant prod 'systemctl add-wants multi-user.target cloud-primary.service srv-cloud.mount && sync'
+  plant mirror sync
+  check "the container serves" eventually 60 on_node prod 'curl -f http://localhost:9200/status.php' || exit 1
+  check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password" || exit 1
+  check "finds the container" grep "containers: {engine: $engine, names: \[[a-z_]*cloud" "$cluster"
+}
+
+with_compose() {
+  engine=docker
+  for node in prod mirror; do
+    plant $node 'mkdir -p /etc/docker && echo "{\"iptables\": false, \"bridge\": \"none\"}" >/etc/docker/daemon.json &&
+      systemctl reset-failed && systemctl enable docker && systemctl restart docker'
+    replace_apache $node
+    send $node compose.yaml /opt/home/docker-compose.yml
+  done
+  plant prod 'cd /opt/home && docker-compose up --detach'
+  write_cluster_file
+  check "check warns of the restart policy" grep -q 'home_cloud_1: restart=always' "$work/init.log"
+}
+
+with_podman() {
+  engine=podman
+  for node in prod mirror; do
+    plant $node 'docker ps -aq | xargs -r docker rm --force; systemctl disable --now docker.socket docker; sysctl net.ipv4.ip_forward=0'
+    replace_apache $node
+    plant $node 'podman create --replace --name cloud --network host --env OWN_SETTING=given --volume /srv/cloud:/srv/cloud lab/cloud:1'
+  done
+  plant prod 'podman start cloud'
+  write_cluster_file
+  check "check does not warn without a restart policy" test -z "$(grep restart= "$work/init.log")"
+}
+
+power_cut() {
+  check "the attended power cut is conclusive" run kill-prod-attended || return
+  say "$(jq -c '{outage_ms: .rto.upper_ms, failback_ms: .rto.way_back.upper_ms}' "$result")"
+  check "the runbook brings users back, without a repair" json_has "$result" '.rto.recovered_by == "operator" and (.repairs | length) == 0' .why
+  check "prod serves from the volume" on_node prod 'curl -f http://localhost:9200/status.php'
+  check "mirror runs no container" not_seen mirror "$engine ps -q | grep ."
+}
+
+has_verdict() { ends_well "${@:2}" --cluster "$cluster" --yes && json_has "$result" ".verdict == \"$1\"" .why; } # VERDICT COMMAND...
+rehearsal() {
+  check "a rehearsal passes" has_verdict pass rehearse
+  check "with the container on the copy" json_has "$result" '.rehearsals[0].steps.service.verdict == "pass"' .rehearsals
+  check "nothing of it is left" not_seen mirror "$engine ps -a | grep ernstfall || ls /var/lib/ernstfall"
+}
+good_version() { check "a good version may go ahead" has_verdict pass try-upgrade --image lab/cloud:2; }
+broken_version() {
+  check "a broken version may not" has_verdict violated try-upgrade --image lab/cloud:broken
+  check "and its own words say why" json_has "$result" '.why | test("cannot read its settings")' .why
+}
+
+for case in "$@"; do $case; done
+finish

@@ -1,0 +1,2 @@
+lab: k3d
+k3d: {manifests: [own-manifest.yaml]}
