@@ -112,9 +112,12 @@ Lines nft_lines(std::string_view text) {
     } else {
       const bool calls_managed = is_managed_chain(word_after(line, "jump ")) ||
                                  is_managed_chain(word_after(line, "goto "));
+      // K3s' network policy controller adds this rule when it starts, which can be minutes after K3s.
+      const bool passed_policy = line.starts_with("meta mark & 0x00020000 == 0x00020000 ") &&
+                                 line.find(" accept") != std::string::npos;
       // An empty chain that accepts everything has no effect.
       const bool hook = line.starts_with("type ") && line.find("policy accept") != line.npos;
-      if (!skip_table && !skip_block && !calls_managed && !hook)
+      if (!skip_table && !skip_block && !calls_managed && !passed_policy && !hook)
         lines.push_back(table + ", " + block + ": " + line);
     }
   }

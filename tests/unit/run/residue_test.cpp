@@ -182,6 +182,14 @@ TEST_F(Residue, AddressesBannedByAnotherProgramAreNotResidue) {
   EXPECT_THAT(differences(), IsEmpty());
 }
 
+TEST_F(Residue, TheRuleOfNetworkPoliciesIsNotOurs) {
+  EXPECT_THAT(comparable_lines("nft",
+                               "table ip filter {\n\tchain INPUT {\n"
+                               "\t\t meta mark & 0x00020000 == 0x00020000 counter accept\n"
+                               "\t\tmeta mark & 0x00020000 == 0x00020000 drop\n\t}\n}\n"),
+              ElementsAre(HasSubstr("drop")));
+}
+
 TEST_F(Residue, AServiceThatIsOnlyNamedAfterDockerIsTheOwners) {
   add(before_["prod"], "units", "docker-registry.service running\n");
   EXPECT_THAT(differences(), ElementsAre(HasSubstr("was docker-registry.service running")));
