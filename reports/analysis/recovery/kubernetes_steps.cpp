@@ -68,9 +68,11 @@ std::optional<Milestone> pod_told_to_end(const StepSearch& search) {
     return pod.value("leaving", false) && pod.value("service", false);
   });
   if (!found) return std::nullopt;
-  // After its kubelet has thrown a pod out, nobody waits for an eviction.
+  // After its kubelet has thrown a pod out, nobody waits for an eviction. One that obeyed SIGTERM
+  // counts as Succeeded.
   const auto failed = first_change(search, kinds::kKubernetesPod, [](const Json& pod) {
-    return pod.value("service", false) && pod.value("phase", "") == "Failed";
+    const std::string phase = pod.value("phase", "");
+    return pod.value("service", false) && (phase == "Failed" || phase == "Succeeded");
   });
   if (failed && failed->first < found->first) return std::nullopt;
   // An evicted pod stays in the API until its kubelet has ended it, and is no longer Running then.
