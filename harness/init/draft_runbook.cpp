@@ -11,8 +11,6 @@
 namespace ernstfall {
 namespace {
 
-using std::chrono::seconds;
-
 // A file that names one node of the pair and not the other has to be changed for users to reach that.
 struct Backend {
   std::string node;
@@ -102,7 +100,7 @@ class RunbookDraft {
  private:
   void add(std::string name, const std::string& node, Argv run, int timeout_s, int attempts) {
     steps_->push_back(
-        {std::move(name), node, std::move(run), Nanos(seconds(timeout_s)), attempts, {}});
+        {std::move(name), node, std::move(run), std::chrono::seconds(timeout_s), attempts, {}});
   }
   void add(const std::vector<OperatorStep>& steps) {
     steps_->insert(steps_->end(), steps.begin(), steps.end());

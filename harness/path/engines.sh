@@ -35,11 +35,12 @@ boot_conditions() { # ENGINE
   if [ "$(systemctl is-enabled $starter)" = disabled ] && [ "$1:$(systemctl is-enabled docker.socket)" != docker:enabled ]; then echo never
   else systemctl show -p Requires,BindsTo,RequiresMountsFor --value $starter || true; fi
 }
+is_active() { [ "$(systemctl is-active "$1" 2>/dev/null)" = active ]; }
 has_engine() { # ENGINE
   command -v "$1" >/dev/null || return 1
   [ "$1" = docker ] || return 0
   # A question would wake a stopped daemon through its socket, and that would start containers. Podman can pose as Docker.
-  [ "$(systemctl is-active docker.service snap.docker.dockerd.service 2>/dev/null | sort -u)" != inactive ] && ! docker --version 2>&1 | grep -qi podman
+  { is_active docker.service || is_active snap.docker.dockerd.service; } && ! docker --version 2>&1 | grep -qi podman
 }
 
 tell_containers() {

@@ -47,7 +47,8 @@ void k3d_keys(const std::filesystem::path& folder, yaml::Keys& keys, LabK3d& k3d
 }  // namespace
 
 void k3d_key(yaml::Keys& keys, Topology& lab, const std::filesystem::path& folder) {
-  keys.mapping("k3d", lab.k3d, std::bind_front(k3d_keys, folder),
+  keys.mapping("k3d", lab.k3d,
+               [&folder](yaml::Keys& inner, LabK3d& k3d) { k3d_keys(folder, inner, k3d); },
                {"makes load, prod and mirror with k3d; beside it only `lab` is allowed", "none"});
 }
 

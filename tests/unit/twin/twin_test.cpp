@@ -156,7 +156,8 @@ TEST(Twin, OfAStockK3sHasItsPodsOnTheSameNodes) {
   UserPath path = path_of(home);
   path.add({HopKind::ingress, "Traefik", {"prod"}});
   path.add({HopKind::dns, "CoreDNS", {"mirror", "load"}});
-  path.kubernetes = {{"prod", {.memory_bytes = 8e9}}, {"mirror", {.memory_bytes = 32e9}}};
+  path.kubernetes = {{"prod", {.in_api = {}, .memory_bytes = 8e9}},
+                     {"mirror", {.in_api = {}, .memory_bytes = 32e9}}};
   const auto lab = read_back(*twin_of(home, facts("9.2.4"), {}, {}, LabK3s(), path));
   ASSERT_TRUE(lab) << to_string(lab.error());
   EXPECT_THAT(topology_text(*lab),
