@@ -61,6 +61,13 @@ rehearsal() {
   check "nothing of it is left" not_seen mirror "$engine ps -a | grep ernstfall || ls /var/lib/ernstfall"
 }
 good_version() { check "a good version may go ahead" has_verdict pass try-upgrade --image lab/cloud:2; }
+pulled_version() {
+  local image=localhost:5000/cloud:2
+  plant mirror "sed -i '/^auth:/,+3d' /etc/docker/registry/config.yml && systemctl restart docker-registry && docker tag lab/cloud:2 $image"
+  check "only a registry has the new version" eventually 60 on_node mirror "docker push $image && docker rmi $image lab/cloud:2"
+  check "it may go ahead" has_verdict pass try-upgrade --image $image
+  check "and is removed afterwards" not_seen mirror "docker image inspect $image"
+}
 broken_version() {
   check "a broken version may not" has_verdict violated try-upgrade --image lab/cloud:broken
   check "and its own words say why" json_has "$result" '.why | test("cannot read its settings")' .why

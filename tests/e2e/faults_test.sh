@@ -64,6 +64,8 @@ try_group() { # INDEX...; $tried: how many of them are decided
     until_count "$(look_from "${faults[i]}")" $n || break
     seen_while_it_holds $n "$i" && : >"$work/seen.$i"
     until_count 'confirmed: the fault is in effect' $n || break
+    # A restart can be over between two looks, and its unit is still young then.
+    if [ "${faults[i]}" = unit.restart ] && eventually 5 on_node "${observers[i]}" "${commands[i]}"; then : >"$work/seen.$i"; fi
     [ "$(count_of 'undo  ')" -ge $n ] || kill -USR1 $pid 2>/dev/null || true # seen: need not hold any longer
     until_count 'confirmed: the fault is undone' $n || break
     (eventually 60 not_seen "${observers[i]}" "${commands[i]}" && : >"$work/gone.$i") &

@@ -91,7 +91,7 @@ lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_pro
          LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
 lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harness more_faults life_cycle own_cluster four_faults
          COVERS lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker harness/init/k3d)
-lab_test(containers 1200 containers with_compose rehearsal good_version broken_version power_cut with_podman rehearsal good_version
+lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version
          power_cut COVERS harness/init/draft_containers harness/path/engines harness/rehearsal/engine harness/rehearsal/trial/engine)
 lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
 lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
