@@ -95,6 +95,10 @@ Cards::Card loss_card(const RunReport& report) {
   }
   if (rpo.indeterminate > 0)
     card.note = {Msg::card_indeterminate, {inner(card.note), CountValue{rpo.indeterminate}}};
+  if (report.in_docker && card.tone == Tone::good) {
+    card.tone = Tone::none;
+    card.note = Msg::limit_docker;
+  }
   return card;
 }
 
