@@ -17,8 +17,14 @@ status=0
 keeps_logs() { grep -q 'its run folders and logs are in' "$work/said"; }
 wrong() { echo "FAILED: $1: $(tail -n 3 "$work/said")"; status=1; }
 for script in "$top"/tests/e2e/*_test.sh; do
-  # These begin by making a whole system of their own.
-  case ${script##*/} in fresh_system_* | libvirt_* | no_servers_* | package_*) continue ;; rehearsal_*) set -- healthy ;; trial_*) set -- units loses_files ;; *) set -- ;; esac
+  case ${script##*/} in
+    fresh_system_* | libvirt_* | no_servers_* | package_*) continue ;; # these begin by making a whole system of their own
+    rehearsal_*) set -- healthy ;;
+    trial_*) set -- units loses_files ;;
+    containers_*) set -- with_compose ;;
+    k3d_*) set -- the_lab ;;
+    *) set -- ;;
+  esac
   rm -f "$work/refused"
   timeout 120 "$script" "$work/ernstfall" --faults "$work/faults.tsv" "$@" >"$work/said" 2>&1
   ended=$?
