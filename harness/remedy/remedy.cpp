@@ -86,6 +86,17 @@ void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
   keys.texts("keys", part.keys, yaml::plain_name(), node,
              "a file in `$keys` -> the node whose script makes it, earlier in the step; it is "
              "copied here before `apply`");
+  keys.texts("when", part.when, one_of(variable_names(), "variable"), yaml::any_text(),
+             "variable -> value; unless all hold, the part is left out and its variables are not "
+             "needed");
+  for (const auto& [name, value] : part.when)
+    if (const Status known = check_choice(name, value); !known)
+      keys.refuse("when", "when: " + known.error().what);
+  keys.mapping("cost", part.cost, phrase_keys, "added to the remedy's while the part applies");
+  keys.mapping("before", part.before, phrase_keys, "the same");
+  keys.mapping("unproven", part.unproven, phrase_keys, "the same");
+  keys.boolean("stops_service", part.stops_service, "as the remedy's, while the part applies");
+  keys.boolean("restarts_pod", part.restarts_pod, "the same");
   if (!keys.reading() || part.script.empty()) return;
   if (const auto text = with_its_files(folder / part.script))
     part.text = *text;
@@ -136,6 +147,8 @@ void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
                       "year show what it changes");
   keys.boolean("stops_service", remedy.stops_service,
                "the service is stopped before the parts, and started after them");
+  keys.boolean("restarts_pod", remedy.restarts_pod,
+               "its scripts replace a pod that users need; the plan lists that as its downtime");
   keys.list(
       "parts", remedy.parts, "a part",
       [&folder](Keys& inner, RemedyPart& part) { part_keys(inner, part, folder); },

@@ -25,6 +25,14 @@ struct RemedyPart {
   std::map<std::string, std::string> twin_copies = {};
   // A key that its script needs: its name -> the node whose script has made it before.
   std::map<std::string, std::string> keys = {};
+  std::map<std::string, std::string> when =
+      {};  // variable -> value; it is left out unless all hold
+  // These five add to the remedy's own while the part applies.
+  Phrase cost = {};
+  Phrase before = {};
+  Phrase unproven = {};
+  bool stops_service = false;
+  bool restarts_pod = false;
 };
 
 // What has to change in the cluster file afterwards.
@@ -50,6 +58,7 @@ struct Remedy {
   std::vector<std::string> proven_by;     // scenarios
   std::vector<std::string> also_changes;  // further scenarios, for a whole plan
   bool stops_service = false;
+  bool restarts_pod = false;  // its scripts replace a pod that users need
   std::vector<RemedyPart> parts;
   ClusterFileChange cluster_file;
 };

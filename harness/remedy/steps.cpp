@@ -46,6 +46,31 @@ std::vector<std::string> variables_needed(const std::vector<RemedyPart>& parts,
   return names;
 }
 
+void append_phrase(Phrase& to, const Phrase& more) {
+  if (to.english.find(more.english) != std::string::npos) return;
+  const auto german = [](const Phrase& one) {
+    return one.german.empty() ? one.english : one.german;
+  };
+  const std::string space = to.english.empty() ? "" : " ";
+  to = {to.english + space + more.english, german(to) + space + german(more)};
+}
+
+Remedy with_parts_that_apply(Remedy remedy, const Variables& variables) {
+  std::erase_if(remedy.parts, [&variables](const RemedyPart& part) {
+    return std::ranges::any_of(part.when, [&variables](const auto& wanted) {
+      return !variables.contains(wanted.first) || variables.at(wanted.first) != wanted.second;
+    });
+  });
+  for (const RemedyPart& part : remedy.parts) {
+    append_phrase(remedy.cost, part.cost);
+    append_phrase(remedy.before, part.before);
+    append_phrase(remedy.unproven, part.unproven);
+    remedy.stops_service = remedy.stops_service || part.stops_service;
+    remedy.restarts_pod = remedy.restarts_pod || part.restarts_pod;
+  }
+  return remedy;
+}
+
 }  // namespace
 
 std::vector<StepCommand> Step::commands(bool undo) const {
@@ -66,7 +91,8 @@ std::vector<StepCommand> Step::commands(bool undo) const {
   return all;
 }
 
-Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables) {
+Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& variables) {
+  const Remedy remedy = with_parts_that_apply(whole, variables);
   Step step{.remedy = remedy,
             .lacks = {},
             .excluded_by = {},

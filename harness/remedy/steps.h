@@ -25,7 +25,7 @@ struct StepCommand {
 };
 
 struct Step {
-  Remedy remedy;
+  Remedy remedy;                   // with only the parts that apply, and with what those add to it
   std::vector<std::string> lacks;  // variables that the cluster has nothing for; then no scripts
   std::vector<std::string> excluded_by;  // those of `unless` that it has
   std::vector<std::string> unset;        // variables that the owner has yet to set
@@ -36,7 +36,7 @@ struct Step {
   std::vector<StepCommand> commands(bool undo) const;  // in order
 };
 
-Step fit_remedy(const Remedy& remedy, const Remedies& remedies, const Variables& variables);
+Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& variables);
 
 Cluster cluster_after(const Remedy& remedy, Cluster cluster, const Variables& variables);
 // Whether the cluster file has the roles that the remedy would add, and any runbook for the usual one.

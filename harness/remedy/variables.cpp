@@ -18,6 +18,7 @@ struct Variable {
   // `known` has those above it in the table.
   Value (*find)(const Cluster& cluster, const Variables& known);
   bool is_setting = false;
+  std::string_view choices = {};  // separated by spaces; empty: any value
 };
 
 bool is_one_of(const Node& node, const Variables& known, const std::vector<std::string>& names) {
@@ -42,6 +43,32 @@ Value other_than(const Cluster& cluster, const Variables& known,
     if (!any && !node.is_protected) any = node.name;
   }
   return any;
+}
+
+// Traefik can only run on a node of Kubernetes, and the standby is often behind a slow line.
+Value second_traefik_node(const Cluster& cluster, const Variables& known, const ToldByNodes& told) {
+  const auto rank = [](const Node& node) {
+    return std::pair(!node.has_role("ingress"), node.has_copy());
+  };
+  const Node* best = nullptr;
+  for (const Node& node : cluster.nodes) {
+    const bool runs_pods =
+        told.kubernetes_nodes.empty()
+            ? node.has_role("control") || node.has_role("ingress") || node.has_copy()
+            : contains(told.kubernetes_nodes, node.name);
+    const bool is_free =
+        node.has_role("ingress") || (!node.has_role("drbd-secondary") && !node.is_protected);
+    if (runs_pods && is_free && !is_one_of(node, known, {"ingress"}) &&
+        (best == nullptr || rank(node) < rank(*best)))
+      best = &node;
+  }
+  return best == nullptr ? Value() : best->name;
+}
+
+const PowerConfig* netcup_power(const Cluster& cluster, const Variables& known, const char* node) {
+  if (!known.contains(node)) return nullptr;
+  const PowerConfig& power = cluster.find_node(known.at(node))->power;
+  return power.kind == PowerConfig::Kind::netcup ? &power : nullptr;
 }
 
 bool has_volume(const Cluster& cluster) {
@@ -88,7 +115,9 @@ constexpr std::array kNodes{
              }},
     Variable{"witness", "a node without data, the control node if it can be",
              [](C c, V known) { return other_than(c, known, {"primary"}, "control"); }},
-    Variable{"second_ingress", "a node without data that is not the first ingress",
+    Variable{"second_ingress",
+             "a node without data that is not the first ingress; with `entry=traefik` a node of "
+             "Kubernetes, and the Primary if there is no other",
              [](C c, V known) {
                return other_than(c, known, {"primary", "ingress"}, "ingress");
              }}};
@@ -102,6 +131,11 @@ constexpr std::array kOthers{
              [](C c, V) { return has_volume(c) ? Value(mount_unit(c.drbd->mount)) : Value(); }},
     Variable{"mount_options", "what makes ext4 durable: `dirsync,nodelalloc`",
              [](C, V) { return Value("dirsync,nodelalloc"); }, true},
+    Variable{"durable_by",
+             "how uploads become durable: `flush` for a web service; `mount` for any other, and "
+             "when you set `mount_options`",
+             [](C c, V) { return Value(c.has_web_service() ? "flush" : "mount"); }, true,
+             "flush mount"},
     Variable{"line_kib_per_s", "`drbd.line_rate`, in KiB/s",
              [](C c, V) {
                const double bits = c.drbd ? c.drbd->line_bits_per_s : 0;
@@ -135,6 +169,27 @@ constexpr std::array kOthers{
         "certificate",
         "the service's certificate and key on the second ingress: `/etc/ssl/cloud/ingress.pem`",
         [](C, V) { return Value("/etc/ssl/cloud/ingress.pem"); }},
+    Variable{"entry",
+             "what takes users in: `traefik` if the ingress controller is a Traefik pod, else "
+             "`haproxy`",
+             [](C, V) { return Value("haproxy"); }, true, "traefik haproxy"},
+    Variable{"hoster",
+             "who routes `service_address`: `netcup` if both ingresses have its power control or "
+             "the lab has a hoster; else `none`, and the address moves by ARP",
+             [](C c, V known) {
+               const bool both = netcup_power(c, known, "ingress") != nullptr &&
+                                 netcup_power(c, known, "second_ingress") != nullptr;
+               return Value(both ? "netcup" : "none");
+             },
+             true, "none netcup"},
+    Variable{"hoster_url", "the base URL of the hoster's API: netcup's",
+             [](C c, V known) {
+               const PowerConfig* power = netcup_power(c, known, "ingress");
+               return Value(power != nullptr ? power->url : "https://www.servercontrolpanel.de");
+             }},
+    Variable{"hoster_token",
+             "the file with the hoster's refresh token on both ingresses: `/etc/hoster/token`",
+             [](C, V) { return Value("/etc/hoster/token"); }},
     Variable{"service_address",
              "the address that moves between both ingresses; you have to set it, until both have "
              "that role",
@@ -149,6 +204,15 @@ void look_up(const Variable& variable, const Cluster& cluster, const Variables& 
   const std::string name(variable.name);
   if (const Value value = set.contains(name) ? set.at(name) : variable.find(cluster, known))
     known[name] = *value;
+}
+
+// What the owner has set, and then the defaults that do not follow from the cluster file.
+Variables with_defaults(Variables set, const ToldByNodes& told) {
+  if (set.contains("mount_options")) set.emplace("durable_by", "mount");
+  if (told.has_traefik_pod) set.emplace("entry", "traefik");
+  if (!set.contains("hoster") || set.at("hoster") != "none")
+    set.insert(told.defaults.begin(), told.defaults.end());
+  return set;
 }
 
 }  // namespace
@@ -181,23 +245,42 @@ std::vector<std::string> variable_names() {
   return names;
 }
 
-Result<Variables> variables_of(const Cluster& cluster, const Variables& set) {
+Status check_choice(const std::string& name, const std::string& value) {
+  for (const auto& variable : remedy_variables::kOthers) {
+    const std::vector<std::string> choices = words_of(std::string(variable.choices));
+    if (variable.name == name && !choices.empty() && !contains(choices, value))
+      return tl::unexpected(unknown_name(value, choices, ("value of " + name).c_str()));
+  }
+  return {};
+}
+
+Result<Variables> variables_of(const Cluster& cluster, const Variables& set,
+                               const ToldByNodes& told) {
   using namespace remedy_variables;
-  for (const auto& [name, value] : set)
+  for (const auto& [name, value] : set) {
     if (!contains(variable_names(), name))
       return tl::unexpected(unknown_name(name, variable_names(), "variable"));
+    ERNSTFALL_CHECK(check_choice(name, value));
+  }
+  const Variables given = with_defaults(set, told);
+  const bool has_traefik = given.contains("entry") && given.at("entry") == "traefik";
   Variables known;
   for (const Variable& variable : kNodes) {
-    look_up(variable, cluster, set, known);
     const std::string name(variable.name);
+    if (name != "second_ingress" || !has_traefik || given.contains(name))
+      look_up(variable, cluster, given, known);
+    else if (const Value node = second_traefik_node(cluster, known, told))
+      known[name] = *node;
     if (!known.contains(name)) continue;
     const Node* node = cluster.find_node(known[name]);
     if (node == nullptr)
       return tl::unexpected(unknown_name(known[name], pluck(cluster.nodes, &Node::name), "node"));
     const std::string address = name + "_address";
-    known[address] = set.contains(address) ? set.at(address) : node->address;
+    known[address] = given.contains(address)               ? given.at(address)
+                     : told.addresses.contains(node->name) ? told.addresses.at(node->name)
+                                                           : node->address;
   }
-  for (const Variable& variable : kOthers) look_up(variable, cluster, set, known);
+  for (const Variable& variable : kOthers) look_up(variable, cluster, given, known);
   for (const auto& [name, value] : known)
     if (!is_alphanumeric(value, name == "mount_unit" ? ":_.-\\" : "/:_.,=@-"))
       return fail(Errc::usage,
@@ -211,7 +294,7 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set) {
 }
 
 std::string source_of_variable(const std::string& name) {
-  for (const auto& [known, meaning, find, is_setting] : remedy_variables::kOthers)
+  for (const auto& [known, meaning, find, is_setting, choices] : remedy_variables::kOthers)
     if (known == name && meaning.starts_with('`'))
       return std::string(meaning.substr(1, meaning.find('`', 1) - 1));
   return name;

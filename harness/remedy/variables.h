@@ -12,9 +12,20 @@ namespace ernstfall {
 // Lacks what the cluster has not. An empty value is one that only the owner knows.
 using Variables = std::map<std::string, std::string>;
 
+// What only the nodes can tell. Without it the variables follow from the cluster file alone.
+struct ToldByNodes {
+  bool has_traefik_pod = false;  // as the ingress controller
+  std::vector<std::string> kubernetes_nodes = {};
+  std::map<std::string, std::string> addresses = {};  // node -> its address for the other nodes
+  Variables defaults = {};                            // of a lab: those of its hoster
+};
+
 // `set`: what the owner gave with --set. Errc::usage for an unknown name or node, and for a value
 // that would be more than a word in a configuration file.
-Result<Variables> variables_of(const Cluster& cluster, const Variables& set);
+Result<Variables> variables_of(const Cluster& cluster, const Variables& set,
+                               const ToldByNodes& told = {});
+// Errc::usage, with the nearest value, if the variable has a few values and this is none of them.
+Status check_choice(const std::string& name, const std::string& value);
 
 std::vector<std::string> variable_names();
 std::vector<std::string> node_variables();  // those that name a node; each has a NAME_address

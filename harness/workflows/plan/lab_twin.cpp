@@ -49,7 +49,9 @@ TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const Plan
 // The same nodes have the same jobs as in the real cluster.
 Result<Variables> twin_variables(const PlanSubject& subject, const Cluster& twin,
                                  const Topology& lab) {
-  Variables set{{"service_address", spare_address(lab)}};
+  // A twin never calls the real hoster.
+  Variables set{{"service_address", spare_address(lab)},
+                {"hoster_url", fmt::format("http://{}:8090", lab.gateway())}};
   for (const std::string& name : setting_variables()) set[name] = subject.variables.at(name);
   const std::vector<Node>& real = subject.cluster.nodes;
   for (const std::string& name : node_variables())

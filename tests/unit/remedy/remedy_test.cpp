@@ -158,6 +158,53 @@ TEST(Remedy, RefusesValuesThatAreNoWords) {
   EXPECT_THAT(problem({{"service_address", "files.example"}}), HasSubstr("expected an IP address"));
 }
 
+TEST(Remedy, VariablesChooseTheWayThatFitsTheCluster) {
+  Cluster cluster = four_nodes();
+  const auto value = [&cluster](const char* name, const Variables& set = {},
+                                const ToldByNodes& told = {}) {
+    return variables_of(cluster, set, told).value().at(name);
+  };
+  EXPECT_EQ(value("durable_by"), "flush");
+  EXPECT_EQ(value("durable_by", {{"mount_options", "sync"}}), "mount");
+  EXPECT_EQ(value("entry"), "haproxy");
+  EXPECT_EQ(value("entry", {}, {true}), "traefik");
+  EXPECT_EQ(value("second_ingress", {}, {true, {"atlas", "borg", "curie"}}), "atlas");
+  EXPECT_EQ(value("second_ingress", {}, {true, {"atlas", "curie", "dirac"}}), "dirac");
+  EXPECT_EQ(value("second_ingress", {{"entry", "haproxy"}}, {true}), "dirac");
+  cluster.nodes.back().power.kind = PowerConfig::Kind::netcup;
+  EXPECT_EQ(value("hoster"), "none");
+  cluster.nodes.front().power.kind = PowerConfig::Kind::netcup;
+  EXPECT_EQ(value("hoster"), "netcup");
+  cluster.service->client = {"folder"};
+  EXPECT_EQ(value("durable_by"), "mount");
+  EXPECT_THAT(variables_of(cluster, {{"entry", "trafik"}}).error().what,
+              HasSubstr("did you mean \"traefik\""));
+}
+
+TEST(Remedy, APartCountsOnlyWhileItsConditionsHold) {
+  Remedy remedy;
+  remedy.cost = {"Some.", "Etwas."};
+  remedy.parts = {{.on = {"primary"}, .script = "always.sh"},
+                  {.on = {"tiebreaker"},
+                   .script = "mount.sh",
+                   .when = {{"durable_by", "mount"}, {"hoster", "none"}},
+                   .cost = {"More.", ""},
+                   .stops_service = true}};
+  const auto fit = [](const Remedy& one, const Variables& set) {
+    return fit_remedy(one, load_remedies().value(), variables_of(four_nodes(), set).value());
+  };
+  const Step without = fit(remedy, {});
+  EXPECT_EQ(without.scripts.size(), 1U);
+  EXPECT_EQ(without.remedy.cost.english, "Some.");
+  EXPECT_FALSE(without.pause_service);
+  EXPECT_THAT(fit(remedy, {{"durable_by", "mount"}}).lacks, ElementsAre("tiebreaker"));
+  const Variables set{{"durable_by", "mount"}, {"tiebreaker", "curie"}};
+  const Step with = fit(fit(remedy, set).remedy, set);  // a twin fits a step once more
+  EXPECT_EQ(with.scripts.size(), 2U);
+  EXPECT_EQ(with.remedy.cost.german, "Etwas. More.");
+  EXPECT_TRUE(with.pause_service);
+}
+
 TEST(Remedy, AChoiceTakesAlongWhatItNeeds) {
   const Remedies remedies = load_remedies().value();
   EXPECT_THAT(choose_remedies(remedies, {"automatic-promotion"}, {"third-vote"}).value(),
@@ -182,6 +229,8 @@ TEST(Remedy, AnOwnOneIsReadAsEditorsSaveItAndItsMistakesHaveAPlace) {
   EXPECT_THAT(problem("parts: [{on: [primery], script: a.sh}]\n"),
               AllOf(HasSubstr("remedy.yaml:4:15"), HasSubstr("did you mean \"primary\"")));
   EXPECT_THAT(problem("parts: [{on: [primary], script: b.sh}]\n"), HasSubstr("b.sh"));
+  EXPECT_THAT(problem("parts: [{on: [primary], script: a.sh, when: {hoster: netkup}}]\n"),
+              HasSubstr("did you mean \"netcup\""));
   EXPECT_THAT(problem("needs: [third-vote]\n"), HasSubstr("expected a higher order"));
 }
 
