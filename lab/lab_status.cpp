@@ -25,6 +25,7 @@ Result<LabStatus> lab_status(const std::string& lab) {
   status.has_snapshot = state.has_snapshot;
   const bool network_there = topology.libvirt || store->process("namespace");
   status.up = network_there && state.done.count("service") > 0;
+  if (topology.hoster && !store->process("hoster")) status.up = false;
   for (const LabNode& node : topology.nodes) {
     LabNodeStatus one;
     one.name = node.name;

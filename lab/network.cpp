@@ -11,6 +11,7 @@
 #include <cstring>
 
 #include "harness/process/process.h"
+#include "lab/hoster/hoster.h"
 #include "lab/lab.h"
 #include "lab/lines/lines.h"
 #include "lab/machines/libvirt.h"
@@ -78,6 +79,12 @@ std::string network_commands(const Topology& topology) {
   return lines;
 }
 
+Status start_lines_and_hoster(const LabStore& store, const Topology& topology,
+                              const std::stop_token& stop) {
+  ERNSTFALL_CHECK(ensure_lines(store, topology, stop));
+  return ensure_hoster(store, topology, stop);
+}
+
 }  // namespace
 
 std::string tap_name(const Topology& topology, std::string_view node) {
@@ -121,7 +128,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   look.argv.insert(look.argv.end(),
                    {"ip", "link", "show", tap_name(topology, topology.nodes.back().name), "up"});
   ERNSTFALL_TRY(const ProcessResult seen, run_process(look, deadline, stop));
-  if (seen.ok() && !seen.out.empty()) return ensure_lines(store, topology, stop);
+  if (seen.ok() && !seen.out.empty()) return start_lines_and_hoster(store, topology, stop);
   ProcessSpec make;
   make.argv = prefix;
   // -force: what an interrupted `up` already made is not an error.
@@ -129,7 +136,7 @@ Status ensure_network(const LabStore& store, const Topology& topology,
   make.stdin_text = network_commands(topology);
   ERNSTFALL_CHECK(run_process(make, deadline, stop));
   ERNSTFALL_TRY(const ProcessResult check, run_process(look, deadline, stop));
-  if (check.ok() && !check.out.empty()) return ensure_lines(store, topology, stop);
+  if (check.ok() && !check.out.empty()) return start_lines_and_hoster(store, topology, stop);
   return fail(Errc::unsupported, "the lab's network cannot be made: {}", check.summary());
 }
 

@@ -4,6 +4,7 @@
 #include "harness/core/hash.h"
 #include "lab/bmc.h"
 #include "lab/cpio.h"
+#include "lab/hoster/hoster.h"
 #include "lab/identity.h"
 #include "lab/life/files.h"
 #include "lab/stock_k3s.h"
@@ -116,6 +117,8 @@ class NodeSeed {
     if (topology_.runs_k3s(node_.name)) ERNSTFALL_CHECK(add_k3s());
     ERNSTFALL_TRY(const auto life, life_files(store_, topology_, node_.name));
     for (const LifeFile& file : life) add(file.path, file.content, file.mode);
+    ERNSTFALL_TRY(const auto of_hoster, hoster_files(store_, topology_));
+    for (const LifeFile& file : of_hoster) add(file.path, file.content, file.mode);
     if (topology_.service_name.empty()) return {};
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/ca.pem", store_.file("ca.pem"), 0644));
     if (topology_.serves(node_.name)) ERNSTFALL_CHECK(add_service());

@@ -5,6 +5,7 @@
 
 #include "harness/core/parallel.h"
 #include "lab/guest.h"
+#include "lab/hoster/hoster.h"
 #include "lab/k3d/k3d_lab.h"
 #include "lab/lab.h"
 #include "lab/network.h"
@@ -39,6 +40,7 @@ Status resume_all(const LabStore& store, const Topology& topology, const LabStat
                   const std::stop_token& stop) {
   const Deadline deadline = Deadline::after(kSnapshotMax);
   const auto machines = all_machines(store, topology, state);
+  ERNSTFALL_CHECK(restore_route(store, topology, stop));
   ERNSTFALL_CHECK(for_each_machine(machines, [&](Machine& m) { return m.start_saved(stop); }));
   // Connections between the machines survive only if all of them resume at nearly the same time.
   ERNSTFALL_CHECK(for_each_machine(machines, [&](Machine& m) { return m.go_on(deadline, stop); }));
@@ -68,6 +70,7 @@ Status save_all(const std::string& lab, const std::stop_token& stop, const Say& 
   Status result = for_each_machine(machines, [&](Machine& m) { return m.freeze(deadline, stop); });
   if (result)
     result = for_each_machine(machines, [&](Machine& m) { return m.save(deadline, stop); });
+  if (result) result = save_route(store, topology, stop);
   // Thaw every machine, even after an error.
   (void)for_each_machine(machines, [&](Machine& m) { return m.go_on(deadline, stop); });
   if (!result) return result;

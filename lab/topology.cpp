@@ -4,6 +4,7 @@
 #include <arpa/inet.h>
 
 #include <algorithm>
+#include <array>
 #include <cctype>
 #include <charconv>
 #include <optional>
@@ -61,6 +62,7 @@ std::optional<std::uint32_t> parse_ipv4(const std::string& text) {
 struct Network {
   std::uint32_t base;
   std::uint32_t hosts;  // addresses, network and broadcast included
+  bool contains(std::uint32_t address) const { return address - base < hosts; }
   bool has_host(std::uint32_t address) const {
     return address > base && address < base + hosts - 1;
   }
@@ -79,6 +81,14 @@ std::optional<Network> parse_network(const std::string& text) {
   const std::uint32_t hosts = 1U << (32U - static_cast<unsigned>(bits));
   if (*base % hosts != 0 || *base % 256 != 0) return std::nullopt;
   return Network{*base, hosts};
+}
+
+bool is_private_ipv4(std::uint32_t address) {
+  return std::ranges::any_of(std::array{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"},
+                             [address](const char* text) {
+                               const auto range = parse_network(text);
+                               return range && range->contains(address);
+                             });
 }
 
 // A rough pattern for editors; check_address() does the real check.
@@ -113,6 +123,8 @@ class TopologyKeys {
                 "what the nodes run on: `auto`, `kvm`, `uml`, `tcg`, `libvirt` or `container`, see "
                 "below");
     libvirt(keys, lab);
+    keys.boolean("nat", lab.nat,
+                 "user-mode kernels get the modules for address translation, as with `k3s.stock`");
     const yaml::Format host_name{
         yaml::text_like(kHostNames), [](std::string_view, const std::string& name) {
           return is_lab_name(name) ? std::string()
@@ -134,6 +146,7 @@ class TopologyKeys {
     k3s(keys, lab);
     keys.enter("service", "on the pair or in a pod; needs `drbd` or `k3s`",
                [&](Keys& inner) { service(inner, lab); });
+    hoster(keys, lab);
     package_keys(keys, lab);
     overlays(keys, lab);
     if (lab.k3s) add_kubernetes_packages(lab);
@@ -339,6 +352,29 @@ class TopologyKeys {
       keys.refuse("manager",
                   fmt::format("manager: \"{}\" is not the name of a service, as cluster.service",
                               elide(lab.service_manager, 80)));
+  }
+
+  void hoster(Keys& keys, Topology& lab) {
+    const auto visit = [&](Keys& inner, LabHoster& value) {
+      inner.text("address", value.address, {yaml::text_like(kAddresses)},
+                 required("a private IPv4 address outside of `network`"));
+      const std::uint32_t address = parse_ipv4(value.address).value_or(0);
+      if (!is_private_ipv4(address) || (network_ && network_->contains(address)))
+        inner.refuse("address",
+                     fmt::format("address: expected a private IPv4 address outside of {}, as "
+                                 "192.168.78.1", lab.network));
+      inner.duration("delay", value.delay, Nanos(), "the route moves this long after a request");
+      inner.duration("pause", value.pause, Nanos(),
+                     "a further request within this time is refused");
+    };
+    keys.mapping("hoster", lab.hoster, visit,
+                 {"a failover address that a router moves, and a stand-in for netcup's API; needs "
+                  "`service.ingress`", "none"});
+    if (lab.libvirt)
+      keys.refuse("hoster",
+                  "hoster: not with \"machines: libvirt\", whose network the lab does not run");
+    else if (lab.ingress.empty())
+      keys.refuse("hoster", R"(hoster: needs a "service" with an "ingress")");
   }
 
   void overlays(Keys& keys, Topology& lab) {

@@ -81,6 +81,14 @@ struct LabSite {
   double loss_percent = 0;
 };
 
+// A failover address that the lab's gateway routes to one node, and moves when its API is asked.
+struct LabHoster {
+  static constexpr int kApiPort = 8090;
+  std::string address;
+  Nanos delay = std::chrono::seconds(10);  // from the request to the move
+  Nanos pause = std::chrono::minutes(5);   // from one accepted request to the next
+};
+
 // A further DRBD resource on the pair.
 struct LabResource {
   std::string name;
@@ -110,6 +118,8 @@ struct Topology {
   std::vector<LabNode> nodes;
   std::vector<LabSite> sites;
   bool default_timings = false;  // DRBD's and Kubernetes' own, instead of the lab's short ones
+  bool nat = false;
+  std::optional<LabHoster> hoster;
   LabVolume volume;
   LabNeighbours neighbours;
   std::optional<LibvirtHost> libvirt;
@@ -184,6 +194,7 @@ struct Topology {
   bool has_bmc() const;
   std::string gateway() const;        // the host's address: .1
   std::string prefix_length() const;  // "24"
+  std::string hoster_url() const { return "http://" + gateway() + ":" + std::to_string(LabHoster::kApiPort); }
 };
 
 // Reports errors as for cluster files. Each overlay must exist next to the file or be a shipped
