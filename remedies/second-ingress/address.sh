@@ -2,9 +2,8 @@
 # The address belongs to the first ingress, unless that is lost, or only the second one reaches the service.
 
 . ../network.sh
+. keepalived.sh
 
-config=/etc/keepalived/keepalived.conf
-is_ours() { grep -qs address-is-here $config; }
 is_outdated() { is_ours && ! grep -q auth_type $config; }
 in_place() { is_running keepalived.service && grep -qF "$service_address" $config && ! is_outdated; }
 
@@ -16,6 +15,7 @@ fi
 
 can_apply() {
   [ ! -s $config ] || is_ours || die "keepalived has a configuration of its own here"
+  [ ! -e /etc/default/route-keeper ] || die "a hoster routes the address here; roll that back first, or keep it with: ernstfall plan --set hoster=netcup"
   need_own_address "$own" $variable
   case $service_address$(numeric "$own")$(numeric "$peer") in *:*) die "keepalived can only authenticate over IPv4" ;; esac
   case $(device_to "$peer") in tailscale*) die "Tailscale does not carry VRRP, so both would hold the address; name other addresses with: ernstfall plan --set $variable=ADDRESS" ;; esac
@@ -33,7 +33,7 @@ apply() {
   # The owner writes into this one.
   [ -e /etc/keepalived/address-is-here ] || put /etc/keepalived/address-is-here 755 <<END
 #!/bin/sh
-# Runs when $service_address has come to this node. If your hoster routes that address, call its API here.
+# Runs when $service_address has come to this node. One call from here cannot keep a hoster's route right.
 END
   put $config 600 <<END
 global_defs {
@@ -96,8 +96,5 @@ END
 
 undo() {
   [ ! -s $config ] || is_ours || return 0
-  stop_unit keepalived.service
-  restore_files
-  rm -rf "$keys"
-  for copy in "$kept"/*"$config"; do [ ! -e "$copy" ] || sed -i /auth_pass/d "$copy"; done
+  remove_keepalived
 }
