@@ -1,11 +1,8 @@
 #!/bin/sh
 # OpenCloud passes uploads and downloads to itself by its public name, so that must not lead to one ingress only.
 
-# shellcheck disable=SC2016 # awk's
-move_name() { # FROM TO: in a hosts file on standard input
-  awk -v name="$service_host" -v from="$1" -v to="$2" '
-    $1 == from {for (i = 2; i <= NF && $i !~ /^#/; i++) if ($i == name) {$i = ""; print to, name; if (NF == 2) next}} 1'
-}
+. hosts.sh
+
 in_place() { [ "$(move_name "$ingress_address" moved </etc/hosts)" = "$(cat /etc/hosts)" ]; }
 
 # Running pods have a copy each, mounted as a file, which must not be replaced.

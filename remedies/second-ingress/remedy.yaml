@@ -7,30 +7,84 @@ change:
   en: give users a second route to the service, through a second ingress and an address that moves (the hoster's failover IP, or VRRP)
   de: Benutzern einen zweiten Weg zum Dienst geben, über einen zweiten Ingress und eine Adresse, die umzieht (Failover-IP des Anbieters oder VRRP)
 cost:
-  en: An address to rent, and a second copy of the certificate to renew.
-  de: Eine Adresse zur Miete und eine zweite Kopie des Zertifikats, die erneuert werden muss.
+  en: An address to rent.
+  de: Eine Adresse zur Miete.
 before:
-  en: >-
-    Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
-    It must reach both nodes with data through a private network or VPN, on port 9200 (or --set service_port=PORT). Afterwards, point the service's name at the new address,
-    and only then verify: OpenCloud calls itself by that name.
-  de: >-
-    Legen Sie Zertifikat und Schlüssel als eine Datei auf den zweiten Ingress (/etc/ssl/cloud/ingress.pem oder --set certificate=PFAD), und halten Sie dort Port 443 frei.
-    Er muss beide Knoten mit Daten über ein privates Netz oder VPN erreichen, auf Port 9200 (oder --set service_port=PORT). Lassen Sie danach den Namen des Dienstes auf die neue Adresse zeigen,
-    und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf.
-unproven:
-  en: >-
-    A hoster's failover address. The twin moves its own by ARP. At a hoster, /etc/keepalived/address-is-here has to call an API,
-    which takes longer and may allow only one move in minutes.
-  de: >-
-    Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Beim Anbieter muss /etc/keepalived/address-is-here eine API aufrufen,
-    was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
+  en: "After the step, point the service's name at the new address, and only then verify: OpenCloud calls itself by that name."
+  de: "Lassen Sie nach dem Schritt den Namen des Dienstes auf die neue Adresse zeigen, und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf."
 proven_by: [kill-control, partition-load-from-prod]
 also_changes: [partition-load, isolate-second-ingress, partition-second-ingress-from-prod, partition-second-ingress-from-mirror,
                reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 parts:
-  - {on: [second_ingress], script: proxy.sh, packages: [haproxy], twin_copies: {certificate: ingress}}
-  - {on: [ingress, second_ingress], script: address.sh, packages: [keepalived, curl, iputils-ping], keys: {password: ingress}}
+  - on: [second_ingress]
+    script: proxy.sh
+    when: {entry: haproxy}
+    packages: [haproxy]
+    twin_copies: {certificate: ingress}
+    cost:
+      en: A second copy of the certificate to renew.
+      de: Eine zweite Kopie des Zertifikats, die erneuert werden muss.
+    before:
+      en: >-
+        Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
+        It must reach both nodes with data through a private network or VPN, on port 9200 (or --set service_port=PORT).
+      de: >-
+        Legen Sie Zertifikat und Schlüssel als eine Datei auf den zweiten Ingress (/etc/ssl/cloud/ingress.pem oder --set certificate=PFAD), und halten Sie dort Port 443 frei.
+        Er muss beide Knoten mit Daten über ein privates Netz oder VPN erreichen, auf Port 9200 (oder --set service_port=PORT).
+  - on: [control]
+    script: traefik.sh
+    when: {entry: traefik}
+    cost:
+      en: A second Traefik. An update of Traefik closes one ingress after the other for some seconds.
+      de: Ein zweiter Traefik. Ein Update von Traefik schließt einen Ingress nach dem anderen für einige Sekunden.
+    before:
+      en: >-
+        The second ingress must be a node of K3s, and the certificate must be in a Secret. Traefik takes ports 80 and 443 over from ServiceLB,
+        which cuts users off until it has restarted; the other nodes then no longer answer there. See docs/how-to/k3s.md.
+      de: >-
+        Der zweite Ingress muss ein Knoten von K3s sein, und das Zertifikat muss in einem Secret liegen. Traefik übernimmt die Ports 80 und 443 von ServiceLB,
+        was Benutzer bis zu seinem Neustart aussperrt; die anderen Knoten antworten dort danach nicht mehr. Siehe docs/how-to/k3s.md.
+    unproven:
+      en: Your Traefik's chart. The twin has no Helm controller, so there the step patches Traefik's objects instead.
+      de: Das Chart Ihres Traefik. Der Zwilling hat keinen Helm-Controller, daher ändert der Schritt dort Traefiks Objekte direkt.
+  - {on: [ingress, second_ingress], script: port.sh, when: {entry: traefik}, packages: [curl]}
+  - on: [ingress, second_ingress]
+    script: address.sh
+    when: {hoster: none}
+    packages: [keepalived, curl, iputils-ping]
+    keys: {password: ingress}
+    unproven:
+      en: >-
+        A hoster's failover address. The twin moves its own by ARP. At a hoster other than netcup, /etc/keepalived/address-is-here has to call an API,
+        which takes longer and may allow only one move in minutes.
+      de: >-
+        Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Bei einem anderen Anbieter als netcup muss /etc/keepalived/address-is-here eine API aufrufen,
+        was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
+  - on: [ingress, second_ingress]
+    script: route.sh
+    when: {hoster: netcup}
+    packages: [curl, jq]
+    cost:
+      en: Both ingress nodes hold a token that controls all servers of your netcup account.
+      de: Beide Ingress-Knoten tragen ein Token, das alle Server Ihres netcup-Kontos steuert.
+    before:
+      en: >-
+        Order a failover IPv4 address at the netcup site where both ingress nodes are. Put a refresh token of netcup's API on both, readable only by root
+        (/etc/hoster/token, or --set hoster_token=PATH). Each must reach port 443 of the other. See docs/how-to/hoster.md.
+      de: >-
+        Bestellen Sie eine Failover-IPv4-Adresse an dem netcup-Standort, an dem beide Ingress-Knoten stehen. Legen Sie auf beide ein Refresh-Token der netcup-API, nur für root lesbar
+        (/etc/hoster/token oder --set hoster_token=PFAD). Jeder muss Port 443 des anderen erreichen. Siehe docs/how-to/hoster.md.
+    unproven:
+      en: >-
+        netcup itself. The twin has a stand-in for its API and its router. Ask netcup how long a move takes, and how soon the next one is allowed.
+      de: >-
+        netcup selbst. Der Zwilling hat einen Ersatz für dessen API und Router. Fragen Sie netcup, wie lange ein Umzug dauert und wie bald der nächste erlaubt ist.
+  - on: [control]
+    script: dns.sh
+    when: {entry: traefik}
+    cost:
+      en: A CoreDNS on every node. A node that restarts while the only control node is down starts no pods.
+      de: Ein CoreDNS auf jedem Knoten. Ein Knoten, der neu startet, während der einzige Steuerungsknoten fehlt, startet keine Pods.
   - {on: [primary, standby], script: name.sh}
 cluster_file:
   roles: {second_ingress: ingress}
