@@ -362,14 +362,16 @@ class TopologyKeys {
       if (!is_private_ipv4(address) || (network_ && network_->contains(address)))
         inner.refuse("address",
                      fmt::format("address: expected a private IPv4 address outside of {}, as "
-                                 "192.168.78.1", lab.network));
+                                 "192.168.78.1",
+                                 lab.network));
       inner.duration("delay", value.delay, Nanos(), "the route moves this long after a request");
       inner.duration("pause", value.pause, Nanos(),
                      "a further request within this time is refused");
     };
     keys.mapping("hoster", lab.hoster, visit,
                  {"a failover address that a router moves, and a stand-in for netcup's API; needs "
-                  "`service.ingress`", "none"});
+                  "`service.ingress`",
+                  "none"});
     if (lab.libvirt)
       keys.refuse("hoster",
                   "hoster: not with \"machines: libvirt\", whose network the lab does not run");

@@ -194,7 +194,9 @@ struct Topology {
   bool has_bmc() const;
   std::string gateway() const;        // the host's address: .1
   std::string prefix_length() const;  // "24"
-  std::string hoster_url() const { return "http://" + gateway() + ":" + std::to_string(LabHoster::kApiPort); }
+  std::string hoster_url() const {
+    return "http://" + gateway() + ":" + std::to_string(LabHoster::kApiPort);
+  }
 };
 
 // Reports errors as for cluster files. Each overlay must exist next to the file or be a shipped

@@ -38,11 +38,11 @@ Status write_hoster_folder(const LabStore& store, const Topology& topology) {
     servers += fmt::format("{} {} {} lab\n", ++id, node.name, node.address);
   ERNSTFALL_CHECK(write_file_atomic(store.file("hoster/servers"), servers));
   constexpr std::chrono::milliseconds kOneMs(1);
-  return write_file_atomic(store.file("hoster/settings"),
-                           fmt::format("address={}\ndevice=lab0\nport={}\ndelay_ms={}\npause_ms={}\n",
-                                       topology.hoster->address, LabHoster::kApiPort,
-                                       topology.hoster->delay / kOneMs,
-                                       topology.hoster->pause / kOneMs));
+  return write_file_atomic(
+      store.file("hoster/settings"),
+      fmt::format("address={}\ndevice=lab0\nport={}\ndelay_ms={}\npause_ms={}\n",
+                  topology.hoster->address, LabHoster::kApiPort, topology.hoster->delay / kOneMs,
+                  topology.hoster->pause / kOneMs));
 }
 
 Result<ProcessSpec> router_command(const LabStore& store, const char* action) {

@@ -18,7 +18,8 @@ class LabHosterTest : public ::testing::Test {
     return LabStore::create("l", R"(lab: l
 nodes: {a: {address: 10.77.0.11}, b: {address: 10.77.0.12}, c: {address: 10.77.0.13}}
 drbd: {resource: r0, primary: a, secondary: b}
-)" + rest).value();
+)" + rest)
+        .value();
   }
   static std::string refusal(const std::string& rest) {
     const auto topology = lab_with(rest).topology();
