@@ -98,11 +98,16 @@ Status restore_route(const LabStore& store, const Topology& topology, const std:
 Result<std::vector<LifeFile>> hoster_files(const LabStore& store, const Topology& topology) {
   if (!topology.hoster) return std::vector<LifeFile>();
   ERNSTFALL_TRY(const std::string token, hoster_token(store));
+  // The route needs a unit of its own, because node-network.service is skipped after early-boot.
   return std::vector<LifeFile>{
       {"etc/hoster/token", token, 0600},
-      {"etc/systemd/system/node-network.service.d/hoster.conf",
-       fmt::format("[Service]\nExecStartPost=ip route replace {}/32 via {}\n",
-                   topology.hoster->address, topology.gateway())}};
+      {"etc/systemd/system/way-to-hoster.service",
+       fmt::format("[Unit]\nAfter=node-network.service\nBefore=network.target\n"
+                   "[Service]\nType=oneshot\nRemainAfterExit=yes\n"
+                   "ExecStart=ip route replace {}/32 via {}\n",
+                   topology.hoster->address, topology.gateway())},
+      {"etc/systemd/system/multi-user.target.d/hoster.conf",
+       "[Unit]\nWants=way-to-hoster.service\n"}};
 }
 
 }  // namespace ernstfall
