@@ -9,7 +9,7 @@ alone=(unshare --map-root-user --net --mount --pid --fork --kill-child --mount-p
 
 # The case, the file, the failure that must follow, and how sed changes the file.
 defects=(
-  'short_cut;route-keeper;a cut of 5 s moves nothing;s/^PATIENCE_S=10/PATIENCE_S=2/'
+  'short_cut;route-keeper;a cut of 5 s moves nothing;s/^PATIENCE_S=10/PATIENCE_S=0 TIMEOUT_S=1/; s/ && \[ -n "$compared_at" \]//'
   'service_fails_over;route-keeper;sees the service first;s/has_lasted "$alone_since"/has_lasted "$peer_down_since"/'
   'load_is_lost_and_boots;route-keeper;while load boots;s/patience_s=$START_PATIENCE_S/patience_s=$PATIENCE_S/'
   'long_split;route-keeper;does not move back;s/ && shows_a_split/ \&\& false/'
