@@ -16,6 +16,13 @@ constexpr Nanos kConnectIntervalMax = 10s;
 constexpr std::int64_t kLineKibPerSecond = 2000;
 constexpr Nanos kResyncOfAWrite = 2ms;
 
+// What each job gets of `time`. More than two hashes do not fit into memory, and slow everything.
+Nanos share_of(const Machine& machine, Nanos time) {
+  const int jobs =
+      machine.pages_at_work + machine.hashes_at_work + (machine.warm_up_left > 0s ? 1 : 0);
+  return time * 4 / (4 + std::max(0, machine.hashes_at_work - 2)) / std::max(1, jobs);
+}
+
 }  // namespace
 
 const Mark* Machine::fault(std::string_view program) const {
@@ -33,6 +40,7 @@ std::string Machine::stamp() const {
 Model::Model(Traits its_traits) : traits(std::move(its_traits)) {
   take_over(prod);
   prod.serves_from = steady_now();
+  prod.warm_up_left = {};
   step();
   outages.clear();
   ticker_ = Thread([this](const std::stop_token& stop) {
@@ -52,6 +60,10 @@ void Model::note(const std::string& what) {
 
 void Model::step() {
   for (Machine* machine : {&prod, &mirror, &load}) step_machine(*machine);
+  for (Machine* machine : {&prod, &mirror})
+    if (machine->serves_from && *machine->serves_from <= last_step_)
+      machine->warm_up_left -=
+          std::min(machine->warm_up_left, share_of(*machine, steady_now() - last_step_));
   step_replication();
   if ((prod.primary && prod.up) || (mirror.primary && mirror.up)) last_primary_ = steady_now();
   for (Machine* machine : {&prod, &mirror}) {
@@ -220,7 +232,9 @@ std::string Model::unmount(Machine& machine) {
 
 std::string Model::start_service(Machine& machine) {
   if (!machine.mounted) return "its volume is not mounted";
-  if (!machine.serves_from) machine.serves_from = steady_now() + traits.service_start;
+  if (machine.serves_from) return {};
+  machine.serves_from = steady_now() + traits.service_start;
+  if (traits.slow) machine.warm_up_left = traits.slow->warm_up;
   return {};
 }
 
@@ -272,6 +286,25 @@ Machine* Model::server() {
   return nullptr;
 }
 
+bool Model::work_on(Machine& machine, const Write& request) {
+  constexpr Nanos kSlice = 10ms;
+  const auto lives = [&machine, since = machine.serves_from] {
+    return machine.serves_from == since;
+  };
+  const bool logs_in = !request.header("authorization").empty();
+  int& at_work = logs_in ? machine.hashes_at_work : machine.pages_at_work;
+  ++at_work;
+  logins_ += logs_in ? 1 : 0;
+  if (machine.warm_up_left > 0s) most_logins_in_warm_up = std::max(most_logins_in_warm_up, logins_);
+  for (Nanos left = logs_in ? traits.slow->hash : traits.slow->page; left > 0s && lives();
+       left -= share_of(machine, kSlice))
+    pass(kSlice);
+  --at_work;
+  while (logs_in && machine.warm_up_left > 0s && lives()) pass(kSlice);
+  logins_ -= logs_in ? 1 : 0;
+  return lives();
+}
+
 std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, SteadyTime given_up) {
   const bool writes = request.method != "GET" && request.method != "PROPFIND";
   while (!passes(load, nullptr, "443") || (traits.ingress_waits && server() == nullptr)) {
@@ -282,7 +315,10 @@ std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, Stea
   while (writes && writes_hang() && server() != nullptr) pass(kTick);
   step();
   Machine* const machine = server();
-  if (machine == nullptr) return mocks::HttpServer::Answer{503};
+  if (machine == nullptr || (traits.slow && !work_on(*machine, request))) {
+    if (traits.dead_node_swallows) return std::nullopt;
+    return mocks::HttpServer::Answer{503};
+  }
   if (request.method == "PUT" && is_full(*machine)) return mocks::HttpServer::Answer{507};
   auto answer = machine->files->answer(request);
   if (writes && answer.status < 300) {

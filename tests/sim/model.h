@@ -18,6 +18,14 @@ namespace ernstfall::sim {
 
 using namespace std::chrono_literals;
 
+// A service on one slow processor, which all its requests share. It finishes a request even if the
+// client has given up. The times are those of an idle processor.
+struct SlowService {
+  Nanos hash = 1s;     // of the password, for each request with a login
+  Nanos page = 20ms;   // for a request without one
+  Nanos warm_up = 0s;  // work after the start; the page answers meanwhile, and logins wait
+};
+
 struct Traits {
   Nanos boot = 20s;
   Nanos service_start = 3s;
@@ -31,6 +39,8 @@ struct Traits {
   std::string kernel = "6.1.0";
   // A cluster manager resets prod after a drop of mirror's line that lasts between these times.
   std::optional<std::pair<Nanos, Nanos>> fatal_drop = {};
+  std::optional<SlowService> slow = {};
+  bool dead_node_swallows = false;  // a request that finds no backend is never answered
 };
 
 using Write = mocks::HttpServer::Received;
@@ -76,6 +86,9 @@ struct Machine {
 
   bool mounted = false;
   std::optional<SteadyTime> serves_from = {};
+  Nanos warm_up_left = {};
+  int pages_at_work = 0;
+  int hashes_at_work = 0;
   std::deque<std::pair<SteadyTime, std::shared_ptr<const Write>>> page_cache = {};
   std::unique_ptr<mocks::FakeWebdav> files = {};
 
@@ -138,11 +151,14 @@ class Model {
   // Answers a script in place of the shell, unless it returns nothing.
   std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
       own_script;
-  std::vector<Outage> outages;
+  std::vector<Outage> outages;  // a slow service's warm-up is not included
+  int most_logins_in_warm_up = 0;  // at the same time
   std::vector<std::string> trace;
 
  private:
   void step_machine(Machine& machine);
+  // False: the service ended meanwhile.
+  bool work_on(Machine& machine, const Write& request);
   void end_drop(const Machine& machine, Mark& mark);
   void step_replication();
   void connect();
@@ -155,6 +171,7 @@ class Model {
 
   bool connected_ = true;
   bool split_ = false;
+  int logins_ = 0;  // that a slow service has taken and not answered
   SteadyTime last_heard_ = steady_now();
   SteadyTime last_step_ = steady_now();
   SteadyTime last_primary_ = steady_now();
