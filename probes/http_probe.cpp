@@ -5,9 +5,11 @@
 #include <optional>
 
 #include "harness/core/threads.h"
+#include "probes/between_slots.h"
 #include "probes/restraint.h"
 #include "probes/service_folder.h"
 #include "probes/service_request.h"
+#include "probes/service_turns.h"
 
 namespace ernstfall {
 namespace {
@@ -23,9 +25,15 @@ constexpr std::size_t kMaxBodyBytes = 1U << 20U;
 }  // namespace
 
 struct HttpProbe::State {
-  State(HistoryWriter& writer, const ProbeSpec& spec)
-      : history(writer), restraint(period_of(spec), spec.timeout) {}
+  State(const ProbeContext& context, const ProbeSpec& spec)
+      : history(context.history),
+        restraint(period_of(spec), spec.timeout),
+        turn(context.turns ? context.turns->join_probe(spec) : ServiceTurn()) {}
 
+  void forget(TimeNs scheduled) {
+    restraint.forget(scheduled);
+    turn.forget(scheduled);
+  }
   void settle() {
     const std::lock_guard lock(mutex);
     --in_flight;
@@ -38,6 +46,7 @@ struct HttpProbe::State {
 
   HistoryWriter& history;
   Restraint restraint;
+  const ServiceTurn turn;
   Mutex mutex;
   Condition changed;
   std::size_t in_flight = 0;
@@ -57,7 +66,7 @@ struct HttpProbe::Slot {
     const bool accepted = slot->http.submit(
         std::move(request), [slot](const HttpResponse& response) { go_on(slot, response); });
     if (accepted) return;
-    slot->state->restraint.forget(slot->scheduled);
+    slot->state->forget(slot->scheduled);
     slot->state->pass_over(slot->source, slot->scheduled, Outcome::missed,
                            "too many HTTP requests are in flight");
     slot->state->settle();
@@ -74,6 +83,7 @@ struct HttpProbe::Slot {
     }
     slot->state->restraint.take(slot->scheduled, response);
     const Judgement& judgement = std::get<Judgement>(next);
+    slot->state->turn.end(slot->scheduled, judgement.outcome, response);
     (void)slot->state->history.append(Sample{slot->source, slot->scheduled, *slot->started,
                                              response.ended, judgement.outcome, code_of(response),
                                              elide(judgement.detail, kMaxDetailBytes)});
@@ -87,7 +97,21 @@ HttpProbe::HttpProbe(const ProbeContext& context, SourceId source, const ProbeSp
       source_(source),
       timeout_(spec.timeout),
       max_in_flight_(most_in_flight(spec.timeout, spec.rate_hz, HttpEngine::kMaxInFlight)),
-      state_(std::make_shared<State>(context.history, spec)) {}
+      state_(std::make_shared<State>(context, spec)),
+      between_(between_slots_source({0, spec.id, spec.probe, "", 0, spec.timeout.count()})) {}
+
+void HttpProbe::fire_between_slots(TimeNs at) {
+  if (!state_->turn.is_strained(at)) return;
+  if (!between_source_) {
+    const Result<SourceId> defined = state_->history.define_source(between_);
+    if (!defined) return;
+    between_source_ = *defined;
+  }
+  if (!state_->turn.take_between_slots(at)) return;
+  is_between_slots_ = true;
+  fire(at);
+  is_between_slots_ = false;
+}
 
 void HttpProbe::ask(TimeNs scheduled, HttpRequest request, Judge judge) {
   ask_in_turn(scheduled, std::move(request),
@@ -96,22 +120,26 @@ void HttpProbe::ask(TimeNs scheduled, HttpRequest request, Judge judge) {
 }
 
 void HttpProbe::ask_in_turn(TimeNs scheduled, HttpRequest first, Next next) {
-  if (!state_->restraint.may_ask(scheduled) && context_.spare_service) {
-    state_->pass_over(source_, scheduled, Outcome::held_back);
+  const SourceId source = is_between_slots_ ? *between_source_ : source_;
+  const bool may_ask = (is_between_slots_ || state_->turn.take(scheduled)) &&
+                       state_->restraint.may_ask(scheduled, state_->turn.longest_pause());
+  if (!may_ask && context_.spare_service) {
+    state_->turn.forget(scheduled);
+    if (!is_between_slots_) state_->pass_over(source, scheduled, Outcome::held_back);
     return;
   }
   {
     const std::lock_guard lock(state_->mutex);
     if (state_->in_flight >= max_in_flight_) {
-      state_->restraint.forget(scheduled);
-      state_->pass_over(source_, scheduled, Outcome::missed,
+      state_->forget(scheduled);
+      state_->pass_over(source, scheduled, Outcome::missed,
                         "too many requests of this probe are in flight");
       return;
     }
     ++state_->in_flight;
   }
   first.timeout = timeout_;
-  const auto slot = std::make_shared<Slot>(Slot{state_, context_.http, source_, scheduled,
+  const auto slot = std::make_shared<Slot>(Slot{state_, context_.http, source, scheduled,
                                                 state_->history.clock().now() + timeout_.count(),
                                                 std::move(next)});
   Slot::submit(slot, std::move(first));

@@ -23,6 +23,7 @@ class HttpProbe : public Probe {
   HttpProbe(const ProbeContext& context, SourceId source, const ProbeSpec& spec);
 
   SourceId source() const override { return source_; }
+  void fire_between_slots(TimeNs at) override;
   // Waits until nothing is in flight; at most slightly over the timeout.
   void stop() override;
 
@@ -52,6 +53,10 @@ class HttpProbe : public Probe {
   const Nanos timeout_;
   const std::size_t max_in_flight_;
   const std::shared_ptr<State> state_;
+  // Of the schedule's thread.
+  const Source between_;
+  std::optional<SourceId> between_source_;  // defined at the first outage
+  bool is_between_slots_ = false;
 };
 
 // MKCOL of `url`, with the credentials of `like`.

@@ -26,8 +26,9 @@
 
 namespace ernstfall {
 
-class HttpEngine;   // harness/http/engine.h
-class ReachEngine;  // probes/reach_engine.h
+class HttpEngine;    // harness/http/engine.h
+class ReachEngine;   // probes/reach_engine.h
+class ServiceTurns;  // probes/service_turns.h
 
 // What a probe may use. Everything outlives the probes.
 struct ProbeContext {
@@ -42,6 +43,7 @@ struct ProbeContext {
   Say say = {};
   // False: the service is asked in each slot, whether or not it keeps up (restraint.h).
   bool spare_service = true;
+  std::shared_ptr<ServiceTurns> turns = {};  // null: each probe backs off by itself
 };
 
 class Probe {
@@ -50,6 +52,8 @@ class Probe {
   virtual SourceId source() const = 0;
   // Sends one request without blocking. Called by the schedule thread in slot order.
   virtual void fire(TimeNs scheduled) = 0;
+  // Likewise between two slots, if the end of an outage calls for it (service_turns.h).
+  virtual void fire_between_slots(TimeNs) {}
   // Starts anything that runs outside the schedule, such as event streams.
   virtual Status start() { return {}; }
   // Called after the last fire(); returns once the probe has fully stopped.

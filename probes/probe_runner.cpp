@@ -6,12 +6,14 @@
 
 #include "probes/probe.h"
 #include "probes/schedule.h"
+#include "probes/service_turns.h"
 
 namespace ernstfall {
 namespace {
 
 constexpr double kMaxRateHz = 1000;
 constexpr TimeNs kEasedPeriodNs = kNsPerSecond;
+constexpr Nanos kStaggeredPeriod = std::chrono::seconds(1);
 
 Result<const ProbeType*> type_of(const ProbeSpec& spec) {
   if (const ProbeType* type = find_probe(spec.probe)) return type;
@@ -49,6 +51,19 @@ Result<std::vector<const Node*>> nodes_of(const ProbeType& type, const ProbeSpec
   return nodes;
 }
 
+// Moves a task's slots by two thirds of its period. Costly requests that are sent together slow each
+// other, and the first two thirds belong to the lead and the ledger.
+ScheduledTask staggered(const ScheduledTask& task) {
+  const auto is_due = [thirds = std::make_shared<std::uint64_t>()] { return ++*thirds % 3 == 0; };
+  return {task.period / 3,
+          [is_due, fire = task.fire](TimeNs slot) {
+            if (is_due()) fire(slot);
+          },
+          [is_due, missed = task.missed](TimeNs slot, TimeNs noticed) {
+            if (is_due()) missed(slot, noticed);
+          }};
+}
+
 class Runner final : public ProbeRunner {
  public:
   explicit Runner(HistoryWriter& history) : history_(history) {}
@@ -73,6 +88,10 @@ class Runner final : public ProbeRunner {
         return fail(Errc::usage, "two probes are named \"{}\"; give one an id of its own", one.id);
       ERNSTFALL_TRY(auto probe, type->make(context, one, node));
       tasks_.push_back(task_of(*probe, period_of(one), type->service_rank > 0));
+      if (context.turns && context.turns->is_lead(one.id))
+        tasks_.push_back(looks_of(*probe));
+      else if (context.turns && type->needs_login && period_of(one) >= kStaggeredPeriod)
+        tasks_.back() = staggered(tasks_.back());
       probes_.push_back(std::move(probe));
     }
     if (!type->per_resource) return {};
@@ -114,6 +133,13 @@ class Runner final : public ProbeRunner {
               (void)history_.append(Sample{source, slot, noticed, noticed, Outcome::missed, 0,
                                            "this machine was late by more than a period"});
             }};
+  }
+
+  ScheduledTask looks_of(Probe& probe) {
+    const auto look = [this, &probe](TimeNs at) {
+      if (!eased_) probe.fire_between_slots(at);
+    };
+    return {ServiceTurns::kLookPeriod, look, [](TimeNs, TimeNs) {}};
   }
 
   HistoryWriter& history_;

@@ -12,8 +12,6 @@ namespace {
 
 constexpr Nanos kWorkUnknown = std::chrono::milliseconds(50);
 constexpr Nanos kLongestUnwelcomePause = std::chrono::seconds(30);
-// Such as OpenCloud's, which hashes the password in 64 MiB of memory for each.
-constexpr Nanos kCostlyRequest = std::chrono::milliseconds(120);
 constexpr int kFirstError = 400;
 constexpr int kFirstServerError = 500;
 constexpr std::size_t kInFlightMargin = 8;
@@ -32,7 +30,7 @@ std::size_t most_in_flight(Nanos timeout, double rate_hz, std::size_t at_most) {
          kInFlightMargin;
 }
 
-bool Restraint::may_ask(TimeNs slot) {
+bool Restraint::may_ask(TimeNs slot, std::optional<Nanos> longest_pause) {
   const std::lock_guard lock(mutex_);
   const Nanos work = work_.value_or(kWorkUnknown);
   // Normal request time if the service keeps up.
@@ -42,6 +40,7 @@ bool Restraint::may_ask(TimeNs slot) {
   // A service that has just started works on all its requests at once. Costly ones then never end.
   if (is_failing_ && !owed_.empty() && work >= kCostlyRequest)
     pause = std::clamp(owed_for / 2, timeout_, 2 * timeout_);
+  if (longest_pause) pause = std::min(pause, std::max(*longest_pause, pace_));
   if (slot < not_before_ || (asked_ && slot - *asked_ < pause.count())) return false;
   asked_ = slot;
   owed_.insert(slot);

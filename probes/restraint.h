@@ -17,6 +17,9 @@
 
 namespace ernstfall {
 
+// Such as OpenCloud's, which hashes the password in 64 MiB of memory for each.
+inline constexpr Nanos kCostlyRequest = std::chrono::milliseconds(120);
+
 // How many requests of one probe or load can be in flight, at one per slot. Allows a few more than
 // `at_most`, because timeouts and slots both fire slightly late.
 std::size_t most_in_flight(Nanos timeout, double rate_hz, std::size_t at_most);
@@ -26,8 +29,8 @@ class Restraint {
  public:
   Restraint(Nanos period, Nanos timeout) : period_(period), timeout_(timeout) {}
 
-  // False: send no request in this slot.
-  bool may_ask(TimeNs slot);
+  // False: send no request in this slot. `longest_pause` does not shorten that of a rate limit.
+  bool may_ask(TimeNs slot, std::optional<Nanos> longest_pause = {});
   // Records that slot's result.
   void take(TimeNs slot, const HttpResponse& last);
   // It was never sent.

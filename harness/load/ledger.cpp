@@ -15,6 +15,8 @@ namespace ernstfall {
 namespace {
 
 constexpr double kMaxWritesHz = 1000;
+// A service that is written to so seldom cannot take two reads beside the probes.
+constexpr double kSlowWritesHz = 0.5;
 constexpr std::uint64_t kMaxFileBytes = 16U << 20U;
 constexpr Nanos kLastWriteMargin = std::chrono::seconds(2);
 // A quarter of the engine: the probes must find room while this load hangs.
@@ -35,7 +37,7 @@ class WebdavLedger final : public Ledger {
  public:
   WebdavLedger(HistoryWriter& history, HttpEngine& http, const Cluster& cluster, std::string run_id,
                std::string writer, const LoadSpec& spec, SourceId source, Nanos period,
-               HttpRequest request)
+               HttpRequest request, ServiceTurn turn)
       : history_(history),
         http_(http),
         service_(*cluster.service),
@@ -48,7 +50,8 @@ class WebdavLedger final : public Ledger {
         patience_(cluster.scaled(LedgerAudit::kPatience)),
         book_(std::make_shared<LedgerBook>(
             history, source, most_in_flight(spec.timeout, spec.rate_hz, kMaxWritesInFlight))),
-        restraint_(std::make_shared<Restraint>(period, spec.timeout)) {}
+        restraint_(std::make_shared<Restraint>(period, spec.timeout)),
+        turn_(std::move(turn)) {}
   WebdavLedger(const WebdavLedger&) = delete;
   WebdavLedger& operator=(const WebdavLedger&) = delete;
   ~WebdavLedger() override {
@@ -85,7 +88,8 @@ class WebdavLedger final : public Ledger {
                       read_max_, request, [this](std::uint64_t seq) { return body_of(seq); }};
     audit.patience = patience_;
     audit.say = say;
-    if (spec_.spares_service) audit.in_flight_max = 1;
+    if (spec_.spares_service || spec_.rate_hz < kSlowWritesHz) audit.in_flight_max = 1;
+    audit.is_strained = [this] { return turn_.is_strained(history_.clock().now()); };
     const Status read_back = audit.run(book_->entries_to_audit(), deadline, stop);
     // A record of a write that the history could not take is as bad as one that was not audited.
     const Status recorded = book_->close();
@@ -108,24 +112,32 @@ class WebdavLedger final : public Ledger {
     return request;
   }
 
+  void forget(TimeNs slot) {
+    restraint_->forget(slot);
+    turn_.forget(slot);
+  }
+
   void write(TimeNs slot) {
-    if (!restraint_->may_ask(slot)) return;
+    if (!turn_.take(slot)) return;
+    if (!restraint_->may_ask(slot, turn_.longest_pause())) return turn_.forget(slot);
     const auto seq = book_->begin();
     if (!seq) {
-      restraint_->forget(slot);
+      forget(slot);
       return book_->missed(slot, seq.error().what);
     }
     HttpRequest put = request_for("PUT", *seq);
     put.body = body_of(*seq);
     put.timeout = spec_.timeout;
-    const bool sent = http_.submit(std::move(put), [book = book_, restraint = restraint_, slot,
-                                                    number = *seq](const HttpResponse& response) {
-      restraint->take(slot, response);
-      book->end(number, step_of_answer(response), response.ended, code_of(response),
-                elide(response.error, kMaxDetailBytes));
-    });
+    const bool sent =
+        http_.submit(std::move(put), [book = book_, restraint = restraint_, turn = turn_, slot,
+                                      number = *seq](const HttpResponse& response) {
+          restraint->take(slot, response);
+          turn.end(slot, judge_stored(response).outcome, response);
+          book->end(number, step_of_answer(response), response.ended, code_of(response),
+                    elide(response.error, kMaxDetailBytes));
+        });
     if (sent) return;
-    restraint_->forget(slot);
+    forget(slot);
     constexpr std::string_view kFull = "too many HTTP requests are in flight";
     book_->end(*seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
     book_->missed(slot, kFull);
@@ -144,6 +156,7 @@ class WebdavLedger final : public Ledger {
   const Nanos patience_;
   const std::shared_ptr<LedgerBook> book_;
   const std::shared_ptr<Restraint> restraint_;
+  const ServiceTurn turn_;
   std::unique_ptr<Schedule> schedule_;
 };
 
@@ -158,7 +171,7 @@ const CatalogueEntry kLedgerWebdav{
 Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine& http,
                                               const Cluster& cluster, const std::string& run_id,
                                               const std::string& writer, const LoadSpec& spec,
-                                              const std::stop_token& stop) {
+                                              const std::stop_token& stop, ServiceTurn turn) {
   if (!cluster.service)
     return fail(Errc::usage, "{} needs a `service:` in the cluster file", spec.load);
   ERNSTFALL_CHECK(check_spec(spec));
@@ -173,7 +186,7 @@ Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine
   const Nanos period(described.period_ns);
   ERNSTFALL_TRY(const SourceId source, history.define_source(std::move(described)));
   auto ledger = std::make_unique<WebdavLedger>(history, http, cluster, run_id, writer, spec, source,
-                                               period, std::move(request));
+                                               period, std::move(request), std::move(turn));
   ERNSTFALL_CHECK(ledger->begin(period));
   return ledger;
 }

@@ -21,6 +21,7 @@
 #include "harness/http/engine.h"
 #include "harness/scenario/scenario.h"
 #include "probes/ask_until.h"
+#include "probes/service_turns.h"
 
 namespace ernstfall {
 
@@ -39,7 +40,7 @@ class Ledger {
   static Result<std::unique_ptr<Ledger>> start(HistoryWriter& history, HttpEngine& http,
                                                const Cluster& cluster, const std::string& run_id,
                                                const std::string& writer, const LoadSpec& spec,
-                                               const std::stop_token& stop);
+                                               const std::stop_token& stop, ServiceTurn turn = {});
   virtual ~Ledger() = default;  // stops writing; no audit
 
   // No write is begun after this.

@@ -121,7 +121,7 @@ class Audit {
     }
   }
 
-  std::size_t limit() const { return away_ ? 1 : plan_.in_flight_max; }
+  std::size_t limit() const { return away_ || plan_.is_strained() ? 1 : plan_.in_flight_max; }
 
   // While the service is away, the control and the files are asked in turn: the control may be the
   // one that cannot be read, or stored.
@@ -131,7 +131,9 @@ class Audit {
     const std::size_t open = evidence_.open_refusals();
     if (open == 0) return false;
     const bool idle = queue_.empty() || queue_.top().at > now;
-    return idle || open >= (control_was_read_ ? LedgerAudit::kMaxRefusals : 1);
+    // A slow service is never idle, and a file that seems lost is only settled after a control.
+    const bool awaits_control = !idle && items_[queue_.top().item].accused == controls_read_;
+    return idle || awaits_control || open >= (control_was_read_ ? LedgerAudit::kMaxRefusals : 1);
   }
 
   std::uint64_t control_seq() const { return readable_ ? *readable_ : kControlSeq; }

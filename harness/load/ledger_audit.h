@@ -55,6 +55,8 @@ struct LedgerAudit {
   // A file that is refused while others are read may still come back within this time.
   Nanos patience = kPatience;
   std::size_t in_flight_max = kMaxInFlight;
+  // While this holds, files are read one at a time.
+  std::function<bool()> is_strained = [] { return false; };
   // What it waits for, when it takes long.
   Say say = {};
   Nanos first_word = std::chrono::seconds(5);

@@ -13,6 +13,8 @@ namespace ernstfall {
 
 class VersionedFile {
  public:
+  // How soon it tries again when it is not its turn.
+  static constexpr Nanos kTurnPeriod = std::chrono::milliseconds(500);
   // Between two requests. A small node has little to spare, and may keep every revision.
   static Nanos pause_for(const LoadSpec& spec);
   // Call it after Ledger::start(), which checks `spec` and makes the folder.
@@ -20,7 +22,7 @@ class VersionedFile {
                                                       const ServiceConfig& service,
                                                       const std::string& run_id,
                                                       const std::string& name, const LoadSpec& spec,
-                                                      Nanos pause);
+                                                      Nanos pause, ServiceTurn turn = {});
 
   // Does not wait for a write in flight, which stays indeterminate.
   void stop() { thread_ = {}; }
@@ -30,6 +32,9 @@ class VersionedFile {
  private:
   VersionedFile(HistoryWriter& history, HttpEngine& http) : history_(history), http_(http) {}
 
+  // False: stopped.
+  bool wait_for_turn(const std::stop_token& stop);
+  Result<HttpResponse> perform(HttpRequest request, const std::stop_token& stop);
   void write(const std::stop_token& stop);
   // False: the service did not say what the file holds.
   bool read(const std::stop_token& stop);
@@ -39,6 +44,8 @@ class VersionedFile {
   HttpEngine& http_;
   SourceId source_ = 0;
   HttpRequest get_;
+  ServiceTurn turn_;
+  TimeNs turn_at_ = 0;
   std::function<std::string(std::uint64_t version)> body_of_;
   std::map<std::string, std::uint64_t> version_by_hash_;
   Thread thread_;  // last: it uses everything above

@@ -6,6 +6,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
+#include "probes/between_slots.h"
 #include "probes/checks/check.h"
 #include "probes/checks/node_time.h"
 #include "probes/checks/rto.h"
@@ -142,8 +143,10 @@ void discount_blind_samples(History& history) {
   std::vector<BlindStretch> limits;
   for (Sample& sample : history.samples) {
     if (sample.source >= history.sources.size() || is_available(sample.outcome) ||
-        sample.outcome == Outcome::held_back || service_rank(history.sources[sample.source]) == 0)
+        sample.outcome == Outcome::held_back)
       continue;
+    const Source& source = history.sources[sample.source];
+    if (service_rank(source) == 0 && source.kind != kBetweenSlots) continue;
     // Older runs recorded a rate limit as a failure.
     const bool turned_away =
         sample.code == kTooManyRequests || (sample.outcome == Outcome::missed && sample.code > 0);

@@ -7,6 +7,7 @@
 
 #include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
+#include "probes/between_slots.h"
 #include "probes/checks/check.h"
 #include "probes/checks/observer.h"
 #include "probes/checks/samples.h"
@@ -182,6 +183,56 @@ bool longer_away(const Candidate& a, const Candidate& b) {
   return at_most && (!a.longest->ended_by || a.longest->lower_ns() > *at_most);
 }
 
+using SamplesBySource = std::vector<std::vector<const Sample*>>;
+
+// The start of the page's latest request that had waited longer than a working service takes, when
+// the first answer came. TCP repeats a lost connection attempt, so such a request may yet succeed.
+TimeNs last_kept_waiting(const std::vector<const Sample*>& page, const Outage& outage,
+                         TimeNs slowest_good) {
+  // The first answer itself waits behind the requests that were held with it.
+  const TimeNs too_long = std::max(slowest_good, kNsPerSecond);
+  TimeNs latest = outage.ended_after;
+  for (const Sample* sample : page)
+    if (is_available(sample->outcome) && outage.ended_by && sample->ended >= *outage.ended_by &&
+        sample->started + too_long < *outage.ended_by)
+      latest = std::max(latest, sample->started);
+  return latest;
+}
+
+// Users are also cut off while the health page fails, and it is asked more often than a costly probe.
+void narrow_by_page(std::vector<Outage>& outages, const Source& page,
+                    const std::vector<const Sample*>& samples, std::optional<TimeNs> from,
+                    const Scenario& scenario) {
+  const TimeNs slowest_good = slowest_good_before(samples, from, scenario.baseline);
+  for (const Outage& seen : find_outages(samples, page, from, scenario).outages) {
+    if (seen.seen_again_at) continue;
+    const TimeNs down_at = last_kept_waiting(samples, seen, slowest_good);
+    for (Outage& outage : outages) {
+      const bool is_same =
+          seen.first_bad_at <= outage.last_bad->ended && down_at >= outage.first_bad_at;
+      if (!is_same || outage.seen_again_at) continue;
+      if (seen.began_by >= outage.began_after)
+        outage.began_by = std::min(outage.began_by, seen.began_by);
+      if (outage.ended_by ? down_at < *outage.ended_by : !seen.ended_by)
+        outage.ended_after = std::max(outage.ended_after, down_at);
+    }
+  }
+}
+
+// A probe that asks between its slots has left the watch to the page while its requests hung.
+ProbeOutages outages_of(const Source& source, const History& history,
+                        const SamplesBySource& by_source, std::optional<TimeNs> from,
+                        const Scenario& scenario) {
+  const Source* const between = find_between_slots(history, source);
+  if (between == nullptr) return find_outages(by_source[source.id], source, from, scenario);
+  std::vector<const Sample*> samples = by_source[source.id];
+  samples.insert(samples.end(), by_source[between->id].begin(), by_source[between->id].end());
+  ProbeOutages found = find_outages(samples, source, from, scenario);
+  if (const Source* const page = health_page(history))
+    narrow_by_page(found.outages, *page, by_source[page->id], from, scenario);
+  return found;
+}
+
 template <typename Counts>
 std::optional<Candidate> deciding_candidate(const History& history, const Scenario& scenario,
                                             const RunFacts& facts, const Counts& counts) {
@@ -191,7 +242,7 @@ std::optional<Candidate> deciding_candidate(const History& history, const Scenar
     if (service_rank(source) == 0) continue;
     Candidate candidate;
     candidate.source = &source;
-    candidate.found = find_outages(by_source[source.id], source, facts.effect_at(), scenario);
+    candidate.found = outages_of(source, history, by_source, facts.effect_at(), scenario);
     if (candidate.found.observed == 0) continue;
     for (const Outage& outage : candidate.found.outages) {
       if (!counts(outage)) continue;

@@ -5,8 +5,16 @@
 
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
+#include "probes/probe.h"
 
 namespace ernstfall {
+
+const Source* health_page(const History& history) {
+  const auto page = std::ranges::find_if(history.sources, [](const Source& source) {
+    return source.kind == kHttpGet.name && source.node.empty();
+  });
+  return page == history.sources.end() ? nullptr : &*page;
+}
 
 bool is_cut(const History& history) {
   return history.truncated || !history.damage.empty();

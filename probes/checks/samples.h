@@ -20,6 +20,9 @@ struct Slot {
 // The slots of one source, sorted by time.
 std::vector<Slot> slots_in_order(std::vector<const Sample*> samples);
 
+// The first probe that asks for a page through the ingress; null if there is none.
+const Source* health_page(const History& history);
+
 // Truncated: its last record is not how the run ended.
 bool is_cut(const History& history);
 

@@ -151,7 +151,7 @@ class Model {
   // Answers a script in place of the shell, unless it returns nothing.
   std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
       own_script;
-  std::vector<Outage> outages;  // a slow service's warm-up is not included
+  std::vector<Outage> outages;     // a slow service's warm-up is not included
   int most_logins_in_warm_up = 0;  // at the same time
   std::vector<std::string> trace;
 

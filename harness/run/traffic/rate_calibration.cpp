@@ -40,6 +40,7 @@ class TrialHistory final : public HistoryWriter {
     const std::lock_guard lock(mutex_);
     sources_.push_back(std::move(source));
     seen_.quickest.resize(sources_.size());
+    seen_.first.resize(sources_.size());
     return kFirstTrialSource + static_cast<SourceId>(sources_.size()) - 1;
   }
   Status append(const Event&) override { return {}; }
@@ -58,6 +59,8 @@ class TrialHistory final : public HistoryWriter {
       const Nanos timeout(source_of(sample.source).timeout_ns);
       std::optional<Nanos>& quickest = seen_.quickest[sample.source - kFirstTrialSource];
       if (sample.scheduled >= second_half_) quickest = std::min(quickest.value_or(took), took);
+      std::optional<Nanos>& first = seen_.first[sample.source - kFirstTrialSource];
+      if (!first) first = took;
       if (took > latest_ || took >= timeout)
         note(TogetherAnswers::Trouble::late, sample.source, took);
       else if (!is_available(sample.outcome))
@@ -74,6 +77,7 @@ class TrialHistory final : public HistoryWriter {
     second_half_ = clock_.now() + lasts.count() / 2;
     seen_ = {};
     seen_.quickest.resize(sources_.size());
+    seen_.first.resize(sources_.size());
     last_.reset();
   }
   // False: send no more requests.
@@ -256,13 +260,17 @@ class LiveTrial final : public ServiceTrial {
                        TrialHistory::words_of(*sample)};
   }
 
+  void keep_rates(const std::vector<double>& least_hz) override {
+    std::ranges::copy(least_hz, least_hz_.begin());
+  }
+
   Result<TogetherAnswers> ask_together(double share, Nanos lasts, Nanos latest,
                                        const std::stop_token& stop) override {
     ERNSTFALL_CHECK(go_on(stop));
     history_.begin(latest, lasts);
     std::vector<ScheduledTask> tasks;
     for (std::size_t i = 0; i < probes_.size(); ++i)
-      tasks.push_back({Nanos(std::llround(1e9 / (rates_hz_[i] * share))),
+      tasks.push_back({Nanos(std::llround(1e9 / std::max(rates_hz_[i] * share, least_hz_[i]))),
                        [this, i, &stop](TimeNs slot) { fire(i, slot, stop); },
                        [](TimeNs, TimeNs) {}});
     ERNSTFALL_TRY(const auto schedule, Schedule::start(history_.clock(), std::move(tasks)));
@@ -277,6 +285,7 @@ class LiveTrial final : public ServiceTrial {
   void add(std::unique_ptr<Probe> probe, double rate_hz) {
     probes_.push_back(std::move(probe));
     rates_hz_.push_back(rate_hz);
+    least_hz_.push_back(0);
   }
   static Status go_on(const std::stop_token& stop) {
     if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the rates were fitted");
@@ -293,6 +302,7 @@ class LiveTrial final : public ServiceTrial {
   std::unique_ptr<ReachEngine> reach_;
   std::vector<std::unique_ptr<Probe>> probes_;
   std::vector<double> rates_hz_;
+  std::vector<double> least_hz_;
   std::size_t started_ = 0;
 };
 

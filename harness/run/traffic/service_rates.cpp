@@ -33,6 +33,10 @@ constexpr int kRequestsAtFullRate = 40;
 // A request this much cheaper than the slowest, such as for a health page, passes its queue.
 constexpr int kMuchCheaper = 4;
 constexpr Nanos kNoWait = milliseconds(50);
+// All cheap requests together keep their rates up to this work.
+constexpr double kMostCheapWork = 0.4;
+// With such requests each step takes many seconds, and none is tried that cannot change the result.
+constexpr Nanos kLongRequest = milliseconds(500);
 
 // Utilization of one serial worker: 1 is fully busy.
 double work_of(double rate_hz, Nanos alone) {
@@ -63,10 +67,13 @@ class Ramp {
     found_.spares_users = spare_users;
     ERNSTFALL_TRY(const bool answers, ask_each_alone());
     if (!answers) return found_;
-    const double first = std::min(1.0, kFirstWork / work_);
+    if (!spare_users && !has_fixed()) keep_cheap_rates();
+    const double first = first_share();
     ERNSTFALL_TRY(double carried, climb(first));
     for (int i = 1; carried == 0 && i <= kStepsDown; ++i) {
       found_.carried = first / std::pow(2, i);
+      for (double& hz : found_.kept_hz) hz /= 2;
+      trial_.keep_rates(found_.kept_hz);
       ERNSTFALL_TRY(const bool carries, carries_share(found_.carried));
       if (carries) carried = found_.carried;
     }
@@ -84,6 +91,32 @@ class Ramp {
   }
 
  private:
+  bool has_fixed() const { return contains(questions_, &ServiceQuestion::fixed, true); }
+  bool is_cheap(std::size_t question) const {
+    return kMuchCheaper * found_.alone[question] < slowest_;
+  }
+  bool takes_long_steps() const { return slowest_ >= kLongRequest && !has_fixed(); }
+
+  void keep_cheap_rates() {
+    double work = 0;
+    for (std::size_t i = 0; i < questions_.size(); ++i)
+      if (is_cheap(i)) work += work_of(questions_[i].rate_hz, found_.alone[i]);
+    const double share = work > kMostCheapWork ? kMostCheapWork / work : 1;
+    for (std::size_t i = 0; i < questions_.size(); ++i)
+      found_.kept_hz.push_back(is_cheap(i) ? share * questions_[i].rate_hz : 0);
+    trial_.keep_rates(found_.kept_hz);
+  }
+
+  double first_share() const {
+    double share = kFirstWork / work_;
+    if (takes_long_steps() && !found_.spares_users) {
+      // Any share below this one ends in the lowest rates.
+      const double most_hz = std::ranges::max(pluck(questions_, &ServiceQuestion::rate_hz));
+      share = std::max(share, std::min(kLowestFittedHz / kUsedShare / most_hz, kMuchWork / work_));
+    }
+    return std::min(1.0, share);
+  }
+
   // False: one request never succeeds.
   Result<bool> ask_each_alone() {
     found_.alone.assign(questions_.size(), Nanos::max());
@@ -118,6 +151,10 @@ class Ramp {
       carried = share;
       if (share >= 1 || found_.spares_users) return carried;
       share = std::min(1.0, kStep * share);
+      if (one_worker_ && share * work_ > 1) {
+        found_.beyond = *one_worker_;
+        return carried;
+      }
     }
   }
 
@@ -145,7 +182,10 @@ class Ramp {
     for (int i = 0; i < kTries; ++i) {
       ERNSTFALL_TRY(TogetherAnswers answers, trial_.ask_together(share, lasts, latest_, stop_));
       if (answers.trouble == Trouble::none) note_queue(answers);
-      if (answers.trouble == Trouble::none) return true;
+      if (answers.trouble == Trouble::none) {
+        note_one_worker(answers);
+        return true;
+      }
       found_.beyond = std::move(answers);
       // More than one worker can do, and it became late: no need to press it again.
       if (found_.beyond.trouble == Trouble::late && share * work_ > 1) break;
@@ -153,13 +193,29 @@ class Ramp {
     return false;
   }
 
+  // Costly requests that came together and took as long as one after the other share one worker.
+  void note_one_worker(const TogetherAnswers& answers) {
+    if (!takes_long_steps()) return;
+    Nanos in_turn{};
+    TogetherAnswers last{Trouble::late};
+    for (std::size_t i = 0; i < answers.first.size(); ++i) {
+      if (is_cheap(i) || !answers.first[i]) continue;
+      in_turn += found_.alone[i];
+      if (*answers.first[i] > last.took) last = {Trouble::late, i, *answers.first[i]};
+    }
+    if (in_turn >= slowest_ * 3 / 2 && last.took >= in_turn * 9 / 10) one_worker_ = last;
+  }
+
   // A service that keeps up drains its queue now and then, and answers the next request without
   // delay. If every request waits, the queue is growing, however slowly.
   void note_queue(TogetherAnswers& answers) const {
     for (std::size_t i = 0; i < answers.quickest.size(); ++i) {
       const Nanos alone = found_.alone[i];
-      if (!answers.quickest[i] || kMuchCheaper * alone < slowest_) continue;
-      if (*answers.quickest[i] <= alone + std::max(alone / 2, kNoWait)) {
+      if (!answers.quickest[i] || is_cheap(i)) continue;
+      // Long requests overlap even without a queue, but then they are quicker than the first ones.
+      const bool is_shorter = takes_long_steps() && i < answers.first.size() && answers.first[i] &&
+                              *answers.quickest[i] < *answers.first[i] * 4 / 5;
+      if (is_shorter || *answers.quickest[i] <= alone + std::max(alone / 2, kNoWait)) {
         answers.trouble = Trouble::none;
         return;
       }
@@ -177,6 +233,7 @@ class Ramp {
   Nanos slowest_{};
   Nanos latest_{};
   Nanos lasts_{};
+  std::optional<TogetherAnswers> one_worker_;  // the answer that showed it
 };
 
 std::string_view finding_name(ServiceCapacity::Finding finding) {
@@ -238,8 +295,8 @@ Result<std::vector<double>> rates_within(const std::vector<ServiceQuestion>& que
   for (std::size_t i = 0; i < questions.size(); ++i) {
     if (questions[i].fixed) continue;
     const double fitted = rates[i] * left / (all - fixed);
-    rates[i] =
-        std::min(rates[i], fitted > kLowestFittedHz ? rounded_down(fitted) : kLowestFittedHz);
+    const double most = std::max(fitted, i < capacity.kept_hz.size() ? capacity.kept_hz[i] : 0);
+    rates[i] = std::min(rates[i], most > kLowestFittedHz ? rounded_down(most) : kLowestFittedHz);
   }
   return rates;
 }

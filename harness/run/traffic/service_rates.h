@@ -4,7 +4,8 @@
 //   each question alone -> all together, from a small share of their rates upwards -> rates
 //
 // A rate the scenario omits is fitted, never above its default. An explicit rate is fixed: if the
-// service cannot sustain it, the run does not start.
+// service cannot sustain it, the run does not start. A request that is much cheaper than the others,
+// such as for a health page, keeps its rate while theirs are fitted.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>
@@ -42,6 +43,8 @@ struct TogetherAnswers {
   std::string said = {};  // failure detail
   // Each request's fastest response in the second half of the trial; nullopt if none.
   std::vector<std::optional<Nanos>> quickest = {};
+  // The same for the first ones, which are all sent at the same moment.
+  std::vector<std::optional<Nanos>> first = {};
 };
 
 // The interface find_capacity() uses. Errc::cancelled when stopped; nothing is sent then.
@@ -50,6 +53,8 @@ class ServiceTrial {
   virtual ~ServiceTrial() = default;
   // One request, with no other in flight.
   virtual Result<AloneAnswer> ask_alone(std::size_t question, const std::stop_token& stop) = 0;
+  // From now on ask_together() sends each request at least so often.
+  virtual void keep_rates(const std::vector<double>& least_hz) = 0;
   // Sends every request at `share` of its rate, for `lasts` or until one fails or exceeds `latest`.
   // Returns once nothing is in flight.
   virtual Result<TogetherAnswers> ask_together(double share, Nanos lasts, Nanos latest,
@@ -67,6 +72,8 @@ struct ServiceCapacity {
   std::vector<Nanos> alone;     // latency of each request on its own
   TogetherAnswers beyond = {};  // what was seen above that share; unknown: at it
   bool spares_users = false;    // it may carry more, which was not tried
+  // The rate at which each cheap request was carried beside that share; 0 or absent for the others.
+  std::vector<double> kept_hz = {};
 };
 // With `spare_users`, a slow service is not pressed to its limit, and most of it is left to its users.
 // Fixed rates still have to be tried in full.

@@ -2,13 +2,16 @@
 #include "harness/run/traffic/traffic.h"
 
 #include <algorithm>
+#include <cmath>
 #include <vector>
 
 #include "harness/core/parallel.h"
 #include "harness/core/threads.h"
+#include "harness/faults/fault.h"
 #include "probes/http_direct.h"
 #include "probes/probe.h"
 #include "probes/service_folder.h"
+#include "probes/service_turns.h"
 
 namespace ernstfall {
 namespace {
@@ -16,16 +19,28 @@ namespace {
 // Time allowed for cleanup after a failed start; scaled.
 constexpr Nanos kGiveUpCleanup = std::chrono::seconds(5);
 
+bool freezes_a_process(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.faults, [](const auto& fault) {
+    const FaultType* const type = find_fault(fault.fault);
+    return type != nullptr && type->traits.has(FaultTrait::process_hangs);
+  });
+}
+
 }  // namespace
 
 Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, const Say& say) {
   ERNSTFALL_TRY(http_, nodes_.world().http(board_.clock()));
   ERNSTFALL_TRY(reach_, nodes_.world().reach(board_.clock()));
+  const auto turns = ServiceTurns::among(scenario.probes, freezes_a_process(scenario));
+  const auto turn_every = [&turns](Nanos period) {
+    return turns ? turns->join_load(period) : ServiceTurn();
+  };
   const ProbeContext context{
       board_,  nodes_.cluster(),
       run_id_, *http_,
       *reach_, [&nodes = nodes_](std::string_view node) { return nodes.remote(node); },
-      stop,    say};
+      stop,    say,
+      true,    turns};
   ERNSTFALL_TRY(probes_,
                 ProbeRunner::start(context, with_direct_pages(scenario.probes, nodes_.cluster())));
   for (std::size_t i = 0; i < scenario.loads.size(); ++i) {
@@ -34,12 +49,14 @@ Status Traffic::begin(const Scenario& scenario, const std::stop_token& stop, con
       ERNSTFALL_CHECK(begin_canary(spec, i, stop));
       continue;
     }
+    const Nanos period(spec.rate_hz > 0 ? std::llround(1e9 / spec.rate_hz) : 0);
     ERNSTFALL_TRY(auto ledger, Ledger::start(board_, *http_, nodes_.cluster(), run_id_,
-                                             writer_name(spec, i), spec, stop));
+                                             writer_name(spec, i), spec, stop, turn_every(period)));
     ledgers_.push_back(std::move(ledger));
     ERNSTFALL_TRY(auto file, VersionedFile::start(board_, *http_, *nodes_.cluster().service,
                                                   run_id_, writer_name(spec, i) + ".versions", spec,
-                                                  VersionedFile::pause_for(spec)));
+                                                  VersionedFile::pause_for(spec),
+                                                  turn_every(VersionedFile::kTurnPeriod)));
     if (spec.spares_service) sparing_.push_back(versioned_files_.size());
     versioned_files_.push_back(std::move(file));
   }

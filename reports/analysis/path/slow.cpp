@@ -2,7 +2,6 @@
 #include "reports/analysis/path/slow.h"
 
 #include "probes/checks/samples.h"
-#include "probes/probe.h"
 
 namespace ernstfall {
 namespace {
@@ -24,10 +23,8 @@ std::vector<const Sample*> asked_between(const History& history, const Source& s
 
 std::optional<TimeNs> only_slow_from(const History& history, const Source& probe, TimeNs down,
                                      TimeNs up) {
-  const auto page = std::ranges::find_if(history.sources, [](const Source& source) {
-    return source.kind == kHttpGet.name && source.node.empty();
-  });
-  if (page == history.sources.end() || page->id == probe.id) return std::nullopt;
+  const Source* const page = health_page(history);
+  if (page == nullptr || page->id == probe.id) return std::nullopt;
   const std::vector<const Sample*> checks = asked_between(history, *page, down, up);
   // Backwards from the end, to where good answers lead bad ones by the most.
   TimeNs from = up;

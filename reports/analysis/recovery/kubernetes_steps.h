@@ -18,6 +18,9 @@ std::optional<Milestone> node_not_ready(const StepSearch& search);
 std::optional<Milestone> pod_told_to_end(const StepSearch& search);
 // Users were still cut off well after every pod on their path was Ready.
 bool outlasted_its_pods(const StepSearch& search);
+// The health page's first answer after the service was started, if users were still cut off well
+// after it.
+std::optional<Milestone> page_answers_early(const StepSearch& search);
 // The last node that was missing is Ready again.
 FoundStep nodes_ready_again(const StepSearch& search);
 // The last pod of the service that had begun to run by `until`.

@@ -35,12 +35,20 @@ bool waited_for_undo(const RecoveryInput& run) {
          *run.rto.outage->ended_by > *undo;
 }
 
-// The application's start explains only the time between a start that was seen and a Ready pod.
+bool last_request_timed_out(const RtoMeasurement& rto) {
+  const Sample& last = *rto.outage->last_bad;
+  return rto.probe->timeout_ns > 0 && last.ended - last.scheduled >= rto.probe->timeout_ns / 10 * 9;
+}
+
+// The application's start explains only the time from a start that was seen until a pod is Ready, or
+// the health page answers.
 Text what_governs_answers(const StepSearch& search) {
   const PathResult* path = search.run.path;
   const bool has_started = search.found(step::kStarted) != nullptr;
   if (waited_for_undo(search.run)) return Msg::gov_fault;
   if (path != nullptr && path->slow_from) return Msg::gov_slow;
+  if (page_answers_early(search))
+    return last_request_timed_out(search.run.rto) ? Msg::gov_slow : Msg::gov_unexplained;
   if (outlasted_its_pods(search)) return Msg::gov_unexplained;
   if (path != nullptr && path->cause && path->back_at && path->cause->kind == HopKind::ingress)
     return Msg::gov_hop;

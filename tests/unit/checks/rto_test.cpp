@@ -5,6 +5,7 @@
 
 #include <cmath>
 
+#include "probes/between_slots.h"
 #include "probes/checks/check.h"
 #include "tests/mocks/synthetic_run.h"
 
@@ -364,6 +365,31 @@ TEST(RtoCheck, NoDataAndNoFaultAreUnknown) {
   HistoryBuilder no_fault;
   probe_server(no_fault, no_fault.source("http.get", "", 10, 2), {}, 10, 0, 25);
   EXPECT_EQ(judge_rto(no_fault.finish(), scenario_with(5)).verdict, Verdict::unknown);
+}
+
+// The service is away from 10 to 31 s. Uploads were held back from 15 s on, until the page was back.
+TEST(Rto, ThePageNarrowsAnOutageOnlyInRunsThatAskedBetweenSlots) {
+  for (const bool asked_between : {false, true}) {
+    HistoryBuilder out;
+    add_fault(out, 10, 30);
+    const SourceId write = out.source("webdav.write", "", 0.2, 8);
+    for (int at_s = 3; at_s < 60; at_s += 5) {
+      const Outcome in_outage = at_s == 13 ? Outcome::timeout : Outcome::held_back;
+      out.sample(write, seconds_ns(at_s), seconds_ns(at_s == 13 ? 8 : 1),
+                 at_s < 10 || at_s > 31 ? Outcome::ok : in_outage);
+    }
+    probe_server(out, out.source("http.get", "", 5, 8), {.down = 10, .up = 31}, 5, 0.1, 60);
+    if (asked_between) {
+      const SourceId between = out.source("webdav.write.between");
+      out.history.sources[between].kind = kBetweenSlots;
+      out.sample(between, seconds_ns(31.2), seconds_ns(1), Outcome::ok);
+    }
+    const History history = out.finish();
+    const RtoMeasurement rto = measure(history, scenario_with(5));
+    EXPECT_EQ(rto.probe->name, "webdav.write");
+    EXPECT_NEAR(rto.lower_ms.value(), asked_between ? 20'800 : 0, 10);
+    EXPECT_NEAR(rto.upper_ms.value(), asked_between ? 22'200 : 24'000, 10);
+  }
 }
 
 }  // namespace

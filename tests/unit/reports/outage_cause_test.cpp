@@ -65,6 +65,16 @@ TEST_F(OutageCause, TimeoutsBesideAHealthPageThatAnswersAreSlowness) {
   EXPECT_NEAR(to_ms(report.path.slow_from.value_or(0)), 36'000, 1000);
 }
 
+TEST_F(OutageCause, TheStartEndsWithThePagesAnswerEvenIfNoPodIsReadyYet) {
+  out_.history.events.back().at = 78 * kNsPerSecond;
+  health_page_answers();
+  const RunReport report = assemble(input());
+  for (const PhaseSpan& phase : report.phases)
+    EXPECT_TRUE(phase.governed_by.id != Msg::gov_application || phase.end < 37 * kNsPerSecond)
+        << to_ms(phase.end);
+  EXPECT_THAT(report.why.english(), testing::HasSubstr("unexplained"));
+}
+
 TEST_F(OutageCause, APredictionIncludesTheEviction) {
   const RehearsalResult rehearsal = predicted({8000, 358'000, "Traefik"});
   EXPECT_NEAR(rehearsal.predicted_outage_ms.value_or(0) + 15'000, 360'000, 1);

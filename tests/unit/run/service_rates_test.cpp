@@ -37,6 +37,8 @@ class PlannedService final : public ServiceTrial {
     return AloneAnswer{answers_well(), question == unqueued ? 1ms : per_request_, "HTTP 500"};
   }
 
+  void keep_rates(const std::vector<double>&) override {}  // its cheap question costs nothing
+
   Result<TogetherAnswers> ask_together(double share, Nanos lasts, Nanos latest,
                                        const std::stop_token& stop) override {
     ERNSTFALL_CHECK(order(stop));

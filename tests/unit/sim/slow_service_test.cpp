@@ -25,14 +25,15 @@ const Boundary& end_of_outage(const RunReport& report) {
   return *find_by(report.recovery.boundaries, &Boundary::step, &step::kAnswers);
 }
 
-TEST(SlowService, ItsStatusPageKeepsItsRateAndTheRatesAreFoundSoon) {
+TEST(SlowService, ItsStatusPageKeepsItsRateAndTheRunIsPreparedSoon) {
   in_simulated_time(1, [] {
     Simulation simulation({.slow = SlowService{}});
     const SteadyTime begun = steady_now();
     const RunReport report = fail_over(simulation);
     EXPECT_EQ(find_by(report.probes, &ProbeSummary::name, "http.get")->period_ms, 200);
     EXPECT_GT(report.rto.probe_period_ms, 3000);
-    EXPECT_LT(to_ms((simulation.phases.at("baseline") - begun).count()), 35'000);
+    EXPECT_LT(to_ms((simulation.phases.at("baseline") - begun).count()), 55'000);
+    EXPECT_EQ(report.rpo.unaudited, 0U);
   });
 }
 
@@ -73,15 +74,21 @@ TEST(SlowService, OurRequestsDoNotKeepItFromWarmingUp) {
 }
 
 TEST(SlowService, TheTimeAfterItsStatusPageAnsweredIsNotCalledItsStart) {
-  in_simulated_time(1, [] {
-    Simulation simulation({.slow = SlowService{.warm_up = 40s}});
-    const RunReport report = fail_over(simulation);
-    const PhaseSpan& last = *find_by(report.phases, &PhaseSpan::until, &step::kAnswers);
-    EXPECT_EQ(last.governed_by.id, Msg::gov_slow);
-    const PhaseSpan* const page = find_by(report.phases, &PhaseSpan::until, &step::kResponds);
-    ASSERT_NE(page, nullptr);
-    EXPECT_EQ(page->end, last.begin);
-  });
+  for (const bool refuses_logins : {false, true})
+    in_simulated_time(1, [refuses_logins] {
+      Simulation simulation({.slow = SlowService{.warm_up = 40s}});
+      simulation.model.in_front = [&](const Write& request) {
+        const bool refused = refuses_logins && simulation.model.mirror.warm_up_left > 0s &&
+                             !request.header("authorization").empty();
+        return refused ? std::optional(mocks::HttpServer::Answer{500}) : std::nullopt;
+      };
+      const RunReport report = fail_over(simulation);
+      const PhaseSpan& last = *find_by(report.phases, &PhaseSpan::until, &step::kAnswers);
+      EXPECT_EQ(last.governed_by.id, refuses_logins ? Msg::gov_unexplained : Msg::gov_slow);
+      const PhaseSpan* const page = find_by(report.phases, &PhaseSpan::until, &step::kResponds);
+      ASSERT_NE(page, nullptr);
+      EXPECT_EQ(page->end, last.begin);
+    });
 }
 
 }  // namespace
