@@ -53,9 +53,15 @@ TEST_F(SlowServiceTurns, AreNotNeededAtTheDefaultRateAndTimeout) {
 }
 
 TEST_F(SlowServiceTurns, LeaveASteadyServiceToTheSlots) {
-  for (const ServiceTurn* turn : {&write_, &read_, &ledger_, &page_}) EXPECT_TRUE(takes(*turn, 5s));
+  for (const ServiceTurn* turn : {&write_, &ledger_, &read_, &page_}) EXPECT_TRUE(takes(*turn, 5s));
   EXPECT_FALSE(looks(5100ms));
   EXPECT_FALSE(ledger_.is_strained(Nanos(5100ms).count()));
+}
+
+TEST_F(SlowServiceTurns, TheLedgerAddsNoThirdLongRequest) {
+  ASSERT_TRUE(takes(write_, 5s));
+  ASSERT_TRUE(takes(read_, 5s));
+  EXPECT_FALSE(takes(ledger_, 5s));
 }
 
 TEST_F(SlowServiceTurns, RefusalsAreFollowedCloselyByOneRequestAtATime) {

@@ -66,7 +66,11 @@ TEST_F(OutageCause, TimeoutsBesideAHealthPageThatAnswersAreSlowness) {
 }
 
 TEST_F(OutageCause, TheStartEndsWithThePagesAnswerEvenIfNoPodIsReadyYet) {
-  out_.history.events.back().at = 78 * kNsPerSecond;
+  Event ready = out_.history.events.back();
+  ready.at = 78 * kNsPerSecond;
+  std::string& running = out_.history.events.back().text;
+  running.replace(running.rfind("true"), 4, "false");
+  out_.history.events.push_back(ready);
   health_page_answers();
   const RunReport report = assemble(input());
   for (const PhaseSpan& phase : report.phases)
