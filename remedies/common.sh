@@ -6,13 +6,26 @@ kept=/var/lib/ernstfall-remedies/$remedy/$part
 # What one node makes and another needs. step.sh copies these over SSH, so no key is in a plan's files.
 keys=/var/lib/ernstfall-remedies/$remedy/keys
 
-die() { echo "$remedy on $node: $*" >&2; exit 1; }
+say_refusal() { # REASON
+  # A plan's list has room for one line, and further ones may be text to paste.
+  if [ "${action:-}" = can_apply ] && [ "$(printf '%s\n' "$1" | wc -l)" -gt 1 ]; then
+    set -- "$(printf '%s\n' "$1" | head -n 1) ... (the step prints the rest when it refuses)"
+  fi
+  echo "$remedy on $node: $1" >&2
+}
+die() { say_refusal "$*"; exit 1; }
+# For a refusal that the owner cannot mend short of building another cluster: `plan` then does not offer the step.
+does_not_fit() { say_refusal "$*"; exit 78; }
 
 within() { # SECONDS COMMAND...: tries until it succeeds
-  until_s=$(($(date +%s) + $1))
+  until_s=$(($(date +%s) + $1)) tell_s=$(($(date +%s) + 10))
   shift
   until "$@"; do
     [ "$(date +%s)" -lt $until_s ] || die "waited in vain for: $*"
+    if [ "$(date +%s)" -ge $tell_s ]; then
+      tell_s=$until_s
+      echo "$remedy on $node: waits up to $((until_s - $(date +%s))) s more for: $*" >&2
+    fi
     sleep 1
   done
 }
@@ -117,9 +130,10 @@ find_drbd_file() { # sets config
 # DRBD will take over the whole file, also what somebody has edited and not applied yet.
 can_adjust() {
   find_drbd_file
-  [ "$action" = prepare ] && [ ! -e "$kept/before$config" ] || return 0
+  case $action in prepare | can_apply) [ ! -e "$kept/before$config" ] || return 0 ;; *) return 0 ;; esac
   pending=$(drbdadm -d adjust "$resource")
-  [ -z "$pending" ] || die "DRBD runs otherwise than $config says; this step would also do: $pending"
+  [ -z "$pending" ] ||
+    die "DRBD runs otherwise than $config says; this step would also do: $(printf '%s\n' "$pending" | sed 's/shared-secret.*/shared-secret .../')"
 }
 set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
   find_drbd_file
@@ -140,6 +154,7 @@ install_packages() { # APT-OPTION...
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' || missing="$missing $package"
   done
   [ -n "$missing" ] || return 0
+  if [ $# -gt 0 ]; then echo "$remedy on $node: downloads$missing"; else echo "$remedy on $node: installs$missing"; fi
   # Debian would start and enable their daemons: SBD with the watchdog, and without this step's settings.
   policy=/usr/sbin/policy-rc.d
   # shellcheck disable=SC2016 # that script's; should it be left behind, it forbids nothing
@@ -152,8 +167,17 @@ install_packages() { # APT-OPTION...
   [ $# -gt 0 ] || enabled_units | grep -vxF "$enabled" | xargs -r systemctl -q disable
 }
 
+may_apply() {
+  [ -z "$packages" ] || command -v apt-get >/dev/null || does_not_fit "this step installs Debian packages, and there is no apt-get"
+  ! command -v can_apply >/dev/null || can_apply
+}
+short_name() { echo "${1%%.*}" | tr '[:upper:]' '[:lower:]'; } # HOST
+
 main() {
-  case ${1:-} in prepare | install | apply | undo | check) ;; *) echo "usage: sh THIS-FILE prepare|install|apply|undo|check" >&2; exit 64 ;; esac
+  case ${1:-} in
+    can_apply | prepare | install | apply | undo | check) ;;
+    *) echo "usage: sh THIS-FILE can_apply|prepare|install|apply|undo|check" >&2; exit 64 ;;
+  esac
   action=$1
   if [ "$1" = check ]; then # only reads
     if said=$(in_place 2>&1); then echo "in place"; exit; fi
@@ -163,14 +187,19 @@ main() {
     echo "not in place"
     exit 1
   fi
-  [ "$(uname -n | cut -d . -f 1)" = "${node%%.*}" ] || { echo "this script is for $node, and this is $(uname -n)" >&2; exit 64; }
+  [ "$(short_name "$(uname -n)")" = "$(short_name "$node")" ] || { echo "this script is for $node, and this is $(uname -n)" >&2; exit 64; }
   for name in $unset; do
-    eval "[ -n \"\$$name\" ]" || { echo "set $name at the top of this script, or with: ernstfall plan --set" >&2; exit 64; }
+    eval "[ -n \"\$$name\" ]" || { echo "$name has no value; give it one with: ernstfall plan --set $name=VALUE" >&2; exit 64; }
   done
-  if [ "$1" = undo ]; then
+  if [ "$1" = can_apply ]; then # only reads
+    [ "$(id -u)" = 0 ] || die "steps need root, and $(id -un) may not use sudo without a password"
+    (in_place) >/dev/null 2>&1 || may_apply
+    echo "$remedy on $node: nothing stands in the way"
+    exit
+  elif [ "$1" = undo ]; then
     undo
   elif ! in_place 2>/dev/null; then
-    ! command -v can_apply >/dev/null || can_apply
+    may_apply
     if [ "$1" = prepare ]; then
       install_packages --download-only
     elif [ "$1" = install ]; then

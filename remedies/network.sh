@@ -4,13 +4,14 @@
 # Other releases name and split these packages differently, and may keep the watchdog from loading.
 need_debian() {
   release=$(. /etc/os-release && echo "$ID ${VERSION_ID:-}")
-  case $release in "debian 12" | "debian 13") ;; *) die "this step is for Debian 12 and 13, and this is $release" ;; esac
+  case $release in "debian 12" | "debian 13") ;; *) does_not_fit "this step is for Debian 12 and 13, and this is $release" ;; esac
 }
 
 # DRBD's file has it, because DRBD goes by `uname -n` too. So do its fence handler, SBD and drbd-reactor.
 host_name_of() { # NODE: its `uname -n`
   drbdadm dump "$resource" | awk -v name="$1" '
-    $1 == "on" {for (i = 2; i < NF; i++) if ($i == name) whole = $i; else if (index($i, name ".") == 1 || index(name, $i ".") == 1) part = $i}
+    function begins(long, short) {return index(tolower(long) ".", tolower(short) ".") == 1}
+    $1 == "on" {for (i = 2; i < NF; i++) if ($i == name) whole = $i; else if (begins($i, name) || begins(name, $i)) part = $i}
     END {print whole ? whole : part ? part : name}'
 }
 need_host_names() {

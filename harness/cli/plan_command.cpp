@@ -26,6 +26,8 @@ void add_plan(CLI::App& app, Context& context) {
       ->delimiter(',');
   command->add_option("--set", options->set, "NAME=VALUE: a variable of the scripts");
   command->add_option("--remedies", options->remedies, "folder with further remedies");
+  command->add_option("--runs", options->runs,
+                      "a further folder of runs, whose faults are not counted as real ones");
   add_scenarios_option(*command, options->scenarios);
   add_output_options(*command, options->output);
 }

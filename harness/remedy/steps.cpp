@@ -13,9 +13,9 @@ std::string without_interpreter(const std::string& script) {
 
 std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std::string& node,
                          const std::string& common, const Variables& variables) {
-  std::string text =
-      fmt::format("{} As root on {}: sh THIS-FILE prepare|install|apply|undo|check\nset -eu\n",
-                  kScriptHead, node);
+  std::string text = fmt::format(
+      "{} As root on {}: sh THIS-FILE can_apply|prepare|install|apply|undo|check\nset -eu\n",
+      kScriptHead, node);
   const auto set = [&text](const std::string& name, const std::string& value) {
     text += name + "=" + shell_quote_word(value) + "\n";
   };

@@ -276,9 +276,11 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set,
     if (node == nullptr)
       return tl::unexpected(unknown_name(known[name], pluck(cluster.nodes, &Node::name), "node"));
     const std::string address = name + "_address";
-    known[address] = given.contains(address)               ? given.at(address)
-                     : told.addresses.contains(node->name) ? told.addresses.at(node->name)
-                                                           : node->address;
+    // The address that moves lies on the device of an ingress's address, where users arrive.
+    const bool is_inner = !name.ends_with("ingress") && told.addresses.contains(node->name);
+    known[address] = given.contains(address) ? given.at(address)
+                     : is_inner              ? told.addresses.at(node->name)
+                                             : node->address;
   }
   for (const Variable& variable : kOthers) look_up(variable, cluster, given, known);
   for (const auto& [name, value] : known)

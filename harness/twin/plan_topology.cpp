@@ -33,6 +33,13 @@ void add_volume(YAML::Node& topology, Topology lab, std::uint64_t bytes, bool fi
     topology["volume"]["full_activity_log"] = true;
 }
 
+// The address has to be private, and outside of the lab's network.
+void add_hoster(YAML::Node& topology) {
+  if (std::as_const(topology)["hoster"]) return;
+  const auto network = std::as_const(topology)["network"].as<std::string>("");
+  topology["hoster"]["address"] = network.starts_with("192.") ? "10.78.0.1" : "192.168.78.1";
+}
+
 }  // namespace
 
 Result<std::string> topology_for_plan(const fs::path& model, const TwinWishes& wishes) {
@@ -46,6 +53,8 @@ Result<std::string> topology_for_plan(const fs::path& model, const TwinWishes& w
       add_volume(topology, lab, *wishes.volume_bytes, wishes.has_long_resyncs);
     }
   }
+  if (wishes.has_hoster) add_hoster(topology);
+  if (wishes.needs_nat) topology["nat"] = true;
   std::set<std::string> packages = wishes.packages;
   const auto words = [&topology](const char* key) {
     const YAML::Node given = std::as_const(topology)[key];

@@ -15,6 +15,8 @@ struct TwinWishes {
   std::optional<std::uint64_t> volume_bytes;
   std::set<std::string> packages;  // that the steps will install
   bool has_long_resyncs = true;
+  bool has_hoster = false;  // the service's address is routed, and does not move by ARP
+  bool needs_nat = false;   // a step redirects connections
 };
 Result<std::string> topology_for_plan(const std::filesystem::path& model, const TwinWishes& wishes);
 

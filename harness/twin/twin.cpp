@@ -105,7 +105,8 @@ std::string ingress_of(const Cluster& cluster, const Topology& lab) {
 }
 
 // The lab has one control node. Every other node that runs Kubernetes, or has the data, is an agent.
-void copy_kubernetes(const Cluster& cluster, const std::optional<LabK3s>& timeouts, Topology& lab) {
+void copy_kubernetes(const Cluster& cluster, const std::optional<LabK3s>& timeouts,
+                     const UserPath& path, Topology& lab) {
   if (!cluster.serves_from_pods()) return;
   const auto is_control = [](const Node& node) { return node.has_role("control"); };
   const auto server = std::ranges::find_if(cluster.nodes, is_control);
@@ -124,7 +125,8 @@ void copy_kubernetes(const Cluster& cluster, const std::optional<LabK3s>& timeou
       continue;
     }
     const bool was_control = std::erase(node.roles, "control") > 0;
-    if (was_control || lab.in_pair(node.name) || lab.twin->versions.contains("k3s@" + node.name) ||
+    if (was_control || lab.in_pair(node.name) || path.kubernetes.contains(node.name) ||
+        lab.twin->versions.contains("k3s@" + node.name) ||
         lab.twin->versions.contains("kubernetes@" + node.name))
       lab.k3s->agents.push_back(node.name);
   }
@@ -217,7 +219,7 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
   if (const auto os = versions.find("os@" + lab.drbd_primary);
       os != versions.end() && os->second.starts_with("Debian GNU/Linux 13"))
     lab.debian = 13;
-  copy_kubernetes(cluster, kubernetes, lab);
+  copy_kubernetes(cluster, kubernetes, path, lab);
   copy_path(path, lab);
   copy_service(cluster, programs, lab);
   rename_for_lab(lab);

@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "embedded/workflows.h"
+#include "harness/cluster/node_names.h"
 #include "harness/core/lists.h"
 #include "harness/core/parallel.h"
 
@@ -50,12 +51,28 @@ bool is_within(const std::vector<Span>& spans, double at_s) {
   return std::ranges::any_of(spans, [at_s](const Span& span) { return span.has(at_s); });
 }
 
-// DRBD 8.4 does not name its peer, and DRBD 9 names it by its host name.
+// DRBD 8.4 does not name its peer, and DRBD 9 names it by its host name. Afterwards the lines name
+// nodes of the cluster file. None: the standby may hide behind a name that fits no node.
+std::optional<Lines> with_peers_as_nodes(Lines lines, const Cluster& cluster,
+                                         const std::string& primary, const std::string& standby) {
+  const std::vector<std::string> nodes = pluck(cluster.nodes, &Node::name);
+  const std::vector<std::string> members = cluster.drbd ? cluster.drbd->nodes : nodes;
+  bool has_stranger = false;
+  for (Line& line : lines) {
+    if (line.what != "lost" && line.what != "back") continue;
+    const std::string node = line.of == "-" ? standby : own_name(nodes, line.of);
+    line.of = node.empty() ? drbd_peer(members, primary, line.of) : node;
+    has_stranger = has_stranger || !contains(nodes, line.of);
+  }
+  if (has_stranger && !contains(lines, &Line::of, standby)) return std::nullopt;
+  return lines;
+}
+
 std::vector<Span> times_apart(const Lines& lines, const std::string& peer, double now_s) {
   std::vector<Span> spans;
   bool is_apart = false;
   for (const Line& line : lines) {
-    if (line.of != "-" && line.of != peer && !line.of.starts_with(peer + ".")) continue;
+    if (line.of != peer) continue;
     if (line.what == "lost" && !std::exchange(is_apart, true)) spans.push_back({line.at_s, now_s});
     if (line.what == "back" && std::exchange(is_apart, false)) spans.back().to_s = line.at_s;
   }
@@ -125,7 +142,9 @@ std::vector<JournalCount> count_in_journals(const Cluster& cluster,
   for (const Node& primary : cluster.nodes)
     for (const Node& standby : cluster.nodes)
       if (primary.has_role("drbd-primary") && standby.has_role("drbd-secondary"))
-        counting.add_line(lines(primary), standby.name);
+        if (const auto named =
+                with_peers_as_nodes(lines(primary), cluster, primary.name, standby.name))
+          counting.add_line(*named, standby.name);
   for (const Node& node : cluster.nodes) counting.add_boots(lines(node), node.name);
   return counting.counts;
 }

@@ -32,6 +32,20 @@ OrderedJson of_fault(const FaultChange& fault) {
           {"one_copy", name_of(fault.one_copy)}};
 }
 
+OrderedJson of_refusal(const StepRefusal& refusal) {
+  return {{"node", refusal.node},
+          {"kind", refusal_kind_name(refusal.kind)},
+          {"reason", refusal.reason}};
+}
+
+OrderedJson of_downtime(const PlanStep& planned) {
+  const Remedy& remedy = planned.step.remedy;
+  return {{"expected", remedy.stops_service  ? "service-stops"
+                       : remedy.restarts_pod ? "pod-restarts"
+                                             : "none"},
+          {"measured", or_null(planned.downtime)}};
+}
+
 OrderedJson of_step(const PlanStep& planned) {
   const Remedy& remedy = planned.step.remedy;
   return {{"remedy", remedy.name},
@@ -43,6 +57,9 @@ OrderedJson of_step(const PlanStep& planned) {
           {"lacks", planned.step.lacks},
           {"excluded_by", planned.step.excluded_by},
           {"unset", planned.step.unset},
+          {"refusals", json_list(planned.refusals, of_refusal)},
+          {"twin_needs", planned.twin_needs},
+          {"downtime", of_downtime(planned)},
           {"cost", remedy.cost.english},
           {"unproven", or_null(remedy.unproven.english)},
           {"files", only_if(planned.is_recommended(), "files/" + planned.folder)},
@@ -77,6 +94,8 @@ std::string render_json(const PlanReport& report, const View& /*view*/) {
   const OrderedJson root{{"schema_version", 1},
                          {"cluster", report.cluster},
                          {"not_asked", or_null(report.not_asked)},
+                         {"entry_assumed", or_null(report.entry_assumed)},
+                         {"variables", report.variables},
                          {"target_ms", report.target_ms},
                          {"round_trip_ms", or_null(report.round_trip_ms)},
                          {"volume_bytes", or_null(report.volume_bytes)},

@@ -55,7 +55,7 @@ class PlanPage {
     Document page;
     page.title = {Msg::plan_title, {report_.cluster}};
     page.finding = finding();
-    page.sections = {lead(), {Msg::plan_steps, {overview(), ways_not_open()}}};
+    page.sections = {lead(), {Msg::plan_steps, {overview(), ways_not_open(), refusals()}}};
     if (view_.brief()) return page;
     for (const PlanStep& planned : report_.steps)
       if (planned.is_recommended() || !planned.faults.empty())
@@ -93,6 +93,12 @@ class PlanPage {
     Section section;
     if (!report_.not_asked.empty())
       section.parts.emplace_back(Paragraph{{Msg::plan_not_asked, {report_.not_asked}}});
+    if (!report_.entry_assumed.empty())
+      section.parts.emplace_back(Paragraph{{Msg::plan_entry_assumed, {report_.entry_assumed}}});
+    for (const PlanStep& planned : report_.steps)
+      if (!planned.twin_needs.empty())
+        section.parts.emplace_back(Paragraph{
+            {Msg::plan_twin_needs, {planned.step.remedy.name, join(planned.twin_needs, ", ")}}});
     section.parts.emplace_back(
         Items{Msg::path_mend_first, {report_.path_findings.begin(), report_.path_findings.end()}});
     if (report_.end) {
@@ -108,8 +114,9 @@ class PlanPage {
   }
 
   Table overview() const {
-    Table table{{}, {{Msg::plan_step}, {Msg::plan_result}}};
+    Table table{{}, {{Msg::plan_step}, {Msg::plan_downtime}, {Msg::plan_result}}};
     table.is_grid = true;
+    table.shows_titles = true;
     if (report_.start) {
       table.columns.insert(table.columns.begin() + 1,
                            {{Msg::plan_class},
@@ -117,7 +124,6 @@ class PlanPage {
                             {Msg::year_uploads, true},
                             {Msg::plan_loss_window, false, Column::page_only}});
       table.caption = Msg::plan_class_about;
-      table.shows_titles = true;
     }
     const auto best = best_stage(report_);
     const auto add = [&](const Text& step, const PlanStep* planned, Cell result) {
@@ -130,7 +136,8 @@ class PlanPage {
             row.end(),
             {class_of(assessment), minutes_text(assessment->year.sum().downloads_ms),
              minutes_text(assessment->year.sum().uploads_ms), lost_in_year(assessment->year)});
-      row.resize(table.columns.size() - 1, Text());
+      row.resize(table.columns.size() - 2, Text());
+      row.emplace_back(planned == nullptr ? Text() : plan_step_downtime(*planned));
       if (assessment && assessment->year.unmeasured() > 0)
         result.notes.push_back({Msg::year_incomplete, {CountValue{assessment->year.unmeasured()}}});
       row.push_back(std::move(result));
@@ -149,6 +156,14 @@ class PlanPage {
     for (const PlanStep& planned : report_.steps)
       if (!planned.step.lacks.empty() && !planned.step.remedy.to_fit.english.empty())
         items.items.emplace_back(labelled(planned.step.remedy.name, planned.step.remedy.to_fit));
+    return items;
+  }
+
+  Items refusals() const {
+    Items items{Msg::plan_refusals, {}};
+    for (const PlanStep& planned : report_.steps)
+      if (planned.state != StepState::left_out)
+        for (Cell& one : plan_step_refusals(planned)) items.items.push_back(std::move(one));
     return items;
   }
 
@@ -193,6 +208,7 @@ class PlanPage {
     const Remedy& remedy = planned.step.remedy;
     if (!remedy.change.english.empty())
       notes.items.emplace_back(labelled(Msg::plan_change, remedy.change));
+    notes.items.emplace_back(plan_step_downtime_in_full(planned));
     notes.items.emplace_back(labelled(Msg::plan_cost, remedy.cost));
     if (!remedy.unproven.english.empty())
       notes.items.emplace_back(labelled(Msg::plan_not_provable, remedy.unproven), Tone::unclear);

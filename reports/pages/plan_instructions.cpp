@@ -44,7 +44,9 @@ Section step_instructions(const PlanReport& report, const PlanStep& planned) {
   say_if(true, labelled(Msg::plan_result, plan_step_result(report, planned).text));
   say_if(!remedy.before.english.empty(), labelled(Msg::plan_first, remedy.before));
   say_if(!planned.step.unset.empty(), {Msg::plan_unset, {join(planned.step.unset, ", ")}});
+  section.parts.emplace_back(Items{Msg::plan_refusals, plan_step_refusals(planned)});
   say_if(remedy.stops_service, Msg::plan_stops_service);
+  say_if(true, plan_step_downtime_in_full(planned));
   section.parts.emplace_back(step_command(Msg::plan_take, planned, "apply"));
   say_if(change.runbook || change.usual_runbook || change.moves_address || !change.roles.empty(),
          {Msg::plan_new_cluster_file, {cluster_file}});

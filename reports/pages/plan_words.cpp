@@ -23,6 +23,24 @@ std::vector<std::string> lacking(const Step& step) {
   return names;
 }
 
+std::vector<std::string> refusing_nodes(const PlanStep& planned, StepRefusal::Kind kind,
+                                        const std::string& reason = {}) {
+  std::vector<std::string> nodes;
+  for (const StepRefusal& one : planned.refusals)
+    if (one.kind == kind && (reason.empty() || one.reason == reason)) add_once(nodes, one.node);
+  return nodes;
+}
+
+Text expected_downtime(const Remedy& remedy) {
+  if (remedy.stops_service) return Msg::plan_downtime_stops;
+  return remedy.restarts_pod ? Msg::plan_downtime_pod : Msg::plan_downtime_none;
+}
+
+Text noticed_downtime(const OutageValue& downtime) {
+  if (!downtime.lower_ms) return Msg::plan_downtime_unknown;
+  return downtime.observed ? Text(downtime) : Text(Msg::plan_downtime_unnoticed);
+}
+
 Cell step_state_cell(const PlanStep& planned) {
   switch (planned.state) {
     case StepState::in_place:
@@ -31,6 +49,9 @@ Cell step_state_cell(const PlanStep& planned) {
       return planned.detail.empty() ? Text(Msg::plan_left_out)
                                     : Text(Msg::plan_lacks_step, {planned.detail});
     case StepState::does_not_fit:
+      if (planned.step.fits())
+        return Text(Msg::plan_refused_by,
+                    {join(refusing_nodes(planned, StepRefusal::Kind::does_not_fit), ", ")});
       if (planned.step.lacks.empty())
         return Text(Msg::plan_excluded, {join(planned.step.excluded_by, ", ")});
       return Text(Msg::plan_does_not_fit,
@@ -50,7 +71,7 @@ Cell step_state_cell(const PlanStep& planned) {
     case StepState::unproven:
       break;
   }
-  return {Msg::plan_unproven, Tone::unclear};
+  return {planned.awaits_twin() ? Msg::plan_unproven : Msg::plan_not_measurable, Tone::unclear};
 }
 
 }  // namespace
@@ -66,7 +87,35 @@ Cell plan_step_result(const PlanReport& report, const PlanStep& planned) {
   if ((planned.state == StepState::nothing || planned.state == StepState::worse) && !later.empty())
     cell.text = clauses(cell.text, {Msg::plan_needed_by, {join(later, ", ")}});
   if (planned.is_outdated) cell.text = clauses(cell.text, Msg::plan_outdated);
+  if (planned.is_recommended() &&
+      contains(planned.refusals, &StepRefusal::kind, StepRefusal::Kind::until_mended))
+    cell.text = clauses(cell.text, Msg::plan_would_refuse);
   return cell;
+}
+
+Text plan_step_downtime(const PlanStep& planned) {
+  if (planned.downtime) return noticed_downtime(*planned.downtime);
+  return planned.is_recommended() ? expected_downtime(planned.step.remedy) : Text();
+}
+
+Text plan_step_downtime_in_full(const PlanStep& planned) {
+  Text text = expected_downtime(planned.step.remedy);
+  if (planned.downtime)
+    text =
+        clauses(text, {Msg::plan_downtime_on_twin, {inner(noticed_downtime(*planned.downtime))}});
+  return labelled(Msg::plan_downtime_long, text);
+}
+
+std::vector<Cell> plan_step_refusals(const PlanStep& planned) {
+  std::vector<Cell> cells;
+  for (const StepRefusal& one : planned.refusals) {
+    const Text text(
+        one.kind == StepRefusal::Kind::unknown ? Msg::plan_refusal_unknown : Msg::plan_refusal,
+        {planned.step.remedy.name, join(refusing_nodes(planned, one.kind, one.reason), ", "),
+         one.reason});
+    if (!contains(cells, &Cell::text, text)) cells.emplace_back(text);
+  }
+  return cells;
 }
 
 }  // namespace ernstfall

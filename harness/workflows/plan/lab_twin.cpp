@@ -1,13 +1,16 @@
 // lab_twin: starts the lab of a plan, and runs the scripts of its steps there.
 #include <cmath>
+#include <cstdlib>
 
 #include "harness/cluster/pods_runbook.h"
+#include "harness/core/hash.h"
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
 #include "harness/twin/plan_topology.h"
 #include "harness/twin/twin.h"
 #include "harness/workflows/plan/twin.h"
 #include "harness/workflows/twin_lab.h"
+#include "lab/hoster/hoster.h"
 #include "lab/lab.h"
 #include "lab/life/files.h"
 #include "lab/store.h"
@@ -18,6 +21,27 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Nanos kStepScriptMax = std::chrono::minutes(10);
+constexpr const char* kDrbdNineVariable = "ERNSTFALL_DRBD9";
+constexpr const char* kReactorVariable = "ERNSTFALL_DRBD_REACTOR";
+
+// Empty unless the environment variable names something that exists.
+fs::path supplied_by(const char* variable) {
+  const char* value = std::getenv(variable);
+  std::error_code ec;
+  return value != nullptr && fs::exists(value, ec) ? value : fs::path();
+}
+
+// As a comment for the twin's topology: with another program the lab is made anew.
+std::string reactor_identity() {
+  const auto program = read_file(supplied_by(kReactorVariable), 1ULL << 30U);
+  return program ? "# drbd-reactor: " + sha256_hex(*program) + "\n" : "";
+}
+
+bool names_own_modules(const PlanRequest& request, const Cluster& cluster) {
+  if (!request.cluster.file.empty()) return false;
+  const auto lab = LabStore::open(cluster.name).and_then(&LabStore::topology);
+  return lab && !lab->drbd_modules.empty();
+}
 
 // A lab is copied with all that its topology has; a real cluster as far as its nodes tell.
 Result<fs::path> model_of(const PlanRequest& request, const Cluster& cluster) {
@@ -39,6 +63,8 @@ TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const Plan
                     report.round_trip_ms,
                     small ? std::nullopt : report.volume_bytes,
                     {}};
+  wishes.has_hoster = report.variables.at("hoster") != "none";
+  wishes.needs_nat = report.variables.at("durable_by") == "flush";
   for (const PlanStep& planned : report.steps)
     if (planned.is_recommended() || planned.state == StepState::in_place)
       for (const RemedyPart& part : planned.step.remedy.parts)
@@ -49,9 +75,10 @@ TwinWishes wishes_of(const std::string& name, const Cluster& cluster, const Plan
 // The same nodes have the same jobs as in the real cluster.
 Result<Variables> twin_variables(const PlanSubject& subject, const Cluster& twin,
                                  const Topology& lab) {
+  const bool is_routed = lab.hoster && subject.variables.at("hoster") != "none";
   // A twin never calls the real hoster.
-  Variables set{{"service_address", spare_address(lab)},
-                {"hoster_url", fmt::format("http://{}:8090", lab.gateway())}};
+  Variables set{{"service_address", is_routed ? lab.hoster->address : spare_address(lab)},
+                {"hoster_url", lab.hoster_url()}};
   for (const std::string& name : setting_variables()) set[name] = subject.variables.at(name);
   const std::vector<Node>& real = subject.cluster.nodes;
   for (const std::string& name : node_variables())
@@ -101,12 +128,25 @@ class LabMachines : public TwinMachines {
                                                        Deadline::after(kStepScriptMax), stop));
       if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
     }
-    // Resizing the activity log empties it, and the next resync would look shorter than it is.
+    return {};
+  }
+
+  // Resizing the activity log empties it, and the next resync would look shorter than it is.
+  Status age(const std::stop_token& stop) override {
+    ERNSTFALL_TRY(const auto nodes, NodeSet::open(plain_));
     const Argv fill_log{"sh", "-c", refill_activity_log()};
     if (variables_.contains("primary"))
       ERNSTFALL_CHECK(exec_ok(*nodes->remote(variables_.at("primary")), fill_log,
                               Deadline::after(kStepScriptMax), stop));
     return {};
+  }
+
+  // A hoster's route does not move back by itself, and may move only once in minutes. Without this,
+  // a run would miss the ingress that has the route, or measure the pause after the run before it.
+  Status prepare_run(const std::stop_token& stop) override {
+    ERNSTFALL_TRY(const LabStore store, LabStore::open(plain_.name));
+    ERNSTFALL_TRY(const Topology lab, store.topology());
+    return restore_route(store, lab, stop);
   }
 
   void keep_disks() override { keeps_disks_ = true; }
@@ -119,6 +159,17 @@ class LabMachines : public TwinMachines {
 
 }  // namespace
 
+void note_twin_needs(const PlanRequest& request, const PlanSubject& subject, PlanReport& report) {
+  for (PlanStep& planned : report.steps) {
+    if (planned.step.remedy.name != "drbd-reactor" ||
+        (planned.state != StepState::unproven && planned.state != StepState::in_place))
+      continue;
+    if (supplied_by(kDrbdNineVariable).empty() && !names_own_modules(request, subject.cluster))
+      planned.twin_needs.emplace_back(kDrbdNineVariable);
+    if (supplied_by(kReactorVariable).empty()) planned.twin_needs.emplace_back(kReactorVariable);
+  }
+}
+
 Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
                                 const PlanReport& report) {
   const std::string name = twin_name(subject.cluster, "-plan");
@@ -128,6 +179,8 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   const fs::path file = fs::absolute(request.folder) / "twin.yaml";
   ERNSTFALL_CHECK(write_file_atomic(file, text));
   ERNSTFALL_TRY(const Topology lab, load_topology(file, programs_in_environment()));
+  const std::string reactor = lab.drbd_nine ? reactor_identity() : "";
+  if (!reactor.empty()) ERNSTFALL_CHECK(write_file_atomic(file, text + reactor));
   // One that an earlier plan left running has its steps in it; its snapshot has none.
   if (LabStore::open(name)) ERNSTFALL_CHECK(lab_down(name, false));
   fmt::print(stderr, "plan: starting the twin, lab {}\n", name);
@@ -137,7 +190,7 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   ERNSTFALL_TRY(const std::string original, read_file(model));
   return PlanTwin(
       subject, std::make_unique<LabMachines>(twin, variables), twin, variables,
-      original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") +
+      original + (lab.runs_opencloud ? "opencloud" : "") + (lab.drbd_nine ? "9" : "") + reactor +
           (request.cluster.file.empty() ? "" : copied_identity(subject.cluster, report, lab)));
 }
 

@@ -8,6 +8,7 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/run/run_folder.h"
+#include "harness/workflows/plan/downtime.h"
 #include "harness/workflows/plan/twin.h"
 #include "reports/analysis/archive/proof.h"
 #include "reports/analysis/assess/plan.h"
@@ -52,7 +53,7 @@ class Measuring {
   Status all() {
     ERNSTFALL_CHECK(as_it_is());
     for (PlanStep& planned : report_.steps) {
-      if (planned.state != StepState::unproven) continue;
+      if (!planned.awaits_twin()) continue;
       ERNSTFALL_CHECK(step(planned));
       leave_out_dependents(report_);
       ERNSTFALL_CHECK(write_plan(request_, subject_, report_));
@@ -78,7 +79,7 @@ class Measuring {
       ERNSTFALL_TRY(scenarios, of_an_assessment());
     }
     for (const PlanStep& planned : report_.steps)
-      if (planned.state == StepState::unproven)
+      if (planned.awaits_twin())
         for (const std::string& scenario : planned.step.remedy.proven_by)
           add_once(scenarios, scenario);
     ERNSTFALL_TRY(newest_, measure("as it is", scenarios, false));
@@ -93,16 +94,25 @@ class Measuring {
   Status step(PlanStep& planned) {
     const Remedy& remedy = planned.step.remedy;
     const std::string before = std::exchange(last_step_, remedy.name);
+    // Users come by the old way until the owner points the service's name at a new address.
+    const auto watched =
+        [this, as_before = twin_.cluster()](const std::function<Status()>& take) -> Status {
+      if (stored_downtime(folder())) return take();
+      ERNSTFALL_TRY(const OutageValue downtime,
+                    downtime_during(take, as_before, *request_.world, stop_));
+      return store_downtime(folder(), downtime);
+    };
     twin_.add(remedy);
     std::vector<std::string> scenarios = remedy.proven_by;
     if (report_.is_whole)
       for (const std::string& scenario : remedy.also_changes) add_once(scenarios, scenario);
-    const Result<AssessedRuns> runs = measure(remedy.name, scenarios, true);
+    const Result<AssessedRuns> runs = measure(remedy.name, scenarios, true, watched);
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
     // What went wrong before this step began is not its fault.
     if (!runs && !twin_.has_begun_last()) return tl::unexpected(runs.error());
     if (runs) {
       judge_plan_step(planned, newest_, *runs);
+      planned.downtime = stored_downtime(folder()).value_or(OutageValue());
     } else {
       planned.state = StepState::failed;
       planned.detail = to_string(runs.error());
@@ -174,7 +184,7 @@ class Measuring {
 
   // Skips scenarios that do not fit the twin.
   Result<AssessedRuns> measure(const std::string& what, const std::vector<std::string>& names,
-                               bool ends_at_harm) {
+                               bool ends_at_harm, const PlanTwin::Around& around_last = {}) {
     ERNSTFALL_TRY(const std::vector<Scenario> scenarios, fitting());
     ERNSTFALL_TRY(AssessedRuns runs, runs_so_far(scenarios));
     const auto any = [&runs](const auto& holds) { return std::ranges::any_of(runs, holds); };
@@ -186,7 +196,7 @@ class Measuring {
             return run.run.report.scenario == names[i] && !left_out_of_assessment(run.run);
           }))
         continue;
-      ERNSTFALL_CHECK(twin_.catch_up(stop_));
+      ERNSTFALL_CHECK(twin_.catch_up(stop_, around_last));
       fmt::print(stderr, "plan: {}: run {} of {}: {}\n", what, i + 1, names.size(), names[i]);
       ERNSTFALL_CHECK(run_when_fit(*scenario));
       ERNSTFALL_TRY(runs, runs_so_far(scenarios));
@@ -201,10 +211,14 @@ class Measuring {
     request.output.language = request_.output.language;
     const Cluster cluster = twin_.cluster();
     const Deadline deadline = Deadline::after(kTwinFitMax);
-    Result<MadeRun> made = run_once(cluster, scenario, request, stop_);
+    const auto attempt = [&]() -> Result<MadeRun> {
+      ERNSTFALL_CHECK(twin_.prepare_run(stop_));
+      return run_once(cluster, scenario, request, stop_);
+    };
+    Result<MadeRun> made = attempt();
     while (!made && exit_code_for(made.error()) == ExitCode::unreachable && !deadline.expired() &&
            sleep_until(Deadline::after(std::chrono::seconds(5)), stop_))
-      made = run_once(cluster, scenario, request, stop_);
+      made = attempt();
     if (stop_.stop_requested()) return fail(Errc::cancelled, "stopped; the same command resumes");
     ERNSTFALL_CHECK(made);
     if (made->loaded.report.verdict == RunVerdict::dirty || made->found) twin_.distrust();

@@ -46,7 +46,16 @@ Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, P
           planned.is_recommended() && !contains(yaml_files(folder), folder / (name + ".yaml")))
         return fail(Errc::usage, "{} is proven by the scenario {}, which is not in {}",
                     planned.step.remedy.name, name, folder.string());
-  if (!report.is_whole && !contains(report.steps, &PlanStep::state, StepState::unproven)) return {};
+  for (const PlanStep& planned : report.steps) {
+    if (planned.twin_needs.empty()) continue;
+    const std::string needs = join(planned.twin_needs, " and ");
+    if (planned.state == StepState::in_place)
+      return fail(Errc::unsupported, "the cluster has the step {}, so its twin needs {}",
+                  planned.step.remedy.name, needs);
+    fmt::print(stderr, "!  the step {} cannot be measured without {}; going on without it\n",
+               planned.step.remedy.name, needs);
+  }
+  if (!report.is_whole && std::ranges::none_of(report.steps, &PlanStep::awaits_twin)) return {};
   ERNSTFALL_CHECK(write_plan(request, subject, report));
   ERNSTFALL_TRY(PlanTwin twin, start_lab_twin(request, subject, report));
   return measure_steps(request, subject, report, twin);
@@ -60,14 +69,17 @@ Result<PlanSubject> read_subject(const PlanRequest& request) {
   for (const Remedy& remedy : subject.remedies.all) ERNSTFALL_CHECK(check_remedy(remedy, request));
   ERNSTFALL_TRY(subject.cluster, read_cluster(request.cluster));
   ERNSTFALL_CHECK(needs_of(subject.cluster));
-  Variables set;
+  std::error_code ec;
+  for (const std::string& folder : request.runs)
+    if (!fs::is_directory(folder, ec))
+      return fail(Errc::usage, "--runs {}: expected a folder of runs", folder);
   for (const std::string& pair : request.set) {
     const std::size_t equals = pair.find('=');
     if (equals == std::string::npos)
       return fail(Errc::usage, "--set {}: expected NAME=VALUE", pair);
-    set[pair.substr(0, equals)] = pair.substr(equals + 1);
+    subject.set[pair.substr(0, equals)] = pair.substr(equals + 1);
   }
-  ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, set));
+  ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, subject.set));
   return subject;
 }
 
@@ -76,6 +88,7 @@ Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& sub
                 choose_remedies(subject.remedies, request.only, request.without));
   PlanReport report;
   report.cluster = subject.cluster.name;
+  report.variables = subject.variables;
   report.target_ms = to_ms(request.target.count());
   report.is_whole = request.only.empty();
   for (const Remedy& remedy : subject.remedies.all) {
@@ -104,7 +117,7 @@ void leave_out_dependents(PlanReport& report) {
 }
 
 Result<ExitCode> plan_cluster(const PlanRequest& request) {
-  ERNSTFALL_TRY(const PlanSubject subject, read_subject(request));
+  ERNSTFALL_TRY(PlanSubject subject, read_subject(request));
   if (subject.cluster.is_in_docker())
     return fail(Errc::usage, "the steps of a plan need DRBD, which nodes in Docker do not have");
   ERNSTFALL_TRY(PlanReport report, list_steps(request, subject));
@@ -112,9 +125,10 @@ Result<ExitCode> plan_cluster(const PlanRequest& request) {
     return fail(Errc::usage, "--output: expected a folder for the runs");
   if (!request.dry_run)
     ERNSTFALL_CHECK(ask_nodes_in_child(request, subject, report));
-  else if (const Status asked = ask_nodes(subject, report); !asked)
+  else if (const Status asked = ask_nodes(request, subject, report); !asked)
     report.not_asked = to_string(asked.error());
   leave_out_dependents(report);
+  note_twin_needs(request, subject, report);
   if (!request.dry_run) ERNSTFALL_CHECK(measure_on_twin(request, subject, report));
   request.output.print(report);
   if (!request.folder.empty()) {

@@ -14,7 +14,8 @@ struct PlanRequest {
   std::string scenarios;  // see scenario_folder()
   std::vector<std::string> only;
   std::vector<std::string> without;
-  std::vector<std::string> set;  // "NAME=VALUE"
+  std::vector<std::string> set;   // "NAME=VALUE"
+  std::vector<std::string> runs;  // further folders of runs on the real cluster
   Nanos target = std::chrono::seconds(60);
   bool dry_run = false;
   bool small = false;
@@ -25,7 +26,8 @@ struct PlanRequest {
 struct PlanSubject {
   Cluster cluster;
   Remedies remedies;
-  Variables variables;
+  Variables variables;  // asking the nodes completes them
+  Variables set = {};   // those of --set
 };
 
 // The whole of `ernstfall plan`. Call while the process still has one thread.
@@ -33,10 +35,9 @@ Result<ExitCode> plan_cluster(const PlanRequest& request);
 
 Result<PlanSubject> read_subject(const PlanRequest& request);
 Result<PlanReport> list_steps(const PlanRequest& request, const PlanSubject& subject);
-// Notes in `plan` what the real nodes say.
-Status ask_nodes(const PlanSubject& subject, PlanReport& report);
-Status ask_nodes_in_child(const PlanRequest& request, const PlanSubject& subject,
-                          PlanReport& report);
+// Completes the variables by what the real nodes say, lists the steps anew, and notes the rest.
+Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& report);
+Status ask_nodes_in_child(const PlanRequest& request, PlanSubject& subject, PlanReport& report);
 // Leaves out each open step that needs one which is neither in place nor recommended.
 void leave_out_dependents(PlanReport& report);
 // The page, and the files of the recommended steps. Returns the page's path.

@@ -22,7 +22,7 @@ void PlanTwin::drop_last() {
   if (applied_ > steps_.size()) must_reset_ = true;
 }
 
-Status PlanTwin::catch_up(const std::stop_token& stop) {
+Status PlanTwin::catch_up(const std::stop_token& stop, const Around& around_last) {
   if (must_reset_) {
     fmt::print(stderr, "plan: resetting the twin\n");
     applied_ = 0;
@@ -34,7 +34,9 @@ Status PlanTwin::catch_up(const std::stop_token& stop) {
     if (!step.fits())
       return fail(Errc::unsupported, "the twin differs from the cluster in: {}",
                   join(step.lacks.empty() ? step.excluded_by : step.lacks, ", "));
-    const Status applied = machines_->take(step, stop);
+    const auto take = [&] { return machines_->take(step, stop); };
+    Status applied = around_last && has_begun_last() ? around_last(take) : take();
+    if (applied) applied = machines_->age(stop);
     must_reset_ = !applied;
     ERNSTFALL_CHECK(applied);
   }

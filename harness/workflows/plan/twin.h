@@ -1,6 +1,7 @@
 // twin: a lab like the cluster, to which the steps of a plan are applied.
 #pragma once
 
+#include <functional>
 #include <memory>
 
 #include "harness/workflows/plan/plan.h"
@@ -17,6 +18,10 @@ class TwinMachines {
 
   virtual Status reset() = 0;  // to the state without any step
   virtual Status take(const Step& step, const std::stop_token& stop) = 0;
+  // After a step, makes them like machines that have had it for long.
+  virtual Status age(const std::stop_token& /*stop*/) { return {}; }
+  // Takes back what an earlier run has left outside of the machines.
+  virtual Status prepare_run(const std::stop_token& /*stop*/) { return {}; }
   virtual void keep_disks() {}  // when they are destroyed, so that a resumed plan starts sooner
 };
 
@@ -30,7 +35,10 @@ class PlanTwin {
   void add(const Remedy& remedy);
   void drop_last();
   void distrust() { must_reset_ = true; }  // a run has left it broken
-  Status catch_up(const std::stop_token& stop);
+  // If the last step is still to be taken, `around_last` gets the call that takes it.
+  using Around = std::function<Status(const std::function<Status()>& take)>;
+  Status catch_up(const std::stop_token& stop, const Around& around_last = {});
+  Status prepare_run(const std::stop_token& stop) { return machines_->prepare_run(stop); }
   bool has_begun_last() const { return applied_ == steps_.size(); }
 
   Cluster cluster() const;       // with every step that was added
@@ -48,6 +56,8 @@ class PlanTwin {
   bool must_reset_ = false;
 };
 
+// Notes the programs that the user has to supply before a twin can take a step.
+void note_twin_needs(const PlanRequest& request, const PlanSubject& subject, PlanReport& report);
 // Starts a lab as the cluster is without any remedy, and enters its network. It stops with the twin.
 Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& subject,
                                 const PlanReport& report);

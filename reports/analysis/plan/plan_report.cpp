@@ -172,6 +172,12 @@ std::string_view step_state_name(StepState state) {
   return kNames.at(static_cast<std::size_t>(state));
 }
 
+std::string_view refusal_kind_name(StepRefusal::Kind kind) {
+  static constexpr std::array<std::string_view, 3> kNames{"until-mended", "does-not-fit",
+                                                          "unknown"};
+  return kNames.at(static_cast<std::size_t>(kind));
+}
+
 bool PlanStep::is_recommended() const {
   return contains(std::array{StepState::unproven, StepState::unclear, StepState::nothing,
                              StepState::helps, StepState::worse},

@@ -50,12 +50,25 @@ enum class StepState {
 };
 std::string_view step_state_name(StepState state);  // "in-place"
 
+// What a script's `can_apply` said on a real node.
+struct StepRefusal {
+  enum class Kind { until_mended, does_not_fit, unknown };  // unknown: the node did not answer
+  Kind kind = Kind::until_mended;
+  std::string node;
+  std::string reason;
+};
+std::string_view refusal_kind_name(StepRefusal::Kind kind);  // "until-mended"
+
 struct PlanStep {
   Step step;
   StepState state = StepState::unproven;
   std::string detail = {};   // left_out: the remedy that it lacks; failed: the error
   std::string folder = {};   // of its files, below the plan's
   bool is_outdated = false;  // the real cluster has an earlier version of it
+  std::vector<StepRefusal> refusals = {};
+  std::vector<std::string> twin_needs = {};  // environment variables that name no program yet
+  // What users noticed while the twin took it; without bounds if the service could not be asked.
+  std::optional<OutageValue> downtime = {};
   std::vector<FaultChange> faults = {};
   std::optional<double> upload_before_ms = {};
   std::optional<double> upload_ms = {};
@@ -64,6 +77,7 @@ struct PlanStep {
   std::optional<Assessment> assessment = {};
 
   bool is_recommended() const;  // the owner gets its files
+  bool awaits_twin() const { return state == StepState::unproven && twin_needs.empty(); }
 };
 // Compares each run in `after` with its scenario's in `before`, or else with that of its sibling.
 void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
@@ -71,7 +85,9 @@ void judge_plan_step(PlanStep& planned, const std::vector<AssessedRun>& before,
 
 struct PlanReport {
   std::string cluster;
-  std::string not_asked;  // why it is not known which steps are in place; empty: it is
+  std::string not_asked;      // why it is not known which steps are in place; empty: it is
+  std::string entry_assumed;  // why the ingress controller is not known; empty: it is
+  Variables variables;
   double target_ms = 0;
   std::optional<double> round_trip_ms;        // between the real Primary and its standby
   std::optional<std::uint64_t> volume_bytes;  // of the real Primary's disk

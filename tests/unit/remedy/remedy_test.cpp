@@ -7,6 +7,7 @@
 #include "harness/lang/messages.h"
 #include "harness/process/process.h"
 #include "harness/remedy/advice.h"
+#include "harness/remedy/inner_network.h"
 #include "harness/remedy/steps.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/unit/remedy/remedy_testing.h"
@@ -25,9 +26,9 @@ ProcessResult run_sh(const Argv& argv, const std::string& script) {
   return run_process({argv, script}, Deadline::after(std::chrono::seconds(60)), {}).value();
 }
 
-ProcessResult prepare(const std::string& can_apply) {
-  return run_sh({"sh", "-s", "prepare"},
-                "set -eu; remedy=r part=p node=$(uname -n) unset= packages=\n"
+ProcessResult prepare(const std::string& can_apply, const char* action = "prepare") {
+  return run_sh({"sh", "-s", action},
+                "set -eu; remedy=r part=p node=$(uname -n) unset= packages=; id() { echo 0; }\n"
                 "in_place() { false; }; apply() { echo changed; }; can_apply() { " +
                     can_apply + "; }\n" + load_remedies()->common + "main \"$@\"");
 }
@@ -104,6 +105,34 @@ TEST(Remedy, RefusesToApplyWhatSomebodyElseLeftInDrbdsFile) {
   };
   EXPECT_EQ(with_pending("").exit_code, 0);
   EXPECT_THAT(with_pending("drbdsetup detach 0").err, HasSubstr("would also do: drbdsetup detach"));
+}
+
+TEST(Remedy, TellsWhatItWouldRefuseWithoutDrbdsSecret) {
+  EXPECT_THAT(prepare("true", "can_apply").out, testing::EndsWith("nothing stands in the way\n"));
+  EXPECT_EQ(prepare("die not yet", "can_apply").exit_code, 1);
+  EXPECT_THAT(prepare("die 'add:\n  a: 1'", "can_apply").err,
+              HasSubstr("add: ... (the step prints"));
+  EXPECT_EQ(prepare("does_not_fit never", "can_apply").exit_code, 78);
+  EXPECT_THAT(prepare("resource=r; find_drbd_file() { config=/r.res; }; drbdadm() { echo drbdsetup "
+                      "net-options --shared-secret=open sesame; }; can_adjust",
+                      "can_apply")
+                  .err,
+              AllOf(HasSubstr("would also do: drbdsetup net-options"), Not(HasSubstr("sesame"))));
+}
+
+TEST(InnerNetwork, CountsOnlyIfEveryNodeHasAnAddressOfItsOwnInIt) {
+  std::map<std::string, NodeRoutes> nodes{
+      {"atlas", {"2: eth0 inet 10.8.0.11/24 x\n3: wg0    inet 10.8.0.1/32 scope global\n"}},
+      {"borg", {"3: wg0 inet 10.9.0.2/24 scope", "10.8.0.1 via 10.9.0.1 dev wg0 src 10.9.0.2"}},
+      {"curie", {"", "10.8.0.1 dev tailscale0 table 52 src 10.8.0.3 uid 0 \\    cache\n"}}};
+  const Argv members{"10.9.0.2", "10.8.0.1"};
+  EXPECT_EQ(addresses_in_network(nodes, members),
+            (Variables{{"atlas", "10.8.0.1"}, {"borg", "10.9.0.2"}, {"curie", "10.8.0.3"}}));
+  for (const char* route : {"", "10.8.0.1 via 192.0.2.1 dev eth0 src 192.0.2.3",
+                            "local 10.8.0.1 dev lo src 10.8.0.1", "10.8.0.1 dev wg0 src"}) {
+    nodes["curie"].to_primary = route;
+    EXPECT_THAT(addresses_in_network(nodes, members), IsEmpty()) << route;
+  }
 }
 
 TEST(Remedy, SaysWhatTheClusterLacksAndWhatTheOwnerHasToSet) {

@@ -42,6 +42,8 @@ TEST(RemedyScripts, UseTheHostNamesThatDrbdHas) {
   node.tool("uname", "echo atlas.example.org");
   EXPECT_EQ(node.run("need_host_names; host_name_of atlas; host_name_of borg"),
             "atlas.example.org\nborg\n");
+  node.tool("drbdadm", "printf ' on Atlas.example.org {\\n on BORG {\\n'");
+  EXPECT_EQ(node.run("host_name_of atlas; host_name_of borg"), "Atlas.example.org\nBORG\n");
   node.tool("uname", "echo atlas");
   EXPECT_THAT(node.run("need_host_names"), HasSubstr("calls itself atlas"));
 }
@@ -228,14 +230,43 @@ TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
                   failing + "' ]");
     return desk.said("/dev/null", "sh /srv/step.sh apply 2>&1; echo \"status $?\"");
   };
-  EXPECT_THAT(run(""),
-              AllOf(HasSubstr("the-key /var/lib/ernstfall-remedies/third-vote/keys/authkey\n"),
-                    HasSubstr("3-borg-member.sh apply\nstatus 0")));
+  EXPECT_THAT(
+      run(""),
+      AllOf(HasSubstr("the-key /var/lib/ernstfall-remedies/third-vote/keys/authkey\n"),
+            HasSubstr("3-borg-member.sh apply\n"), HasSubstr("the step is taken\nstatus 0")));
   EXPECT_THAT(run("3-borg-member.sh prepare"),
               AllOf(HasSubstr("Nothing was changed.\nstatus 1"), Not(HasSubstr(" apply"))));
   EXPECT_THAT(run("2-atlas-member.sh apply"),
               AllOf(HasSubstr("Roll back with: sh /srv/step.sh undo\nstatus 1"),
                     Not(HasSubstr("borg-member.sh apply"))));
+}
+
+TEST(StepScript, SaysWhereItIsAndWhenTheServiceIsDown) {
+  Remedy remedy;
+  remedy.stops_service = true;
+  remedy.parts = {{.on = {"primary"}, .script = "slow.sh"}};
+  const Step step =
+      fit_remedy(remedy, load_remedies().value(), variables_of(four_nodes(), {}).value());
+  testing_support::FakeRoot desk;
+  desk.write("/srv/step.sh", step_script(step, four_nodes(), "ernstfall"));
+  for (const StepCommand& command : step.commands(false))
+    desk.write("/srv/" + command.script->file, command.script->file);
+  // Time passes only while slow.sh is applied, and that takes 65 s.
+  desk.write("/var/now", "0\n");
+  desk.tool("date", "tail -n 1 /var/now");
+  desk.tool("sleep",
+            R"sh(until [ -e /var/slow ]; do command -p sleep 0.01; kill -0 $PPID || exit; done
+now=$(($(date) + 1)); [ $now != 65 ] || rm /var/slow; echo $now >>/var/now)sh");
+  desk.tool("ssh",
+            R"sh(for action; do :; done; [ "$(cat) $action" = '1-atlas-slow.sh apply' ] || exit 0
+: >/var/slow; until [ "$(date)" = 65 ]; do command -p sleep 0.01; done)sh");
+  const std::string said = desk.said("/dev/null", "sh /srv/step.sh apply 2>&1");
+  EXPECT_THAT(said, StartsWith("[0:00] 1 of 4: prepare of 1-atlas-slow.sh on atlas\n"
+                               "[0:00] stopping the service: users are cut off from now on\n"));
+  EXPECT_THAT(said, HasSubstr("3 of 4 is still running; the service has been down for "));
+  EXPECT_THAT(said, testing::EndsWith("[1:05] 4 of 4: undo of 0-curie-pause-service.sh on curie\n"
+                                      "[1:05] the service is back after 65 s\n"
+                                      "[1:05] the step is taken\n"));
 }
 
 }  // namespace

@@ -157,5 +157,29 @@ TEST(PlanReport, ThePageShowsThePriceBesideTheGainAndWhereTheStepsEnd) {
   EXPECT_THAT(render(report, {Format::markdown, Language::german}), HasSubstr("Ein Schritt"));
 }
 
+TEST(PlanReport, GivesTheDowntimeThatIsExpectedUntilOneIsMeasured) {
+  PlanReport report;
+  report.steps = {judged(power_cut(30), power_cut(15))};
+  PlanStep& planned = report.steps[0];
+  const auto expect_everywhere = [&report](const char* words) {
+    for (const std::string& text :
+         {render(report, {Format::console}), render(report, {Format::html}),
+          render_instructions(report, Language::english)})
+      EXPECT_THAT(text, HasSubstr(words));
+  };
+  expect_everywhere("none expected");
+  planned.step.remedy.restarts_pod = true;
+  expect_everywhere("pod restarts");
+  planned.step.remedy.stops_service = true;
+  expect_everywhere("service stops");
+  planned.downtime = OutageValue{41'000, 41'000, true};
+  expect_everywhere("41.0 s");
+  EXPECT_THAT(render_json(report, {}), AllOf(HasSubstr("service-stops"), HasSubstr("41000")));
+  planned.downtime = OutageValue{0, 0};
+  expect_everywhere("none noticed");
+  planned.downtime = OutageValue();
+  EXPECT_THAT(render_instructions(report, Language::english), HasSubstr("health page: unknown"));
+}
+
 }  // namespace
 }  // namespace ernstfall::plan_test

@@ -3,6 +3,7 @@
 
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
+#include "harness/workflows/plan/downtime.h"
 #include "harness/workflows/plan/twin.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
@@ -88,6 +89,12 @@ class SimulatedMachines : public TwinMachines {
   Status take(const Step& step, const std::stop_token& /*stop*/) override {
     const std::string& name = told_.emplace_back(step.remedy.name);
     if (name == "flush") model_.traits.writeback = 0s;
+    if (name == "flush") {  // the service is down for 20 s, half of it after the step has ended
+      model_.in_front = [back = steady_now() + 20s](const auto&) {
+        return steady_now() < back ? std::optional(mocks::HttpServer::Answer{503}) : std::nullopt;
+      };
+      sleep_until(Deadline::after(10s), {});
+    }
     if (name == "trap") model_.traits.fatal_drop = kTrap;
     return {};
   }
@@ -169,9 +176,36 @@ TEST(SimulatedPlan, DropsAStepThatDisturbsTheServerAndResumesWithoutNewRuns) {
     EXPECT_EQ(after.with_loss(), 0U);
     EXPECT_EQ(best_stage(report).value().planned, report.steps.data());
 
+    const OutageValue downtime = report.steps[0].downtime.value();
+    EXPECT_THAT(downtime.lower_ms.value(),
+                testing::AllOf(testing::Gt(19'000), testing::Le(20'000)));
+    EXPECT_THAT(downtime.upper_ms.value(),
+                testing::AllOf(testing::Ge(20'000), testing::Lt(21'000)));
+    EXPECT_EQ(report.steps[3].downtime.value().upper_ms, 0) << "taking flush again is not counted";
+
     home.told.clear();
-    EXPECT_EQ(home.plan().steps[1].state, StepState::harms);
+    const PlanReport resumed = home.plan();
+    EXPECT_EQ(resumed.steps[1].state, StepState::harms);
+    EXPECT_EQ(resumed.steps[0].downtime.value().lower_ms, downtime.lower_ms);
     EXPECT_THAT(home.told, IsEmpty());
+  });
+}
+
+TEST(SimulatedPlan, ADowntimeHasOnlyTheBoundsThatWereSeen) {
+  in_simulated_time(1, [] {
+    Simulation home;
+    const auto break_for_good = [&home] {
+      home.model.in_front = [](const auto&) { return mocks::HttpServer::Answer{503}; };
+      return Status();
+    };
+    home.as_harness([&] {
+      const OutageValue open =
+          downtime_during(break_for_good, home.cluster, home.world, {}).value();
+      EXPECT_GT(open.lower_ms, 60'000);
+      EXPECT_FALSE(open.upper_ms);
+      EXPECT_FALSE(downtime_during(break_for_good, home.cluster, home.world, {}).value().lower_ms)
+          << "it was down before";
+    });
   });
 }
 

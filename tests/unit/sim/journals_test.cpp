@@ -3,6 +3,7 @@
 
 #include <gmock/gmock.h>
 
+#include "harness/core/lists.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/mocks/synthetic_run.h"
 
@@ -42,6 +43,25 @@ TEST(Journals, TellDropsFromOutagesAndCountAResetStandbyOnce) {
   EXPECT_EQ(count_of(YearEvent::line_drops, "mirror", said), 3);
   EXPECT_EQ(count_of(YearEvent::line_outages, "mirror", said), 1);
   EXPECT_EQ(count_of(YearEvent::crashes, "mirror", said), 0);
+}
+
+TEST(Journals, KnowTheStandbyByAnyHostName) {
+  for (const char* host : {"Mirror", "nas01"})
+    EXPECT_EQ(count_of(YearEvent::line_drops, "mirror",
+                       {{"prod", whole(fmt::format("lost 1000 {0}\nback 1020 {0}\n", host))}}),
+              1)
+        << host;
+}
+
+TEST(Journals, CountNoDropsIfTheStandbyCannotBeToldFromAThirdMember) {
+  Cluster cluster = mocks::two_node_cluster();
+  cluster.drbd->nodes.emplace_back("load");
+  const auto has_count = [&cluster](const std::string& lines) {
+    return contains(count_in_journals(cluster, {{"prod", whole(lines)}}, {}), &JournalCount::event,
+                    YearEvent::line_drops);
+  };
+  EXPECT_FALSE(has_count("lost 1000 nas01\nback 1020 nas01\n"));
+  EXPECT_TRUE(has_count("lost 1000 nas01\nback 1020 mirror\n"));
 }
 
 TEST(Journals, LeaveOutWhatOurOwnRunsDid) {

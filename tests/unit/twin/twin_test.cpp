@@ -5,6 +5,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/core/files.h"
+#include "harness/twin/plan_topology.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -164,6 +165,33 @@ TEST(Twin, OfAStockK3sHasItsPodsOnTheSameNodes) {
               testing::HasSubstr("stock: {traefik: [prod], coredns: [load, mirror]}"));
   EXPECT_GT(lab->find("mirror")->memory_bytes, lab->find("prod")->memory_bytes);
   EXPECT_EQ(lab->overlays, load_topology(*named_topology("stock-k3s"))->overlays);
+}
+
+TEST(Twin, RunsKubernetesOnEveryNodeThatTheApiLists) {
+  Cluster home = parse_cluster(kHome, "home.yaml").value();
+  home.nodes.emplace_back().name = "edge";
+  UserPath path = path_of(home);
+  const auto runs_on_edge = [&] {
+    return twin_of(home, facts("9.2.4"), {}, {}, LabK3s(), path).value().runs_k3s("edge");
+  };
+  EXPECT_FALSE(runs_on_edge());
+  path.kubernetes["edge"] = {};
+  EXPECT_TRUE(runs_on_edge());
+}
+
+TEST(Twin, OfAPlanGetsAHosterAndAddressTranslationOnlyIfItsStepsNeedThem) {
+  const TempFolder folder;
+  const auto lab_for = [&folder](bool needs_both) {
+    TwinWishes wishes;
+    wishes.name = "home-plan";
+    wishes.has_hoster = wishes.needs_nat = needs_both;
+    const std::filesystem::path file = folder.path() / "twin.yaml";
+    EXPECT_TRUE(
+        write_file_atomic(file, topology_for_plan(*named_topology("owner"), wishes).value()));
+    return load_topology(file).value();
+  };
+  EXPECT_FALSE(lab_for(false).hoster || lab_for(false).nat);
+  EXPECT_TRUE(lab_for(true).hoster && lab_for(true).nat);
 }
 
 TEST(Twin, HasWhatOpenCloudNeedsToStart) {
