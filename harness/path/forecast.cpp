@@ -65,6 +65,8 @@ NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::
     // A webhook matters only when the service needs a new pod.
     if (!contains(hop.nodes, node) || (hop.kind == HopKind::admission && node != path.primary))
       continue;
+    // Whatever would ask that pod is lost with the node too.
+    if (hop.is_node_local && !hop.is_only_on(node)) continue;
     if (hop.has_pods())
       loss.hops.push_back(loss_of_pods(path, cluster, hop, node));
     else if (hop.is_only_on(node))

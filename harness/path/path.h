@@ -57,6 +57,7 @@ struct Hop {
   std::string labels = {};
   bool follows_volume = false;
   bool has_claims = false;
+  bool is_node_local = false;           // each pod gets only the requests of its own node
   std::optional<double> stays_ms = {};  // on a NotReady node, until it is replaced; none: for ever
   double start_ms = 0;                  // estimated from its containers and probes
   std::vector<std::string> required_folders = {};

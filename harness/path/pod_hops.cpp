@@ -52,6 +52,10 @@ bool uses_cluster_dns(const Json& pod) {
          (policy != "Default" && policy != "None" && json_at(pod, {"spec", "hostNetwork"}) != true);
 }
 
+bool is_cluster_dns(const Json& pod) {
+  return selects({"kube-system", "k8s-app=kube-dns"}, pod);
+}
+
 bool is_same_workload(const Workload& a, const Workload& b) {
   return a.name == b.name && a.pods.name_space == b.pods.name_space;
 }
@@ -140,6 +144,20 @@ class PodPath {
         path_.kubernetes[node_of(one)].takes_users = true;
   }
 
+  bool is_dns_of_node(const OwnedPod& one) const {
+    return is_cluster_dns(one.pod) && one.owner.name.starts_with("daemonset/") &&
+           json_text_at(api_.item("services", "kube-system", "kube-dns"),
+                        {"spec", "internalTrafficPolicy"}) == "Local";
+  }
+
+  // Where each node has its own DNS, a further pod adds nothing to the path.
+  void add_dns(bool is_certain) {
+    const auto of_node = [this](const OwnedPod& one) { return is_dns_of_node(one); };
+    const bool is_local = std::ranges::any_of(pods_, of_node);
+    for (const OwnedPod& one : pods_)
+      if (is_local ? of_node(one) : is_cluster_dns(one.pod)) add(HopKind::dns, one, is_certain);
+  }
+
   void add(HopKind kind, const OwnedPod& one, bool is_certain) {
     for (Found& known : found_)
       if (is_same_workload(known.hop.workload, one.owner)) {
@@ -161,6 +179,8 @@ class PodPath {
     hop.follows_volume = follows_volume_label(one.pod);
     for (const Json& volume : json_at(one.pod, {"spec", "volumes"}))
       hop.has_claims = hop.has_claims || volume.contains("persistentVolumeClaim");
+    hop.is_node_local = kind == HopKind::ingress ? opens_web_port(one.pod)
+                                                 : kind == HopKind::dns && is_dns_of_node(one);
     hop.start_ms = estimated_start_ms(one.pod);
     hop.required_folders = one.storage.required;
     found_.push_back({std::move(hop), &one});
@@ -203,9 +223,7 @@ class PodPath {
     const Json& pod = found_[index].pod->pod;
     const bool is_certain = found_[index].hop.is_certain;
     const PodNeeds needs = needs_of_pod(api_, routes_, pod);
-    for (const OwnedPod& one : pods_)
-      if (uses_cluster_dns(pod) && selects({"kube-system", "k8s-app=kube-dns"}, one.pod))
-        add(HopKind::dns, one, is_certain && needs.looks_up_names);
+    if (uses_cluster_dns(pod)) add_dns(is_certain && needs.looks_up_names);
     for (const NeededService& need : needs.services)
       add_pods_of(*need.service, HopKind::dependency, is_certain && need.is_certain);
     for (const Json& hook : webhooks_for(api_, pod))

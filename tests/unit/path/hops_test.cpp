@@ -57,6 +57,34 @@ TEST_F(StockCluster, ASecondReplicaHelpsOnlyOnAnotherNode) {
   EXPECT_THAT(findings(), IsEmpty());
 }
 
+TEST_F(StockCluster, ALostNodeTakesNoRequestsAlongIfEachPodServesOnlyItsOwnNode) {
+  const auto lost_with = [this](const std::string& node) {
+    return outline(pluck(forecast_loss(path(), cluster_, node).hops, &HopLoss::hop));
+  };
+  cluster_.nodes.at(1).roles.emplace_back("ingress");
+  lists_["pods"].push_back(Json(change("pods", "traefik")));
+  move("traefik", "mirror");
+  for (const char* node : {"prod", "mirror", "load"}) {
+    Json copy = change("pods", "coredns");
+    copy["spec"]["nodeName"] = node;
+    copy["metadata"]["ownerReferences"] = {{{"kind", "DaemonSet"}, {"name", "coredns"}}};
+    lists_["pods"].push_back(copy);
+  }
+  EXPECT_EQ(lost_with("load"), "ingress:mirror,load dns:load dns:prod,mirror,load");
+
+  change("services", "kube-dns", R"({"spec": {"internalTrafficPolicy": "Local"}})");
+  EXPECT_EQ(lost_with("load"), "ingress:mirror,load");
+  EXPECT_THAT(findings(), IsEmpty());
+
+  change("pods", "traefik")["spec"]["containers"][0]["ports"][0]["hostPort"] = 443;
+  EXPECT_EQ(lost_with("load"), "");
+  EXPECT_EQ(lost_with("mirror"), "");
+  EXPECT_EQ(lost_with("prod"), "pod:prod volume:prod drbd:prod");
+
+  move("traefik", "load");
+  EXPECT_EQ(lost_with("load"), "ingress:load,load");
+}
+
 TEST_F(StockCluster, DnsIsCertainlyNeededOnceThePodNamesAHost) {
   move("coredns", "prod");
   EXPECT_THAT(findings(),
