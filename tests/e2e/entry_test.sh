@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # entry_test: the step second-ingress on K3s as it comes, while its only control node is off. Set ERNSTFALL_K3S for the real K3s.
-# usage: entry_test PROGRAM [--lab NAME] CASE...
-#   fails_before  take  "control_off SECONDS"  k3s_restarts  follows_upgrade  roll_back      in this order
+# usage: entry_test PROGRAM [--lab NAME] [CASE...]
+#   fails_before  take  "control_off SECONDS"  k3s_restarts  follows_upgrade  roll_back      in this order; by default all
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 need_kubernetes
@@ -58,8 +58,7 @@ take() {
   check "the step is taken" step apply || return
   check "and in place" step check
   check "everything answers" eventually 60 everything_answers 5
-  cluster=$(grep -l "resolve: .*$address" "$work"/plan/files/*.yaml "$work"/plan/files/*-second-ingress/*.yaml 2>/dev/null | head -n 1)
-  "$program" check --cluster "$cluster" >"$work/check.txt" 2>&1
+  "$program" check --cluster "$work"/plan/files/*-second-ingress/cluster.yaml >"$work/check.txt" 2>&1
   sed -n "/^What each node's loss/,/^$/p" "$work/check.txt" | tee "$work/losses" >&3
   check "check knows that load is still the API" grep -q 'load .*the Kubernetes API' "$work/losses"
   check "and that no node takes Traefik or DNS along" fails grep -qE 'Traefik|DNS' "$work/losses"
@@ -115,5 +114,6 @@ roll_back() {
   check "and the name leads there again" eventually 60 on_node prod "$(lookup $host $load)"
 }
 
+[ $# -gt 0 ] || set -- fails_before take "control_off 60" k3s_restarts follows_upgrade roll_back
 for case in "$@"; do $case; done
 finish

@@ -130,6 +130,73 @@ TEST(RemedyScripts, TheAddressKeepsTheOwnersHookAndRefusesTailscale) {
   EXPECT_THAT(node.run("can_apply"), HasSubstr("Tailscale does not carry VRRP"));
 }
 
+// Stock K3s with the nodes curie and dirac. CASES are asked first.
+std::string on_stock_k3s(const std::string& script, const std::string& cases,
+                         const std::string& command) {
+  StandIn node("second-ingress", script, {{"entry", "traefik"}, {"second_ingress", "dirac"}});
+  node.write("/var/lib/rancher/k3s/server/manifests/traefik.yaml", "kind: HelmChart\n");
+  node.tool("k3s", "case $* in\n" + cases + R"(
+  *'get nodes'*) printf 'curie curie True 192.0.2.4\nvps7 vps7 True 192.0.2.1\n' ;;
+  *deployments,*) printf 'Deployment kube-system traefik\nService kube-system traefik TCP\n' ;;
+  *'{.targetPort}'*) printf 'web 80 TCP web\nwebsecure 443 TCP websecure\n' ;;
+  *'{.spec.type}') echo LoadBalancer ;;
+  *svcname=traefik*) echo daemonset.apps/svclb-traefik ;;
+esac)");
+  return node.run(command);
+}
+
+TEST(RemedyScripts, TheSecondTraefikIsRefusedWhereItWouldNotWork) {
+  const auto refusal = [](const std::string& cases) {
+    return on_stock_k3s("traefik.sh", cases, "can_apply");
+  };
+  EXPECT_EQ(refusal(""), "");
+  for (const auto& [cases, words] : std::vector<std::pair<const char*, const char*>>{
+           {"*'get nodes'*) echo curie curie True ;;", "dirac is no node of K3s"},
+           {"*'get nodes'*) echo curie curie Unknown ;;", "curie is not Ready"},
+           {"*taints*) echo monitoring-only ;;", "does not tolerate the taint monitoring-only"},
+           {"*'template.spec}') echo --certificatesresolvers.le.acme.email=a ;;", "cert-manager"},
+           {"*'template.spec}') echo TRAEFIK_CERTIFICATESRESOLVERS_LE_ACME_EMAIL ;;", "by ACME"},
+           {R"(*'template.spec}') echo '"persistentVolumeClaim"' ;;)", "has a volume"},
+           {"*svcname=*) ;;", "other than K3s' ServiceLB"},
+           {"*deployments,*) ;;", "--set entry=haproxy"},
+           {"*helmcharts.*) exit 1 ;; *labels}*) echo helm.toolkit.fluxcd.io/name ;;", "Flux"},
+           {R"(*helmcharts.*) exit 1 ;;
+               *labels}*) echo '"objectset.rio.cattle.io/owner-name":"traefik"' ;;)",
+            "K3s would undo"}})
+    EXPECT_THAT(refusal(cases), AllOf(StartsWith("failed"), HasSubstr(words)));
+}
+
+TEST(RemedyScripts, TheOwnersSettingsForTraefikAreKeptAndTheLinesToAddAreNamed) {
+  const auto names_lines = AllOf(StartsWith("failed"), HasSubstr("kind: DaemonSet"),
+                                 HasSubstr(R"(["curie","vps7"])"), HasSubstr("{hostPort: 443}"));
+  EXPECT_THAT(on_stock_k3s("traefik.sh", "*helmchartconfigs*) echo traefik ;;", "can_apply"),
+              names_lines);
+  EXPECT_THAT(on_stock_k3s("traefik.sh", "",
+                           "printf 'kind: HelmChartConfig\\nmetadata:\\n  name: traefik\\n' "
+                           ">$manifests/mine.yml; can_apply"),
+              AllOf(names_lines, HasSubstr("manifests/mine.yml")));
+}
+
+TEST(RemedyScripts, DnsBecomesLocalOnlyWhenEveryNodeHasItsOwn) {
+  const auto after_look = [](const std::string& copy, const std::string& policy) {
+    testing_support::FakeRoot node;
+    const std::string program = read_file("remedies/second-ingress/node-dns").value();
+    node.write("/etc/node-dns", program.substr(0, program.rfind("pause_s=4\nwhile")));
+    node.tool("k3s", fmt::format(R"(case $* in
+  *range*) printf '%s\n' Deployment,a/2 '{}' Service,,,{} ;;
+  *'patch service'*) echo "$*" | grep -o 'Local\|Cluster' >&3 ;;
+  *apply*) cat; echo copies >&3 ;;
+esac)",
+                                 copy, policy));
+    return node.said("/dev/null", ". /etc/node-dns; look 3>&1 </dev/null");
+  };
+  EXPECT_EQ(after_look("DaemonSet,,a/2,,4,3,4", "Cluster"), "CoreDNS is Ready on 3 of 4 nodes\n");
+  EXPECT_EQ(after_look("DaemonSet,,a/2,,4,4,4", "Cluster"), "Local\n");
+  EXPECT_EQ(after_look("DaemonSet,,a/2,,4,4,4", "Local"), "");
+  EXPECT_THAT(after_look("DaemonSet,,a/1,,4,4,4", "Local"), StartsWith("copies"));
+  EXPECT_THAT(after_look("", "Local"), StartsWith("Cluster\ncopies")) << "somebody deleted it";
+}
+
 TEST(RemedyScripts, ThePodIsUnpinnedAndRollingBackKeepsANewerImage) {
   StandIn node("pod-follows-volume", "mover.sh");
   node.tool("k3s", R"(case $* in
