@@ -24,11 +24,22 @@ can_apply() {
 }
 
 apply() {
-  if [ -n "${pods:-}" ]; then each_workload stop_pods; else service_units | xargs systemctl stop; fi
+  [ -n "${pods:-}" ] || { service_units | xargs systemctl stop; return; }
+  mkdir -p "$kept"
+  [ -s "$kept/node" ] || serving_node >"$kept/node"
+  each_workload stop_pods
+}
+
+follows_label() { kube get "$workload" -o 'jsonpath={.spec.template.spec.nodeSelector.volume}' | grep -q .; }
+start_all_pods() {
+  each_workload start_pods
+  within 300 all_workloads is_ready
 }
 
 undo() {
   [ -n "${pods:-}" ] || { service_units | xargs systemctl start; return; }
-  each_workload start_pods
-  within 300 all_workloads is_ready
+  # A pod that follows the volume finds it by itself, also where a promoter has moved it.
+  served_on=$(with_workload "$(list_workloads | head -n 1)" follows_label || cat "$kept/node" 2>/dev/null || true)
+  only_on_node "$served_on" start_all_pods
+  rm -f "$kept/node"
 }

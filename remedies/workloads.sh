@@ -31,3 +31,19 @@ can_change_workloads() {
     die "${managed_by:-} would undo this step. Suspend it until its source has the same change, then: ernstfall plan --set managed_by=none"
   each_workload workload_exists
 }
+
+node_of_pods() { kube get pods --selector "$selector" --field-selector status.phase=Running -o 'jsonpath={..nodeName}' | cut -d ' ' -f 1; }
+serving_node() { with_workload "$(list_workloads | head -n 1)" node_of_pods; }
+
+# The scheduler does not know which node has the volume, so all others are closed to new pods meanwhile.
+only_on_node() ( # NODE COMMAND...
+  closed=$([ -z "$1" ] || kube get nodes --field-selector "spec.unschedulable=false,metadata.name!=$1" -o name)
+  shift
+  # shellcheck disable=SC2086 # a list
+  if [ -n "$closed" ]; then
+    trap 'kube uncordon $closed >/dev/null' EXIT
+    trap 'exit 1' HUP INT PIPE TERM
+    kube cordon $closed >/dev/null
+  fi
+  "$@"
+)

@@ -87,9 +87,13 @@ roll_back() {
   rm -f "$rollback"
 }
 
+roll_all_back() {
+  each_workload roll_back
+  each_workload wait_for_pod
+}
+
 undo() {
   stop_unit pod-mover.service
   restore_files
-  each_workload roll_back
-  each_workload wait_for_pod
+  only_on_node "$(serving_node)" roll_all_back
 }

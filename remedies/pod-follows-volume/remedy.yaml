@@ -12,6 +12,7 @@ before:
   en: The pod restarts once. If Helm or a manifest manages the Deployment, add the nodeSelector and the tolerations there too.
   de: Der Pod startet einmal neu. Verwaltet Helm oder ein Manifest das Deployment, tragen Sie nodeSelector und Tolerations auch dort ein.
 proven_by: [kill-prod-attended, partition-load-from-prod]
+restarts_pod: true
 parts:
   - {on: [primary, standby], script: label.sh}
   - {on: [control], script: mover.sh}

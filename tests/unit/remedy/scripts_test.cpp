@@ -257,6 +257,25 @@ TEST(RemedyScripts, DoNotStopAUnitWhilePodsWouldKeepTheVolume) {
   EXPECT_EQ(node.run("pods= workloads=none; can_apply; echo ready"), "ready\n");
 }
 
+TEST(RemedyScripts, StartThePodAgainOnTheNodeThatHasItsVolume) {
+  const auto commands_with = [](const std::string& label) {
+    StandIn node("durable-uploads", "pause-service.sh");
+    node.tool("k3s", "label=" + label + R"(; case $* in
+  *'get nodes'*'metadata.name!=atlas'*) echo node/borg ;;
+  *'-o name') echo deployment.apps/cloud ;;
+  *nodeName*) echo atlas ;;
+  *nodeSelector.volume*) echo "$label" ;;
+  *Ready*) echo True ;;
+  *cordon*) echo "$5 $6" >&2 ;;
+  *scale*) echo "$7" >&2 ;;
+esac)");
+    return node.run("{ apply; undo; } 2>&1");
+  };
+  EXPECT_EQ(commands_with(""),
+            "--replicas=0\ncordon node/borg\n--replicas=1\nuncordon node/borg\n");
+  EXPECT_EQ(commands_with("cloud"), "--replicas=0\n--replicas=1\n");
+}
+
 // What one round of pod-mover changes. borg gets the volume just after the nodes were listed.
 std::string moves_after(const std::string& listed) {
   testing_support::FakeRoot node;
