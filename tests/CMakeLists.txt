@@ -24,10 +24,14 @@ ernstfall_test(tidy_finds_defects default 5 COMMAND tests/cli/tidy_test.sh)
 ernstfall_test(situations default 100 COMMAND tests/situations/run ${program})
 set_tests_properties(situations PROPERTIES PROCESSORS 4)  # it runs several at a time
 ernstfall_test(docker_nodes default 80 COMMAND tests/cli/docker_nodes_test.sh ${program})
+ernstfall_test(flush_proxy default 15 COMMAND tests/cli/flush_proxy_test.sh)
 ernstfall_test(lab_kernel default 20 COMMAND tests/cli/lab_kernel_test.sh)
 ernstfall_test(lab_tests_fail default 30 COMMAND tests/cli/lab_tests_fail_test.sh)
 ernstfall_test(seeds default 400 LOAD background COMMAND ${CMAKE_BINARY_DIR}/test_sim --gtest_filter=Seeds.Runs*)
 
+ernstfall_test(route release 300 COMMAND tests/cli/route_test.sh
+               COVERS remedies/second-ingress/route remedies/second-ingress/netcup-route remedies/second-ingress/keepalived.sh lab/hoster/
+                      tests/cli/route/)
 ernstfall_test(seeds_find_defects release 900 LOAD background COMMAND tests/sim/plant_defects)
 ernstfall_test(sanitized release 1300 LOAD machine COMMAND .ci/sanitize)
 ernstfall_test(newest_kernel release 30 COMMAND tests/cli/newest_kernel_test.sh COVERS lab/kernels/ensure-kernel)

@@ -14,7 +14,10 @@ RemedyAdvice advice_of(std::string_view remedy) {
   if (!kShipped) return {with_note(bare, to_string(kShipped.error())), {}};
   const Remedy* found = find_by(kShipped->all, &Remedy::name, name);
   if (found == nullptr) return {bare, {}};
-  return {{Msg::plan_advice, {found->change, name}}, found->cost, found->unproven};
+  Phrase limit = found->unproven;
+  for (const RemedyPart& part : found->parts)
+    if (limit.english.empty()) limit = part.unproven;
+  return {{Msg::plan_advice, {found->change, name}}, found->cost, limit};
 }
 
 }  // namespace ernstfall

@@ -1,30 +1,22 @@
 #!/bin/sh
 # With these options a file's name is on both disks before the upload is acknowledged, and its blocks before the name.
 
+. ./remount.sh
+
 options() { systemctl show -p Options --value "$mount_unit"; }
 in_place() {
   for option in $(echo "$mount_options" | tr , ' '); do options | tr , '\n' | grep -qx "$option" || return 1; done
 }
 
-# A remount cannot change dirsync.
-mount_again() { # WAS-MOUNTED
-  systemctl daemon-reload
-  [ "$1" = no ] || systemctl start "$mount_unit"
-}
-unmount() {
-  mounted=no
-  ! mountpoint -q "$volume" || { systemctl stop "$mount_unit" && mounted=yes; }
-}
-
 can_apply() {
   [ "$(systemctl show -p Type --value "$mount_unit")" = ext4 ] || die "expected ext4 in $mount_unit, or in /etc/fstab"
-  can_unmount "$volume"
+  can_mount_again
 }
 
 apply() {
   unmount
   now=$(options)
-  put "/etc/systemd/system/$mount_unit.d/durable.conf" <<END
+  put "$drop_in" <<END
 [Mount]
 Options=${now:+$now,}$mount_options
 END
@@ -34,11 +26,11 @@ END
 Environment=OC_ASYNC_UPLOADS=false
 END
   done
-  mount_again $mounted
+  mount_again
 }
 
 undo() {
   unmount
   restore_files
-  mount_again $mounted
+  mount_again
 }

@@ -3,28 +3,46 @@ what:
   en: Uploads are on both disks before they are acknowledged
   de: Uploads liegen auf beiden Datenträgern, bevor sie bestätigt werden
 change:
-  en: make the service flush before it answers, or mount ext4 with dirsync,nodelalloc; OpenCloud also needs OC_ASYNC_UPLOADS=false
-  de: den Dienst vor der Antwort auf den Datenträger schreiben lassen, oder ext4 mit dirsync,nodelalloc einhängen und für OpenCloud OC_ASYNC_UPLOADS=false setzen
+  en: have the volume flushed before the service's answer reaches the user; OpenCloud also needs OC_ASYNC_UPLOADS=false
+  de: das Volume schreiben lassen, bevor die Antwort des Dienstes den Benutzer erreicht, und für OpenCloud OC_ASYNC_UPLOADS=false setzen
 cost:
-  en: >-
-    Each upload waits for the standby several times. With OpenCloud 6.2 a small one took twice as long, and ten times as long with the standby 20 ms away.
-    OpenCloud sends no notifications of uploads.
-  de: >-
-    Jeder Upload wartet mehrmals auf den Standby. Mit OpenCloud 6.2 dauerte ein kleiner doppelt so lange, und zehnmal so lange bei 20 ms Entfernung.
-    OpenCloud verschickt keine Benachrichtigungen über Uploads.
+  en: Each upload waits for the standby, and OpenCloud sends no notifications of uploads.
+  de: Jeder Upload wartet auf den Standby, und OpenCloud verschickt keine Benachrichtigungen über Uploads.
 before:
   en: If Helm or a manifest manages the Deployment, set OC_ASYNC_UPLOADS=false there too.
   de: Verwaltet Helm oder ein Manifest das Deployment, setzen Sie OC_ASYNC_UPLOADS=false auch dort.
-unproven:
-  en: >-
-    With OpenCloud, an upload of the last seconds before a crash can stay "in processing", with its content intact.
-    --set mount_options=sync prevents that, and large uploads take four times as long, or more over a line.
-  de: >-
-    Mit OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
-    --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
 proven_by: [kill-prod]
 also_changes: [kill-prod-attended, power-cycle-prod, large-upload, sweep-home-link]
 stops_service: true
 parts:
-  - {on: [primary, standby], script: mount.sh}
+  - {on: [manager], script: pod-ways.sh, when: {durable_by: flush}}
+  - on: [primary, standby]
+    script: flush.sh
+    when: {durable_by: flush}
+    packages: [haproxy, nftables, curl]
+    keys: {cluster-addresses: manager}
+    cost:
+      en: All requests pass one more proxy, and those that change data wait for one flush of the volume.
+      de: Alle Anfragen passieren einen weiteren Proxy, und solche, die Daten ändern, warten auf ein Schreiben des Volumes.
+    before:
+      en: >-
+        The service must answer without TLS on port 9200 (or --set service_port=PORT). Its connections will come from its own node,
+        which matters if it trusts only certain proxies. See docs/how-to/durable-uploads.md.
+      de: >-
+        Der Dienst muss ohne TLS auf Port 9200 antworten (oder --set service_port=PORT). Seine Verbindungen kommen danach vom eigenen Knoten;
+        das zählt, wenn er nur bestimmten Proxys vertraut. Siehe docs/how-to/durable-uploads.md.
+  - {on: [primary, standby], script: plain-mount.sh, when: {durable_by: flush}}
+  - on: [primary, standby]
+    script: mount.sh
+    when: {durable_by: mount}
+    cost:
+      en: Mount options make it wait many times. With OpenCloud 6.2 and the standby 24 ms away, a small upload took 3.5 s instead of 1.3 s.
+      de: Mit Mount-Optionen wartet er viele Male. Mit OpenCloud 6.2 und 24 ms zum Standby dauerte ein kleiner Upload 3,5 s statt 1,3 s.
+    unproven:
+      en: >-
+        With mount options and OpenCloud, an upload of the last seconds before a crash can stay "in processing", with its content intact.
+        --set mount_options=sync prevents that, and large uploads take four times as long, or more over a line.
+      de: >-
+        Mit Mount-Optionen und OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
+        --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
   - {on: [manager], script: service.sh}

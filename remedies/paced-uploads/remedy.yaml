@@ -12,6 +12,13 @@ cost:
   de: >-
     Ein Upload ist nie schneller als die Leitung zum Standby.
     Die Grenze gilt für alle Datenträger des Knotens und bremst dort große Schreibvorgänge.
+before:
+  en: >-
+    Traefik 3 ends a request whose body takes over 60 s, which is 140 MB at 20 Mbit/s. If clients send larger files in one piece,
+    raise transport.respondingTimeouts.readTimeout of its entry point.
+  de: >-
+    Traefik 3 beendet eine Anfrage, deren Inhalt länger als 60 s braucht; das sind 140 MB bei 20 Mbit/s. Senden Clients größere Dateien am Stück,
+    erhöhen Sie transport.respondingTimeouts.readTimeout seines Entry Points.
 needs: [durable-uploads]
 proven_by: [large-upload]
 parts:

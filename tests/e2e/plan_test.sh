@@ -4,7 +4,8 @@
 # usage: plan_test PROGRAM [--lab NAME] [durable_uploads] [planted]
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
-topology=$top/tests/e2e/topologies/other-names.yaml
+topology=$work/topology.yaml
+{ cat "$top/tests/e2e/topologies/other-names.yaml" && echo 'nat: true'; } >"$topology"
 unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 at_exit() { "$program" lab down --lab "$lab-plan" --purge >/dev/null 2>&1; }
@@ -40,15 +41,21 @@ durable_uploads() {
   check "its twin had the cluster's size" grep -q 'size: 96MiB' "$work/plan/twin.yaml"
   check "the twin is gone" test "$("$program" lab status --lab "$lab-plan" --json | jq .exists)" = false
   check "its commands take the step" paste 'Take the step'
-  check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
   check "users are served" eventually 20 serves
+  check "through the flush proxy" on_node curie 'curl -fkI https://localhost/status.php | grep -i x-flush-proxy'
   check "the next plan recognises it" is_now durable-uploads in-place
   check "also one that has further remedies before it" is_now durable-uploads in-place --only durable-uploads --remedies "$top/tests/e2e/remedies"
   check "a plan that reaches no node and leaves the step out" without_nodes --dry-run --only short-resync
   check "then one that reaches them" is_now durable-uploads in-place --only durable-uploads
   check "keep the commands that take it back" paste 'Roll it back'
-  check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
+  check "whole" not_seen atlas 'nft list tables | grep flush || ls -d /etc/flush-proxy || ls /etc/systemd/system/*.d/flushed.conf'
   check "users are served again" eventually 20 serves
+
+  check "files for mount options" plan_ends_with 0 --dry-run --only durable-uploads --set durable_by=mount
+  check "which take the step" paste 'Take the step'
+  check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
+  check "and take it back" paste 'Roll it back'
+  check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
 
   check "files at once for an option of DRBD" plan_ends_with 0 --dry-run --only faster-detection
   on_node atlas 'cp /etc/drbd.d/files.res /root/before.res'

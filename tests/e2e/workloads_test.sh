@@ -47,7 +47,7 @@ killed_run() {
 }
 
 moves_both() {
-  check "a plan's files" ends_well plan --cluster "$cluster" --dry-run --only pod-follows-volume --only durable-uploads || return
+  check "a plan's files" ends_well plan --cluster "$cluster" --dry-run --only pod-follows-volume --only durable-uploads --set durable_by=mount || return
   step() { "$program" lab exec --lab "$lab" -- sh "$work"/home/plan/files/*-"$1"/step.sh "$2" >"$work/step.log" 2>&1 </dev/null || { tail "$work/step.log" >&3; return 1; }; }
   tolerates='kubectl get statefulset index -o jsonpath={.spec.template.spec.tolerations} | grep unreachable'
   check "a step that unmounts the volume stops both workloads" step durable-uploads apply

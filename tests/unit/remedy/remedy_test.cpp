@@ -62,7 +62,7 @@ TEST(Remedy, AScriptRefusesAnotherNode) {
 }
 
 TEST(Remedy, TheRollbackIsInTheOppositeOrderWhileTheServiceIsStopped) {
-  const Step step = step_for("durable-uploads", four_nodes());
+  const Step step = step_for("durable-uploads", four_nodes(), {{"durable_by", "mount"}});
   std::vector<std::string> lines;
   for (const StepCommand& command : step.commands(true))
     lines.push_back(command.script->file + " " + command.action);
@@ -82,7 +82,7 @@ TEST(Remedy, TwoScriptsOnOneNodeDoNotRestoreEachOthersFiles) {
 }
 
 TEST(Remedy, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
-  const Step step = step_for("durable-uploads", four_nodes());
+  const Step step = step_for("durable-uploads", four_nodes(), {{"durable_by", "mount"}});
   EXPECT_THAT(
       pluck(step.commands(false), [](const auto& one) { return std::string(one.action); }),
       ElementsAre("prepare", "prepare", "prepare", "apply", "apply", "apply", "apply", "undo"));
