@@ -9,6 +9,7 @@ is_outdated() { [ -e "$kept/units" ] && [ ! -e /usr/local/sbin/fail-back ]; }
 in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml && ! is_outdated; }
 
 can_apply() {
+  need_debian
   command -v drbd-reactor >/dev/null || die "drbd-reactor is not installed"
   ! is_outdated || die "an earlier version of this step is in place; roll it back first"
   dpkg --compare-versions "$(drbd-reactor --version | cut -d ' ' -f 2)" ge 1.9 || die "drbd-reactor before 1.9 always fails back by itself"

@@ -33,6 +33,7 @@ parts:
         Er muss beide Knoten mit Daten über ein privates Netz oder VPN erreichen, auf Port 9200 (oder --set service_port=PORT).
   - on: [control]
     script: traefik.sh
+    restarts_pod: true
     when: {entry: traefik}
     cost:
       en: A second Traefik. An update of Traefik closes one ingress after the other for some seconds.
