@@ -94,11 +94,14 @@ struct HostFacts {
   Result<bool> has_third_vote;
   Result<std::vector<std::string>> ha_holds;  // constraints and switches that forbid a promotion
   Result<std::string> second_ingress;         // its HTTP status; "000": none
+  Result<std::string> route_keeper;           // "ok", or what is wrong
+  Result<std::string> node_dns;               // the same
   Result<std::vector<ExpiryFacts>> ingress_certificate;
   Result<std::vector<std::string>> old_steps;
   Result<std::vector<NodeContainer>> containers;
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
+  bool has_flush_proxy() const;  // of the step durable-uploads
   bool shares_its_kernel()
       const;  // a container, or a kernel that is a process: no clock of its own
 };

@@ -8,7 +8,8 @@ steps=/var/lib/ernstfall-remedies
 ha_units() {
   systemctl show -p Id,UnitFileState,ActiveState,ConditionResult,ConditionTimestampMonotonic corosync.service corosync-qnetd.service \
     pacemaker.service sbd.service drbd-reactor.service keepalived.service second-ingress.service \
-    pod-mover.service volume-label.service | awk -F = '
+    pod-mover.service volume-label.service route-keeper.service routed-address.service node-dns.service \
+    flush-rules.service flush-volume.service flush-proxy.service | awk -F = '
       function tell() {
         if (of["UnitFileState"] == "enabled" && (of["ConditionResult"] != "no" || of["ConditionTimestampMonotonic"] == 0))
           print of["Id"], of["ActiveState"]
@@ -40,6 +41,12 @@ ingress_certificate() {
   said=$(timeout 5 openssl s_client -connect 127.0.0.1:443 </dev/null 2>/dev/null | openssl x509 -noout -enddate) && echo "second-ingress ${said#*=}"
 }
 
+# The daemons of the steps renew this line every two minutes at least.
+status_of() { # DAEMON
+  status=/run/ernstfall-remedies/$1.status
+  if [ -n "$(find "$status" -mmin -5 2>/dev/null)" ]; then head -n 1 "$status"; else echo 'no report in the last five minutes'; fi
+}
+
 # Those of release 1.1.0.
 old_steps() {
   ! grep -qs -- --watch-only /usr/local/sbin/pod-mover || echo pod-follows-volume
@@ -48,7 +55,7 @@ old_steps() {
   for step in automatic-promotion/member.sh drbd-reactor/promoter.sh; do
     [ ! -e $steps/$step/units ] || [ -e /usr/local/sbin/fail-back ] || echo "${step%/*}"
   done
-  if grep -qs 'bind :443 ssl' $ingress_conf || { [ -e /etc/keepalived/address-is-here ] && [ ! -d $steps/second-ingress/keys ]; }; then
+  if grep -qs 'bind :443 ssl' $ingress_conf || { [ -e /etc/keepalived/address-is-here ] && has_unit keepalived && [ ! -d $steps/second-ingress/keys ]; }; then
     echo second-ingress
   fi
 }
@@ -63,6 +70,7 @@ tell_ha() {
   fi
   ! has_unit pacemaker || tell ha-holds pacemaker_holds
   has_unit pacemaker || ! has_unit drbd-reactor || tell ha-holds reactor_holds
+  for daemon in route-keeper node-dns; do ! has_unit $daemon || tell $daemon status_of $daemon; done
   if has_unit second-ingress; then
     tell second-ingress second_ingress
     tell ingress-certificate ingress_certificate

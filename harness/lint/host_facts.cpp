@@ -133,6 +133,10 @@ bool parse_third_vote(const std::vector<std::string>& lines) {
 
 }  // namespace
 
+bool HostFacts::has_flush_proxy() const {
+  return ha_units && ha_units->contains("flush-proxy.service");
+}
+
 bool HostFacts::shares_its_kernel() const {
   constexpr std::array<std::string_view, 10> kShared{
       "uml",    "lxc",    "lxc-libvirt", "systemd-nspawn", "docker",
@@ -203,6 +207,8 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.has_third_vote = answers.lines("votes").map(parse_third_vote);
   host.ha_holds = answers.lines("ha-holds");
   host.second_ingress = word("second-ingress");
+  host.route_keeper = word("route-keeper");
+  host.node_dns = word("node-dns");
   host.containers = read_containers(answers);
   host.old_steps = answers.lines("old-steps");
   const auto age = [&clock](const std::string& text) {

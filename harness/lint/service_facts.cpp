@@ -116,8 +116,9 @@ ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std:
   }
   const Result<HttpResponse> health_page = health.get();
   facts.health = health_page.map(status_of);
-  if (health_page)
-    facts.unhealthy = judge_page(*health_page, service.health.contains, service.health.json).detail;
+  if (!health_page) return facts;
+  facts.unhealthy = judge_page(*health_page, service.health.contains, service.health.json).detail;
+  facts.passed_flush_proxy = !health_page->header("X-Flush-Proxy").empty();
   return facts;
 }
 

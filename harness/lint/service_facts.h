@@ -20,6 +20,7 @@ struct ServiceFacts {
   std::string product = {};      // as its status page names it
   std::string version = {};
   Nanos login_took = {};
+  bool passed_flush_proxy = false;  // by a header of the health page
 };
 
 // Reads five pages, at once.

@@ -101,6 +101,35 @@ void judge_ingress_certificate(const HostFacts& host, Look& look) {
   }
 }
 
+void judge_flush_proxy(const LintFacts& facts, Look& look) {
+  const bool is_used = std::ranges::any_of(facts.hosts, &HostFacts::has_flush_proxy);
+  for (const HostFacts& host : facts.hosts) {
+    if (!facts.cluster.find_node(host.node)->has_copy()) continue;
+    look.at(host.node);
+    if (!host.ha_units && host.ha_units.error().code != Errc::unsupported)
+      look.unknown(host.ha_units.error().what);
+    else if (is_used && !host.has_flush_proxy())
+      look.found(labelled("flush-proxy.service", "disabled"),
+                 "systemctl status flush-proxy.service");
+  }
+  if (!is_used || !facts.service) return;
+  look.at({});
+  const ServiceFacts& service = *facts.service;
+  const int* status = look.need(service.health);
+  if (status == nullptr || service.passed_flush_proxy) return;
+  // An ingress that cannot reach the service answers by itself.
+  if (*status / 100 != 2)
+    look.unknown(fmt::format("{}: {}", service.config.health.path, *status));
+  else
+    look.found({Msg::lint_flush_proxy_what, {service.config.url}},
+               "nft list table ip flush_proxy  # on the Primary");
+}
+
+void judge_status(const Result<std::string>& fact, const std::string& daemon, Look& look) {
+  const std::string* status = look.need(fact);
+  if (status != nullptr && *status != "ok") look.found(*status, "journalctl -u " + daemon);
+}
+
 const LintRule kRules[] = {
     {.id = "ha.stopped",
      .severity = LintSeverity::warning,
@@ -160,6 +189,28 @@ const LintRule kRules[] = {
      .why = Msg::lint_ingress_certificate_why,
      .source = "https://letsencrypt.org/docs/integration-guide/#when-to-renew",
      .judge = judge_ingress_certificate},
+    {.id = "ha.route",
+     .severity = LintSeverity::warning,
+     .blocks_upgrade = true,
+     .title = Msg::lint_route,
+     .why = Msg::lint_route_why,
+     .source = "docs/how-to/hoster.md",
+     .judge = [](const HostFacts& host,
+                 Look& look) { judge_status(host.route_keeper, "route-keeper", look); }},
+    {.id = "ha.node-dns",
+     .severity = LintSeverity::warning,
+     .blocks_upgrade = true,
+     .title = Msg::lint_node_dns,
+     .why = Msg::lint_node_dns_why,
+     .source = "docs/how-to/k3s.md",
+     .judge = [](const HostFacts& host,
+                 Look& look) { judge_status(host.node_dns, "node-dns", look); }},
+    {.id = "ha.flush-proxy",
+     .severity = LintSeverity::error,
+     .title = Msg::lint_flush_proxy,
+     .why = Msg::lint_flush_proxy_why,
+     .source = "docs/how-to/durable-uploads.md",
+     .judge = judge_flush_proxy},
     {.id = "ha.old-steps",
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,

@@ -185,6 +185,10 @@ const LintRule kK8sRules[] = {
            const auto* nodes = look.need(k8s.nodes);
            const auto* deployments = look.need(k8s.deployments);
            if (nodes == nullptr || deployments == nullptr || nodes->size() < 2) return;
+           const auto is_on_every_node = [](const Hop& hop) {
+             return hop.kind == HopKind::dns && hop.is_node_local;
+           };
+           if (k8s.path && std::ranges::any_of(k8s.path->hops, is_on_every_node)) return;
            for (const K8sDeployment& deployment : *deployments)
              if (deployment.name == "kube-system/coredns" && deployment.replicas == 1)
                look.found("replicas: 1",

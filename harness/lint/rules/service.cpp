@@ -36,11 +36,10 @@ void judge_durable_uploads(const LintFacts& facts, Look& look) {
     if (!facts.cluster.runs_drbd(host.node)) continue;
     look.at(host.node);
     const auto* mounts = look.need(host.mounts);
-    if (mounts == nullptr) continue;
+    if (mounts == nullptr || host.has_flush_proxy()) continue;
     for (const MountFacts& mount : *mounts)
       if (mount.place == facts.cluster.drbd->mount && !mount.has("dirsync") && !mount.has("sync"))
-        look.found(mount.place, "findmnt " + shell_quote_word(mount.place) +
-                                    "  # add dirsync where it is configured");
+        look.found(mount.place);
   }
 }
 

@@ -44,6 +44,11 @@ class LintWorld {
     text.replace(at, from.size(), to);
     return true;
   }
+  void add_flush_proxy(const std::string& node) {
+    const std::string section = "== ha-units\nflush-proxy.service active\n";
+    if (!plant(node, "host", "== ha-units\n", section))
+      plant(node, "host", "== end", section + "== end");
+  }
   void lose(const std::string& node, Error why) { lost_.emplace(node, std::move(why)); }
 
   LintFacts facts() const {

@@ -72,6 +72,8 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, ha_holds),
       FACT(hosts, HostFacts, second_ingress),
       FACT(hosts, HostFacts, ingress_certificate),
+      FACT(hosts, HostFacts, route_keeper),
+      FACT(hosts, HostFacts, node_dns),
       FACT(hosts, HostFacts, old_steps),
       FACT(hosts, HostFacts, containers),
       FACT(drbd, DrbdFacts, version),
@@ -114,6 +116,8 @@ LintFacts with_defect(std::string_view rule) {
   if (rule == "drbd.quorum-of-two") world.cluster().drbd->nodes = {"prod", "mirror"};
   if (rule == "service.answers") world.service().page = world.service().health = 404;
   if (rule == "service.durable-uploads") world.plant("prod", "host", ",dirsync", "");
+  if (rule == "ha.flush-proxy")
+    for (const char* node : {"prod", "mirror"}) world.add_flush_proxy(node);
   if (rule == "service.login") world.service().login = 404;
   if (rule == "service.maintenance") world.service().maintenance = true;
   if (rule == "service.certificate") world.service().certificate_days = 3;

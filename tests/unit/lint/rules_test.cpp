@@ -66,7 +66,8 @@ TEST(LintRules, EachHasItsPlantedDefect) {
       "host.reachable",       "drbd.quorum-of-two",      "service.answers",
       "service.login",        "service.maintenance",     "service.certificate",
       "service.plain-text",   "service.durable-uploads", "upgrade.kubernetes-path",
-      "upgrade.service-path", "path.one-node",           "path.failback"};
+      "upgrade.service-path", "path.one-node",           "path.failback",
+      "ha.flush-proxy"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -156,6 +157,26 @@ TEST(LintRules, AFenceConstraintIsRightWhileTheStandbyIsBehind) {
       world.plant("prod", "host", "== ha-holds\n", "== ha-holds\ndrbd-fence-by-handler-r0-pair\n"));
   ASSERT_TRUE(world.plant("prod", "drbd", "peer-disk:UpToDate", "peer-disk:Outdated"));
   EXPECT_EQ(outcome_of(lint(world.facts(), {}), "ha.fence-constraint").state, State::passed);
+}
+
+TEST(LintRules, TheFlushProxyMustBeOnBothNodesAndOnTheUsersWay) {
+  LintWorld world("home");
+  const auto state_of = [&world](const char* rule) {
+    return outcome_of(lint(world.facts(), {}), rule).state;
+  };
+  ASSERT_TRUE(world.plant("prod", "host", ",dirsync", ""));
+  EXPECT_EQ(state_of("service.durable-uploads"), State::found);
+  world.service().passed_flush_proxy = true;
+  world.add_flush_proxy("prod");
+  EXPECT_EQ(state_of("service.durable-uploads"), State::passed);
+  EXPECT_THAT(found_on(outcome_of(lint(world.facts(), {}), "ha.flush-proxy"), "mirror"),
+              testing::ElementsAre("flush-proxy.service: disabled"));
+  world.add_flush_proxy("mirror");
+  EXPECT_EQ(state_of("ha.flush-proxy"), State::passed);
+  world.service().passed_flush_proxy = false;
+  EXPECT_EQ(state_of("ha.flush-proxy"), State::found);
+  world.service().health = 503;
+  EXPECT_EQ(state_of("ha.flush-proxy"), State::unknown);
 }
 
 TEST(LintRules, AQuorumOfTwoIsFound) {
