@@ -89,6 +89,24 @@ Status password(const LabStore& store, const Topology& topology, const std::stop
                            topology.service_user + ":" + std::string(trim(hash)) + "\n", 0600);
 }
 
+// OpenCloud keeps the cost of a hash that it is given. Its own accounts log in for each request too.
+Status opencloud_passwords(const LabStore& store, const Topology& topology,
+                           const std::stop_token& stop) {
+  if (file_exists(store.file(kOpenCloudPasswordsFile))) return {};
+  ERNSTFALL_TRY(const std::string line, read_file(store.file("password")));
+  const std::string secret(trim(line));
+  std::string settings = "IDM_ADMIN_PASSWORD=" + secret + "\n";
+  if (topology.cheap_hash) {
+    ERNSTFALL_TRY(const std::string hash,
+                  run_process_ok({{"argon2", new_secret(16), "-id", "-t", "1", "-m", "3", "-e"}, secret},
+                                 Deadline::after(std::chrono::seconds(20)), stop));
+    settings = "OC_LDAP_BIND_PASSWORD=" + secret + "\n";
+    for (const char* account : {"ADMIN", "SVC", "REVASVC", "IDPSVC"})
+      settings += fmt::format("IDM_{}_PASSWORD='{}'\n", account, trim(hash));
+  }
+  return write_file_atomic(store.file(kOpenCloudPasswordsFile), settings, 0600);
+}
+
 Status secret(const LabStore& store, const std::string& name, std::size_t length) {
   if (file_exists(store.file(name))) return {};
   return write_file_atomic(store.file(name), new_secret(length) + "\n", 0600);
@@ -116,7 +134,8 @@ Status make_secrets(const LabStore& store, const Topology& topology, const std::
   if (topology.k3s) ERNSTFALL_CHECK(secret(store, kK3sTokenFile, 32));
   if (topology.service_name.empty()) return {};
   ERNSTFALL_CHECK(certificates(store, topology, stop));
-  return password(store, topology, stop);
+  ERNSTFALL_CHECK(password(store, topology, stop));
+  return topology.runs_opencloud ? opencloud_passwords(store, topology, stop) : Status();
 }
 
 }  // namespace ernstfall

@@ -10,6 +10,7 @@
 namespace ernstfall {
 
 inline constexpr const char* kK3sTokenFile = "k3s-token";
+inline constexpr const char* kOpenCloudPasswordsFile = "opencloud-passwords";
 
 // Makes what is missing: ssh keys and known_hosts, the lab's CA and certificates, the service's
 // password (file `password`, 0600). Existing files are kept.

@@ -95,6 +95,12 @@ class BringUp {
       ERNSTFALL_CHECK(
           keep_program(kOpenCloud, {}, overlay / "usr/local/bin/opencloud", store_.name()));
       topology_.overlays.push_back(overlay);
+      if (topology_.cheap_hash)
+        options_.say("OpenCloud gets a cheap password hash, so it answers faster than as it comes");
+    }
+    if (topology_.drbd_nine) {
+      ERNSTFALL_TRY(const fs::path reactor, drbd_reactor_overlay(store_, options_.say, stop_));
+      if (!reactor.empty()) topology_.overlays.push_back(reactor);
     }
     if (topology_.k3s) {
       options_.say("Kubernetes programs");

@@ -187,11 +187,9 @@ class NodeSeed {
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/server.pem", store_.file("server.pem"), 0644));
     ERNSTFALL_CHECK(copy("etc/ssl/cloud/server.key", store_.file("server.key"), 0600));
     if (topology_.runs_opencloud) {
-      ERNSTFALL_TRY(const std::string secret, read_file(store_.file("password")));
+      ERNSTFALL_TRY(const std::string passwords, read_file(store_.file(kOpenCloudPasswordsFile)));
       add("etc/opencloud/secret.env",
-          fmt::format("IDM_ADMIN_PASSWORD={}\nOC_URL=https://{}\n", trim(secret),
-                      topology_.service_name),
-          0600);
+          fmt::format("{}OC_URL=https://{}\n", passwords, topology_.service_name), 0600);
     }
     // Read by Apache's worker processes, which are not root.
     return copy("etc/apache2/cloud.htpasswd", store_.file("htpasswd"), 0644);

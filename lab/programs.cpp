@@ -35,7 +35,8 @@ std::vector<Tool> tools_of_lab(const Topology& topology, bool as_root) {
   if (!as_root) tools.push_back({"newuidmap", "uidmap"});
   // KVM is faster but optional: on a host without it, qemu would waste 200 MB.
   if (has({MachineKind::automatic, MachineKind::uml})) tools.push_back({"patchelf", "patchelf"});
-  if (topology.has_stock_k3s() && has({MachineKind::automatic, MachineKind::uml}))
+  if (topology.cheap_hash) tools.push_back({"argon2", "argon2"});
+  if (topology.needs_nat() && has({MachineKind::automatic, MachineKind::uml}))
     tools.insert(tools.end(), {{"gcc", "gcc"},
                                {"make", "make"},
                                {"flex", "flex"},
@@ -131,6 +132,16 @@ Result<fs::path> kubernetes_programs(const LabStore& store, const Topology& topo
   if (fs::exists(fs::symlink_status(kept, ec))) argv.push_back(kept.string());
   ERNSTFALL_TRY(const std::string folder, run_lab_script(argv, say, stop));
   return folder;
+}
+
+Result<fs::path> drbd_reactor_overlay(const LabStore& store, const Say& say,
+                                      const std::stop_token& stop) {
+  const fs::path kept = store.file("drbd-reactor");
+  const fs::path named = named_program(kDrbdReactor, {});
+  if (!named.empty())
+    ERNSTFALL_CHECK(run_lab_script({"keep-reactor", named.string(), kept.string()}, say, stop));
+  std::error_code ec;
+  return fs::exists(kept, ec) ? kept : fs::path();
 }
 
 bool can_get_kubernetes() {

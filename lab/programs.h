@@ -32,6 +32,8 @@ inline constexpr ForeignProgram kK3s{"K3s", "ERNSTFALL_K3S",
                                      "https://github.com/k3s-io/k3s/releases"};
 inline constexpr ForeignProgram kOpenCloud{"OpenCloud", "ERNSTFALL_OPENCLOUD",
                                            "https://github.com/opencloud-eu/opencloud/releases"};
+inline constexpr ForeignProgram kDrbdReactor{"drbd-reactor", "ERNSTFALL_DRBD_REACTOR",
+                                             "https://github.com/LINBIT/drbd-reactor"};
 
 // Copies the program to `kept` from `named`, else from the path in its variable. With neither, an
 // existing copy is used; without one, Errc::unsupported says where to get it.
@@ -43,6 +45,9 @@ class LabStore;
 // those from conda-forge.
 Result<std::filesystem::path> kubernetes_programs(const LabStore& store, const Topology& topology,
                                                   const Say& say, const std::stop_token& stop);
+// An overlay with drbd-reactor and its drbd-utils; empty if the user has never supplied them.
+Result<std::filesystem::path> drbd_reactor_overlay(const LabStore& store, const Say& say,
+                                                   const std::stop_token& stop);
 // Whether the environment names them, or a conda client can fetch them.
 bool can_get_kubernetes();
 // Whether the lab uses the K3s binary rather than separate Kubernetes programs.

@@ -325,6 +325,10 @@ class TopologyKeys {
                 "overlays and defaults to 2GiB of memory and 768MiB of disk; or `auto`: OpenCloud "
                 "if that variable is set, with the user `admin` and at least those sizes");
     lab.runs_opencloud = runs_ == Runs::automatic ? lab.given.opencloud : runs_ == Runs::opencloud;
+    keys.boolean("cheap_hash", lab.cheap_hash,
+                 "OpenCloud checks passwords with 8 KiB of memory instead of 64 MiB, so that a "
+                 "request costs about what it costs a client with a session; needs `argon2`");
+    lab.cheap_hash = lab.cheap_hash && lab.runs_opencloud;
     if (runs_ == Runs::opencloud && lab.service_user != "admin")
       keys.refuse("user", "user: the first user of OpenCloud is \"admin\"");
     const bool floating = keys.given("address") || (keys.given("manager") && !lab.k3s);

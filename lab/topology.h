@@ -147,6 +147,7 @@ struct Topology {
   std::string service_name;
   std::string service_user;
   bool runs_opencloud = false;  // else Apache
+  bool cheap_hash = false;      // of OpenCloud's passwords
   std::string ingress;
   std::string service_address;
   std::string service_manager;
@@ -162,6 +163,7 @@ struct Topology {
     return !drbd_resource.empty() && (node == drbd_primary || node == drbd_secondary);
   }
   bool has_stock_k3s() const { return k3s && k3s->stock; }
+  bool needs_nat() const { return nat || has_stock_k3s(); }
   bool runs_k3s(std::string_view node) const;
   // Whether the service can run there. Where Kubernetes has no DRBD, its agents share a folder.
   bool serves(std::string_view node) const;

@@ -41,8 +41,8 @@ class Candidates {
                     "programs do without them: leave ERNSTFALL_K3S empty");
       ERNSTFALL_CHECK(has_memory());
       auto kernel = run_lab_script({"kernels/ensure-kernel", "uml"}, say_, stop_);
-      if (!kernel || !topology_.has_stock_k3s()) return kernel;
-      say_("kernel modules for Service addresses; the first time takes a few minutes");
+      if (!kernel || !topology_.needs_nat()) return kernel;
+      say_("kernel modules for address translation; the first time takes a few minutes");
       return run_lab_script({"kernels/with-nat", *kernel}, say_, stop_);
     }
     if (kind == MachineKind::libvirt) return kernel_for_virtual_machines();
