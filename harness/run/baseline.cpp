@@ -33,8 +33,11 @@ Nanos time_for_writes(const Scenario& fitted) {
   double rate_hz = 0;
   for (const LoadSpec& load : fitted.loads)
     if (!load.on_volume) rate_hz += load.rate_hz;
+  // A load leaves slots out while it takes turns with the probes at a slow service.
+  constexpr double kSlotsPerWrite = 2;
   const auto writes = static_cast<double>(kMinAcknowledgedWrites);
-  return rate_hz * kLongestWaitS < writes ? Nanos() : Nanos(std::llround(writes / rate_hz * 1e9));
+  if (rate_hz * kLongestWaitS < writes) return {};
+  return Nanos(std::llround(kSlotsPerWrite * writes / rate_hz * 1e9));
 }
 
 }  // namespace
