@@ -89,6 +89,9 @@ lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_ro
          COVERS harness/faults/k8s/ harness/run/recovery/steer_pods harness/run/recovery/kubelet_limits)
 lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_prod image_not_on_mirror volume_bound_to_prod
          LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
+lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
+         COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
+lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harness more_faults life_cycle own_cluster four_faults
          COVERS lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker harness/init/k3d)
 lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version

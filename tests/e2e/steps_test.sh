@@ -8,6 +8,7 @@
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/ordinary_days.sh"
+. "$top/tests/e2e/taking_steps.sh"
 need_kubernetes
 # Pacemaker resets a node that is too slow for it.
 first_on_the_processors
@@ -26,30 +27,14 @@ way=automatic-promotion
 ! on_node prod 'grep "^version: 9" /proc/drbd' || way=drbd-reactor
 at_exit() { rm -f "$work/client-runs"; }
 address=10.77.0.10
+# owner_k3s_test.sh takes the flush proxy.
+plan_options=(--set durable_by=mount)
 
-node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2"; }
-plan() { "$program" plan --cluster "$cluster" --dry-run --output "$output/plan" --set service_address=$address >"$work/plan.log" 2>&1; }
-step() { # REMEDY ACTION
-  sh "$steps"/*-"$1"/step.sh "$2" >>"$work/steps.log" 2>&1 </dev/null || { tail -n 8 "$work/steps.log" >&3; return 1; }
-}
-# "REMEDY ACTION" of each command in the instructions, from the top.
-commands_under() { sed -n "/^#* $1/,/^#/p" "$steps/README.md" | sed -nE 's#.*sh [0-9]+-([^/]*)/step\.sh (apply|undo).*#\1 \2#p'; }
-follow() { # COMMANDS
-  local remedy action
-  [ -n "$1" ] || { bad "the instructions have no commands"; return 1; }
-  while read -r remedy action; do check "$action $remedy" step "$remedy" "$action" || return; done <<<"$1"
-}
 take_all() {
   node load 'cat /etc/ssl/cloud/ingress.pem' | node dash 'install -D -m 600 /dev/stdin /etc/ssl/cloud/ingress.pem'
   follow "$(commands_under 'Take the step')" || return
   cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
 }
-ha_findings_are() { # RULE...
-  "$program" check --cluster "$cluster" --json >"$work/check.json" 2>>"$work/node.log"
-  jq -e --arg wanted "$*" '[.rules[] | select(.rule | startswith("ha."))] |
-    length > 0 and (map(select(.state == "found" or .state == "unknown") | .rule) | join(" ")) == $wanted' "$work/check.json" | grep -qx true
-}
-all_in_place() { plan && json_has "$output/plan/plan.json" 'all(.steps[]; .state == "in-place" or .state == "does-not-fit")' '[.steps[] | {remedy, state}]'; }
 serves() { on_node load 'curl -fk https://localhost/status.php'; }
 has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3" && corosync-qdevice-tool -s | grep "^State:.*Connected"'; }
 
