@@ -97,9 +97,10 @@ Status opencloud_passwords(const LabStore& store, const Topology& topology,
   const std::string secret(trim(line));
   std::string settings = "IDM_ADMIN_PASSWORD=" + secret + "\n";
   if (topology.cheap_hash) {
-    ERNSTFALL_TRY(const std::string hash,
-                  run_process_ok({{"argon2", new_secret(16), "-id", "-t", "1", "-m", "3", "-e"}, secret},
-                                 Deadline::after(std::chrono::seconds(20)), stop));
+    ERNSTFALL_TRY(
+        const std::string hash,
+        run_process_ok({{"argon2", new_secret(16), "-id", "-t", "1", "-m", "3", "-e"}, secret},
+                       Deadline::after(std::chrono::seconds(20)), stop));
     settings = "OC_LDAP_BIND_PASSWORD=" + secret + "\n";
     for (const char* account : {"ADMIN", "SVC", "REVASVC", "IDPSVC"})
       settings += fmt::format("IDM_{}_PASSWORD='{}'\n", account, trim(hash));

@@ -101,7 +101,7 @@ struct HostFacts {
   Result<std::vector<NodeContainer>> containers;
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
-  bool has_flush_proxy() const;  // of the step durable-uploads
+  bool has_flush_proxy() const;                                     // of the step durable-uploads
   bool shares_its_kernel()
       const;  // a container, or a kernel that is a process: no clock of its own
 };

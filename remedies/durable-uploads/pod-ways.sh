@@ -32,7 +32,7 @@ can_take_connections() {
   [ -z "$others" ] || die "$others also use port $service_port, and would go through the flush proxy; give them another, $otherwise"
   exposed=$(own_services | awk '$2 != "ClusterIP" {print $1; exit}')
   [ -z "$exposed" ] || die "the Service $exposed has a node port, which would get past the flush proxy; make it a ClusterIP, $otherwise"
-  [ -z "$(kube get networkpolicies -o name)" ] || die "the flush proxy would get past the NetworkPolicies of $namespace; remove them, $otherwise"
+  [ -z "$(kube get networkpolicies -o name)" ] || die "the flush proxy would get past the NetworkPolicies of ${namespace:-}; remove them, $otherwise"
   running=$(kube get pods --selector "$selector" --field-selector status.phase=Running -o 'jsonpath={.items[*].status.podIP} {.items[*].spec.hostNetwork}')
   [ -n "${running% *}" ] && command -v curl >/dev/null || return 0
   [ "${running##* }" = true ] || [ -e /sys/class/net/cni0 ] || [ -e /run/flannel/subnet.env ] ||

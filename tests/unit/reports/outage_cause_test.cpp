@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/core/json.h"
+#include "harness/lang/messages.h"
 #include "harness/path/forecast.h"
 #include "reports/analysis/path/prediction.h"
 #include "tests/mocks/synthetic_takeover.h"
