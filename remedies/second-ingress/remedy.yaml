@@ -7,8 +7,8 @@ change:
   en: give users a second route to the service, through a second ingress and an address that moves (the hoster's failover IP, or VRRP)
   de: Benutzern einen zweiten Weg zum Dienst geben, über einen zweiten Ingress und eine Adresse, die umzieht (Failover-IP des Anbieters oder VRRP)
 cost:
-  en: An address to rent.
-  de: Eine Adresse zur Miete.
+  en: An address to rent, and a second ingress to keep running.
+  de: Eine Adresse zur Miete und ein zweiter Ingress, der laufen muss.
 before:
   en: "After the step, point the service's name at the new address, and only then verify: OpenCloud calls itself by that name."
   de: "Lassen Sie nach dem Schritt den Namen des Dienstes auf die neue Adresse zeigen, und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf."

@@ -104,22 +104,23 @@ void judge_ingress_certificate(const HostFacts& host, Look& look) {
 void judge_flush_proxy(const LintFacts& facts, Look& look) {
   const bool is_used = std::ranges::any_of(facts.hosts, &HostFacts::has_flush_proxy);
   for (const HostFacts& host : facts.hosts) {
-    if (!facts.cluster.find_node(host.node)->has_copy()) continue;
+    if (!facts.cluster.runs_drbd(host.node)) continue;
     look.at(host.node);
-    if (!host.ha_units && host.ha_units.error().code != Errc::unsupported)
-      look.unknown(host.ha_units.error().what);
-    else if (is_used && !host.has_flush_proxy())
+    const bool is_known =
+        look.need(host.ha_units) != nullptr || host.ha_units.error().code == Errc::unsupported;
+    const bool has_copy = facts.cluster.find_node(host.node)->has_copy();
+    if (is_used && is_known && has_copy && !host.has_flush_proxy())
       look.found(labelled("flush-proxy.service", "disabled"),
                  "systemctl status flush-proxy.service");
   }
   if (!is_used || !facts.service) return;
   look.at({});
   const ServiceFacts& service = *facts.service;
-  const int* status = look.need(service.health);
-  if (status == nullptr || service.passed_flush_proxy) return;
+  if (!service.health) return look.unknown(service.health.error().what);
+  if (service.passed_flush_proxy) return;
   // An ingress that cannot reach the service answers by itself.
-  if (*status / 100 != 2)
-    look.unknown(fmt::format("{}: {}", service.config.health.path, *status));
+  if (*service.health / 100 != 2)
+    look.unknown(fmt::format("{}: {}", service.config.health.path, *service.health));
   else
     look.found({Msg::lint_flush_proxy_what, {service.config.url}},
                "nft list table ip flush_proxy  # on the Primary");

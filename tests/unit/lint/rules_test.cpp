@@ -166,6 +166,8 @@ TEST(LintRules, TheFlushProxyMustBeOnBothNodesAndOnTheUsersWay) {
   };
   ASSERT_TRUE(world.plant("prod", "host", ",dirsync", ""));
   EXPECT_EQ(state_of("service.durable-uploads"), State::found);
+  for (Node& node : world.cluster().nodes)
+    if (node.name == "mirror") node.roles = {"drbd-secondary"};
   world.service().passed_flush_proxy = true;
   world.add_flush_proxy("prod");
   EXPECT_EQ(state_of("service.durable-uploads"), State::passed);

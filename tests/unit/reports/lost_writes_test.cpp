@@ -102,7 +102,7 @@ TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {
   EXPECT_EQ(check_of(report, "write-order").verdict, Verdict::pass);
   EXPECT_EQ(report.cluster_class, ClusterClass::backup_like);
   EXPECT_THAT(report.why, HasSubstr("DRBD did not lose them: it kept all 150 blocks"));
-  EXPECT_THAT(report.next_steps, ::testing::Contains(HasSubstr("make the service flush")));
+  EXPECT_THAT(report.next_steps, ::testing::Contains(HasSubstr("have the volume flushed")));
   EXPECT_THAT(report.not_measured, Not(::testing::Contains(HasSubstr("block canary"))));
   EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150, order intact"));
   EXPECT_THAT(render(report, {Format::markdown}),
