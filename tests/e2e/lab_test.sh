@@ -180,10 +180,13 @@ has_delay() { # MS USUAL LATE
   jq -en --argjson by "$1" --argjson usual "$2" --argjson late "$3" '$late[1] >= $by and $late[0] <= $by + $usual[1] + 8000' >/dev/null
 }
 test_planted_delays() {
-  local usual late
+  local usual usual_promotion late
   pristine
   [ -e "$work/runs/latest" ] || ends_with_a_verdict "$program" run "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$work/runs" >"$work/run.out" 2>"$work/run.log"
   usual=$(newest_run "$work/runs")
+  # prod may be Primary before the harness has logged in again, and that time then counts towards the mount.
+  usual_promotion=$(took "$usual" promoted)
+  [ "$usual_promotion" != '[null,null]' ] || usual_promotion=$(took "$usual" mounted)
   pristine
   delays
   ends_with_a_verdict "$program" run "$top/scenarios/kill-prod.yaml" --lab "$lab" --runs "$work/late" >"$work/late.out" 2>"$work/late.log"
@@ -193,7 +196,7 @@ test_planted_delays() {
     result '.predictions[] | select(.name == "DRBD notices") | .verdict == "as predicted" and .lower_ms == 10000' "$late"
   # When both sockets are there, DRBD 8.4 waits for one ping-timeout before it calls itself connected, unless there is a
   # socket-check-timeout: 10 s, not half a second.
-  check "15 s of a slow promotion, and 10 s of a late ping, are in the time until promoted" has_delay 25000 "$(took "$usual" promoted)" "$(took "$late" promoted)"
+  check "15 s of a slow promotion, and 10 s of a late ping, are in the time until promoted" has_delay 25000 "$usual_promotion" "$(took "$late" promoted)"
   check "20 s of a slow unit are in the time until started" has_delay 20000 "$(took "$usual" started)" "$(took "$late" started)"
   check "nothing of it is in the time until power is back" has_delay 0 "$(took "$usual" 'power back')" "$(took "$late" 'power back')"
   check "nor in that until prod is reachable" has_delay 0 "$(took "$usual" 'node reachable')" "$(took "$late" 'node reachable')"
