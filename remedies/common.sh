@@ -86,21 +86,23 @@ start_unit() { # UNIT...
   systemctl -q enable "$@"
   systemctl restart "$@"
 }
-start_service() { # NAME DESCRIPTION COMMAND: from now on, and again whenever it ends
+put_unit() { # NAME DESCRIPTION RESTART-DELAY UNIT-LINE...; the lines of its section [Service] on standard input
   put "/etc/systemd/system/$1.service" <<END
 [Unit]
 Description=$2
-After=network-online.target
+$(shift 3 && printf '%s\n' "$@")
 
 [Service]
-ExecStart=$3
-SuccessExitStatus=143
+$(cat)
 Restart=always
-RestartSec=1s
+RestartSec=$3
 
 [Install]
 WantedBy=multi-user.target
 END
+}
+start_service() { # NAME DESCRIPTION COMMAND: from now on, and again whenever it ends
+  printf 'ExecStart=%s\nSuccessExitStatus=143\n' "$3" | put_unit "$1" "$2" 1s After=network-online.target
   systemctl daemon-reload
   start_unit "$1.service"
 }

@@ -39,7 +39,7 @@ start_all_pods() {
 undo() {
   [ -n "${pods:-}" ] || { service_units | xargs systemctl start; return; }
   # A pod that follows the volume finds it by itself, also where a promoter has moved it.
-  served_on=$(with_workload "$(list_workloads | head -n 1)" follows_label || cat "$kept/node" 2>/dev/null || true)
+  served_on=$(of_service_pods follows_label || cat "$kept/node" 2>/dev/null || true)
   only_on_node "$served_on" start_all_pods
   rm -f "$kept/node"
 }

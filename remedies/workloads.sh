@@ -20,6 +20,7 @@ END
   "$2"
 )
 each_workload() { for entry in $(list_workloads); do with_workload "$entry" "$1"; done; } # FUNCTION
+of_service_pods() { with_workload "$(list_workloads | head -n 1)" "$1"; } # FUNCTION
 # For a condition: `set -e` does not hold in FUNCTION.
 all_workloads() { for entry in $(list_workloads); do with_workload "$entry" "$1" || return; done; } # FUNCTION
 is_first_workload() { case ${workloads:-$entry}@ in "$entry"@*) ;; *) false ;; esac; }
@@ -33,15 +34,19 @@ can_change_workloads() {
 }
 
 node_of_pods() { kube get pods --selector "$selector" --field-selector status.phase=Running -o 'jsonpath={..nodeName}' | cut -d ' ' -f 1; }
-serving_node() { with_workload "$(list_workloads | head -n 1)" node_of_pods; }
+serving_node() { of_service_pods node_of_pods; }
 
 # The scheduler does not know which node has the volume, so all others are closed to new pods meanwhile.
 only_on_node() ( # NODE COMMAND...
   closed=$([ -z "$1" ] || kube get nodes --field-selector "spec.unschedulable=false,metadata.name!=$1" -o name)
   shift
-  # shellcheck disable=SC2086 # a list
+  # shellcheck disable=SC2016,SC2086 # the inner shell's variables, and a list
   if [ -n "$closed" ]; then
-    trap 'kube uncordon $closed >/dev/null' EXIT
+    # A script that is killed runs no trap, so systemd opens the nodes once this shell has ended.
+    read -r shell _ </proc/self/stat
+    systemd-run --quiet --collect --unit "open-nodes-$shell" --property Restart=on-failure --property RestartSec=5s \
+      sh -c 'tail --pid "$0" -f /dev/null && exec "$@"' "$shell" "$(command -v k3s)" kubectl --request-timeout=20s uncordon $closed
+    trap 'kube uncordon $closed >/dev/null && systemctl stop "open-nodes-$shell"' EXIT
     trap 'exit 1' HUP INT PIPE TERM
     kube cordon $closed >/dev/null
   fi

@@ -2,10 +2,11 @@
 # Puts HAProxy in front of the service's port, where it holds back each success until the volume is flushed.
 # It runs on both nodes with data and changes nothing in Kubernetes, so neither a failover nor an upgrade of a chart gets past it.
 
+. ./plain-http.sh
+
 folder=/etc/flush-proxy
 proxy_port=19200
 our_units="flush-rules.service flush-volume.service flush-proxy.service"
-otherwise="or use mount options with: ernstfall plan --set durable_by=mount"
 
 # The proxy answers this itself while the service is elsewhere.
 is_redirected() {
@@ -16,13 +17,6 @@ in_place() {
   is_redirected
 }
 
-# A pod of its own network is asked from the control node, which knows its address.
-answers_plain_http() {
-  for address in 127.0.0.1 "$primary_address"; do
-    ! curl -fs -m 10 -o /dev/null --noproxy '*' -H "Host: $service_host" "http://$address:$service_port$health" || return 0
-  done
-  false
-}
 # The chains of Kubernetes and Docker are no firewall of the owner's.
 firewall_names() { # PORT
   { nft list ruleset; iptables-save; } 2>/dev/null | awk '$1 == "chain" || $1 == "-A" {chain = $2} chain !~ /^(KUBE|CNI|DOCKER)/' |
@@ -39,27 +33,13 @@ can_apply() {
   [ ! -d $folder ] && [ "$action" != apply ] || return 0
   ! firewall_names "$service_port" || firewall_names $proxy_port ||
     die "the firewall has rules for port $service_port, and will see those connections on port $proxy_port; give that the same rules"
+  # A pod is asked from the control node, which knows its address.
   [ "$node" = "$primary" ] && [ -z "${pods:-}" ] && mountpoint -q "$volume" && command -v curl >/dev/null || return 0
-  answers_plain_http ||
-    die "the service does not answer $health without TLS on port $service_port; name its port with --set service_port=PORT (OpenCloud needs PROXY_TLS=false), $otherwise"
+  need_plain_http "the service" 127.0.0.1 "$primary_address"
 }
 
-put_unit() { # NAME DESCRIPTION; the lines of its section [Service] on standard input
-  put "/etc/systemd/system/$1.service" <<END
-[Unit]
-Description=$2
-After=nftables.service
-Before=k3s.service k3s-agent.service $(service_units)
-StartLimitIntervalSec=0
-
-[Service]
-$(cat)
-Restart=always
-RestartSec=200ms
-
-[Install]
-WantedBy=multi-user.target
-END
+put_proxy_unit() { # NAME DESCRIPTION; the lines of its section [Service] on standard input
+  put_unit "$1" "$2" 200ms After=nftables.service "Before=k3s.service k3s-agent.service $(service_units)" StartLimitIntervalSec=0
 }
 
 put_rules() {
@@ -72,7 +52,7 @@ define cluster_addresses = { $(cat "$keys/cluster-addresses") }
 END
   put $folder/rules.nft <rules.nft
   put $folder/keep-rules 755 <keep-rules
-  put_unit flush-rules "Leads connections to the service through the flush proxy" <<END
+  put_proxy_unit flush-rules "Leads connections to the service through the flush proxy" <<END
 ExecStartPre=/usr/sbin/nft --includepath $folder --file $folder/rules.nft
 ExecStart=$folder/keep-rules $folder
 END
@@ -86,12 +66,12 @@ apply() {
   put $folder/flush.lua <flush.lua
   put $folder/haproxy.cfg <haproxy.cfg
   put_rules
-  put_unit flush-volume "Flushes $volume for the flush proxy" <<END
+  put_proxy_unit flush-volume "Flushes $volume for the flush proxy" <<END
 Group=flush-proxy
 RuntimeDirectory=flush-volume
 ExecStart=$folder/flush-volume $volume /run/flush-volume/socket
 END
-  put_unit flush-proxy "Holds back the service's successes until $volume is flushed" <<END
+  put_proxy_unit flush-proxy "Holds back the service's successes until $volume is flushed" <<END
 User=flush-proxy
 NoNewPrivileges=yes
 LimitNOFILE=16384

@@ -3,8 +3,7 @@
 
 . ../workloads.sh
 . ./setting.sh
-
-otherwise="or use mount options with: ernstfall plan --set durable_by=mount"
+. ./plain-http.sh
 
 # shellcheck disable=SC2016 # Go templates
 own_services() { # prints "NAME TYPE ADDRESS PORT" for each port of a Service that leads to the service's port
@@ -16,7 +15,6 @@ own_services() { # prints "NAME TYPE ADDRESS PORT" for each port of a Service th
       for (i = 6; i <= NF; i++) if (!index(pod, " " $i " ")) next
       print $1, $2, $3, $4}'
 }
-of_service_pods() { with_workload "$(list_workloads | head -n 1)" "$1"; } # FUNCTION
 
 # The rules go by the port, so they would catch those too.
 # shellcheck disable=SC2016 # a Go template
@@ -37,8 +35,7 @@ can_take_connections() {
   [ -n "${running% *}" ] && command -v curl >/dev/null || return 0
   [ "${running##* }" = true ] || [ -e /sys/class/net/cni0 ] || [ -e /run/flannel/subnet.env ] ||
     die "expected K3s' own pod network, flannel; $otherwise"
-  curl -fs -m 10 -o /dev/null --noproxy '*' -H "Host: $service_host" "http://${running%% *}:$service_port$health" ||
-    die "the pod does not answer $health without TLS on port $service_port; name its port with --set service_port=PORT (OpenCloud needs PROXY_TLS=false), $otherwise"
+  need_plain_http "the pod" "${running%% *}"
 }
 can_apply() { [ -z "${pods:-}" ] || of_service_pods can_take_connections; }
 

@@ -7,6 +7,6 @@ setting_is_older=/var/lib/ernstfall-remedies/$remedy/setting-is-older
 set_on_workload() { kube set env "$workload" "$setting"; }
 set_env() {
   setting=$1
-  [ -z "${pods:-}" ] || with_workload "$(list_workloads | head -n 1)" set_on_workload
+  [ -z "${pods:-}" ] || of_service_pods set_on_workload
 }
 has_setting() { set_env --list | grep -qx OC_ASYNC_UPLOADS=false; }

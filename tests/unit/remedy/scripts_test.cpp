@@ -269,11 +269,27 @@ TEST(RemedyScripts, StartThePodAgainOnTheNodeThatHasItsVolume) {
   *cordon*) echo "$5 $6" >&2 ;;
   *scale*) echo "$7" >&2 ;;
 esac)");
+    node.tool("systemd-run", "echo armed >&2");
     return node.run("{ apply; undo; } 2>&1");
   };
   EXPECT_EQ(commands_with(""),
-            "--replicas=0\ncordon node/borg\n--replicas=1\nuncordon node/borg\n");
+            "--replicas=0\narmed\ncordon node/borg\n--replicas=1\nuncordon node/borg\n");
   EXPECT_EQ(commands_with("cloud"), "--replicas=0\n--replicas=1\n");
+}
+
+TEST(RemedyScripts, OpenTheNodesAgainEvenIfTheyAreKilled) {
+  StandIn node("pod-follows-volume", "mover.sh");
+  node.tool("k3s", R"(case $* in
+  *'get nodes'*) echo node/borg ;;
+  *nodeName*) echo atlas ;;
+  *'-o name') echo deployment.apps/cloud ;;
+  *cordon*) echo "$*" | grep -o '[a-z]*cordon.*' >&3 ;;
+esac)");
+  node.tool("systemd-run", R"(until [ "$1" = sh ]; do shift; done; "$@" &)");
+  EXPECT_EQ(
+      node.run(
+          R"(roll_all_back() { kill -KILL "$shell"; }; { undo || true; } 3>&1 >/dev/null 2>&1 | cat)"),
+      "cordon node/borg\nuncordon node/borg\n");
 }
 
 // What one round of pod-mover changes. borg gets the volume just after the nodes were listed.
