@@ -8,11 +8,12 @@ drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 768MiB
        version: auto, diskless: [load], quorum: majority}
 k3s: {server: load, agents: [prod, mirror, dash], stock: {traefik: [load], coredns: [load]}}
 service: {name: cloud.lab.test, user: einstein, ingress: load, runs: auto, cheap_hash: true}
+# User-mode kernels get processors in this order. On two, the service has one on either node, and the entries share the other.
 nodes:
   prod:   {address: 10.77.0.11, memory: 1GiB, roles: [drbd-primary, service]}
+  load:   {address: 10.77.0.13, memory: 2GiB, roles: [ingress, control]}
   mirror: {address: 10.77.0.12, memory: 3GiB, roles: [drbd-secondary, service], labels: {fenceable: "false"}}
   dash:   {address: 10.77.0.14, memory: 1GiB, roles: [monitoring]}
-  load:   {address: 10.77.0.13, memory: 2GiB, roles: [ingress, control]}
 sites:
   home: {nodes: [mirror], round_trip: 24ms, out: 20Mbit, in: 50Mbit}
 hoster: {address: 10.78.0.10}

@@ -4,21 +4,16 @@
 #   fails_before  take  "control_off SECONDS"  k3s_restarts  follows_upgrade  roll_back      in this order; by default all
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$top/tests/e2e/taking_steps.sh"
 need_kubernetes
 first_on_the_processors
 topology=${topology:-$top/tests/e2e/topologies/two-entries.yaml} look_max=240
 unset ERNSTFALL_OPENCLOUD
 bring_lab_up
-cluster=$files/cluster.yaml
+cluster=$files/cluster.yaml output=$work steps=$work/plan/files plan_options=()
 host=cloud.lab.test address=10.77.0.10 load=10.77.0.13 dash=10.77.0.14
 
-node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2" </dev/null; }
 power() { "$program" lab power --lab "$lab" load "$1" >>"$work/node.log" 2>&1; } # on|off
-plan() { "$program" plan --cluster "$cluster" --dry-run --output "$work/plan" --set service_address=$address >"$work/plan.log" 2>&1; }
-step() { # ACTION
-  [ -d "$work/plan" ] || plan || { tail "$work/plan.log" >&3; return 1; }
-  sh "$work"/plan/files/*-second-ingress/step.sh "$1" >"$work/step.log" 2>&1 </dev/null || { tail -n 12 "$work/step.log" >&3; return 1; }
-}
 
 # Each is a new connection, so one that is sent to a dead pod shows.
 request() { echo "curl -fsk -m 4 -o /dev/null --resolve $host:443:$1 https://$host/health"; } # ADDRESS
@@ -55,10 +50,11 @@ fails_before() {
 
 take() {
   settings >"$work/before"
-  check "the step is taken" step apply || return
-  check "and in place" step check
+  check "a plan's files" plan || return
+  check "the step is taken" step second-ingress apply || return
+  check "and in place" step second-ingress check
   check "everything answers" eventually 60 everything_answers 5
-  "$program" check --cluster "$work"/plan/files/*-second-ingress/cluster.yaml >"$work/check.txt" 2>&1
+  "$program" check --cluster "$steps"/*-second-ingress/cluster.yaml >"$work/check.txt" 2>&1
   sed -n "/^What each node's loss/,/^$/p" "$work/check.txt" | tee "$work/losses" >&3
   check "check knows that load is still the API" grep -q 'load .*the Kubernetes API' "$work/losses"
   check "and that no node takes Traefik or DNS along" fails grep -qE 'Traefik|DNS' "$work/losses"
@@ -90,7 +86,7 @@ k3s_restarts() {
   # K3s applies its manifests some time after it has started.
   check "K3s has applied its manifests again" eventually 200 on_node load '[ -x /usr/local/lib/kubernetes/kubelet ] ||
     journalctl _SYSTEMD_INVOCATION_ID=$(systemctl show -P InvocationID k3s) | grep "Applied manifest at.*rolebindings"'
-  check "the step is still in place" step check
+  check "the step is still in place" step second-ingress check
   check "and everything answers" eventually 60 everything_answers 10
 }
 
@@ -108,7 +104,7 @@ follows_upgrade() {
 
 is_as_before() { settings | diff "$work/before" - >"$work/difference"; }
 roll_back() {
-  check "the step is rolled back" step undo || return
+  check "the step is rolled back" step second-ingress undo || return
   check "Traefik and DNS are as before" eventually 60 is_as_before || cat "$work/difference" >&3
   check "load serves" eventually 120 as_user "$(request $load)"
   check "and the name leads there again" eventually 60 on_node prod "$(lookup $host $load)"

@@ -2,7 +2,8 @@
 # owner_k3s_test: the steps of a plan on the owner's whole combination, and the same faults before and after them.
 # usage: owner_k3s_test PROGRAM [--lab NAME --output FOLDER] CASE...     FOLDER keeps the cluster file, the plan and the runs
 #   "take REMEDY..."  "roll_back REMEDY..."  take_all  from_mount_options
-#   "upload_times LABEL [video]"  "flush_is_cheap LABEL LABEL"  "cuts COUNT lose_nothing|lose_some"  proxy_is_watched
+#   "upload_times LABEL [video]"  "flush_is_cheap LABEL LABEL"  with_and_without_flush
+#   "cuts COUNT lose_nothing|lose_some"  proxy_is_watched
 #   "as_it_is FAULT..."  "by_itself FAULT..."     with the faults of scenario_of()
 # It runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD, ERNSTFALL_DRBD9 and ERNSTFALL_DRBD_REACTOR name, and stand-ins otherwise.
 set -uo pipefail
@@ -29,16 +30,15 @@ has_promoter() { on_node mirror 'systemctl is-enabled drbd-reactor'; }
 entry_address() { if grep -qF $address "$cluster"; then echo $address; else echo 10.77.0.13; fi; }
 
 take() { # REMEDY...
-  check "a plan's files" plan --only "$(IFS=,; echo "$*")" && take_listed
+  check "a plan's files" plan --only "$(IFS=,; echo "$*")" && take_listed && is_served_after taken
 }
-take_all() { check "a plan's files" plan --without third-vote && take_listed && check "check is content" eventually 180 ha_findings_are; }
-take_listed() {
-  follow "$(commands_under 'Take the step')" || return
-  cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
-  check "users are served" eventually 180 client write put taken
+take_all() {
+  check "a plan's files" plan --without third-vote && take_listed && is_served_after taken &&
+    check "check is content" eventually 180 ha_findings_are
 }
+is_served_after() { check "users are served" eventually 180 client write put "$1"; } # FILE-NAME
 roll_back() { # REMEDY...
-  follow "$(printf '%s undo\n' "$@")" && check "users are served" eventually 180 client write put rolled-back
+  follow "$(printf '%s undo\n' "$@")" && is_served_after rolled-back
 }
 
 has_mount_options() { on_node prod 'grep drbd /proc/mounts | grep dirsync'; }
@@ -62,7 +62,8 @@ proxy_is_watched() {
   plant prod 'systemctl stop flush-rules && nft "delete table ip flush_proxy; delete table inet flush_proxy" && ss -K sport = 19200'
   check "it finds users who get past the proxy" eventually 120 ha_findings_are ha.stopped ha.flush-proxy
   plant prod 'systemctl start flush-rules && nft delete table ip flush_proxy'
-  check "rules that are deleted come back" eventually 60 ha_findings_are
+  check "rules that are deleted come back, even right after the start" eventually 30 has_flush_proxy
+  check "and check is content again" eventually 60 ha_findings_are
 }
 
 # Shipped scenarios, with faults that last longer than the cluster needs to get over them.

@@ -32,8 +32,7 @@ plan_options=(--set durable_by=mount)
 
 take_all() {
   node load 'cat /etc/ssl/cloud/ingress.pem' | node dash 'install -D -m 600 /dev/stdin /etc/ssl/cloud/ingress.pem'
-  follow "$(commands_under 'Take the step')" || return
-  cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
+  take_listed
 }
 serves() { on_node load 'curl -fk https://localhost/status.php'; }
 has_third_vote() { on_node "$1" 'corosync-quorumtool -s | grep -x "Total votes: *3" && corosync-qdevice-tool -s | grep "^State:.*Connected"'; }

@@ -13,6 +13,10 @@ follow() { # COMMANDS
   [ -n "$1" ] || { bad "the instructions have no commands"; return 1; }
   while read -r remedy action; do check "$action $remedy" step "$remedy" "$action" || return; done <<<"$1"
 }
+take_listed() { # and go on with the cluster file that the last step brings
+  follow "$(commands_under 'Take the step')" || return
+  cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
+}
 ha_findings_are() { # RULE...
   "$program" check --cluster "$cluster" --json >"$work/check.json" 2>>"$work/node.log"
   jq -e --arg wanted "$*" '[.rules[] | select(.rule | startswith("ha."))] |

@@ -45,6 +45,20 @@ flush_is_cheap() { # LABEL-WITHOUT LABEL-WITH
   check "a photo at most 1.5 times its time on the line: $(added_s "$@" photo)" holds "$(added_s "$@" photo) <= 1.5 * $photo_on_line_s"
 }
 
+# By turns, so that a change in this machine's speed hits both alike. With that header the proxy takes an upload for the service's own.
+with_and_without_flush() { # writes OUTPUT/flushed.small and OUTPUT/passed.small
+  local number kind
+  head -c 4096 /dev/urandom >"$work/small"
+  for number in $(seq 21); do
+    node prod 'sync -f /srv/cloud'
+    client time "flushed-$EPOCHSECONDS-$number" "$work/small" >&4 || bad "an upload failed"
+    node prod 'sync -f /srv/cloud'
+    client time "passed-$EPOCHSECONDS-$number" "$work/small" -H 'baggage: flush-proxy=prod' || bad "an upload failed"
+  done 4>"$output/flushed.small" >"$output/passed.small"
+  for kind in passed flushed; do say "$kind: median $(median <"$output/$kind.small") s of: $(xargs <"$output/$kind.small")"; done
+  check "the flush adds at most 0.4 s" holds "$(median <"$output/flushed.small") - $(median <"$output/passed.small") <= 0.4"
+}
+
 # Takes the `steps` or the `restore` of the cluster file's runbook, without the harness.
 by_hand() { # steps|restore
   if has_promoter; then
@@ -61,17 +75,19 @@ by_hand() { # steps|restore
 serves_from() { on_node "$1" 'mountpoint /srv/cloud' && client write put "is-served-$EPOCHSECONDS"; } # NODE
 
 cut_after() { # WAY: appends to acknowledged and to unreadable
-  local log=$work/cut$EPOCHSECONDS name
+  local log=$work/cut$EPOCHSECONDS name found
   check "prod serves, with a second copy" eventually 300 is_ready_for_a_cut || return
   check "power is cut right after a $1" client until_cut "$1" "$log" "$program" lab power prod off --lab "$lab" || return
   by_hand steps
   check "mirror serves" eventually 240 serves_from mirror || return
-  "$program" lab power prod on --lab "$lab" >>"$work/node.log" 2>&1
+  # Before prod boots, which takes mirror's processor. Only an answer counts, good or bad.
   while read -r name; do
+    found=$(client state_of "$name") || { bad "no answer for $name"; return 1; }
     echo "$name" >>"$work/acknowledged"
-    client is_readable "$name" || echo "$name" >>"$work/unreadable"
+    [ "$found" = readable ] || echo "$name: $found" >>"$work/unreadable"
   done <"$log"
-  say "so far $(wc -l <"$work/unreadable") of $(wc -l <"$work/acknowledged") are unreadable $(xargs <"$work/unreadable")"
+  say "so far $(wc -l <"$work/unreadable") of $(wc -l <"$work/acknowledged") are unreadable $(paste -sd , "$work/unreadable")"
+  "$program" lab power prod on --lab "$lab" >>"$work/node.log" 2>&1
   check "prod has all data again" eventually 600 has_two_copies && check "the failback" by_hand restore
 }
 has_two_copies() { on_node mirror 'drbdadm status r0 | grep -c disk:UpToDate | grep -x 2 && ! drbdadm status r0 | grep connection:'; }
