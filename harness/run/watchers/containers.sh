@@ -7,7 +7,12 @@
 # Looks twice a second, and starts no program unless something has changed.
 running=' '
 looks=0
-while :; do
+# Starting `sleep` twice a second took a tenth of an emulated node's processor.
+ticks() {
+  ! command -v perl >/dev/null || exec perl -e '$| = 1; select undef, undef, undef, 0.5 while print "\n"'
+  while echo; do sleep 0.5; done
+}
+ticks | while read -r _; do
   now=' ' changed=
   for folder in /run/k3s/containerd/io.containerd.runtime.v2.task/k8s.io/* /run/containerd/io.containerd.runtime.v2.task/k8s.io/*; do
     [ -r "$folder/init.pid" ] || continue
@@ -40,5 +45,4 @@ while :; do
   [ -z "$changed" ] || looks=0
   [ $((looks % 6)) -ne 0 ] || echo "= $(date +%s%N)"
   looks=$((looks + 1))
-  sleep 0.5
 done
