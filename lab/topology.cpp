@@ -1,8 +1,6 @@
 // topology: strict decoding of a topology file.
 #include "lab/topology.h"
 
-#include <arpa/inet.h>
-
 #include <algorithm>
 #include <array>
 #include <cctype>
@@ -12,6 +10,7 @@
 
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/text.h"
+#include "lab/ipv4.h"
 #include "lab/k3d/k3d_key.h"
 #include "lab/stock_k3s.h"
 #include "lab/topology_drbd.h"
@@ -49,46 +48,6 @@ bool is_service_unit(const std::string& name) {
          name.find_first_not_of(
              "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
              "@:_.-") == std::string::npos;
-}
-
-// Follows Debian policy, which also keeps commas out of mmdebstrap's package list.
-
-std::optional<std::uint32_t> parse_ipv4(const std::string& text) {
-  in_addr address{};
-  if (::inet_pton(AF_INET, text.c_str(), &address) != 1) return std::nullopt;
-  return ntohl(address.s_addr);
-}
-
-struct Network {
-  std::uint32_t base;
-  std::uint32_t hosts;  // addresses, network and broadcast included
-  bool contains(std::uint32_t address) const { return address - base < hosts; }
-  bool has_host(std::uint32_t address) const {
-    return address > base && address < base + hosts - 1;
-  }
-};
-
-// Must end in .0, because the host's address is formed by replacing the last number with 1.
-std::optional<Network> parse_network(const std::string& text) {
-  const std::size_t slash = text.find('/');
-  if (slash == std::string::npos) return std::nullopt;
-  const auto base = parse_ipv4(text.substr(0, slash));
-  const std::string length = text.substr(slash + 1);
-  int bits = 0;
-  const auto [end, ec] = std::from_chars(length.data(), length.data() + length.size(), bits);
-  if (!base || ec != std::errc() || end != length.data() + length.size() || bits < 8 || bits > 29)
-    return std::nullopt;
-  const std::uint32_t hosts = 1U << (32U - static_cast<unsigned>(bits));
-  if (*base % hosts != 0 || *base % 256 != 0) return std::nullopt;
-  return Network{*base, hosts};
-}
-
-bool is_private_ipv4(std::uint32_t address) {
-  return std::ranges::any_of(std::array{"10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16"},
-                             [address](const char* text) {
-                               const auto range = parse_network(text);
-                               return range && range->contains(address);
-                             });
 }
 
 // A rough pattern for editors; check_address() does the real check.
@@ -404,7 +363,7 @@ class TopologyKeys {
   FixedSizes fixed_;
   Runs runs_ = Runs::apache;
   MachineKind machines_ = MachineKind::automatic;
-  std::optional<Network> network_;
+  std::optional<Ipv4Network> network_;
   std::set<std::string> addresses_;
 };
 
