@@ -1,7 +1,5 @@
 // program: the command line; maps every outcome to an exit code.
 #include <fmt/core.h>
-#include <sys/stat.h>
-#include <unistd.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
@@ -11,6 +9,7 @@
 #include "harness/cli/command.h"
 #include "harness/cli/usage_error.h"
 #include "harness/core/text.h"
+#include "harness/launch/output_guard.h"
 #include "harness/launch/signals.h"
 #include "harness/launch/trace_option.h"
 
@@ -26,8 +25,8 @@ namespace {
 
 constexpr const char* kFooter = R"(
 Exit codes: 0 pass, 1 expectation violated, 2 inconclusive, 3 DIRTY (something may still be broken on a
-node), 64 usage, 69 cluster or lab unreachable or not fit, 70 internal error, 130/143 interrupted, after
-healing.
+node), 64 usage, 69 cluster or lab unreachable or not fit, 70 internal error, over 128 stopped by a
+signal, after healing.
 
 Examples:
   ernstfall lab up
@@ -86,20 +85,11 @@ int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   return static_cast<int>(exit_code_after_signals(context.exit_code));
 }
 
-// In a file that takes both, a message would otherwise land in the middle of a buffered word.
-void keep_output_in_order() {
-  struct stat out {};
-  struct stat err {};
-  if (::fstat(STDOUT_FILENO, &out) == 0 && ::fstat(STDERR_FILENO, &err) == 0 &&
-      out.st_dev == err.st_dev && out.st_ino == err.st_ino)
-    (void)std::setvbuf(stdout, nullptr, _IOLBF, 0);
-}
-
 }  // namespace
 
 int run_program(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   try {
-    keep_output_in_order();
+    guard_output();
     look_for_system_programs();
     return run(argc, argv, commands);
   } catch (const std::exception& error) {  // what is not caught elsewhere

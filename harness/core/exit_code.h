@@ -13,7 +13,9 @@ enum class ExitCode : int {
   usage = 64,
   unreachable = 69,
   internal = 70,
+  hung_up = 129,      // SIGHUP, after healing
   interrupted = 130,  // SIGINT, after healing
+  pipe_closed = 141,  // SIGPIPE, after healing
   terminated = 143,   // SIGTERM, after healing
 };
 

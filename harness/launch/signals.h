@@ -1,5 +1,5 @@
-// signals: the first SIGINT or SIGTERM stops and heals; the second gives up waiting. SIGUSR1 undoes
-// the active faults and continues.
+// signals: SIGINT, SIGTERM, SIGHUP or a closed pipe stops and heals; a later SIGINT gives up
+// waiting. SIGUSR1 undoes the active faults and continues.
 #pragma once
 
 #include <cstdint>
@@ -15,10 +15,10 @@ namespace ernstfall {
 std::stop_token stop_on_signals();
 // How often SIGUSR1 came; for RunOptions::undo_requests.
 std::uint64_t undo_now_requests();
-// What to print at the second signal ("ernstfall heal runs/..."), after which only the keeper
+// What to print on giving up ("ernstfall heal runs/..."), after which only the keeper
 // heals.
 void set_heal_hint(const std::string& hint);
-// 130 or 143 when a signal ended the command, unless the cluster is dirty; else `code`.
+// 128 plus the number of the signal that ended the command, unless the cluster is dirty; else `code`.
 ExitCode exit_code_after_signals(ExitCode code);
 
 }  // namespace ernstfall
