@@ -14,9 +14,9 @@
 namespace ernstfall {
 namespace {
 
-Judgement wrong_status(const HttpResponse& response) {
+Judgement wrong_status(const HttpResponse& response, std::string_view expected) {
   if (is_turned_away(response)) return {Outcome::missed, status_words(kTooManyRequests)};
-  return {Outcome::failed, status_words(response.status)};
+  return {Outcome::failed, status_words(response.status, expected)};
 }
 
 }  // namespace
@@ -35,7 +35,7 @@ Nanos retry_after(const HttpResponse& response) {
   return std::chrono::seconds(std::clamp(seconds, 1, kLongestSeconds));
 }
 
-std::string status_words(int status) {
+std::string status_words(int status, std::string_view expected) {
   switch (status) {
     case 401:
       return "the credentials were refused";
@@ -64,7 +64,8 @@ std::string status_words(int status) {
     case 507:
       return "no space left";
     default:
-      return status >= 300 && status < 400 ? "redirected" : "not the status that belongs here";
+      return status >= 300 && status < 400 ? "redirected"
+                                           : fmt::format("HTTP {}, expected {}", status, expected);
   }
 }
 
@@ -80,7 +81,7 @@ Judgement judge_no_answer(const HttpResponse& response) {
 Judgement judge_page(const HttpResponse& response, std::string_view contains,
                      std::string_view json) {
   if (!response.completed()) return judge_no_answer(response);
-  if (response.status != 200) return wrong_status(response);
+  if (response.status != 200) return wrong_status(response, "200");
   if (response.body.find(contains) == std::string::npos && !json_has_text(response.body, contains))
     return {Outcome::failed, fmt::format("the page does not contain {}", contains)};
   const std::string missing = missing_in_json(response.body, json);
@@ -92,7 +93,7 @@ Judgement judge_known_file(const HttpResponse& response, std::size_t size,
   if (!response.completed()) return judge_no_answer(response);
   if (response.status == 425) return {Outcome::degraded, status_words(425)};
   if (response.status == 404) return {Outcome::failed, "the known file is gone"};
-  if (response.status != 200) return wrong_status(response);
+  if (response.status != 200) return wrong_status(response, "200");
   if (response.body.size() != size)
     return {Outcome::failed, fmt::format("the known file differs: {} bytes instead of {}",
                                          response.body.size(), size)};
@@ -110,7 +111,7 @@ Judgement judge_stored(const HttpResponse& response) {
     return judge_no_answer(response);
   }
   if (response.status == 201 || response.status == 204) return {Outcome::ok, {}};
-  return wrong_status(response);
+  return wrong_status(response, "201 or 204");
 }
 
 std::optional<bool> says_maintenance(std::string_view status_page) {

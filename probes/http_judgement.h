@@ -39,7 +39,7 @@ std::optional<bool> says_maintenance(std::string_view status_page);
 // For Sample::code.
 std::int32_t code_of(const HttpResponse& response);
 // Explains an unexpected status: "no space left" for 507.
-std::string status_words(int status);
+std::string status_words(int status, std::string_view expected = "a success");
 
 constexpr int kUnauthorized = 401;
 constexpr int kTooManyRequests = 429;

@@ -53,7 +53,8 @@ class Turn {
     // Only the last piece creates the file: an incomplete upload is certainly not stored.
     if (!response.completed()) return last ? judge_stored(response) : judge_no_answer(response);
     if (response.status != (url_.empty() ? 201 : 204))
-      return Judgement{Outcome::failed, status_words(response.status)};
+      return Judgement{Outcome::failed,
+                       status_words(response.status, url_.empty() ? "201" : "204")};
     if (url_.empty()) {
       url_ = same_service(upload_->request.url, response.header("Location"));
       if (url_.empty()) return Judgement{Outcome::failed, "no place for the pieces was named"};

@@ -74,7 +74,9 @@ Result<Text> see_upload(const NodeSet& nodes, const ServiceHolds& wanted,
   ERNSTFALL_TRY(const HttpResponse response, http->perform(std::move(request), stop));
   if (!response.completed() || response.status != (wanted.is_there ? 200 : 404))
     return fail(Errc::protocol, "asked for the large file: {}",
-                response.completed() ? status_words(response.status) : response.error);
+                response.completed()
+                    ? status_words(response.status, wanted.is_there ? "200" : "404")
+                    : response.error);
   const auto bytes = parse_number<std::uint64_t>(response.header("Content-Length"));
   return with_note(describe(Observation(wanted)),
                    wanted.is_there && bytes ? format_bytes(*bytes) : "");

@@ -48,9 +48,13 @@ std::string starting_kubernetes(const NodeState& node) {
   return {};
 }
 
-bool kubernetes_hangs(const NodeState& node) {
+// Empty: it answers, if only that this key may not ask.
+std::string silent_api(const NodeState& node) {
   const auto said = node.sections.find("kubernetes");
-  return said != node.sections.end() && trim(said->second) == "the API does not answer in time";
+  if (said == node.sections.end() || !said->second.starts_with(kSilentApi) ||
+      said->second.find("orbidden") != std::string::npos)
+    return {};
+  return std::string(trim(said->second.substr(kSilentApi.size())));
 }
 
 Status check_health(const ClusterState& state, const Cluster& cluster) {
@@ -72,10 +76,9 @@ Status check_health(const ClusterState& state, const Cluster& cluster) {
   for (const auto& [name, node] : state.nodes)
     if (const std::string unit = starting_kubernetes(node); !unit.empty())
       trouble += "\n  " + name + ": Kubernetes is still starting (" + unit + ")";
-    else if (kubernetes_hangs(node))
-      trouble += "\n  " + name +
-                 ": the Kubernetes API does not answer in time; if the node is only slow, raise "
-                 "time_scale in the cluster file";
+    else if (const std::string how = silent_api(node); !how.empty())
+      trouble += fmt::format("\n  {}: the Kubernetes API does not answer{}", name,
+                             how.starts_with(':') ? how : " " + how + kIfOnlySlow);
   if (trouble.empty())
     if (const std::string why = redundancy_trouble(state, cluster); !why.empty())
       trouble += "\n  not every replica is up to date: " + why;

@@ -6,7 +6,7 @@
 # device goes on.
 confirm() {
   find_name || no "$device is not there"
-  dd if="/dev/mapper/$name" of=/dev/null bs=4096 count=1 iflag=direct >/dev/null 2>&1 &
+  "$dd" if="/dev/mapper/$name" of=/dev/null bs=4096 count=1 iflag=direct >/dev/null 2>&1 &
   reader=$!
   sleep 2
   state=$(awk '{print $3}' "/proc/$reader/stat" 2>/dev/null)

@@ -1,6 +1,7 @@
 #!/bin/sh
 # mapper: wraps the table of a device-mapper device while it is in use, and restores it.
 . ./owners.sh
+. ../direct_io.sh
 . ../device_mapper.sh
 
 # $1 device; $2 target, or "suspend"; $3 module; $4... of the fault
@@ -11,7 +12,7 @@ find_name() { name=$(dm info -c --noheadings -o name "$device" 2>/dev/null); [ -
 # One block from a place that is not always the same, past every cache.
 read_once() { # SECONDS
   sectors=$(cat "/sys/dev/block/$(field major):$(field minor)/size")
-  timeout -s KILL "$1" dd if="/dev/mapper/$name" of=/dev/null bs=4096 count=1 iflag=direct \
+  timeout -s KILL "$1" "$dd" if="/dev/mapper/$name" of=/dev/null bs=4096 count=1 iflag=direct \
     skip=$(($(date +%s%N) / 1000 % (sectors / 8))) 2>&1
 }
 drbd_on_it() { # the resources of DRBD whose data is on the device
@@ -33,6 +34,7 @@ ready() {
   strange=$(dm table "$name" | awk '$3 != "linear" {print $3; exit}')
   [ -z "$strange" ] || no "$device has a table of kind \"$strange\": only linear ones can be wrapped"
   [ "$target" = suspend ] || dmsetup targets | grep -q "^$target " || modprobe -qn "$module" || no "this kernel has no $module"
+  need_direct_read "$device"
   part=$(node_part_on "$(field major):$(field minor)")
   [ -z "$part" ] || no "$part of the node is on $device"
   for r in $(drbd_on_it); do

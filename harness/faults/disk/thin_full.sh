@@ -2,6 +2,7 @@
 # thin_full: a thin volume of our own takes every free block of its pool.
 # shellcheck disable=SC2046 # lists are split into words
 . ./owners.sh
+. ../direct_io.sh
 
 # $1 a pool or a volume (vg0/pool, /dev/vg0/data), or a mount point; $2 bytes that may be written
 # The kernel's line of a pool: start, length, thin-pool, transaction, used/all of metadata (4 KiB
@@ -105,7 +106,7 @@ apply() {
     no "lvcreate makes no volume in $vg/$pool: $(tail -n 1 "$keep/why")"
   place=0 round=0
   while more=$(data_free); [ "${more:-0}" -gt 0 ] && [ $round -lt 4 ]; do
-    timeout -s KILL $((540 * time_scale)) dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$bytes" seek=$place count="$more" oflag=direct conv=notrunc 2>"$keep/why"
+    timeout -s KILL $((540 * time_scale)) "$dd" if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$bytes" seek=$place count="$more" oflag=direct conv=notrunc 2>"$keep/why"
     place=$((place + more)) round=$((round + 1))
   done
   [ "$(data_free)" = 0 ] || no "$(data_free) blocks of $vg/$pool are still free: $(tail -n 1 "$keep/why")"
@@ -123,7 +124,7 @@ confirm() {
   echo "$percent" | awk '{exit !($1 >= 100)}' || no "lvs: $percent % of $vg/$pool are used"
   case $(pool_line) in
     *error_if_no_space*)
-      why=$(timeout -s KILL $((30 * time_scale)) dd if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$(block_bytes)" seek="$all" count=1 oflag=direct conv=notrunc 2>&1) &&
+      why=$(timeout -s KILL $((30 * time_scale)) "$dd" if=/dev/zero of="/dev/mapper/$(dm_name "$vg" "$mark")" bs="$(block_bytes)" seek="$all" count=1 oflag=direct conv=notrunc 2>&1) &&
         no "a block more could be written"
       case $why in
         *'No space left'*|*'Input/output error'*) what=$(echo "$why" | head -n 1 | sed 's/.*: //') ;;

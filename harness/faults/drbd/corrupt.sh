@@ -1,9 +1,10 @@
 #!/bin/sh
 # corrupt: inverts blocks of the backing disk below DRBD.
 . ./resource.sh
+. ../direct_io.sh
 
-block() { dd if="$disk" bs=4096 skip="$1" count=1 iflag=direct status=none; }
-put_block() { dd of="$disk" bs=4096 seek="$1" count=1 oflag=direct conv=notrunc,fsync status=none; }
+block() { "$dd" if="$disk" bs=4096 skip="$1" count=1 iflag=direct status=none; }
+put_block() { "$dd" of="$disk" bs=4096 seek="$1" count=1 oflag=direct conv=notrunc,fsync status=none; }
 wrong_sectors() { # how many sectors are as we left them
   n=0
   while read -r b; do
@@ -28,6 +29,7 @@ ready() {
   drbd_ready
   need dd coreutils
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; only a Secondary's disk can be corrupted: what a file system holds in memory cannot be put back"
+  need_direct_read "$(drbdadm sh-ll-dev "$res" | head -n 1)"
 }
 
 # $2: how many blocks of 4 KiB, spread over the disk's data. Each bit of them is inverted.

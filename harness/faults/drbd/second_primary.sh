@@ -1,11 +1,14 @@
 #!/bin/sh
 # second_primary: a Secondary is cut off and made Primary; the way back throws away what it wrote.
 . ./resource.sh
+. ../direct_io.sh
 
 ready() {
   drbd_ready
   [ "$(values resource role)" = Secondary ] || no "$res is $(values resource role) here; name the Secondary: what is written there is thrown away afterwards"
   case $(values connection role) in *Primary*) ;; *) no "the peer of $res is not Primary: there would be no second one" ;; esac
+  below=$(drbdadm sh-ll-dev "$res" | head -n 1)
+  [ ! -b "$below" ] || need_direct_read "$below"
 }
 
 # $2: yes when the data is outdated first, so that only force helps. A write, of what is there
@@ -23,8 +26,8 @@ apply() {
     drbdadm primary "$res" || no "$res cannot be promoted"
   fi
   dev=$(drbdadm sh-dev "$res" | head -n 1)
-  dd if="$dev" of="$keep/block" bs=4096 count=1 iflag=direct status=none &&
-    dd if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none ||
+  "$dd" if="$dev" of="$keep/block" bs=4096 count=1 iflag=direct status=none &&
+    "$dd" if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none ||
     no "$dev cannot be written"
 }
 
@@ -34,7 +37,7 @@ confirm() {
   [ "$n" = 0 ] || no "$n TCP connections of $res still stand"
   dev=$(drbdadm sh-dev "$res" | head -n 1)
   [ -s "$keep/block" ] || no "nothing was written here yet"
-  dd if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none || no "$dev cannot be written"
+  "$dd" if="$keep/block" of="$dev" bs=4096 count=1 oflag=direct conv=notrunc,fsync status=none || no "$dev cannot be written"
   say "$res is Primary and cut off, and $dev takes writes"
 }
 

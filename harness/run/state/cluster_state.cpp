@@ -109,9 +109,7 @@ ClusterState observe_nodes(const NodeSet& nodes, const std::vector<std::string>&
     const std::lock_guard lock(mutex);
     // The fingerprint is taken before any fault, so none explains the delay.
     if (!result && result.error().code == Errc::timeout && depth == StateDepth::fingerprint)
-      state.unreachable[name] =
-          "did not report its state in time; if it is only slow, raise time_scale in the cluster "
-          "file";
+      state.unreachable[name] = std::string("did not report its state in time") + kIfOnlySlow;
     else if (!result)
       state.unreachable[name] = result.error().what;
     else if (!result->ok())

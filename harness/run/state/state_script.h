@@ -10,6 +10,10 @@ namespace ernstfall {
 
 // Replaces the state of a unit that is not active yet in section "units".
 constexpr std::string_view kStartingUnit = "starting";
+// Begins the section "kubernetes" if the API hangs or refuses; " in time" or ": REASON" follows.
+constexpr std::string_view kSilentApi = "the API does not answer";
+constexpr const char* kIfOnlySlow =
+    "; if the node is only slow, raise time_scale in the cluster file";
 
 std::string_view depth_name(StateDepth depth);
 

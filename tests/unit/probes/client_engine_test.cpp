@@ -97,6 +97,24 @@ TEST(Client, TheShippedOneForAFolderStoresReadsAndClears) {
       << "a share that is gone has lost nothing";
 }
 
+TEST(Client, TheShippedOneForAFolderTellsALocalFuseMountFromAShare) {
+  const testing_support::TempFolder share;
+  const testing_support::TempFolder tools;
+  // Like the date of uutils, this one takes %3N for nanoseconds.
+  const std::string on_fuse =
+      R"sh(cd "$0" && echo 'echo fuseblk' >stat && echo "echo $1" >findmnt &&
+    echo 'exec /bin/date "$(echo "$1" | /bin/sed s/%3N/%N/)"' >date && chmod +x * && cd - >/dev/null && shift && PATH=$0:$PATH exec "$@")sh";
+  const auto put = [&](const std::string& type) {
+    const Argv client{"sh",        "-c", on_fuse, tools.path(), type, "probes/clients/folder",
+                      share.path()};
+    return engine()->perform(request_to(client, "PUT"), {}).value();
+  };
+  for (const char* type : {"fuseblk", "fuse.mergerfs"})
+    EXPECT_THAT(put(type).error, HasSubstr(type));
+  EXPECT_TRUE(std::filesystem::is_empty(share.path()));
+  EXPECT_EQ(put("fuse.sshfs").status, 204);
+}
+
 TEST(Client, TheShippedOneForAFolderRefusesWhatIsNoShare) {
   const testing_support::TempFolder in_memory("/dev/shm");
   const HttpRequest put = request_to({"probes/clients/folder", in_memory.path()}, "PUT");
