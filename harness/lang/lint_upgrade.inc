@@ -11,6 +11,12 @@ MESSAGE(lint_upgrade_older, "{1} is older than {0}",
         "{1} ist älter als {0}")
 MESSAGE(lint_upgrade_skips, "from {0} to {1}: upgrade to {2} first",
         "von {0} auf {1}: zuerst auf {2} aktualisieren")
+MESSAGE(lint_upgrade_index, "the new version begins an empty search index",
+        "die neue Version beginnt mit einem leeren Suchindex")
+MESSAGE(lint_upgrade_index_why, "From version 8 on, OpenCloud finds older files only after they have been indexed again. It serves meanwhile.",
+        "Ab Version 8 findet OpenCloud ältere Dateien erst, wenn sie neu indiziert sind. Der Dienst läuft dabei weiter.")
+MESSAGE(lint_upgrade_reindex, "rebuild the index after the upgrade, in the service's container",
+        "den Index nach dem Upgrade neu aufbauen, im Container des Dienstes")
 MESSAGE(lint_upgrade_backup, "no recent backup of the Kubernetes datastore was found",
         "kein aktuelles Backup des Kubernetes-Datastores gefunden")
 MESSAGE(lint_upgrade_backup_why, "Without it the upgrade cannot be rolled back. K3s takes snapshots of etcd, but none of SQLite or an external database. If your backup is elsewhere, ignore this rule.",

@@ -1,4 +1,6 @@
 // upgrade: what stands in the way of the next version.
+#include <limits>
+
 #include "harness/core/lists.h"
 #include "harness/lint/rule.h"
 
@@ -7,7 +9,12 @@ namespace upgrade_rules {
 namespace {
 
 constexpr VersionNumbers kFirstK3sWithTraefik3{1, 32, 2};
-constexpr std::array kOpenCloudProductionMajors{2, 4, 7, 9};
+using MinorVersion = std::pair<int, int>;
+constexpr std::array<MinorVersion, 4> kOpenCloudProductionReleases{
+    {{2, 0}, {4, 0}, {7, 2}, {9, 1}}};
+constexpr int kOpenCloudWithNewIndex = 8;
+constexpr const char* kRebuildIndex =
+    "opencloud search index --all-spaces --force-rescan --insecure";
 
 // Pods keep running while K3s is stopped. The token is needed to read the datastore.
 constexpr const char* kBackUpSqlite =
@@ -49,6 +56,23 @@ void judge_kubernetes_path(const LintFacts& facts, Look& look) {
   }
 }
 
+void judge_opencloud_path(const std::string& version, const VersionNumbers& now,
+                          const TargetVersion& to, Look& look) {
+  const auto* next =
+      std::ranges::upper_bound(kOpenCloudProductionReleases, MinorVersion{now[0], now[1]});
+  if (next == kOpenCloudProductionReleases.end()) {
+    if (to.numbers[0] > now[0] + 1)
+      look.unknown("the production releases after " + version +
+                   " are not known; see OpenCloud's upgrade guide");
+    return;
+  }
+  // A major version alone stands for its production release.
+  const bool names_minor = to.numbers[1] != std::numeric_limits<int>::max();
+  if (MinorVersion{to.numbers[0], names_minor ? to.numbers[1] : 0} > *next)
+    look.found({Msg::lint_upgrade_skips,
+                {version, to.text, fmt::format("{}.{}", next->first, next->second)}});
+}
+
 void judge_service_path(const LintFacts& facts, Look& look) {
   if (!facts.target.service) return;
   const ServiceFacts service = facts.service.value_or(ServiceFacts());
@@ -58,17 +82,21 @@ void judge_service_path(const LintFacts& facts, Look& look) {
   const TargetVersion& to = *facts.target.service;
   look.judged();
   if (to.numbers < *now) return look.found({Msg::lint_upgrade_older, {service.version, to.text}});
-  int next = now->front() + 1;
-  if (to.numbers.front() <= next) return;
-  if (service.product == kOpenCloudProduct) {
-    const auto* production = std::ranges::lower_bound(kOpenCloudProductionMajors, next);
-    if (production == kOpenCloudProductionMajors.end())
-      return look.unknown("the production releases after " + service.version +
-                          " are not known; see OpenCloud's upgrade guide");
-    next = *production;
-  }
-  if (to.numbers.front() > next)
+  if (service.product == kOpenCloudProduct)
+    return judge_opencloud_path(service.version, *now, to, look);
+  if (const int next = now->front() + 1; to.numbers.front() > next)
     look.found({Msg::lint_upgrade_skips, {service.version, to.text, std::to_string(next)}});
+}
+
+void judge_search_index(const LintFacts& facts, Look& look) {
+  if (!facts.target.service || !facts.service || facts.service->product != kOpenCloudProduct)
+    return;
+  const auto now = version_numbers(facts.service->version);
+  if (!now) return look.unknown("the service's status.php does not tell its version");
+  look.judged();
+  if (now->front() < kOpenCloudWithNewIndex &&
+      facts.target.service->numbers.front() >= kOpenCloudWithNewIndex)
+    look.found(Msg::lint_upgrade_reindex, kRebuildIndex);
 }
 
 void report_missing_backup(const HostFacts& host, Look& look) {
@@ -130,6 +158,13 @@ const LintRule kRules[] = {
      .source =
          "https://github.com/opencloud-eu/docs: Upgrade 9.1.x; Nextcloud's manual: How to upgrade",
      .judge = judge_service_path},
+    {.id = "upgrade.search-index",
+     .severity = LintSeverity::notice,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_index,
+     .why = Msg::lint_upgrade_index_why,
+     .source = "https://github.com/opencloud-eu/docs: Upgrading to OpenCloud 8.x.x",
+     .judge = judge_search_index},
     {.id = "upgrade.datastore-backup",
      .severity = LintSeverity::warning,
      .blocks_upgrade = true,

@@ -131,7 +131,7 @@ LintFacts with_defect(std::string_view rule) {
     world.cluster().runbook.emplace().restore.emplace_back().run = {"kubectl", "scale"};
   }
   LintFacts facts = world.facts();
-  if (rule.ends_with("-path"))
+  if (rule.ends_with("-path") || rule == "upgrade.search-index")
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();
   if (rule == "host.reachable") facts.hosts[0].answered = fail(Errc::timeout, "no answer");
   return facts;

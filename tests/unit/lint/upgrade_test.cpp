@@ -42,6 +42,18 @@ TEST(UpgradeRules, KubernetesGoesOneMinorVersionAtATime) {
   EXPECT_EQ(judged(LintWorld("drbd-8.4"), "kubernetes-path", {"k3s=1.32"}), "unknown");
 }
 
+TEST(UpgradeRules, OpenCloud8NeedsANewSearchIndex) {
+  const auto index = [](const char* from, const std::string& to) {
+    LintWorld home("home");
+    home.service().product = "OpenCloud";
+    home.service().version = from;
+    return judged(home, "search-index", {"opencloud=" + to});
+  };
+  EXPECT_THAT(index("7.2.0", "9.1"), HasSubstr("rebuild the index"));
+  EXPECT_EQ(index("4.0.1", "7.2"), "passed");
+  EXPECT_EQ(index("8.0.1", "9.1"), "passed");
+}
+
 TEST(UpgradeRules, OpenCloudMaySkipRollingReleasesButNextcloudNoMajorVersion) {
   const auto path = [](const std::string& product, const char* from, const char* to) {
     LintWorld home("home");
@@ -51,7 +63,11 @@ TEST(UpgradeRules, OpenCloudMaySkipRollingReleasesButNextcloudNoMajorVersion) {
   };
   EXPECT_EQ(path("OpenCloud", "7.2.0", "9.1"), "passed");
   EXPECT_EQ(path("OpenCloud", "7.2.3", "7"), "passed");
-  EXPECT_THAT(path("OpenCloud", "4.0.1", "9.1"), EndsWith("to 7 first"));
+  EXPECT_THAT(path("OpenCloud", "4.0.1", "9.1"), EndsWith("to 7.2 first"));
+  EXPECT_THAT(path("OpenCloud", "7.0.0", "9.1"), EndsWith("to 7.2 first"));
+  EXPECT_THAT(path("OpenCloud", "6.2.0", "7.4"), EndsWith("to 7.2 first"));
+  EXPECT_EQ(path("OpenCloud", "4.0.1", "7"), "passed");
+  EXPECT_EQ(path("OpenCloud", "7.4.0", "8.0"), "passed");
   EXPECT_THAT(path("OpenCloud", "7.2.0", "7.1"), HasSubstr("older"));
   EXPECT_EQ(path("OpenCloud", "9.1.0", "12"), "unknown");
   EXPECT_EQ(path("OpenCloud", "", "7"), "unknown");
