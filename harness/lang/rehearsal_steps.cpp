@@ -17,6 +17,7 @@ Text rehearsal_step_title(std::string_view name) {
       {"files", Msg::reh_step_files},
       {"service", Msg::reh_step_service},
       {"fsck", Msg::reh_step_fsck},
+      {"ahead", Msg::try_step_ahead},
       {"fetch", Msg::try_step_fetch},
       {"old", Msg::try_step_old},
       {"stock", Msg::try_step_stock},

@@ -10,7 +10,6 @@
 #include "harness/lang/rehearsal_steps.h"
 #include "harness/lang/stored.h"
 #include "harness/rehearsal/replicas.h"
-#include "harness/rehearsal/trial/trial.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {
@@ -58,9 +57,6 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
       primary_(primary_in(run.plan.state)),
       stop_(std::move(stop)),
       deadline_(run.within(step_.hold)) {
-  // The baseline's files are enough for the copy, and from here on the Primary has our work, too.
-  if (run.traffic) run.traffic->stop_sparing_loads();
-  run.phase("examine", fmt::format("the replicas on {} and {}", primary_, standby_));
   if (run.cluster.service)
     secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
   if (why_too_many_containers(run.cluster).empty() &&
@@ -70,7 +66,22 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
   if (containers_)
     for (const ConfinedContainer& container : *containers_)
       secrets_.insert(secrets_.end(), container.secrets.begin(), container.secrets.end());
-  const Replicas replicas{on(primary_), on(standby_), *run.cluster.drbd};
+}
+
+// What stands in the way of any rehearsal is left to the run, whose report explains it.
+bool Rehearsal::look_ahead() {
+  if (!trial_ || !containers_) return true;
+  const Status looked = trial::look_ahead(trial_site(*trial_, on(standby_)));
+  if (looked || stop_.stop_requested()) return true;
+  record("ahead", tl::unexpected(looked.error()));
+  return false;
+}
+
+void Rehearsal::examine_replicas() {
+  // The baseline's files are enough for the copy, and from here on the Primary has our work, too.
+  if (run_.traffic) run_.traffic->stop_sparing_loads();
+  run_.phase("examine", fmt::format("the replicas on {} and {}", primary_, standby_));
+  const Replicas replicas{on(primary_), on(standby_), *run_.cluster.drbd};
   record("generation", compare_generations(replicas));
   if (!trial_) record("verify", find_online_verify(replicas));
   volume_ = replicas.primary(embedded::replicas_sh,
@@ -222,35 +233,41 @@ Status Rehearsal::prepare_service() const {
 }
 
 // It is up when the user has logged in and read the run's oldest file.
-Result<Nanos> Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
+Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
   const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
   const OwedFiles::File& file = files.all().front();
-  return as_duration(on_copy(embedded::service_sh,
-                             {"start_service", std::to_string(limit), param("port").text,
-                              served.host, served.login, served.folder + file.name, file.sha256}));
+  return on_copy(embedded::service_sh,
+                 {"start_service", std::to_string(limit), param("port").text, served.host,
+                  served.login, served.folder + file.name, file.sha256});
+}
+
+trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {
+  const Argv with_key = nodes_with_api_key(run_.cluster);
+  return {.cluster = run_.cluster,
+          .request = request,
+          .copy = std::move(copy),
+          .primary = on(primary_),
+          .control = on(contains(with_key, primary_) ? primary_ : with_key.front()),
+          .mark = "ernstfall-" + token_,
+          .served = {},
+          .running = *containers_,
+          .start = {},
+          .keep_secret =
+              [this](const std::string& secret) {
+                if (secret.size() >= kShortestSecret) add_once(secrets_, secret);
+              },
+          .record = std::bind_front(&Rehearsal::record, this),
+          .announce = [this](const std::string& text) { run_.progress.note(text); }};
 }
 
 Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& files) {
   ERNSTFALL_CHECK(containers_);
   if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
-  ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
-  const Argv with_key = nodes_with_api_key(run_.cluster);
-  trial::try_upgrade(
-      {.cluster = run_.cluster,
-       .request = request,
-       .copy = [this](std::string_view script, const Argv& call) { return on_copy(script, call); },
-       .primary = on(primary_),
-       .control = on(contains(with_key, primary_) ? primary_ : with_key.front()),
-       .mark = "ernstfall-" + token_,
-       .served = served,
-       .running = *containers_,
-       .start = [&] { return start_prepared(served, files); },
-       .keep_secret =
-           [this](const std::string& secret) {
-             if (secret.size() >= kShortestSecret) add_once(secrets_, secret);
-           },
-       .record = std::bind_front(&Rehearsal::record, this),
-       .announce = [this](const std::string& text) { run_.progress.note(text); }});
+  trial::Site site = trial_site(
+      request, [this](std::string_view script, const Argv& call) { return on_copy(script, call); });
+  ERNSTFALL_TRY(site.served, served_files(run_));
+  site.start = [&] { return start_prepared(site.served, files); };
+  trial::try_upgrade(site);
   return {};
 }
 
@@ -278,7 +295,7 @@ bool Rehearsal::start_service(const OwedFiles& files) {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
     ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
     ERNSTFALL_CHECK(prepare_service());
-    ERNSTFALL_TRY(const Nanos took, start_prepared(served, files));
+    ERNSTFALL_TRY(const Nanos took, as_duration(start_prepared(served, files)));
     numbers["took_ns"] = took.count();
     const std::size_t claims = other_claims(*containers_);
     return with_note({Msg::reh_service_up, {duration_value(took)}},

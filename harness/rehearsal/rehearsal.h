@@ -4,7 +4,7 @@
 
 #include "harness/rehearsal/owed_files.h"
 #include "harness/rehearsal/pod.h"
-#include "harness/rehearsal/trial/request.h"
+#include "harness/rehearsal/trial/trial.h"
 #include "harness/run/context.h"
 
 namespace ernstfall {
@@ -19,6 +19,8 @@ class Rehearsal final : public CopyExamination {
  public:
   Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<TrialRequest> trial,
             std::stop_token stop);
+  bool look_ahead();  // see Rehearser
+  void examine_replicas();
   Text refusal() const override;
   void flush_primary() override;
   void examine_copy(const std::stop_token& stop) override;
@@ -32,7 +34,8 @@ class Rehearsal final : public CopyExamination {
   void take_steps();
   Status search_storage(OwedFiles& files) const;
   Status prepare_service() const;
-  Result<Nanos> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
+  Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
+  trial::Site trial_site(const TrialRequest& request, NodeCall copy);
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
   bool start_service(const OwedFiles& files);
   Status ask_service(OwedFiles& files) const;

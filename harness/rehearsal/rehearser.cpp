@@ -10,9 +10,14 @@ class StandbyRehearser final : public Rehearser {
  public:
   explicit StandbyRehearser(RehearsalOptions options) : options_(std::move(options)) {}
 
+  bool look_ahead(RunContext& run, const PlannedStep& planned) const override {
+    return !options_.trial || Rehearsal(run, planned, options_.trial, run.stop).look_ahead();
+  }
   std::unique_ptr<CopyExamination> begin(RunContext& run, const PlannedStep& planned,
                                          const std::stop_token& stop) const override {
-    return std::make_unique<Rehearsal>(run, planned, options_.trial, stop);
+    auto rehearsal = std::make_unique<Rehearsal>(run, planned, options_.trial, stop);
+    rehearsal->examine_replicas();
+    return rehearsal;
   }
   void compare_disks(RunContext& run) const override {
     compare_standby_disks(run, options_.compare_all);

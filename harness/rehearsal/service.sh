@@ -3,6 +3,7 @@
 # capability to administer anything, and an overlay of the node's files: its writes end in our room, and the sockets of
 # systemd, D-Bus and containerd are dead files there.
 . ./copy.sh
+. ./supervision.sh
 
 root=$room/root log=$room/log
 # An upgrade trial starts the service several times, and its units need other names each time.
@@ -107,7 +108,7 @@ unless_it_called_others() { # defect|no WHY
 is_running() {
   case $(systemctl show -p ActiveState -p Result -p Job -p ExecMainStatus $(cat "$room/units")) in
     *oom-kill*) no "it ran out of memory" ;;
-    *Status=137*) no "it was killed, most likely for lack of memory" ;;
+    *Status=137*) keeps_memory_limit; no "it was killed, most likely for lack of memory" ;;
     *=failed*) unless_it_called_others defect "$(last_words)" ;;
     *Job=[0-9]*) return 1 ;;
     *=activ*) ;;
@@ -119,22 +120,31 @@ pause_after() { # MILLISECONDS that the look took: sets $pause_ms
   pause_ms=$(($1 < 50 ? 200 : $1 > 500 ? 2000 : 4 * $1))
   sleep "${pause_ms}e-3"
 }
-# Prints the milliseconds until it served.
+# Prints what its probes have answered, and then the milliseconds until it served.
 # shellcheck disable=SC2046 # a list of units
 start_service() { # SECONDS, then as for find_endpoint
   read_clock
   seconds=$1 began=$now_ms pause_ms=0 answer=
   shift
+  begin_probing
   systemctl start --no-block $(cat "$room/units") || no "systemd does not take the unit"
   while read_clock; [ $((now_ms - began)) -lt $((seconds * 1000)) ]; do
     looked=$now_ms
     [ "$answer" = good ] || find_endpoint "$@"
     read_clock
     # On average it was ready in the middle of the last pause.
-    if is_running && [ "$answer" = good ]; then say $((now_ms - began - pause_ms / 2)); return; fi
+    if is_running && [ "$answer" = good ]; then
+      took_ms=$((now_ms - began - pause_ms / 2))
+      say_probes
+      keeps_memory_limit
+      say $took_ms
+      return
+    fi
+    look_at_probes
     read_clock
     pause_after $((now_ms - looked))
   done
+  keeps_memory_limit
   case $answer in
     '' | good | 425 | 50[234]) unless_it_called_others no "it was still starting after $seconds s (start_max)" ;;
     200) defect "it serves the file with other content" ;;

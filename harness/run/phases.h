@@ -8,7 +8,7 @@ namespace ernstfall {
 // setup.cpp. On error, no fault was injected.
 Status open_run(RunContext& run);                     // folder, journal and history
 Status prepare_run(RunContext& run);                  // locks, dead-man, watchers, probes and load
-void abandon_run(RunContext& run, const Error& why);  // after prepare_run() failed
+void abandon_run(RunContext& run, const Error& why);  // unless prepare_run() has succeeded
 bool may_leave_files(const RunContext& run);
 
 // baseline.cpp. False: there is no steady state, or the run was stopped.

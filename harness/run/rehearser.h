@@ -27,6 +27,8 @@ class CopyExamination {
 class Rehearser {
  public:
   virtual ~Rehearser() = default;
+  // False, with the reason recorded, if a trial cannot succeed. It only reads, before anything else is done.
+  virtual bool look_ahead(RunContext& run, const PlannedStep& planned) const = 0;
   // Reads everything from the nodes that needs no copy.
   virtual std::unique_ptr<CopyExamination> begin(RunContext& run, const PlannedStep& planned,
                                                  const std::stop_token& stop) const = 0;

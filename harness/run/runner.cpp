@@ -60,6 +60,12 @@ Result<PreflightResult> preflight_at_good_moment(const NodeSet& nodes, const Sce
 Result<RunOutcome> go_through_phases(RunContext& run) {
   ERNSTFALL_CHECK(open_run(run));
   run.progress.folder(run.folder.string());
+  for (const PlannedStep& planned : run.plan.faults)
+    if (rehearses(planned.step) && !run.options.rehearser->look_ahead(run, planned)) {
+      ERNSTFALL_CHECK(run.board->close());
+      abandon_run(run, Error{Errc::refused, "the trial cannot succeed", {}});
+      return RunOutcome{run.folder, {}, false};
+    }
   if (const Status prepared = prepare_run(run); !prepared) {
     abandon_run(run, prepared.error());
     if (run.stopped()) return fail(Errc::cancelled, "stopped before a fault was made");

@@ -1,6 +1,7 @@
 // upgrade_trial: only a defect of the new version stops an upgrade. One before it leaves the answer open.
 #include "probes/checks/upgrade_trial.h"
 
+#include "harness/cluster/cluster.h"
 #include "harness/core/json.h"
 #include "harness/faults/fault.h"
 #include "harness/lang/messages.h"
@@ -33,6 +34,7 @@ constexpr double kNoticeableMigrationMs = 3000;
 bool take_steps(TrialResult& result, const nlohmann::json& steps, const RunFacts& facts) {
   std::vector<StepKind> kinds(kSteps.begin(), kSteps.end());
   if (json_at(steps, {"generation", "verdict"}) == "fail") kinds = {{"generation"}};
+  if (steps.contains("ahead")) kinds = {{"ahead", Msg::try_bad_new}};
   for (const StepKind& kind : kinds) {
     auto& step = result.steps.emplace_back(rehearsal_step(kind.name, json_at(steps, {kind.name})));
     if (step.verdict == Verdict::pass) continue;
@@ -69,6 +71,9 @@ void go_ahead(TrialResult& result, const nlohmann::json& steps) {
       sentences(result.summary, result.rollback == Verdict::pass   ? Msg::try_way_back
                                 : result.rollback == Verdict::fail ? Msg::try_no_way_back
                                                                    : Msg::try_way_back_open);
+  if (!result.not_tried.empty())
+    result.summary =
+        sentences(result.summary, {Msg::try_not_tried, {join(result.not_tried, ", ")}});
   if (!result.all_users) result.notes.emplace_back(Msg::try_only_test_user);
   result.notes.emplace_back(Msg::try_limits);
 }
@@ -86,12 +91,18 @@ CheckResult judge(const CheckContext& context) {
 TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step) {
   TrialResult result;
   result.node = step.on;
+  // A trial that ends at its first look has no fault.
+  FaultFacts unmade;
+  unmade.node = step.on;
   const nlohmann::json steps =
-      facts.faults.empty() ? nlohmann::json() : rehearsal_steps(history, facts.faults.front());
+      rehearsal_steps(history, facts.faults.empty() ? unmade : facts.faults.front());
+  result.not_tried = texts_of(json_at(steps, {"fetch"}), "not_tried");
   result.all_users = json_at(steps, {"stock", "all_users"}) == true;
   for (const auto& count : json_at(steps, {"contents", "counts"}).items())
     result.counts[count.key()] = json_integer_at(count.value(), {}).value_or(0);
   if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);
+  if (result.verdict == Verdict::pass && facts.product == kOpenCloudProduct)
+    result.notes.emplace_back(Msg::try_search_index);
   const Text& last = result.steps.back().what;
   if (result.verdict == Verdict::fail && last.has(Msg::try_lost) && !last.has(Msg::with_note))
     result.notes.emplace_back(Msg::try_names_hint);
@@ -99,7 +110,9 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
     return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
   };
   const bool was_stopped = facts.aborted && !steps.contains(result.steps.back().name);
-  if (result.steps.back().verdict == Verdict::unknown && !was_stopped)
+  const bool has_limits =
+      result.steps.back().name != "ahead" && result.steps.back().name != "fetch";
+  if (result.steps.back().verdict == Verdict::unknown && !was_stopped && has_limits)
     result.notes.push_back(
         {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
   return result;

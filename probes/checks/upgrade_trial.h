@@ -17,6 +17,7 @@ struct TrialResult {
   Verdict rollback = Verdict::unknown;
   bool all_users = false;
   std::map<std::string, std::int64_t> counts;  // of files, users and losses
+  std::vector<std::string> not_tried;          // fields of the new pod
   std::vector<Text> notes;                     // what to raise, and what it did not see
 };
 

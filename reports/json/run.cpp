@@ -443,6 +443,7 @@ void to_json(OrderedJson& json, const TrialResult& trial) {
           {"migration_ms", or_null(trial.migration_ms)},
           {"rollback", verdict_name(trial.rollback)},
           {"all_users", trial.all_users},
+          {"not_tried", trial.not_tried},
           {"counts", only_if(!trial.counts.empty(), trial.counts)},
           {"steps", copy_steps_json(trial.steps)}};
 }

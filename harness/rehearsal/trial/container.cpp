@@ -172,7 +172,9 @@ Result<ConfinedContainer> build_container(const ContainerParts& parts, const std
   config["linux"]["resources"] = json::object();
   if (const auto bytes = kubernetes_bytes(
           join(texts_in(json_at(parts.spec, {"resources", "limits", "memory"})), "")))
-    config["linux"]["resources"]["memory"]["limit"] = static_cast<std::int64_t>(*bytes);
+    // The second is memory and swap together: the kubelet allows no swap.
+    for (const char* limit : {"limit", "swap"})
+      config["linux"]["resources"]["memory"][limit] = static_cast<std::int64_t>(*bytes);
   ERNSTFALL_TRY(ConfinedContainer container, confine_container(dump_json(config), mark, number));
   for (std::string& source : container.sources) source.erase(0, 1);
   return container;

@@ -18,12 +18,25 @@ has_disk_room() {
   for folder in "$kubernetes_data/agent/containerd" /var/lib/containerd /var/lib; do [ ! -d "$folder" ] || break; done
   [ $((100 * $(stat -f -c '%a / %b' "$folder"))) -ge 17 ]
 }
+find_registry_settings() { # sets $hosts
+  for hosts in "$kubernetes_data/agent/etc/containerd/certs.d" /etc/containerd/certs.d; do [ ! -d "$hosts" ] || break; done
+}
+# Asks the registry for the manifest, and stores nothing. An answer that is not understood is left to the pull.
+ask_registry() { # NAME
+  find_registry_settings
+  why=$(sh "$keep/ctr" content fetch-object --hosts-dir "$hosts" "$1" 2>&1 >/dev/null | tail -n 1)
+  case $why in
+    *'not found'*) no "$why; check the image's name and tag" ;;
+    *denied* | *nauthorized* | *'authorization failed'*) no "$why; check the image's name. If the registry wants a login, pull the image on the standby yourself" ;;
+    *'no such host'* | *'connection refused'*) no "$why; check the registry's name, and that the standby reaches it" ;;
+  esac
+}
 # Kubernetes does not see our namespace, so no tag of its own moves.
 pull() { # NAME
   full="the image would fill the standby's disk so far that the kubelet deletes other images"
   has_disk_room || no "$full"
   touch "$keep/fetched" && sync "$keep/fetched" "$keep/ctr" || no "$keep takes no writes"
-  for hosts in "$kubernetes_data/agent/etc/containerd/certs.d" /etc/containerd/certs.d; do [ ! -d "$hosts" ] || break; done
+  find_registry_settings
   ctr_max=0 sh "$keep/ctr" images pull --hosts-dir "$hosts" "$1" >/dev/null 2>"$room/pull-log" &
   while [ -d /proc/$! ]; do
     has_disk_room || { kill_tree $!; no "$full"; }
@@ -32,11 +45,20 @@ pull() { # NAME
   wait $! || no "$(tail -n 1 "$room/pull-log")"
 }
 # Prints the name to use from now on, its digest, and this machine's architecture.
-fetch_image() { # NAME REPOSITORY always|if-missing
+fetch_image() { # NAME REPOSITORY always|if-missing|never [look]: with "look", before there is a copy, it only fails as it would
+  if [ "${4:-}" = look ]; then
+    keep=$(mktemp -d) || exit
+    trap 'rm -r "$keep"' EXIT
+  fi
   find_runtime
   name=$1
   if [ "$3" != always ] && has_image "$1"; then
     digest=$(digest_of "$1")
+  elif [ "$3" = never ]; then
+    no "the standby does not have $1, and its imagePullPolicy is Never; import the image there"
+  elif [ "${4:-}" = look ]; then
+    ask_registry "$1"
+    return
   else
     export ctr_space="$mark"
     pull "$1"
@@ -57,10 +79,17 @@ image_accounts() { # NAME
 }
 
 # The source is one of describe_sources. A volume that is there already stays as the last version left it.
-attach_volume() { # MOUNT NAME SOURCE HOST-PATH-TYPE
+attach_volume() { # MOUNT NAME SOURCE HOST-PATH-TYPE [FS-GROUP]
   make_sandbox "$1"
   mkdir -p "$room/volumes"
-  [ ! -L "$room/volumes/$2" ] || return 0
+  [ -L "$room/volumes/$2" ] || place_volume "$@"
+  [ -z "${5:-}" ] || give_to_group "$room/volumes/$2/" "$5"
+}
+# As the kubelet does for `fsGroup`.
+give_to_group() { # FOLDER GROUP
+  chgrp -hR "$2" "$1" && chmod -R ug+rw "$1" && find "$1" -type d -exec chmod ug+x,g+s {} + || no "the volume cannot be given to the group $2"
+}
+place_volume() { # as attach_volume
   case $4:$3 in
     FileOrCreate:path*) chroot "$root" touch -a "${3#* }" ;;
     DirectoryOrCreate:path* | :path*) chroot "$root" mkdir -p "${3#* }" 2>/dev/null ;;
@@ -78,9 +107,10 @@ fill_volume() { # NAME FS-GROUP [PATH MODE BASE64]...
   [ -z "$group" ] || { chgrp -hR "$group" "$folder" && chmod -R g+r "$folder"; }
 }
 
-add_container() { # SIGNAL SECONDS target|other, then as for prepare_container
+add_container() { # SIGNAL SECONDS target|other PROBES, then as for prepare_container
   stop="$1 $2" part=$3
-  shift 3
+  [ -z "$4" ] || (umask 077 && say "$4" >>"$room/probes")
+  shift 4
   prepare_container "$@"
   say "$stop" >"$room/stop-$name.service"
   [ "$part" != target ] || say "$name.service" >"$room/target"

@@ -6,19 +6,35 @@
 #include "harness/rehearsal/pod.h"
 
 namespace ernstfall::trial {
+namespace {
+
+Argv fetch_call(const std::string& name, Pull pull) {
+  const bool may_have_moved = pull == Pull::always && name.find('@') == std::string::npos;
+  return {"fetch_image", full_image_name(name), repository_of(name),
+          pull == Pull::never ? "never"
+          : may_have_moved    ? "always"
+                              : "if-missing"};
+}
+
+}  // namespace
 
 std::string repository_of(const std::string& image) {
   const std::string name = full_image_name(image);
   return name.substr(0, name.find_first_of(":@", name.rfind('/')));
 }
 
-Result<Image> fetch_image(const NodeCall& copy, const std::string& name, bool may_have_moved) {
+Status look_for_image(const NodeCall& standby, const std::string& name, Pull pull) {
+  Argv call = fetch_call(name, pull);
+  call.emplace_back("look");
+  ERNSTFALL_CHECK(standby(embedded::trial_containers_sh, call));
+  return {};
+}
+
+Result<Image> fetch_image(const NodeCall& copy, const std::string& name, Pull pull) {
   const auto call = [&copy](const Argv& words) {
     return copy(embedded::trial_containers_sh, words);
   };
-  const bool always = may_have_moved && name.find('@') == std::string::npos;
-  ERNSTFALL_TRY(const Argv said, call({"fetch_image", full_image_name(name), repository_of(name),
-                                       always ? "always" : "if-missing"}));
+  ERNSTFALL_TRY(const Argv said, call(fetch_call(name, pull)));
   if (said.size() != 3) return fail(Errc::protocol, "containerd names no digest for {}", name);
   const auto& [local, digest, architecture] = std::tie(said[0], said[1], said[2]);
   const auto blob = [&](const std::string& which) {

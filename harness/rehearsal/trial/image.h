@@ -13,7 +13,9 @@ struct Image {
 };
 
 std::string repository_of(const std::string& image);  // in full, without tag and digest
-// Pulls it if the standby lacks it, or if its tag `may_have_moved`.
-Result<Image> fetch_image(const NodeCall& copy, const std::string& name, bool may_have_moved);
+enum class Pull { never, if_missing, always };
+Result<Image> fetch_image(const NodeCall& copy, const std::string& name, Pull pull);
+// Fails where fetch_image() would find none, but needs no copy and stores nothing.
+Status look_for_image(const NodeCall& standby, const std::string& name, Pull pull);
 
 }  // namespace ernstfall::trial

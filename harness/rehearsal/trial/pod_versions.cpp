@@ -5,7 +5,9 @@
 #include "harness/lang/stored.h"
 #include "harness/rehearsal/trial/container.h"
 #include "harness/rehearsal/trial/engine_pod.h"
+#include "harness/rehearsal/trial/kubelet_probes.h"
 #include "harness/rehearsal/trial/manifest.h"
+#include "harness/rehearsal/trial/pod_fields.h"
 #include "harness/rehearsal/trial/pod_volumes.h"
 #include "harness/rehearsal/trial/versions.h"
 
@@ -35,10 +37,11 @@ std::string running_image(const json& pod, const json& container) {
   return image_in(container);
 }
 
-bool is_always_pulled(const json& container) {
+Pull pull_policy(const json& container) {
   const std::string policy = json_text_at(container, {"imagePullPolicy"});
-  return policy == "Always" ||
-         (policy.empty() && full_image_name(image_in(container)).ends_with(":latest"));
+  if (policy == "Never") return Pull::never;
+  const bool is_latest = full_image_name(image_in(container)).ends_with(":latest");
+  return policy == "Always" || (policy.empty() && is_latest) ? Pull::always : Pull::if_missing;
 }
 
 class PodVersions final : public Versions {
@@ -49,15 +52,19 @@ class PodVersions final : public Versions {
     if (!site.request.manifest_json.empty()) manifest_ = json::parse(site.request.manifest_json);
   }
 
+  Status look_ahead() override {
+    ERNSTFALL_CHECK(read_forms());
+    if (outside_kubernetes_) return {};
+    for (const json* container : all_containers(new_.object))
+      if (const auto pull = pull_of_new(*container))
+        ERNSTFALL_CHECK(look_for_image(site_.copy, image_in(*container), *pull));
+    return check_references();
+  }
+
+  Argv not_tried() const override { return untried_fields(new_.object, old_.object); }
+
   Result<Text> fetch() override {
-    ERNSTFALL_TRY(old_.object, running_pod());
-    new_.object = old_.object;
-    if (!manifest_.is_null()) {
-      ERNSTFALL_TRY(new_.object, pod_in_manifest(manifest_, old_.object));
-    }
-    ERNSTFALL_TRY(new_.target, target_in(new_.object));
-    old_.target = target_in(old_.object).value_or(0);
-    if (!site_.request.image.empty()) replace_image();
+    ERNSTFALL_CHECK(read_forms());
     ERNSTFALL_CHECK(fetch_images(old_));
     ERNSTFALL_CHECK(fetch_images(new_));
     const std::string& pinned = new_.image().pinned;
@@ -70,10 +77,10 @@ class PodVersions final : public Versions {
   }
 
   Status choose(Version version) override {
-    chosen_ = version == Version::next ? &new_ : &old_;
-    pod_ = {chosen_->object,
-            [this](const std::string& kind, const std::string& name) { return find(kind, name); }};
-    ERNSTFALL_TRY(volumes_, make_volumes(site_, pod_, ++round_));
+    const auto former_group = fs_group_of(chosen_->object);
+    select(version == Version::next ? new_ : old_);
+    lasting_.clear();
+    ERNSTFALL_TRY(volumes_, make_volumes(site_, pod_, ++round_, former_group));
     return {};
   }
 
@@ -82,24 +89,33 @@ class PodVersions final : public Versions {
     // Doubled, a dollar sign reaches the shell as it was typed.
     spec["command"] = {"/bin/sh", "-ec", join(split(command, '$'), "$$")};
     spec.erase("args");
-    ERNSTFALL_CHECK(add(spec));
+    ERNSTFALL_CHECK(add(spec, false));
     return run_to_end();
   }
 
   Result<Nanos> start() override {
     Nanos before{};
     for (const json& spec : json_at(pod_.object, {"spec", "initContainers"})) {
-      ERNSTFALL_CHECK(add(spec));
-      if (json_at(spec, {"restartPolicy"}) == "Always") continue;
+      const bool is_sidecar = json_at(spec, {"restartPolicy"}) == "Always";
+      ERNSTFALL_CHECK(add(spec, is_sidecar));
+      if (is_sidecar) continue;
       const auto time = run_to_end();
       if (!time)
         return fail_with(time.error().code, labelled(name_in(spec), message_of(time.error())));
       before += *time;
     }
     for (const json& spec : json_at(pod_.object, {"spec", "containers"}))
-      ERNSTFALL_CHECK(add(spec));
-    ERNSTFALL_TRY(const Nanos serving, site_.start());
-    return before + until_ready(chosen_->container(), serving);
+      ERNSTFALL_CHECK(add(spec, true));
+    ERNSTFALL_TRY(started_.said, site_.start());
+    ERNSTFALL_TRY(started_.serving, as_duration(started_.said));
+    return before + until_ready(chosen_->container(), started_.serving);
+  }
+
+  Result<Text> judge_supervision(const Argv& said) override {
+    if (!said.empty()) started_.said = said;
+    for (const auto& [number, spec] : lasting_)
+      ERNSTFALL_CHECK(judge_probes(spec, number, started_));
+    return start_allowance(chosen_->container());
   }
 
  private:
@@ -111,6 +127,37 @@ class PodVersions final : public Versions {
     const json& container() const { return object["spec"]["containers"][target]; }
     const Image& image() const { return images.at(image_in(container())); }
   };
+
+  Status read_forms() {
+    ERNSTFALL_TRY(old_.object, running_pod());
+    new_.object = old_.object;
+    if (!manifest_.is_null()) {
+      ERNSTFALL_TRY(new_.object, pod_in_manifest(manifest_, old_.object));
+    }
+    ERNSTFALL_TRY(new_.target, target_in(new_.object));
+    old_.target = target_in(old_.object).value_or(0);
+    if (!site_.request.image.empty()) replace_image();
+    return {};
+  }
+
+  void select(const Form& form) {
+    chosen_ = &form;
+    pod_ = {form.object,
+            [this](const std::string& kind, const std::string& name) { return find(kind, name); }};
+  }
+
+  // Builds the new pod without the standby, and with an image that demands nothing.
+  Status check_references() {
+    select(new_);
+    Site without_standby = site_;
+    without_standby.copy = [](std::string_view, const Argv&) { return Argv(); };
+    ERNSTFALL_TRY(const Settings volumes, make_volumes(without_standby, pod_, 0, std::nullopt));
+    const Image any{"any", "", {{"User", "1"}}, {}};
+    for (const json* spec : all_containers(new_.object))
+      ERNSTFALL_CHECK(
+          build_container({pod_, *spec, any, volumes, site_.running.front()}, site_.mark, 0));
+    return {};
+  }
 
   Result<json> get(Argv words) const {
     words.insert(words.begin(), {"get_objects", site_.cluster.service->pods->name_space});
@@ -164,43 +211,53 @@ class PodVersions final : public Versions {
         if (image_in(container) == before) container["image"] = site_.request.image;
   }
 
-  Result<Image> fetch_one(const std::string& name, bool may_have_moved) const {
+  // None: it is an image of the running pod. The owner who names that one means a tag that has moved.
+  std::optional<Pull> pull_of_new(const json& container) const {
+    const std::string name = image_in(container);
+    const Pull pull = pull_policy(container);
+    const bool runs = std::ranges::any_of(
+        all_containers(old_.object), [&name](const json* one) { return image_in(*one) == name; });
+    if (!runs || pull == Pull::always) return pull;
+    if (name != site_.request.image) return std::nullopt;
+    return pull == Pull::never ? pull : Pull::always;
+  }
+
+  Result<Image> fetch_one(const std::string& name, Pull pull) const {
     return outside_kubernetes_ ? fetch_engine_image(site_.copy, outside_kubernetes_->engine, name)
-                               : fetch_image(site_.copy, name, may_have_moved);
+                               : fetch_image(site_.copy, name, pull);
   }
 
   Status fetch_images(Form& form) {
-    const bool is_new = &form == &new_;
-    for (const char* list : kContainerLists)
-      for (const json& container : json_at(form.object, {"spec", list})) {
-        const std::string name = image_in(container);
-        if (form.images.contains(name)) continue;
-        const bool is_known = is_new && old_.images.contains(name);
-        const bool may_have_moved =
-            is_new && (is_always_pulled(container) || (is_known && name == site_.request.image));
-        if (is_known && !may_have_moved) {
-          form.images[name] = old_.images.at(name);
-          continue;
-        }
-        ERNSTFALL_TRY(
-            form.images[name],
-            fetch_one(is_new ? name : running_image(form.object, container), may_have_moved));
+    for (const json* container : all_containers(form.object)) {
+      const std::string name = image_in(*container);
+      if (form.images.contains(name)) continue;
+      if (&form == &old_) {
+        ERNSTFALL_TRY(form.images[name],
+                      fetch_one(running_image(form.object, *container), Pull::if_missing));
+      } else if (const auto pull = pull_of_new(*container)) {
+        ERNSTFALL_TRY(form.images[name], fetch_one(name, *pull));
+      } else {
+        form.images[name] = old_.images.at(name);
       }
+    }
     return {};
   }
 
-  Status add(const json& spec) {
+  // Only a container that `lasts` is probed.
+  Status add(const json& spec, bool lasts) {
     const Image& image = chosen_->images.at(image_in(spec));
     ERNSTFALL_TRY(const ConfinedContainer built,
                   build_container({pod_, spec, image, volumes_, site_.running.front()}, site_.mark,
                                   ++containers_));
     std::ranges::for_each(built.secrets, site_.keep_secret);
+    if (lasts) lasting_[containers_] = spec;
     const std::string signal = json_text_at(image.defaults, {"StopSignal"});
     Argv call{"add_container",
               signal.empty() ? "SIGTERM" : signal,
               std::to_string(json_integer_at(pod_.object, {"spec", "terminationGracePeriodSeconds"})
                                  .value_or(kUsualGraceSeconds)),
               spec == chosen_->container() ? "target" : "other",
+              lasts ? probe_commands(spec, containers_) : "",
               site_.cluster.drbd->mount,
               std::to_string(containers_),
               built.image,
@@ -223,6 +280,8 @@ class PodVersions final : public Versions {
   const Form* chosen_ = &old_;
   Pod pod_;
   Settings volumes_;
+  std::map<std::size_t, json> lasting_;  // the chosen version's containers, by number
+  ProbedStart started_;
   int round_ = 0;
   std::size_t containers_ = 0;
 };

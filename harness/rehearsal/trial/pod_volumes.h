@@ -7,6 +7,10 @@
 namespace ernstfall::trial {
 
 // Returns ContainerParts::volumes. Host paths and claims keep what earlier rounds wrote; the others are new.
-Result<Settings> make_volumes(const Site& site, const Pod& pod, int round);
+// Like the kubelet, it passes over those that no container mounts. `former_group` is the fsGroup
+// of the pod that had the volumes last.
+Result<Settings> make_volumes(const Site& site, const Pod& pod, int round,
+                              std::optional<std::int64_t> former_group);
+std::optional<std::int64_t> fs_group_of(const nlohmann::json& pod);
 
 }  // namespace ernstfall::trial

@@ -6,24 +6,26 @@
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/rehearsal_steps.h"
+#include "harness/lang/stored.h"
 #include "harness/rehearsal/trial/inventory.h"
 #include "harness/rehearsal/trial/versions.h"
 
 namespace ernstfall::trial {
 namespace {
 
+std::unique_ptr<Versions> versions_of(const Site& site) {
+  return site.running.empty() ? unit_versions(site) : pod_versions(site);
+}
+
 class Trial {
  public:
-  explicit Trial(const Site& site)
-      : site_(site),
-        versions_(site.running.empty() ? unit_versions(site) : pod_versions(site)),
-        inventory_(site) {}
+  explicit Trial(const Site& site) : site_(site), versions_(versions_of(site)), inventory_(site) {}
 
   void go() {
     const std::initializer_list<std::pair<const char*, Result<Text> (Trial::*)()>> steps{
         {"fetch", &Trial::fetch},          {"old", &Trial::start_old},
         {"stock", &Trial::take_inventory}, {"stop", &Trial::stop_old},
-        {"prepare", &Trial::prepare},      {"new", &Trial::start},
+        {"prepare", &Trial::prepare},      {"new", &Trial::start_new},
         {"migration", &Trial::migrate},    {"contents", &Trial::compare},
         {"upload", &Trial::upload},        {"rollback", &Trial::roll_back}};
     int number = 0;
@@ -47,7 +49,9 @@ class Trial {
 
   Result<Text> fetch() {
     if (!site_.request.show_names) ERNSTFALL_CHECK(call({"hide_names"}));
-    return versions_->fetch();
+    ERNSTFALL_TRY(const Text version, versions_->fetch());
+    numbers_["not_tried"] = versions_->not_tried();
+    return version;
   }
 
   Result<Text> start() {
@@ -57,7 +61,23 @@ class Trial {
 
   Result<Text> start_old() {
     ERNSTFALL_CHECK(versions_->choose(Version::running));
-    return start();
+    ERNSTFALL_TRY(const Text serves, start());
+    const Result<Text> supervised = versions_->judge_supervision({});
+    is_old_killed_ = !supervised;
+    return with_note(serves, supervised ? *supervised : message_of(supervised.error()));
+  }
+
+  // If the old version fails here too, the standby may only be slow.
+  Result<Text> judge_supervision(const Argv& said) const {
+    Result<Text> supervised = versions_->judge_supervision(said);
+    if (supervised || !is_old_killed_) return supervised;
+    return fail_with(Errc::unsupported, clauses(message_of(supervised.error()), Msg::try_old_too));
+  }
+
+  Result<Text> start_new() {
+    ERNSTFALL_TRY(const Text serves, start());
+    ERNSTFALL_TRY(const Text allowance, judge_supervision({}));
+    return with_note(serves, allowance);
   }
 
   Result<Text> take_inventory() {
@@ -92,9 +112,10 @@ class Trial {
       ERNSTFALL_TRY(const Nanos time, run_command(site_, command));
       all += time;
     }
-    ERNSTFALL_TRY(
-        const Nanos background,
-        as_duration(call({"await_migration", site_.seconds_max(), site_.request.migrated_when})));
+    ERNSTFALL_TRY(const Argv said,
+                  call({"await_migration", site_.seconds_max(), site_.request.migrated_when}));
+    ERNSTFALL_TRY(const Nanos background, as_duration(said));
+    ERNSTFALL_CHECK(judge_supervision(said));
     all += background;
     const Text text = took(Msg::try_background, all);
     return all > Nanos() ? text : Text(Msg::try_no_background);
@@ -122,6 +143,7 @@ class Trial {
   const Site& site_;
   const std::unique_ptr<Versions> versions_;
   Inventory inventory_;
+  bool is_old_killed_ = false;
   nlohmann::json numbers_;  // of the present step
 };
 
@@ -130,6 +152,10 @@ class Trial {
 Result<Nanos> run_command(const Site& site, const std::string& command) {
   return as_duration(
       site.copy(embedded::trial_versions_sh, {"run_command", site.seconds_max(), command}));
+}
+
+Status look_ahead(const Site& site) {
+  return versions_of(site)->look_ahead();
 }
 
 void try_upgrade(const Site& site) {

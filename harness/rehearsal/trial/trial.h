@@ -21,7 +21,8 @@ struct Site {
   std::string mark;
   ServedFiles served;
   std::vector<ConfinedContainer> running;  // on the Primary; none: the service is made of units
-  std::function<Result<Nanos>()> start;    // what was prepared, until the test user reads a file
+  // Starts what was prepared, until the test user reads a file: start_service() in service.sh.
+  std::function<Result<Argv>()> start;
   std::function<void(const std::string&)> keep_secret;
   std::function<void(std::string_view step, const Result<Text>&, nlohmann::json numbers)> record;
   std::function<void(const std::string&)> announce = {};  // a step can take hours
@@ -33,5 +34,8 @@ struct Site {
 };
 
 void try_upgrade(const Site& site);
+// What can fail without a copy, such as a mistyped image. It only reads, and `site.copy` is the
+// standby itself. Errc::corrupt: the new version would not start.
+Status look_ahead(const Site& site);
 
 }  // namespace ernstfall::trial

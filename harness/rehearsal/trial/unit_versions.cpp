@@ -10,6 +10,15 @@ class UnitVersions final : public Versions {
  public:
   explicit UnitVersions(const Site& site) : site_(site), units_(site.cluster.service->units) {}
 
+  // The owner's commands may yet install the program, and only a shell can tell what a quoted word means.
+  Status look_ahead() override {
+    const std::string program = words_of(std::string(trim(site_.request.command))).at(0);
+    if (site_.request.before_start.empty() && program.starts_with('/') &&
+        is_alphanumeric(program, "/._-+") && !is_at_or_below(program, site_.cluster.drbd->mount))
+      ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh, {"has_program", program}));
+    return {};
+  }
+
   Result<Text> fetch() override { return Text(Msg::try_other_command, {target()}); }
 
   Status choose(Version version) override {
@@ -25,7 +34,7 @@ class UnitVersions final : public Versions {
   Result<Nanos> run_before_start(const std::string& command) override {
     return run_command(site_, command);
   }
-  Result<Nanos> start() override { return site_.start(); }
+  Result<Nanos> start() override { return as_duration(site_.start()); }
 
  private:
   std::string target() const {

@@ -13,10 +13,15 @@ enum class Version { running, next };
 class Versions {
  public:
   virtual ~Versions() = default;
-  virtual Result<Text> fetch() = 0;  // says what the new version is
+  virtual Status look_ahead() = 0;               // see trial.h
+  virtual Result<Text> fetch() = 0;              // says what the new version is
+  virtual Argv not_tried() const { return {}; }  // after fetch(): settings of the new version
   virtual Status choose(Version version) = 0;
   virtual Result<Nanos> run_before_start(const std::string& command) = 0;
   virtual Result<Nanos> start() = 0;
+  // Whether what supervises the service would have let it live so far. `said` is what a later step
+  // has printed. The text says how long a start may take.
+  virtual Result<Text> judge_supervision(const Argv& /*said*/) { return Text(); }
 };
 
 std::unique_ptr<Versions> unit_versions(const Site& site);

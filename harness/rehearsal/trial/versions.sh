@@ -28,6 +28,7 @@ stop_service() { # NEXT-ROUND
   # It has worked without them.
   cp "$room/calls" "$room/harmless-calls"
   : >"$room/units"
+  rm -f "$room/probes"
   say "$1-" >"$room/round"
 }
 
@@ -49,6 +50,8 @@ prepare_version() { # TARGET-UNIT COMMAND, then as for prepare_units; without a 
   write_script "$room/new-command" "exec env $command"
   exec_settings "$room/new-command" >>"/run/systemd/system/$target"
 }
+
+has_program() { command -v "$1" >/dev/null || no "$1 is no program on the standby; put the new version there first, beside the old one"; } # PATH
 
 timed() { # SECONDS COMMAND...: sets $ended to its status, and $took_ms
   read_clock
@@ -73,7 +76,7 @@ run_last_unit() { # SECONDS
   say Type=oneshot >>"/run/systemd/system/$job"
   awk -v target="$(cat "$room/target" 2>/dev/null)" '$0 == target {exit} 1' "$room/units" | xargs -r systemctl start
   timed "$1" systemctl start "$job"
-  case $(systemctl show -p Result -p ExecMainStatus "$job") in *oom-kill* | *Status=137*) no "it ran out of memory" ;; esac
+  case $(systemctl show -p Result -p ExecMainStatus "$job") in *oom-kill* | *Status=137*) keeps_memory_limit; no "it ran out of memory" ;; esac
   judge_ending "$1"
 }
 # With the user, environment and files of the target. What it prints is in $log.
@@ -121,13 +124,19 @@ check_migration() {
   failures=$(grep -aiE 'migration failed|failed to migrate|failed to save migration|(; skipping|aborting) migrations' "$log") || return 0
   unless_it_called_others defect "$(say "$failures" | quotable)"
 }
-# Prints for how many milliseconds it went on.
+end_of_migration() {
+  check_migration
+  say_probes
+  keeps_memory_limit
+  say $((last - began))
+}
+# Prints what the probes have answered, and then for how many milliseconds it went on.
 await_migration() { # SECONDS TEXT-IN-LOG
   read_clock
   began=$now_ms last=$now_ms seen='' now=''
   while [ $((now_ms - began)) -lt $(($1 * 1000)) ]; do
     if [ -n "$2" ]; then
-      ! grep -aqF -- "$2" "$log" || { check_migration; say $((last - began)); return; }
+      ! grep -aqF -- "$2" "$log" || { end_of_migration; return; }
       sleep 0.5
       read_clock
       last=$now_ms
@@ -138,10 +147,11 @@ await_migration() { # SECONDS TEXT-IN-LOG
       if [ "$busy" -gt "$(cat "$room/idle")" ]; then
         case $seen in *1) last=$now_ms ;; esac
       elif [ ${#seen} -ge $quiet_seconds ]; then
-        check_migration; say $((last - began)); return
+        end_of_migration; return
       fi
     fi
     check_migration
+    look_at_probes
   done
   no "it had not ended after $1 s (--migration-max)"
 }

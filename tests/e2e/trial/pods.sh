@@ -12,6 +12,8 @@ push_image() { # PROGRAM
   check "the registry answers" eventually 60 on_node prod "curl -f http://$registry/v2/"
   plant mirror "mkdir -p /etc/containerd/certs.d/$registry && printf '%s\n' 'server = \"http://$registry\"' '[host.\"http://$registry\"]' >/etc/containerd/certs.d/$registry/hosts.toml"
   look_max=600 plant prod "$ctr -n k8s.io images import /var/tmp/new.tar && rm /var/tmp/new.tar && $ctr -n k8s.io images push --plain-http $registry/cloud:2"
+  look_max=300 plant load 'kubectl get deployment cloud -o json | sed "s/\"Never\"/\"IfNotPresent\"/" | kubectl replace -f - && kubectl rollout status deployment/cloud'
+  check "the pod may pull, and serves" eventually 120 on_node load 'curl -fk https://localhost/status.php'
   image=$registry/cloud@$(node prod "$ctr -n k8s.io images list" </dev/null | awk '/cloud:2 / {print $3}')
 }
 pods() {
@@ -29,8 +31,11 @@ by_digest() {
   outside_is_the_same
 }
 unknown_image() {
-  trial 2 --image "$registry/cloud:3"
-  says 'cloud:3.*not found'
+  begin_harness try-upgrade --image "$registry/cloud:3"
+  wait "$harness"
+  check "exit code 2" test $? = 2
+  says 'cloud:3.*not found; check the image'
+  trial_has '.steps | keys == ["ahead"]'
   outside_is_the_same
 }
 init_container() {
@@ -64,4 +69,38 @@ killed_while_pulling() {
   recovers
   plant load 'systemctl kill --signal CONT docker-registry'
   outside_is_the_same
+}
+
+# The trial, and then the same manifest on the real kubelet. Each version does something before it serves.
+upgraded_to() { # EXIT-CODE SHELL-TEXT JQ-OBJECT for the container
+  changed_manifest ".containers[0] += {command: [\"sh\", \"-ec\", \"$2; exec /usr/local/sbin/serve-cloud\"]} + $3"
+  trial "$1" --manifest "$work/new.yaml"
+  sed '/^---/,$d' "$work/new.yaml" | node load 'kubectl replace -f -' >>"$work/node.log"
+}
+pod_has() { node load 'kubectl get pods --selector app=cloud -o json' </dev/null | jq -e ".items | length == 1 and (.[0] | $1)" >/dev/null; }
+downgrade() {
+  plant load 'kubectl rollout undo deployment/cloud'
+  check "the old version serves again" eventually 180 pod_has '(.spec.containers[0].command | length == 1) and .status.containerStatuses[0].ready'
+}
+liveness='livenessProbe: {httpGet: {path: "/status.php", port: 9200}, periodSeconds: 4, failureThreshold: 3, timeoutSeconds: 3}'
+too_slow_for_its_probe() {
+  upgraded_to 1 'sleep 30' "{$liveness}"
+  says 'livenessProbe of apache fails for'
+  check "the kubelet kills it too" eventually 180 pod_has '.status.containerStatuses[0] | .restartCount > 0 and (.ready | not)'
+  check "for that probe" on_node load 'kubectl get events | grep "failed liveness probe"'
+  downgrade
+}
+outgrows_its_memory() {
+  upgraded_to 1 'dd if=/dev/zero of=/dev/null bs=100M count=1' '{resources: {limits: {memory: "64Mi"}}}'
+  says 'outgrows its memory limit of 64 MiB'
+  check "on the kubelet too" eventually 180 pod_has '.status.containerStatuses[0].lastState.terminated.reason == "OOMKilled"'
+  downgrade
+}
+fits_probes_and_memory() {
+  upgraded_to 0 'sleep 30; dd if=/dev/zero of=/dev/null bs=10M count=1' \
+    "{$liveness, startupProbe: {tcpSocket: {port: 9200}, periodSeconds: 2, failureThreshold: 60}, resources: {limits: {memory: \"64Mi\", cpu: 1}}}"
+  trial_has '.not_tried | index("resources.limits.cpu")'
+  check "the kubelet runs it too, without a restart" eventually 180 \
+    pod_has '.spec.containers[0].startupProbe and (.status.containerStatuses[0] | .ready and .restartCount == 0)'
+  downgrade
 }

@@ -17,11 +17,10 @@ TrialResult tried(const std::string& odd, const std::string& verdict) {
   mocks::HistoryBuilder out;
   for (const char* step : {"generation", "copy", "mount", "fetch", "old", "stock", "stop",
                            "prepare", "new", "migration", "contents", "upload", "rollback"}) {
-    const nlohmann::json fields{{"node", "mirror"},
-                                {"step", step},
-                                {"what", "its words"},
-                                {"took_ns", 4'000'000'000},
-                                {"verdict", step == odd ? verdict : "pass"}};
+    const nlohmann::json fields{
+        {"node", "mirror"},         {"step", step},
+        {"what", "its words"},      {"not_tried", {"lifecycle"}},
+        {"took_ns", 4'000'000'000}, {"verdict", step == odd ? verdict : "pass"}};
     if (step != odd || !verdict.empty()) out.run_event(1, kinds::kRehearsalStep, fields.dump());
   }
   RunFacts facts;
@@ -35,6 +34,7 @@ TEST(TrialVerdict, DowntimeIsStopPreparationAndStart) {
   EXPECT_EQ(result.downtime_ms, 12'000);
   EXPECT_THAT(result.summary.english(), HasSubstr("Do not restart it for another 4.0 s"));
   EXPECT_THAT(result.summary.english(), HasSubstr("as far as the test user can see"));
+  EXPECT_THAT(result.summary.english(), HasSubstr("were not tried: lifecycle."));
   EXPECT_THAT(result.notes.at(0).english(), HasSubstr("Only the test user's"));
 }
 
@@ -51,6 +51,22 @@ TEST(TrialVerdict, ADefectOfTheNewVersionStopsIt) {
 TEST(TrialVerdict, ADefectBeforeTheNewVersionSaysNothingAboutIt) {
   for (const char* step : {"generation", "copy", "mount", "fetch", "old", "stock", "stop"})
     EXPECT_EQ(tried(step, "fail").verdict, Verdict::unknown) << step;
+}
+
+TEST(TrialVerdict, AFailedFirstLookNeedsNoCopyAndNoAdviceAboutRoom) {
+  for (const auto& [said, verdict] :
+       {std::pair{"fail", Verdict::fail}, {"unknown", Verdict::unknown}}) {
+    mocks::HistoryBuilder out;
+    out.run_event(
+        1, kinds::kRehearsalStep,
+        nlohmann::json{
+            {"node", "mirror"}, {"step", "ahead"}, {"what", "not found"}, {"verdict", said}}
+            .dump());
+    const TrialResult result = judge_trial(out.finish(), {}, {"drbd.rehearse", "mirror", {}});
+    EXPECT_EQ(result.verdict, verdict);
+    EXPECT_THAT(result.summary.english(), HasSubstr("not found"));
+    EXPECT_THAT(result.notes, testing::IsEmpty());
+  }
 }
 
 TEST(TrialVerdict, WithoutAProvenRollbackItAsksForABackup) {

@@ -160,7 +160,7 @@ TEST(TrialImage, ItsDefaultsAreThoseForTheStandbysProcessor) {
     if (call[0] == "image_blob") return Argv{parsed(blobs.at(call[2])).dump()};
     return call[0] == "fetch_image" ? Argv{"local", "index", "arm64"} : Argv();
   };
-  const Image image = fetch_image(standby, "host:5000/cloud:7", false).value();
+  const Image image = fetch_image(standby, "host:5000/cloud:7", Pull::if_missing).value();
   EXPECT_EQ(image.pinned, "host:5000/cloud@index");
   EXPECT_EQ(image.defaults, parsed("User: arm"));
 }

@@ -1,0 +1,66 @@
+#!/bin/sh
+# supervision: what the kubelet would watch in the containers on the copy: their probes and their memory limits.
+# The probes are run whenever a step looks at the service, and trial/kubelet_probes.cpp judges their answers.
+# shellcheck disable=SC2154 # of service.sh, which sources this
+
+# Each prints what is wrong, if anything.
+probe_http() { # SECONDS CURL-CONFIGURATION
+  status=$(printf '%s\n' "$2" silent globoff insecure 'noproxy = *' 'user-agent = "kube-probe"' |
+    inside curl -q --config - --max-time $(($1 * time_scale)) --output /dev/null --write-out '%{http_code}')
+  case $status in 2?? | 3??) ;; 000 | '') say "no answer within $1 s" ;; *) say "HTTP $status, expected 200 to 399" ;; esac
+}
+probe_tcp() { listeners "$1" | grep -q . || say "nothing listens on port $1"; } # PORT
+probe_exec() { # SECONDS CONTAINER-NUMBER COMMAND...
+  seconds=$1 container=$prefix$2
+  shift 2
+  timeout $((seconds * time_scale)) "$keep/runc" --root "$room/containers" exec "$container" "$@" </dev/null >/dev/null 2>&1 ||
+    say "its command ends with status $?, expected 0"
+}
+
+look_at() { # NAME PROBE ARGUMENT...: notes its answer, if that has changed
+  local name="$1" wrong last=''
+  shift
+  wrong=$("$@")
+  [ ! -e "$room/probe-$name" ] || read -r last <"$room/probe-$name"
+  [ "$last" != "${wrong:-pass}" ] || return 0
+  say "${wrong:-pass}" >"$room/probe-$name"
+  read_clock
+  say "probe $name $((now_ms - probed_since_ms)) ${wrong:-pass}" >>"$room/probed"
+}
+begin_probing() {
+  rm -f "$room"/probe-*
+  : >"$room/probed"
+  say "$now_ms" >"$room/probed-since"
+}
+look_at_probes() {
+  [ -s "$room/probes" ] || return 0
+  read -r probed_since_ms <"$room/probed-since"
+  # shellcheck source=/dev/null
+  . "$room/probes"
+}
+# A probe may pass later than the user's request does.
+say_probes() {
+  [ -s "$room/probes" ] || return 0
+  for _ in $(seq $((30 * time_scale))); do
+    look_at_probes
+    grep -qvx pass "$room"/probe-* || break
+    is_running
+    sleep 1
+  done
+  cat "$room/probed"
+}
+
+# Ends the step if the kernel has killed a process at a container's own limit. What a container writes outside its volumes
+# counts as its memory here, but not on a real node.
+keeps_memory_limit() {
+  [ -e "$keep/runc" ] || return 0
+  # shellcheck disable=SC2046 # three numbers
+  set -- $(dmesg | awk -v ours="for /$mark-" '
+    /memory: usage .* limit / {limit = $0; sub(/.* limit /, "", limit); limit += 0}
+    /Memory cgroup stats for/ {reads = index($0, ours)}
+    reads && $(NF - 1) ~ /(^|:)(anon|rss)$/ {own = $NF}
+    reads && $(NF - 1) == "shmem" {printf "%.0f %.0f %.0f\n", limit / 1024, own / 1024, $NF / 1024; exit}')
+  [ $# -gt 0 ] || return 0
+  [ $((4 * $3)) -lt "$2" ] || no "it was killed at its memory limit of $1 MiB, but $(($3 / 1024)) MiB of that were files that a real node keeps on disk"
+  defect "it outgrows its memory limit of $1 MiB, and is killed; raise the limit"
+}
