@@ -106,7 +106,7 @@ Status write_cluster_files(const LabStore& store, const Topology& topology, doub
   }
   for (const Node& node : cluster.nodes)
     if (node.has_role("monitoring"))
-      cluster.prometheus = PrometheusConfig{fmt::format("http://{}:9090", node.address), {}};
+      cluster.prometheus.emplace().url = fmt::format("http://{}:9090", node.address);
   ERNSTFALL_CHECK(write_file_atomic(store.file("cluster.yaml"), dump_cluster(cluster)));
   for (Node& node : cluster.nodes) node.power = plain_power(store, topology, node.name);
   cluster.name += "-plain";

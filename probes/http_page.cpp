@@ -40,8 +40,7 @@ Result<std::unique_ptr<Probe>> make_page_probe(const ProbeContext& context, cons
   if (login.number != 0) {
     if (service.user.empty())
       return fail(Errc::usage, "login: the cluster file names no `user` of the service");
-    ERNSTFALL_TRY(request.password, read_secret(service.password));
-    request.user = service.user;
+    ERNSTFALL_TRY(request, request_with_login(service, request.url));
   }
   ERNSTFALL_TRY(const SourceId source, define_probe_source(context, spec, node));
   return std::make_unique<PageProbe>(context, source, spec, std::move(request), contains.text,

@@ -4,20 +4,25 @@
 #include <cmath>
 
 #include "harness/http/url.h"
+#include "probes/service_request.h"
 
 namespace ernstfall {
 
 Result<nlohmann::json> ask_prometheus(HttpEngine& http, const PrometheusConfig& prometheus,
                                       const std::string& what, Nanos longest,
                                       const std::stop_token& stop) {
-  HttpRequest request;
-  request.url = prometheus.api_url(what);
+  ERNSTFALL_TRY(HttpRequest request, request_with_login(prometheus, prometheus.api_url(what)));
   request.timeout = longest;
   request.max_body_bytes = 16U << 20U;
   ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
   if (!response.completed())
     return fail_at(Errc::unreachable, prometheus.url, "Prometheus did not answer: {}",
                    response.error);
+  if (response.status == 401)
+    return fail_at(Errc::unreachable, prometheus.url, "HTTP 401: {}",
+                   prometheus.user.empty()
+                       ? "it wants a login; set `user` and `password` under `prometheus`"
+                       : "it refuses the password of " + prometheus.user);
   const auto answer = nlohmann::json::parse(response.body, nullptr, false);
   const std::string status = json_text_at(answer, {"status"});
   if (status == "success" && response.status == 200) return json_at(answer, {"data"});

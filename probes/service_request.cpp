@@ -8,11 +8,19 @@
 
 namespace ernstfall {
 
-HttpRequest service_request(const ServiceConfig& service, std::string_view path) {
+HttpRequest service_request(const WebAccess& server, std::string_view path) {
   HttpRequest request;
-  request.url = join_url(service.url, path);
-  request.resolve_address = service.resolve_address;
-  request.ca_file = service.ca_file;
+  request.url = join_url(server.url, path);
+  request.resolve_address = server.resolve_address;
+  request.ca_file = server.ca_file;
+  return request;
+}
+
+Result<HttpRequest> request_with_login(const WebAccess& server, std::string url) {
+  HttpRequest request = service_request(server, "");
+  request.url = std::move(url);
+  request.user = server.user;
+  ERNSTFALL_TRY(request.password, read_secret(server.password));
   return request;
 }
 
@@ -26,13 +34,9 @@ std::string webdav_url(const ServiceConfig& service, std::string_view path) {
 
 Result<HttpRequest> webdav_request(const ServiceConfig& service, std::string_view method,
                                    std::string_view path) {
-  ERNSTFALL_TRY(std::string password, read_secret(service.password));
-  HttpRequest request = service_request(service, "");
+  ERNSTFALL_TRY(HttpRequest request, request_with_login(service, webdav_url(service, path)));
   request.method = method;
-  request.url = webdav_url(service, path);
   request.client = client_command(service);
-  request.user = service.user;
-  request.password = std::move(password);
   return request;
 }
 

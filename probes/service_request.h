@@ -10,7 +10,9 @@
 namespace ernstfall {
 
 // GET `path` ("/status.php") at the service's URL, through the ingress; without credentials.
-HttpRequest service_request(const ServiceConfig& service, std::string_view path);
+HttpRequest service_request(const WebAccess& server, std::string_view path);
+// GET `url` with the server's means of access. Errc::usage when the secret cannot be read.
+Result<HttpRequest> request_with_login(const WebAccess& server, std::string url);
 // `method` on `path` below the user's files (ServiceConfig::files_path), with credentials.
 // Errc::usage when the secret cannot be read. Reads it each time: for many requests, copy one.
 Result<HttpRequest> webdav_request(const ServiceConfig& service, std::string_view method,

@@ -127,13 +127,18 @@ struct ServiceContainers {
   std::vector<std::string> names = {};
 };
 
-struct ServiceConfig {
-  std::string url;              // user-facing URL: https://cloud.example/
-  std::string resolve_address;  // connect there instead of asking DNS; empty: DNS
-  std::string ca_file;          // pinned CA; empty: the system's
-  std::string place = {};       // "file:line:col"; empty when it comes from no file
-  std::string user;
-  SecretRef password;
+// A web server, and how to get in.
+struct WebAccess {
+  std::string url = {};
+  std::string resolve_address = {};  // connect there instead of asking DNS; empty: DNS
+  std::string ca_file = {};          // pinned CA; empty: the system's
+  std::string user = {};
+  SecretRef password = {};
+  std::string place = {};  // "file:line:col"; empty when it comes from no file
+};
+
+// Its `url` is the one that users have: https://cloud.example/
+struct ServiceConfig : WebAccess {
   // WebDAV path of the user's files, percent-encoded: "/dav/spaces/ID"; empty: the default shared
   // by OpenCloud, ownCloud and Nextcloud.
   std::string files_path = {};
@@ -157,20 +162,20 @@ struct ServiceConfig {
 // `client`, with the path of a shipped one in place of its name.
 Argv client_command(const ServiceConfig& service);
 
-// Used by the stop condition `metric`.
-struct PrometheusConfig {
-  std::string url;         // without /api/v1: http://10.77.0.14:9090
-  std::string place = {};  // "file:line:col"; empty when it comes from no file
-
+// Its `url` is without /api/v1: http://10.77.0.14:9090
+struct PrometheusConfig : WebAccess {
   // "alerts": http://10.77.0.14:9090/api/v1/alerts
   std::string api_url(std::string_view what) const;
 };
 
-// Where alarms show up; a run measures how long they take.
-struct AlarmConfig {
-  std::string url;                             // returns all alarms
+// `limits` reads its alert rules.
+struct GrafanaConfig : WebAccess {
+  SecretRef token = {};  // of a service account, instead of a user and a password
+};
+
+// Where alarms show up; a run measures how long they take. Its `url` returns all of them.
+struct AlarmConfig : WebAccess {
   std::string marker = R"("state":"firing")";  // appears once per alarm
-  std::string place = {};                      // "file:line:col"; empty when it comes from no file
 };
 
 // A `check` finding that the owner has accepted for now.
@@ -275,6 +280,7 @@ struct Cluster {
   std::optional<Nanos> takeover_after;
   std::optional<Runbook> runbook;  // none: usual_runbook()
   std::optional<PrometheusConfig> prometheus;
+  std::optional<GrafanaConfig> grafana;
   std::optional<AlarmConfig> alarm;
   std::vector<IgnoredFinding> ignored;
   std::vector<AcceptedOutcome> accepted;  // one per scenario

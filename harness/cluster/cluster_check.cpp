@@ -19,6 +19,12 @@ std::string place_or(const std::string& place, const Cluster& cluster) {
   return place.empty() ? cluster.source.string() : place;
 }
 
+// A variable may be set later by the caller; a file can be checked now.
+void check_secret(const SecretRef& secret, std::vector<std::string>& problems) {
+  if (secret.kind != SecretRef::Kind::file) return;
+  if (const auto read = read_secret(secret); !read) problems.push_back(to_string(read.error()));
+}
+
 void check_power(const Node& node, const Cluster& cluster, std::vector<std::string>& problems) {
   const PowerConfig& power = node.power;
   const std::string place = power.place.empty() ? node.place : power.place;
@@ -33,10 +39,15 @@ void check_power(const Node& node, const Cluster& cluster, std::vector<std::stri
       if (const auto program = find_program(argv->front()); !program)
         problems.push_back(fmt::format("{}: power of node {}: {}: {}", place_or(place, cluster),
                                        node.name, key, to_string(program.error())));
-  // A variable may be set later by the caller; a file can be checked now.
-  if (power.secret.kind == SecretRef::Kind::file)
-    if (const auto secret = read_secret(power.secret); !secret)
-      problems.push_back(to_string(secret.error()));
+  check_secret(power.secret, problems);
+}
+
+void check_access(const WebAccess& access, const Cluster& cluster,
+                  std::vector<std::string>& problems) {
+  if (!access.ca_file.empty() && ::access(access.ca_file.c_str(), R_OK) != 0)
+    problems.push_back(
+        fmt::format("{}: ca: {}: cannot be read", place_or(access.place, cluster), access.ca_file));
+  check_secret(access.password, problems);
 }
 
 }  // namespace
@@ -86,18 +97,18 @@ Status check_cluster(const Cluster& cluster) {
   for (const Node& node : cluster.nodes) check_power(node, cluster, problems);
   if (cluster.service) {
     const ServiceConfig& service = *cluster.service;
-    if (!service.ca_file.empty() && ::access(service.ca_file.c_str(), R_OK) != 0)
-      problems.push_back(fmt::format("{}: ca: {}: cannot be read", place_or(service.place, cluster),
-                                     service.ca_file));
+    check_access(service, cluster, problems);
     if (service.has_client())
       if (const auto found = find_program(client_command(service).front()); !found)
         problems.push_back(
             fmt::format("{}: client: {}; expected postgresql, folder, or a program of your own",
                         place_or(service.place, cluster), to_string(found.error())));
-    // A variable may be set later by the caller; a file can be checked now.
-    if (service.password.kind == SecretRef::Kind::file)
-      if (const auto secret = read_secret(service.password); !secret)
-        problems.push_back(to_string(secret.error()));
+  }
+  if (cluster.prometheus) check_access(*cluster.prometheus, cluster, problems);
+  if (cluster.alarm) check_access(*cluster.alarm, cluster, problems);
+  if (cluster.grafana) {
+    check_access(*cluster.grafana, cluster, problems);
+    check_secret(cluster.grafana->token, problems);
   }
   if (problems.empty()) return {};
   return fail(Errc::usage, "{}", join(problems, "\n"));

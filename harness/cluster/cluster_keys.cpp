@@ -156,23 +156,6 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
             {"further resources that the service lies on, on the same nodes", "none"});
 }
 
-void prometheus_keys(Keys& keys, PrometheusConfig& prometheus) {
-  keys.place(prometheus.place);
-  keys.text("url", prometheus.url, url_format(),
-            required("`http://10.77.0.14:9090`, without `/api/v1`, user and password"));
-}
-
-void alarm_keys(Keys& keys, AlarmConfig& alarm) {
-  keys.place(alarm.place);
-  keys.text("url", alarm.url, url_format(),
-            required("URL that lists all alarms, without credentials: "
-                     "`http://10.77.0.14:9093/api/v2/alerts`"));
-  keys.text("marker", alarm.marker,
-            {"text that occurs once per alarm: `\"fingerprint\"` for Alertmanager, "
-             "`\"event\":\"message\"` for an ntfy topic",
-             "`\"state\":\"firing\"` (Prometheus)"});
-}
-
 void ignore_keys(Keys& keys, IgnoredFinding& ignored, const Cluster& cluster) {
   keys.place(ignored.place);
   keys.text("rule", ignored.rule, yaml::plain_name(),
@@ -227,11 +210,7 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.mapping("runbook", cluster.runbook, runbook,
                {"manual failover steps, for attended scenarios; `ernstfall init` proposes one",
                 "the lab's, with its mount unit and `point-ingress`"});
-  keys.mapping("prometheus", cluster.prometheus, prometheus_keys,
-               "server for the `metric` stop condition");
-  keys.mapping(
-      "alarm", cluster.alarm, alarm_keys,
-      {"where to watch for the first alarm after a fault", "the alerts in `prometheus`, if set"});
+  monitoring_keys(keys, cluster);
   const auto ignored = [&](Keys& inner, IgnoredFinding& value) {
     ignore_keys(inner, value, cluster);
   };
@@ -304,19 +283,6 @@ bool Cluster::is_in_docker() const {
 
 bool Node::has_role(std::string_view role) const {
   return contains(roles, role);
-}
-
-std::string PrometheusConfig::api_url(std::string_view what) const {
-  std::string base = url;
-  while (!base.empty() && base.back() == '/') base.pop_back();
-  return base.append("/api/v1/").append(what);
-}
-
-std::optional<AlarmConfig> Cluster::where_alarms_arrive() const {
-  if (alarm || !prometheus) return alarm;
-  AlarmConfig own;
-  own.url = prometheus->api_url("alerts");
-  return own;
 }
 
 const Node* Cluster::find_node(std::string_view wanted) const {

@@ -23,6 +23,10 @@ void lost_max_key(yaml::Keys& keys, std::optional<std::uint64_t>& lost_max,
 yaml::Format node_format(const Cluster& cluster);  // the name of one of its nodes
 void workloads_key(yaml::Keys& keys, std::vector<Workload>& workloads);
 void service_keys(yaml::Keys& keys, ServiceConfig& service, const Cluster& cluster);
+// `resolve`, `ca`, `user` and `password`.
+void access_keys(yaml::Keys& keys, WebAccess& access, const char* user_help,
+                 const char* password_help);
+void monitoring_keys(yaml::Keys& keys, Cluster& cluster);
 void power_key(yaml::Keys& keys, Node& node);
 void household_keys(yaml::Keys& keys, Household& household);
 void year_key(yaml::Keys& keys, std::optional<YearConfig>& year);

@@ -71,6 +71,15 @@ void workload_keys(Keys& keys, Workload& workload) {
 
 }  // namespace
 
+void access_keys(Keys& keys, WebAccess& access, const char* user_help, const char* password_help) {
+  keys.text("resolve", access.resolve_address, address_format(),
+            {"connect to this address instead", "DNS"});
+  keys.path("ca", access.ca_file, {"CA certificate file", "the system's"});
+  keys.text("user", access.user, yaml::free_text(), user_help);
+  secret_key(keys, "password", access.password, password_help);
+  if (access.user.empty()) keys.refuse("password", "a password without \"user\" is never sent");
+}
+
 void workloads_key(Keys& keys, std::vector<Workload>& workloads) {
   if (keys.writing() && workloads.empty()) return;
   keys.list("workloads", workloads, "a workload", workload_keys,
@@ -101,13 +110,8 @@ void service_keys(Keys& keys, ServiceConfig& service, const Cluster& cluster) {
       }))
     keys.refuse("client",
                 "client: arguments show in the process list; use \"user\" and \"password\"");
-  keys.text("resolve", service.resolve_address, address_format(),
-            {"connect to this address instead", "DNS"});
-  keys.path("ca", service.ca_file, {"CA certificate file", "the system's"});
-  keys.text("user", service.user, yaml::free_text(), "account for probes and the ledger");
-  secret_key(keys, "password", service.password,
-             "the user's password; for OpenCloud, an app token");
-  if (service.user.empty()) keys.refuse("password", "a password without \"user\" is never sent");
+  access_keys(keys, service, "account for probes and the ledger",
+              "the user's password; for OpenCloud, an app token");
   keys.text(
       "files", service.files_path,
       yaml::like("^/[-A-Za-z0-9._~!$&'()*+,;=:@%/]*$", "; expected a path, as /dav/spaces/ID"),

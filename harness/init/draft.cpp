@@ -188,8 +188,8 @@ void draft_prometheus(const std::vector<SurveyedNode>& surveyed, Draft& draft) {
     node->roles.emplace_back("monitoring");
     const bool is_v6 = node->address.find(':') != std::string::npos;
     if (!draft.cluster.prometheus && listener->for_others())
-      draft.cluster.prometheus = PrometheusConfig{
-          fmt::format("http://{}:9090", is_v6 ? "[" + node->address + "]" : node->address)};
+      draft.cluster.prometheus.emplace().url =
+          fmt::format("http://{}:9090", is_v6 ? "[" + node->address + "]" : node->address);
   }
 }
 

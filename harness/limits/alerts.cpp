@@ -1,5 +1,10 @@
 // alerts: promtool prints a result only where a test fails, so the test expects that no alert fires.
+// Each evaluation costs it time. So a survey in long steps finds the earliest alerts, and only those
+// are replayed in short steps, around that moment.
 #include "harness/limits/alerts.h"
+
+#include <cmath>
+#include <numeric>
 
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
@@ -10,41 +15,42 @@ namespace {
 
 constexpr std::size_t kMaxInputSeries = 1000;
 
-Argv words_in_query(std::string query) {
-  std::ranges::replace_if(
-      query,
-      [](const char& c) {
-        return !is_alphanumeric({&c, 1}, "_:");
-      },
-      ' ');
-  return words_of(query);
-}
+using Rules = std::vector<PrometheusRule>;
+// The minute of the approach in which an alert first fires, by its index in the rules.
+using Firings = std::map<std::size_t, int>;
+
+// A stretch of an approach, in its minutes.
+struct Replay {
+  int from_min = 0;
+  int watch_from_min = 0;
+  int to_min = 0;
+  int step_min = 1;
+};
 
 // Alerts are named by their number, so that nothing the owner wrote is in promtool's answer.
-nlohmann::json rules_to_try(const std::vector<PrometheusRule>& rules) {
+nlohmann::json rules_to_try(const Rules& rules, const Firings* only) {
   auto list = nlohmann::json::array();
-  for (const PrometheusRule& rule : rules)
-    if (rule.is_alert)
-      list.push_back({{"alert", fmt::format("rule{}", list.size())},
+  for (std::size_t i = 0; i < rules.size(); ++i)
+    if (const PrometheusRule& rule = rules[i]; !rule.is_alert)
+      list.push_back({{"record", rule.name}, {"expr", rule.query}, {"labels", rule.labels}});
+    else if (only == nullptr || only->contains(i))
+      list.push_back({{"alert", fmt::format("rule{}", i)},
                       {"expr", rule.query},
                       {"for", fmt::format("{:.0f}s", rule.for_s)}});
-    else
-      list.push_back({{"record", rule.name}, {"expr", rule.query}, {"labels", rule.labels}});
   return {{"groups", {{{"name", "all"}, {"rules", list}}}}};
 }
 
-// An alert that fires during the rest says nothing about the approach.
-nlohmann::json test_of_silence(const nlohmann::json& input, const Approach& approach) {
+nlohmann::json test_of_silence(const nlohmann::json& input, const Replay& replay, int sample_s) {
   const nlohmann::json question{
       {"expr",
        fmt::format(
-           R"(min by (alertname) (min_over_time((ALERTS{{alertstate="firing"}} * time())[{}m:{}m]) > {}))",
-           approach.end_at_min(), approach.evaluation_min, approach.rest_min * 60)},
-      {"eval_time", fmt::format("{}m", approach.end_at_min())}};
+           R"(min by (alertname) (min_over_time((ALERTS{{alertstate="firing"}} * time())[{}m:{}m])))",
+           replay.to_min - replay.watch_from_min, replay.step_min)},
+      {"eval_time", fmt::format("{}m", replay.to_min - replay.from_min)}};
   return {{"rule_files", {"rules.json"}},
-          {"evaluation_interval", fmt::format("{}m", approach.evaluation_min)},
+          {"evaluation_interval", fmt::format("{}m", replay.step_min)},
           {"tests",
-           {{{"interval", "1m"},
+           {{{"interval", fmt::format("{}s", sample_s)},
              {"input_series", input},
              {"promql_expr_test", nlohmann::json::array({question})}}}}};
 }
@@ -67,91 +73,140 @@ Result<ProcessResult> run_promtool(const nlohmann::json& rules, const nlohmann::
 }
 
 // From 'got: {alertname="rule0"} 7.8E+05, {alertname="rule2"} 6E+04'.
-Result<FirstWarning> first_warning(const ProcessResult& ran,
-                                   const std::vector<PrometheusRule>& rules,
-                                   const Approach& approach) {
-  FirstWarning first;
-  if (ran.ok()) return first;
+Result<Firings> firings_in(const ProcessResult& ran, std::size_t rules, const Replay& replay) {
+  Firings firings;
+  if (ran.ok()) return firings;
   const std::string said = ran.out + ran.err;
-  for (std::size_t i = 0; i < rules.size(); ++i) {
+  for (std::size_t i = 0; i < rules; ++i) {
     const std::string mark = fmt::format(R"({{alertname="rule{}"}} )", i);
-    const std::size_t at = said.find(mark);
-    if (at == std::string::npos) continue;
-    const double before_s =
-        approach.limit_at_min() * 60 - std::strtod(said.c_str() + at + mark.size(), nullptr);
-    if (first.alert.empty() || before_s > first.before_s) first = {rules[i].name, before_s};
+    if (const std::size_t at = said.find(mark); at != std::string::npos)
+      firings[i] =
+          replay.from_min +
+          static_cast<int>(std::lround(std::strtod(said.c_str() + at + mark.size(), nullptr) / 60));
   }
-  if (first.alert.empty()) return fail_at(Errc::protocol, "promtool", "{}", ran.summary());
-  return first;
+  if (firings.empty()) return fail_at(Errc::protocol, "promtool", "{}", ran.summary());
+  return firings;
 }
+
+// A range needs two samples, and since Prometheus 3 one at its very start does not count.
+int sample_interval_s(const Rules& rules) {
+  int interval_s = 60;
+  for (const PrometheusRule& rule : rules)
+    for (const double span_s : spans_in_query_s(rule.query))
+      for (const int shorter_s : {30, 15})
+        if (span_s < 2 * interval_s) interval_s = std::min(interval_s, shorter_s);
+  return interval_s;
+}
+
+// Long steps would leave too few samples of a recorded series for a range over it.
+bool reads_range_of_recording(const Rules& rules) {
+  return std::ranges::any_of(rules, [&rules](const PrometheusRule& rule) {
+    const Argv words = words_in_query(rule.query);
+    return !spans_in_query_s(rule.query).empty() &&
+           std::ranges::any_of(rules, [&words](const PrometheusRule& other) {
+             return !other.is_alert && contains(words, other.name);
+           });
+  });
+}
+
+class AlertJudge {
+ public:
+  AlertJudge(const WatchedLimit& watched, const Rules& rules,
+             const std::vector<ExportedSeries>& series, Deadline deadline,
+             const std::stop_token& stop)
+      : watched_(watched), rules_(rules), series_(series), deadline_(deadline), stop_(stop) {}
+
+  Result<FirstWarning> first_warning(const Approach& approach) const {
+    const int step_min =
+        reads_range_of_recording(rules_) ? approach.evaluation_min : approach.survey_min;
+    const int end_min = round_down(approach.end_at_min(), step_min);
+    ERNSTFALL_TRY(Firings firings, replay(approach, {0, 0, end_min, step_min}, nullptr));
+    // An alert that fires during the rest says nothing about the approach.
+    std::erase_if(firings, [&](const auto& one) { return one.second <= approach.rest_min; });
+    const auto is_lost = [this](const auto& one) {
+      return rules_[one.first].delivery == Delivery::nobody;
+    };
+    if (!std::ranges::all_of(firings, is_lost)) std::erase_if(firings, is_lost);
+    if (firings.empty()) return FirstWarning();
+    if (step_min > approach.evaluation_min) {
+      ERNSTFALL_TRY(firings, refine(approach, std::move(firings)));
+    }
+    const auto [index, at_min] = earliest(firings);
+    return FirstWarning{rules_[index].name, 60.0 * (approach.limit_at_min() - at_min),
+                        rules_[index].delivery};
+  }
+
+ private:
+  static int round_down(int minutes, int step_min) { return minutes / step_min * step_min; }
+  static std::pair<std::size_t, int> earliest(const Firings& firings) {
+    return *std::ranges::min_element(firings, {}, &Firings::value_type::second);
+  }
+
+  Result<Firings> replay(const Approach& approach, const Replay& part, const Firings* only) const {
+    const int sample_s = sample_interval_s(rules_);
+    const auto input =
+        approach_series(watched_, series_, approach, {part.from_min, part.to_min, sample_s});
+    ERNSTFALL_TRY(const ProcessResult ran,
+                  run_promtool(rules_to_try(rules_, only), test_of_silence(input, part, sample_s),
+                               deadline_, stop_));
+    return firings_in(ran, rules_.size(), part);
+  }
+
+  // The survey is late by less than two of its steps: one for the condition, and one for `for`.
+  Result<Firings> refine(const Approach& approach, Firings surveyed) const {
+    const int to_min = earliest(surveyed).second;
+    const int slack_min = 2 * approach.survey_min;
+    std::erase_if(surveyed, [&](const auto& one) { return one.second >= to_min + slack_min; });
+    double recorded_s = 0;
+    double longest_s = 0;
+    for (std::size_t i = 0; i < rules_.size(); ++i) {
+      const std::vector<double> spans = spans_in_query_s(rules_[i].query);
+      const double past_s = std::accumulate(spans.begin(), spans.end(), rules_[i].for_s);
+      if (!rules_[i].is_alert) recorded_s = std::max(recorded_s, past_s);
+      if (surveyed.contains(i)) longest_s = std::max(longest_s, past_s);
+    }
+    const int watch_from_min = std::max(0, to_min - slack_min);
+    const double from_min = std::max(0.0, watch_from_min - (longest_s + recorded_s) / 60);
+    const Replay part{round_down(static_cast<int>(from_min), approach.evaluation_min),
+                      watch_from_min, to_min, approach.evaluation_min};
+    ERNSTFALL_TRY(const Firings exact, replay(approach, part, &surveyed));
+    if (!exact.empty()) return exact;
+    // The condition comes and goes, and the survey happened to miss its gaps.
+    ERNSTFALL_TRY(
+        const Firings whole,
+        replay(approach, {0, approach.rest_min, approach.end_at_min(), approach.evaluation_min},
+               &surveyed));
+    if (whole.empty())
+      return fail(Errc::unsupported, "{} fires or not, depending on how often it is evaluated",
+                  rules_[surveyed.begin()->first].name);
+    return whole;
+  }
+
+  const WatchedLimit& watched_;
+  const Rules& rules_;
+  const std::vector<ExportedSeries>& series_;
+  Deadline deadline_;
+  const std::stop_token& stop_;
+};
 
 }  // namespace
-
-std::vector<PrometheusRule> parse_rules(const nlohmann::json& data) {
-  std::vector<PrometheusRule> rules;
-  for (const auto& group : json_at(data, {"groups"}))
-    for (const auto& rule : json_at(group, {"rules"})) {
-      if (contains(Argv{"info", "none"}, json_text_at(rule, {"labels", "severity"}))) continue;
-      const auto& lasts = json_at(rule, {"duration"});
-      rules.push_back({json_text_at(rule, {"name"}), json_text_at(rule, {"type"}) == "alerting",
-                       json_text_at(rule, {"query"}), lasts.is_number() ? lasts.get<double>() : 0,
-                       labels_from(json_at(rule, {"labels"}))});
-    }
-  return rules;
-}
-
-std::vector<PrometheusRule> rules_about(Argv metrics, const std::vector<PrometheusRule>& rules) {
-  std::vector<PrometheusRule> found;
-  std::vector<bool> taken(rules.size());
-  for (std::size_t next = 0; next < metrics.size(); ++next)
-    for (std::size_t i = 0; i < rules.size(); ++i) {
-      if (taken[i] || !contains(words_in_query(rules[i].query), metrics[next])) continue;
-      taken[i] = true;
-      found.push_back(rules[i]);
-      if (!rules[i].is_alert) add_once(metrics, rules[i].name);
-    }
-  // Most recording rules feed only dashboards, and would cost promtool's time.
-  for (std::size_t before = 0; std::exchange(before, found.size()) != found.size();) {
-    const Argv read = words_in_query(join(pluck(found, &PrometheusRule::query), " "));
-    std::erase_if(found, [&read](const PrometheusRule& rule) {
-      return !rule.is_alert && !contains(read, rule.name);
-    });
-  }
-  return found;
-}
-
-Argv inputs_of(const std::vector<PrometheusRule>& rules) {
-  Argv inputs;
-  for (const PrometheusRule& rule : rules)
-    for (const std::string& word : words_in_query(rule.query))
-      if (!contains(rules, &PrometheusRule::name, word)) add_once(inputs, word);
-  return inputs;
-}
 
 Result<AlertVerdict> judge_alerts(const WatchedLimit& watched,
                                   const std::vector<PrometheusRule>& rules,
                                   std::vector<ExportedSeries> series, Deadline deadline,
                                   const std::stop_token& stop) {
-  const std::vector<PrometheusRule> own = rules_about(metrics_of(watched.row->resource), rules);
   AlertVerdict verdict;
-  if (own.empty()) return verdict;
-  const Argv inputs = inputs_of(own);
+  if (rules.empty()) return verdict;
+  const Argv inputs = inputs_of(rules);
   std::erase_if(series, [&](const ExportedSeries& one) {
     return !contains(inputs, one.metric) || !watched.concerns(one);
   });
   if (series.size() > kMaxInputSeries)
     return fail(Errc::unsupported, "the rules read {} series, and at most {} are replayed",
                 series.size(), kMaxInputSeries);
-  const auto judge = [&](const Approach& approach) -> Result<FirstWarning> {
-    ERNSTFALL_TRY(
-        const ProcessResult ran,
-        run_promtool(rules_to_try(own),
-                     test_of_silence(approach_series(watched, series, approach), approach),
-                     deadline, stop));
-    return first_warning(ran, own, approach);
-  };
-  ERNSTFALL_TRY(verdict.slow, judge(kSlowApproach));
-  ERNSTFALL_TRY(verdict.fast, judge(kFastApproach));
+  const AlertJudge judge(watched, rules, series, deadline, stop);
+  ERNSTFALL_TRY(verdict.slow, judge.first_warning(kSlowApproach));
+  ERNSTFALL_TRY(verdict.fast, judge.first_warning(kFastApproach));
   return verdict;
 }
 

@@ -23,6 +23,12 @@ std::string in_short_notation(const std::vector<double>& values) {
   return join(runs, " ");
 }
 
+double level_at(const Limit& row, const Approach& approach, double at_min) {
+  if (row.worse_sign() > 0 && at_min <= approach.rest_min) return 0;
+  const double left_min = approach.limit_at_min() - at_min;
+  return level_before(row, kRestingShare * std::min(1.0, left_min / approach.to_limit_min));
+}
+
 }  // namespace
 
 double level_before(const Limit& row, double share) {
@@ -32,21 +38,25 @@ double level_before(const Limit& row, double share) {
 }
 
 nlohmann::json approach_series(const WatchedLimit& watched, const std::vector<ExportedSeries>& all,
-                               const Approach& approach) {
+                               const Approach& approach, const Sampling& sampling) {
   auto input = nlohmann::json::array();
   for (const ExportedSeries& series : all) {
     if (!watched.concerns(series)) continue;
-    std::vector<double> values(static_cast<std::size_t>(approach.end_at_min()) + 1, series.value);
+    const int intervals = (sampling.to_min - sampling.from_min) * 60 / sampling.interval_s;
+    // A series that does not change needs no samples of its own.
+    if (!watched.value_at(series, 0)) {
+      input.push_back({{"series", series.text()},
+                       {"values", fmt::format("{:.12g}+0x{}", series.value, intervals)}});
+      continue;
+    }
+    std::vector<double> values;
     double counted = 0;
-    int left_min = approach.limit_at_min();
-    for (double& value : values) {
-      const double share =
-          kRestingShare * std::min(left_min--, approach.to_limit_min) / approach.to_limit_min;
-      const bool is_idle = watched.row->worse_sign() > 0 && left_min >= approach.to_limit_min - 1;
-      const auto now = watched.value_at(series, is_idle ? 0 : level_before(*watched.row, share));
-      if (!now) break;
-      counted += *now * 60;
-      value = series.metric.ends_with("_total") ? counted : *now;
+    for (int i = 0; i <= intervals; ++i) {
+      const double at_min = sampling.from_min + i * sampling.interval_s / 60.0;
+      const double now =
+          watched.value_at(series, level_at(*watched.row, approach, at_min)).value_or(0);
+      counted += now * sampling.interval_s;
+      values.push_back(series.metric.ends_with("_total") ? counted : now);
     }
     input.push_back({{"series", series.text()}, {"values", in_short_notation(values)}});
   }

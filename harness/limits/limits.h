@@ -53,12 +53,16 @@ inline constexpr std::array<Named<Headroom>, 4> kHeadrooms{{
 inline constexpr double kTightShare = 0.9;
 inline constexpr double kTightDays = 14;
 
-// The first alert on one approach to a limit.
+// Whether the program that evaluates a rule passes its alerts on.
+enum class Delivery { unknown, somebody, nobody };
+
+// The first alert on one approach to a limit. One that reaches nobody stands here only if no other fires.
 struct FirstWarning {
   std::string alert;    // empty: none fires
   double before_s = 0;  // below 0: after the limit
+  Delivery delivery = Delivery::unknown;
 
-  bool is_in_time() const { return !alert.empty() && before_s > 0; }
+  bool is_in_time() const { return !alert.empty() && before_s > 0 && delivery != Delivery::nobody; }
 };
 struct AlertVerdict {
   FirstWarning slow;
@@ -90,6 +94,7 @@ struct Limit {
   std::string search = {};   // the folder's name
   std::string command = {};  // what measures it, or finishes its search
   std::optional<double> peak = {};
+  double peak_period_s = 0;  // how much of the last 30 days Prometheus has
   std::optional<double> worse_per_day = {};
   std::optional<AlertVerdict> alerts = {};
   std::vector<KindLimit> kinds = {};
@@ -125,7 +130,9 @@ struct LimitsReport {
   // A rules file for the limits without an alert in time, and its test; empty: there are none.
   std::string rules;
   std::string rules_test;
-  Nanos page_cache{};  // the longest that a node keeps a write in memory
+  std::string grafana_rules;      // the same rules, for Grafana's provisioning
+  std::vector<Text> alert_notes;  // why alerts reach nobody, or which rules were not seen
+  Nanos page_cache{};             // the longest that a node keeps a write in memory
   std::vector<PastCapacity> capacity;
   // Together they measure all that is missing; empty: nothing is left for this one.
   std::string twin_command;
@@ -134,6 +141,7 @@ struct LimitsReport {
   std::string file_stem() const { return "limits-" + cluster; }
   std::string rules_file() const { return file_stem() + ".rules.yaml"; }
   std::string rules_test_file() const { return file_stem() + ".test.yaml"; }
+  std::string grafana_rules_file() const { return file_stem() + ".grafana.yaml"; }
 };
 
 void put_tightest_first(std::vector<Limit>& limits);

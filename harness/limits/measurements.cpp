@@ -55,9 +55,10 @@ std::optional<Measurement> if_missing(const Scenario& scenario, const Limit& row
                                       const LimitsReport& today,
                                       const std::vector<PastSearch>& past) {
   Measurement wanted{scenario, carries_over_from_twin(row.resource)};
-  // A setting is a limit already, but a volume's size does not say which files still fit.
-  bool is_known =
-      row.limit && row.origin != LimitOrigin::search && row.resource != Resource::data_volume;
+  // A setting is a limit already, but the size of a volume or of memory does not say which files still work.
+  bool is_known = row.limit && row.origin != LimitOrigin::search &&
+                  row.resource != Resource::data_volume &&
+                  (row.resource != Resource::memory || row.origin != LimitOrigin::size);
   for (const PastSearch& search : past) {
     if (!is_search_for(search, row) || largest_kind(search.scenario) < largest_kind(scenario) ||
         had_other_household(search, scenario, today))

@@ -1,9 +1,10 @@
-// missing_rules: the text of both files.
+// missing_rules: the text of the files.
 #include "harness/limits/missing_rules.h"
 
 #include <cctype>
 
 #include "harness/limits/approach.h"
+#include "harness/limits/grafana_rules.h"
 
 namespace ernstfall {
 namespace {
@@ -29,7 +30,7 @@ std::string alert_name(Resource resource) {
 }  // namespace
 
 void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
-                      std::vector<ExportedSeries> series) {
+                      std::vector<ExportedSeries> series, const std::string& grafana_source_uid) {
   if (report.rules.empty()) {
     report.rules =
         "# Written by `ernstfall limits`: each alert fires 10 % before a limit.\ngroups:\n  - "
@@ -42,13 +43,19 @@ void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
   const Limit& row = *watched.row;
   const std::string name = alert_name(row.resource);
   const std::string summary = Text(Msg::lim_near, {inner(type_of(row.resource).words)}).english();
-  const std::string condition =
-      fmt::format("{} {} {:.4g}", watched.expression, row.worse_sign() > 0 ? ">" : "<",
-                  level_before(row, kWarningShare));
+  const ThresholdRule rule{.name = name,
+                           .limit = limit_label(row),
+                           .summary = summary,
+                           .expression = watched.expression,
+                           .fires_above = row.worse_sign() > 0,
+                           .threshold = fmt::format("{:.4g}", level_before(row, kWarningShare)),
+                           .wait = "2m"};
   report.rules += fmt::format(
-      "      - alert: {}\n        expr: >-\n          {}\n        for: 2m\n"
+      "      - alert: {}\n        expr: >-\n          {} {} {}\n        for: {}\n"
       "        labels: {{severity: warning, limit: {}}}\n        annotations: {{summary: {}}}\n",
-      name, condition, quoted_text(limit_label(row)), quoted_text(summary));
+      name, rule.expression, rule.fires_above ? ">" : "<", rule.threshold, rule.wait,
+      quoted_text(rule.limit), quoted_text(summary));
+  add_grafana_rule(report.grafana_rules, rule, grafana_source_uid);
 
   std::erase_if(series, [&](const ExportedSeries& one) {
     return one.labels != watched.series.labels ||
@@ -62,8 +69,10 @@ void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
       "      - {{alertname: {1}, eval_time: {2}m, exp_alerts: []}}\n"
       "      - alertname: {1}\n        eval_time: {3}m\n        exp_alerts:\n"
       "          - exp_labels: {4}\n            exp_annotations: {{summary: {5}}}\n",
-      dump_json(approach_series(watched, series, kTestedApproach)), name, kTestedApproach.rest_min,
-      kTestedApproach.limit_at_min() - 1, dump_json(nlohmann::json(labels)), quoted_text(summary));
+      dump_json(
+          approach_series(watched, series, kTestedApproach, {0, kTestedApproach.end_at_min()})),
+      name, kTestedApproach.rest_min, kTestedApproach.limit_at_min() - 1,
+      dump_json(nlohmann::json(labels)), quoted_text(summary));
 }
 
 }  // namespace ernstfall

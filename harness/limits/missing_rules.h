@@ -5,8 +5,8 @@
 
 namespace ernstfall {
 
-// Appends to `report.rules` and `report.rules_test`.
+// Appends to `report.rules`, `report.rules_test` and `report.grafana_rules`.
 void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
-                      std::vector<ExportedSeries> series);
+                      std::vector<ExportedSeries> series, const std::string& grafana_source_uid);
 
 }  // namespace ernstfall

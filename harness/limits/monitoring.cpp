@@ -7,13 +7,14 @@
 #include "harness/core/parallel.h"
 #include "harness/limits/alerts.h"
 #include "harness/limits/missing_rules.h"
+#include "harness/limits/rule_sources.h"
 #include "probes/prometheus.h"
 
 namespace ernstfall {
 namespace {
 
 constexpr Nanos kAskMonitoringMax = std::chrono::seconds(5);  // scaled
-constexpr Nanos kJudgeAlertsMax = std::chrono::minutes(2);
+constexpr Nanos kJudgeAlertsMax = std::chrono::minutes(2);    // scaled
 constexpr std::size_t kPromtoolsAtOnce = 4;
 
 class Monitoring {
@@ -23,16 +24,20 @@ class Monitoring {
       : report_(report), cluster_(cluster), http_(http), stop_(stop) {}
 
   Status add_all() {
-    const auto rules = ask("rules").map(parse_rules);
-    if (rules) rules_ = *rules;
+    rules_ = fetch_rules(cluster_, http_, cluster_.scaled(kAskMonitoringMax), stop_);
     ERNSTFALL_CHECK(find_all_series());
+    std::ranges::copy(rules_.problems, std::back_inserter(report_.missing));
+    report_.alert_notes = rules_.notes;
     note(Msg::lim_no_history,
          at_once(watched_, [this](const WatchedLimit& one) { return add_history(one); }));
     std::erase_if(watched_,
                   [](const WatchedLimit& one) { return !one.row->limit || one.row->is_bound; });
-    note(Msg::lim_not_judged, rules.and_then([this](const auto&) { return judge_all(); }));
+    note(Msg::lim_not_judged, judge_all());
     for (const WatchedLimit& one : watched_)
-      if (needs_our_rule(*one.row)) add_missing_rule(report_, one, series_);
+      if (needs_our_rule(*one.row))
+        add_missing_rule(report_, one, series_, rules_.grafana_source_uid);
+    if (!cluster_.grafana && !report_.rules.empty())
+      report_.alert_notes.emplace_back(Msg::lim_grafana_not_read);
     return {};
   }
 
@@ -65,8 +70,10 @@ class Monitoring {
   Status find_all_series() {
     Argv metrics{kNodeNameMetric};
     for (const Limit& row : report_.limits) {
+      if (rules_by_resource_.contains(row.resource)) continue;
       const Argv own = metrics_of(row.resource);
-      for (const Argv& names : {own, inputs_of(rules_about(own, rules_))})
+      const auto& rules = rules_by_resource_[row.resource] = rules_about(own, rules_.seen);
+      for (const Argv& names : {own, inputs_of(rules)})
         for (const std::string& name : names) add_once(metrics, name);
     }
     ERNSTFALL_TRY(series_, query("{__name__=~" + quoted_text(join(metrics, "|")) + "}"));
@@ -97,6 +104,12 @@ class Monitoring {
         query(fmt::format("{0}({0}_over_time({1}[30d{2}]))", row.worse_sign() > 0 ? "max" : "min",
                           watched.expression, is_selector ? "" : ":5m")));
     if (!peak.empty()) row.peak = peak.front().value;
+    // Short steps for a young Prometheus; the time in which it was off does not count.
+    ERNSTFALL_TRY(const auto period,
+                  query(fmt::format("count_over_time(min({0})[30d:5m]) * 300 > 3600 or "
+                                    "count_over_time(min({0})[1h:10s]) * 10",
+                                    watched.expression)));
+    if (!period.empty()) row.peak_period_s = period.front().value;
     // The last scrape is a little older than our reading.
     if (row.peak && row.today && row.worse_sign() * (*row.today - *row.peak) > 0)
       row.peak = row.today;
@@ -109,16 +122,23 @@ class Monitoring {
     return {};
   }
 
+  // "Never" and "too late" are claims about all rules, so one that we cannot see makes them unknown.
+  Status judge(const WatchedLimit& watched, Deadline deadline) const {
+    const Resource resource = watched.row->resource;
+    ERNSTFALL_TRY(const AlertVerdict verdict,
+                  judge_alerts(watched, rules_by_resource_.at(resource), series_, deadline, stop_));
+    if (verdict.is_in_time() || !rules_.may_hide_alert_for(resource))
+      row_of(watched).alerts = verdict;
+    return {};
+  }
+
   Status judge_all() {
-    const Deadline deadline = Deadline::after(kJudgeAlertsMax);
+    const Deadline deadline = Deadline::after(cluster_.scaled(kJudgeAlertsMax));
     std::atomic<std::size_t> next = 0;
     std::array<Status, kPromtoolsAtOnce> workers;
     return at_once(workers, [&](Status& failed) {
       for (std::size_t i = next++; i < watched_.size(); i = next++)
-        if (const auto verdict = judge_alerts(watched_[i], rules_, series_, deadline, stop_))
-          row_of(watched_[i]).alerts = *verdict;
-        else
-          failed = tl::unexpected(verdict.error());
+        if (const Status judged = judge(watched_[i], deadline); !judged) failed = judged;
       return failed;
     });
   }
@@ -134,7 +154,8 @@ class Monitoring {
   const Cluster& cluster_;
   HttpEngine& http_;
   const std::stop_token& stop_;
-  std::vector<PrometheusRule> rules_;
+  OwnersRules rules_;
+  std::map<Resource, std::vector<PrometheusRule>> rules_by_resource_;
   std::vector<ExportedSeries> series_;
   std::vector<WatchedLimit> watched_;
 };

@@ -39,8 +39,11 @@ class NodeRows {
     note_unread("kubelet", kubelet);
     add_file_systems(Resource::root_disk, "system-", lines("system-mounts"));
     const bool serves = add_file_systems(Resource::data_volume, "volume-", volume_mounts(cluster_));
-    for (const auto& [numbers, name] : counts("memory", 3))
-      take_kubelet(add(Resource::memory, {}, numbers[1], numbers[0]), numbers[2]);
+    for (const auto& [numbers, name] : counts("memory", 3)) {
+      Limit& memory = add(Resource::memory, {}, numbers[1], numbers[0]);
+      set(memory, 0, LimitOrigin::size, Msg::lim_out_of_memory);
+      take_kubelet(memory, numbers[2]);
+    }
     for (const auto& [numbers, name] : counts("processor", 2))
       add(Resource::processor, {}, numbers[1], numbers[0]);
     add_capped();

@@ -89,16 +89,14 @@ Result<LimitsReport> refresh_limits(const Cluster& cluster, const std::vector<Sc
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped");
   put_tightest_first(report.limits);
   ERNSTFALL_CHECK(write_report(runs, report.file_stem(), report, request.output.language));
-  if (report.rules.empty()) {
-    // After a gap in the answers, the earlier rules may still be needed.
-    std::error_code ec;
-    if (report.missing.empty() && report.unread.empty())
-      for (const std::string& file : {report.rules_file(), report.rules_test_file()})
-        std::filesystem::remove(runs / file, ec);
-    return report;
+  // After a gap in the answers, the earlier rules may still be needed.
+  const bool is_whole = report.missing.empty() && report.unread.empty();
+  for (const auto& [file, text] : {std::pair(report.rules_file(), report.rules),
+                                   std::pair(report.rules_test_file(), report.rules_test),
+                                   std::pair(report.grafana_rules_file(), report.grafana_rules)}) {
+    if (!text.empty()) ERNSTFALL_CHECK(write_file_atomic(runs / file, text));
+    if (std::error_code ec; text.empty() && is_whole) std::filesystem::remove(runs / file, ec);
   }
-  ERNSTFALL_CHECK(write_file_atomic(runs / report.rules_file(), report.rules));
-  ERNSTFALL_CHECK(write_file_atomic(runs / report.rules_test_file(), report.rules_test));
   return report;
 }
 

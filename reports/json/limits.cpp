@@ -9,6 +9,8 @@ namespace {
 OrderedJson warning_json(const FirstWarning& warning) {
   return {{"alert", or_null(warning.alert)},
           {"before_s", only_if(!warning.alert.empty(), warning.before_s)},
+          {"reaches_somebody",
+           only_if(warning.delivery != Delivery::unknown, warning.delivery == Delivery::somebody)},
           {"in_time", warning.is_in_time()}};
 }
 
@@ -46,6 +48,7 @@ OrderedJson limit_json(const Limit& row) {
           {"notes", row.notes},
           {"command", or_null(row.command)},
           {"peak", or_null(row.peak)},
+          {"peak_period_s", only_if(row.peak.has_value(), row.peak_period_s)},
           {"days_left", or_null(row.days_left())},
           {"alerts", row.alerts ? OrderedJson{{"slow", warning_json(row.alerts->slow)},
                                               {"fast", warning_json(row.alerts->fast)}}
@@ -62,7 +65,10 @@ std::string render_json(const LimitsReport& report, const View& /*view*/) {
                                {"capacity", json_list(report.capacity, past_capacity_json)},
                                {"unread", report.unread},
                                {"missing", report.missing},
-                               {"rules_file", only_if(!report.rules.empty(), report.rules_file())}},
+                               {"rules_file", only_if(!report.rules.empty(), report.rules_file())},
+                               {"grafana_rules_file",
+                                only_if(!report.rules.empty(), report.grafana_rules_file())},
+                               {"alert_notes", report.alert_notes}},
                    2);
 }
 

@@ -1,5 +1,6 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
 #include "harness/core/lists.h"
+#include "harness/limits/exporter.h"
 #include "harness/limits/searches.h"
 #include "probes/checks/household.h"
 #include "reports/pages/limits_words.h"
@@ -53,10 +54,6 @@ Cell state_cell(const Limit& row) {
                                                                                   : Tone::unclear};
 }
 
-Text peak_text(const Limit& row) {
-  return row.peak ? Text(Msg::lim_peak, {inner(level_words(row, row.peak))}) : Text();
-}
-
 std::vector<Text> notes_of_limit(const Limit& row) {
   std::vector<Text> notes;
   notes.reserve(row.kinds.size() + row.notes.size());
@@ -107,7 +104,8 @@ Section limit_bars(const LimitsReport& report) {
   Bars bars{{}, {}, 1, true};
   for (const Limit& row : report.limits)
     if (const auto used = row.used_share();
-        used && (row.is_short() || bars.bars.size() < kLimitBars))
+        used &&
+        (row.is_short() || row.resource == Resource::data_volume || bars.bars.size() < kLimitBars))
       bars.bars.push_back({limit_name(row), *used, used_text(row),
                            clauses(works_with_text(row), days_left_text(row))});
   return {Msg::lim_headroom_used, {std::move(bars)}};
@@ -147,22 +145,34 @@ Section limits_table(const LimitsReport& report) {
   return {Msg::lim_every_resource, {std::move(table)}};
 }
 
+Text alerts_summary(const LimitsReport& report) {
+  const CountValue judged =
+      limits_that(report, [](const Limit& row) { return row.alerts.has_value(); });
+  const CountValue late = limits_that(report, has_late_alert);
+  const CountValue unknown = limits_that(report, [](const Limit& row) {
+    return !row.alerts && row.limit && !row.is_bound && !metrics_of(row.resource).empty();
+  });
+  Text summary;
+  if (late.count > 0)
+    summary = {Msg::lim_some_late, {late, judged}};
+  else if (judged.count > 0)
+    summary = {unknown.count == 0 ? Msg::lim_all_in_time : Msg::lim_some_in_time, {judged}};
+  if (unknown.count > 0 && (judged.count > 0 || !report.rules.empty()))
+    summary = sentences(summary, {Msg::lim_some_unknown, {unknown}});
+  if (report.rules.empty() || late.count + unknown.count == 0) return summary;
+  return sentences(summary,
+                   {Msg::lim_rules_written,
+                    {report.rules_file(), report.rules_test_file(), report.grafana_rules_file()}});
+}
+
 Section alerts_section(const LimitsReport& report, const View& view) {
   Table table{{}, {{Msg::lim_col_resource}, {Msg::lim_col_slow}, {Msg::lim_col_fast}}};
   for (const Limit& row : report.limits)
     if (row.alerts)
       table.rows.push_back(
           {limit_name(row), warning_cell(row.alerts->slow), warning_cell(row.alerts->fast)});
-  const CountValue late = limits_that(report, has_late_alert);
-  const CountValue judged{table.rows.size()};
-  Text summary;
-  if (judged.count > 0)
-    summary = late.count == 0 ? Text(Msg::lim_all_in_time, {judged})
-                              : Text(Msg::lim_some_late, {late, judged});
-  if (!report.rules.empty() && (late.count > 0 || judged.count == 0))
-    summary = sentences(summary,
-                        {Msg::lim_rules_written, {report.rules_file(), report.rules_test_file()}});
-  Section section{Msg::lim_alerts, {Paragraph{summary}}};
+  Section section{Msg::lim_alerts, {Paragraph{alerts_summary(report)}}};
+  for (const Text& note : report.alert_notes) section.parts.emplace_back(Paragraph{note});
   if (!view.brief()) section.parts.emplace_back(std::move(table));
   return section;
 }

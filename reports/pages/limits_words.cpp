@@ -72,8 +72,16 @@ Text days_left_text(const Limit& row) {
 
 Text warning_text(const FirstWarning& warning) {
   if (warning.alert.empty()) return Msg::lim_never;
-  return {warning.is_in_time() ? Msg::lim_warns_before : Msg::lim_too_late,
-          {inner(days_or_less(std::abs(warning.before_s)))}};
+  const Text when(warning.before_s > 0 ? Msg::lim_warns_before : Msg::lim_too_late,
+                  {inner(days_or_less(std::abs(warning.before_s)))});
+  return warning.delivery == Delivery::nobody ? Text(Msg::lim_reaches_nobody, {inner(when)}) : when;
+}
+
+Text peak_text(const Limit& row) {
+  if (!row.peak) return {};
+  return {
+      Msg::lim_peak,
+      {inner(level_words(row, row.peak)), inner(days_or_less(std::max(60.0, row.peak_period_s)))}};
 }
 
 }  // namespace ernstfall

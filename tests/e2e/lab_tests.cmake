@@ -79,6 +79,8 @@ lab_test(rehearsal_storage 450 rehearsal ${with_storage} "file_system xfs" finds
          has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data COVERS ${rehearsal_code})
 lab_test(trial_pods 700 trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
          "pod_killed_after new-start" COVERS ${trial_code})
+lab_test(trial_kubelet 700 trial ${with_registry} too_slow_for_its_probe outgrows_its_memory fits_probes_and_memory
+         COVERS ${trial_code} harness/rehearsal/supervision.sh)
 # Without KVM, libvirt's machines are emulated, and too slow beside another lab.
 lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/process/virsh)
 lab_test(k3s 790 k3s COVERS harness/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
@@ -102,6 +104,7 @@ lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbo
 # Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
 lab_test(database 900 database LOAD machine COVERS probes/client)
 lab_test(limits 1200 limits LOAD machine COVERS harness/limits/ harness/workflows/limits)
+lab_test(alerts 300 alerts COVERS harness/limits/rule harness/limits/missing_rules)
 lab_test(plan_planted 400 plan planted COVERS ${plan_code} tests/e2e/remedies/)
 lab_test(steps_upgraded 2400 steps take upgrade power_cut roll_back LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(steps_renewed 1400 steps take_old renew LOAD machine COVERS remedies/)

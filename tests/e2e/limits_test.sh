@@ -47,7 +47,8 @@ END
   check "Prometheus takes them" install_rules limits NearLimit <"$page.rules.yaml"
   cp "$page.rules.yaml" "$work/installed.yaml"
   check "limits" limits || return
-  check "now every alert is in time" json_has "$page.json" '[.limits[].alerts | values] | length > 4 and all(.slow.in_time and .fast.in_time)'
+  check "now every alert fires early, but this lab has no Alertmanager" json_has "$page.json" \
+    '[.limits[].alerts | values | .slow, .fast] | length > 8 and all(.before_s > 0 and .reaches_somebody == false and (.in_time | not))'
   check "and the file still has the rules" cmp "$page.rules.yaml" "$work/installed.yaml"
 }
 

@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/history/kinds.h"
+#include "probes/service_request.h"
 
 namespace ernstfall {
 namespace {
@@ -18,12 +19,11 @@ int times_in(const std::string& text, const std::string& what) {
 
 Result<int> count_alarms(HttpEngine& http, const AlarmConfig& alarm, Nanos longest,
                          const std::stop_token& stop) {
-  HttpRequest request;
-  request.url = alarm.url;
+  ERNSTFALL_TRY(HttpRequest request, request_with_login(alarm, alarm.url));
   request.timeout = longest;
   ERNSTFALL_TRY(const HttpResponse response, http.perform(std::move(request), stop));
   if (!response.completed()) return fail(Errc::unreachable, "{}", response.error);
-  if (response.status != 200) return fail(Errc::protocol, "HTTP {}", response.status);
+  if (response.status != 200) return fail(Errc::protocol, "HTTP {}, expected 200", response.status);
   return times_in(response.body, alarm.marker);
 }
 

@@ -1,99 +1,11 @@
 // monitoring_test: the real promtool, with rules and series from a stand-in for Prometheus.
-#include "harness/limits/monitoring.h"
-
-#include <gmock/gmock.h>
-
-#include "harness/core/json.h"
+#include "harness/core/files.h"
 #include "harness/process/process.h"
-#include "reports/render.h"
-#include "tests/mocks/http_server.h"
 #include "tests/mocks/temp_folder.h"
-#include "tests/unit/remedy/remedy_testing.h"
+#include "tests/unit/limits/monitoring_testing.h"
 
 namespace ernstfall::monitoring_test {
 namespace {
-
-using mocks::HttpServer;
-using nlohmann::json;
-using testing::AllOf;
-using testing::HasSubstr;
-
-constexpr const char* kFreeShare = "node_filesystem_avail_bytes / node_filesystem_size_bytes";
-
-json alert(const std::string& query, int for_s, const char* severity = "warning") {
-  return {{"type", "alerting"},
-          {"name", "Full"},
-          {"query", query},
-          {"duration", for_s},
-          {"labels", {{"severity", severity}}}};
-}
-
-json series(const char* metric, double value, json labels = json::object()) {
-  labels.emplace("instance", "localhost:9100");
-  labels.update({{"__name__", metric}, {"job", "my \"nodes\""}});
-  return {{"metric", labels}, {"value", {0, std::to_string(value)}}};
-}
-
-json todays_series() {
-  const json root{{"mountpoint", "/"}};
-  const json boot{{"mountpoint", "/boot"}};
-  return {
-      series("node_uname_info", 1, {{"nodename", "atlas.example.org"}}),
-      series("node_filesystem_avail_bytes", 1, {{"mountpoint", "/"}, {"instance", "atlas2:9100"}}),
-      series("node_filesystem_avail_bytes", 1, boot),
-      series("node_filesystem_size_bytes", 1e9, boot),
-      series("node_filesystem_avail_bytes", 100e9, root),
-      series("node_filesystem_size_bytes", 256e9, root),
-      series("node_load5", 0.1),
-      series("node_cpu_seconds_total", 5, {{"mode", "idle"}}),
-      series("node_memory_MemAvailable_bytes", 4e9),
-      series("node_memory_MemTotal_bytes", 8e9),
-      series("node_disk_write_time_seconds_total", 7, {{"device", "sda"}}),
-      series("node_disk_writes_completed_total", 900, {{"device", "sda"}})};
-}
-
-HttpServer::Answer success(const json& data) {
-  return {.body = json{{"status", "success"}, {"data", data}}.dump()};
-}
-
-std::vector<Limit> root_disk() {
-  return {{"atlas", Resource::root_disk, "/", 100e9, 256e9, 12.8e9}};
-}
-
-LimitsReport monitored(const HttpServer::Script& script,
-                       const std::vector<Limit>& limits = root_disk(), double time_scale = 20) {
-  const HttpServer server(script);
-  Cluster cluster = remedy_test::four_nodes();
-  cluster.prometheus = {server.url("")};
-  cluster.time_scale = time_scale;
-  LimitsReport report;
-  report.limits = limits;
-  add_monitoring(report, cluster, real_world(), {});
-  for (const auto& request : server.received()) EXPECT_EQ(request.method, "GET");
-  return report;
-}
-
-LimitsReport with_rules(const std::vector<json>& rules,
-                        const std::vector<Limit>& limits = root_disk()) {
-  return monitored(
-      [&rules](const HttpServer::Received& request) {
-        const auto asks = [&](const char* what) {
-          return request.target.find(what) != std::string::npos;
-        };
-        if (asks("/rules")) return success({{"groups", {{{"rules", rules}}}}});
-        if (asks("__name__")) return success({{"result", todays_series()}});
-        return success(
-            {{"result", json::array({series("", asks("deriv") ? -8.72e9 / 86400 : 20e9)})}});
-      },
-      limits);
-}
-
-AlertVerdict verdict_on(const std::vector<json>& rules,
-                        const std::vector<Limit>& limits = root_disk()) {
-  const LimitsReport report = with_rules(rules, limits);
-  EXPECT_THAT(report.missing, testing::IsEmpty());
-  return report.limits.front().alerts.value();
-}
 
 TEST(Alerts, OneAtTheKubeletsOwnLevelIsLateByItsWait) {
   const AlertVerdict verdict = verdict_on({alert(fmt::format("{} < 0.05", kFreeShare), 1800)});
@@ -136,6 +48,74 @@ TEST(Alerts, CountersMoveWithTheApproach) {
       << "it fires far from a limit that lies at many times the processors";
 }
 
+TEST(Alerts, ARangeOfOneMinuteGetsSamplesInsideIt) {
+  // Prometheus 3 leaves out a sample at the very start of a range, as this shorter one does everywhere.
+  EXPECT_TRUE(verdict_on({alert(R"(rate(node_cpu_seconds_total{mode="idle"}[59s]) < 0.2)", 0)},
+                         {{"atlas", Resource::processor, "", 0.1, 2, 2}})
+                  .is_in_time());
+}
+
+TEST(Alerts, TheSurveyDoesNotMistakeWhichComesFirst) {
+  // The second has the earlier level and the longer wait, and the survey's long steps round both up.
+  json waits = alert(fmt::format("{} < 0.2003", kFreeShare), 60 * 60);
+  json prompt = alert(fmt::format("{} < 0.197", kFreeShare), 0);
+  waits["name"] = "Waits";
+  const AlertVerdict verdict = verdict_on({prompt, waits});
+  EXPECT_EQ(verdict.slow.alert, "Waits");
+  EXPECT_NEAR(verdict.slow.before_s, 0.1503 / 0.05 * 86400 - 3600, 300);
+  EXPECT_EQ(verdict.fast.alert, "Full");
+}
+
+TEST(Alerts, ARangeOverARecordedSeriesHasItsSamples) {
+  EXPECT_TRUE(verdict_on({alert("predict_linear(disk:free[1h], 86400) < 0.05", 0),
+                          {{"type", "recording"}, {"name", "disk:free"}, {"query", kFreeShare}}})
+                  .slow.is_in_time());
+}
+
+TEST(Alerts, NoneIsInTimeWithoutAnAlertmanager) {
+  const std::vector<json> early{alert(fmt::format("{} < 0.2", kFreeShare), 60)};
+  const LimitsReport alone =
+      monitored(patient_cluster(), HttpServer(prometheus_with(early, json::array())));
+  EXPECT_FALSE(alone.limits.front().alerts.value().is_in_time());
+  EXPECT_THAT(
+      page_in_words(alone),
+      AllOf(HasSubstr("has no Alertmanager"), HasSubstr("Nobody is warned in time for 1 of 1"),
+            HasSubstr("reaches nobody (otherwise: warns 3 days before)")));
+  EXPECT_THAT(
+      page_in_words(monitored(patient_cluster(), HttpServer(prometheus_with(early, json())))),
+      HasSubstr("unknown whether its alerts reach anybody"));
+}
+
+TEST(Alerts, WithoutAnyRuleTheAnswerIsUnknownAndNotNever) {
+  const LimitsReport report = with_rules({});
+  EXPECT_FALSE(report.limits.front().alerts);
+  EXPECT_THAT(page_in_words(report), AllOf(HasSubstr("No alerting rule was found"),
+                                           HasSubstr("For 1 limit it is unknown")));
+  EXPECT_EQ(verdict_on({alert("up == 0", 60)}).slow.alert, "");
+}
+
+TEST(Monitoring, LogsInAndSaysWhatIsMissingWithoutALogin) {
+  const testing_support::TempFolder folder;
+  ASSERT_TRUE(write_file_atomic(folder.path() / "secret", "sesame", 0600));
+  const HttpServer guarded([](const HttpServer::Received& request) {
+    return request.header("authorization") == "Basic cmVhZGVyOnNlc2FtZQ=="
+               ? prometheus_with({})(request)
+               : HttpServer::Answer{401};
+  });
+  Cluster cluster = patient_cluster();
+  EXPECT_THAT(page_in_words(monitored(cluster, guarded)),
+              HasSubstr("it wants a login; set `user` and `password`"));
+  cluster.prometheus = {
+      {.user = "reader", .password = {SecretRef::Kind::file, folder.path() / "secret"}}};
+  EXPECT_EQ(monitored(cluster, guarded).limits.front().peak, 20e9);
+  EXPECT_EQ(cluster.where_alarms_arrive().value().user, "reader");
+}
+
+TEST(Monitoring, APeakNamesThePeriodThatPrometheusHas) {
+  EXPECT_THAT(page_in_words(with_rules({}), Format::markdown),
+              HasSubstr("worst of 10 min: 18.6 GiB free"));
+}
+
 TEST(Alerts, ARuleThatPromtoolRefusesIsUnknownAndNotNever) {
   const LimitsReport report = with_rules({alert("newer(node_filesystem_avail_bytes)", 0)});
   EXPECT_FALSE(report.limits.front().alerts);
@@ -176,8 +156,10 @@ TEST(Monitoring, ThePageAppearsWhateverPrometheusAnswers) {
   for (const Answer& answer :
        {success({}), success({{"result", {1, "x"}}, {"groups", 5}}), Answer{503},
         Answer{200, "<html>"}, Answer{.fault = Answer::Fault::hang}}) {
-    const LimitsReport report = monitored([&answer](const auto&) { return answer; }, root_disk(),
-                                          answer.fault == Answer::Fault::hang ? 0.05 : 20);
+    Cluster cluster = patient_cluster();
+    if (answer.fault == Answer::Fault::hang) cluster.time_scale = 0.05;
+    const LimitsReport report =
+        monitored(cluster, HttpServer([&answer](const auto&) { return answer; }));
     EXPECT_FALSE(report.limits.front().alerts);
     EXPECT_THAT(render(report),
                 AllOf(HasSubstr("root disk / on atlas"), HasSubstr("What is missing")));

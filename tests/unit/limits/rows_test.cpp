@@ -55,8 +55,21 @@ TEST(LimitRows, ADiskEndsWhereTheKubeletEvictsAndTheTightestComesFirst) {
 
 TEST(LimitRows, WhatIsMissingNamesEachResourceWithoutALimitOnce) {
   const std::string page = join(words_of(on_one_line(render(report_with()))), " ");
-  EXPECT_THAT(page, HasSubstr("no known limit yet: memory, processor, "));
-  EXPECT_THAT(page, Not(HasSubstr("processor, memory")));
+  EXPECT_THAT(page, HasSubstr("no known limit yet: processor, replication line"));
+  EXPECT_THAT(page, Not(HasSubstr("dm-1, processor")));
+}
+
+TEST(LimitRows, MemoryHasALimitWithoutASearch) {
+  EXPECT_EQ(row_of(report_with(), "atlas", Resource::memory).state(), Headroom::enough);
+  EXPECT_EQ(row_of(report_with("== memory\n2000 100 0\n"), "atlas", Resource::memory).state(),
+            Headroom::tight);
+}
+
+TEST(LimitRows, TheChartShowsTheDataVolumeHoweverEmptyItIs) {
+  LimitsReport report = report_with("== volume-0\n9e9 9e9 0 0 0 0 0\n");
+  put_tightest_first(report.limits);
+  const std::string page = render(report, {Format::html});
+  EXPECT_THAT(page.substr(0, page.rfind("What is missing")), HasSubstr("atlas: data volume"));
 }
 
 TEST(LimitRows, APoolsMetadataAndTheFullestReplicaCount) {
@@ -123,7 +136,7 @@ TEST(LimitSearches, ALineReadsTheRightWayRoundAndOnlyAFinishedSearchCounts) {
 TEST(LimitSearches, LevelsBecomeTheRowsUnitAndOnlyOnTheirOwnNodeAndDisk) {
   const LimitsReport memory = searched("threshold-memory-prod", {{"found", "75%"}});
   EXPECT_EQ(row_of(memory, "atlas", Resource::memory).limit, 500);
-  EXPECT_FALSE(row_of(memory, "borg", Resource::memory).limit);
+  EXPECT_EQ(row_of(memory, "borg", Resource::memory).origin, LimitOrigin::size);
   const LimitsReport space = searched("threshold-data-space-prod", {{"found", "4MiB"}});
   EXPECT_EQ(row_of(space, "atlas", Resource::data_volume).limit, 4 << 20);
   EXPECT_EQ(row_of(space, "atlas", Resource::root_disk).limit, 0);
@@ -134,10 +147,14 @@ TEST(LimitSearches, LevelsBecomeTheRowsUnitAndOnlyOnTheirOwnNodeAndDisk) {
 }
 
 TEST(LimitSearches, TheEndOfARangeIsNoLimit) {
+  EXPECT_EQ(row_of(searched("threshold-replica-disk", {{"never-broke", "4ms"}}), "borg",
+                   Resource::standby_disk)
+                .state(),
+            Headroom::unknown);
   EXPECT_EQ(
       row_of(searched("threshold-memory-prod", {{"never-broke", "40%"}}), "atlas", Resource::memory)
-          .state(),
-      Headroom::unknown);
+          .origin,
+      LimitOrigin::size);
   const auto broken_at_once = [](const std::string& volume) {
     return row_of(searched("threshold-data-space-prod", {{"always-broke", ""}}, volume), "atlas",
                   Resource::data_volume)
@@ -161,7 +178,7 @@ TEST(LimitSearches, ATwinTellsTheLineButNotTheMemory) {
                                on_twin("threshold-home-bandwidth-photos", "400kbit"),
                                on_twin("threshold-memory-prod", "80%")});
   EXPECT_EQ(row_of(report, "borg", Resource::line).limit, 15e6);
-  EXPECT_FALSE(row_of(report, "atlas", Resource::memory).limit);
+  EXPECT_EQ(row_of(report, "atlas", Resource::memory).origin, LimitOrigin::size);
   EXPECT_THAT(render(report, {.all = true}),
               AllOf(HasSubstr("photos of 5 MB: works with 0.4 Mbit/s or more"),
                     HasSubstr("measured on a twin")));

@@ -33,7 +33,7 @@ TEST(AlarmWatch, SaysHowManyThereAreWhenThatChangesAndAtTheEnd) {
   const SourceId source = *history->define_source({0, "run", "run", "", 0, 0});
   Cluster cluster;
   EXPECT_FALSE(cluster.where_alarms_arrive());
-  cluster.prometheus = PrometheusConfig{server.url("/"), ""};
+  cluster.prometheus.emplace().url = server.url("/");
   {
     const auto http = *HttpEngine::start(clock);
     const std::jthread watch([&](const std::stop_token& stop) {
