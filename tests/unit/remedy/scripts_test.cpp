@@ -293,8 +293,9 @@ esac)");
 }
 
 // What one round of pod-mover changes. borg gets the volume just after the nodes were listed.
-std::string moves_after(const std::string& listed) {
+std::string moves_after(const std::string& listed, const std::string& holder = "") {
   testing_support::FakeRoot node;
+  node.write("/var/run/pod-mover.holder", holder);
   node.write("/etc/pod-mover", read_file("remedies/pod-follows-volume/pod-mover").value());
   node.tool("sleep", R"([ $1 = 1 ] || mkdir "$0.once" 2>/dev/null)");
   node.tool("k3s", "listed='" + listed + "'\n" + R"(case $* in
@@ -318,6 +319,13 @@ TEST(PodMover, FollowsAVolumeThatMovesBeforeItsWatchHasBegun) {
       << "atlas is dead, which Kubernetes does not know yet; borg must keep its label";
   EXPECT_EQ(moves_after("atlas NotReady\nborg Ready"),
             "unlabel atlas\nend pods but on borg\n" + to_borg);
+}
+
+TEST(PodMover, FollowsAVolumeThatMovedBetweenTwoWatches) {
+  const std::string to_borg = "unlabel all but borg\nend pods but on borg\n";
+  EXPECT_EQ(moves_after("atlas Ready\nborg Ready", "atlas\n"), to_borg + to_borg);
+  EXPECT_EQ(moves_after("atlas Ready\nborg Ready"), to_borg)
+      << "it is not known which is the new one";
 }
 
 TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
