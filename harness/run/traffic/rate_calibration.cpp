@@ -347,12 +347,12 @@ std::vector<ServiceQuestion> service_questions(const Scenario& scenario) {
     const double most_hz =
         probe.rate_max_hz > 0 ? probe.rate_max_hz : find_probe(probe.probe)->default_rate_hz;
     questions.push_back({probe.id.empty() ? probe.probe : probe.id, fixed ? probe.rate_hz : most_hz,
-                         fixed, probe.place});
+                         fixed, probe.place, find_probe(probe.probe)->needs_login});
   }
   for (std::size_t i = 0; i < scenario.loads.size(); ++i) {
     const LoadSpec& load = scenario.loads[i];
     if (asks_service(load))
-      questions.push_back({writer_name(load, i), load.rate_hz, load.rate_fixed, load.place});
+      questions.push_back({writer_name(load, i), load.rate_hz, load.rate_fixed, load.place, true});
   }
   return questions;
 }

@@ -92,8 +92,9 @@ class Ramp {
 
  private:
   bool has_fixed() const { return contains(questions_, &ServiceQuestion::fixed, true); }
+  // A download looks cheap beside an upload that waits for a flush, but shares its login and its queue.
   bool is_cheap(std::size_t question) const {
-    return kMuchCheaper * found_.alone[question] < slowest_;
+    return !questions_[question].logs_in && kMuchCheaper * found_.alone[question] < slowest_;
   }
   bool takes_long_steps() const { return slowest_ >= kLongRequest && !has_fixed(); }
 

@@ -25,6 +25,7 @@ struct ServiceQuestion {
   double rate_hz = 0;  // as written, or the default
   bool fixed = false;  // written in the scenario
   std::string place = {};
+  bool logs_in = false;
 };
 
 struct AloneAnswer {

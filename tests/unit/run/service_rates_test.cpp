@@ -110,6 +110,18 @@ double sum(const std::vector<double>& rates) {
   return all;
 }
 
+TEST(CheapRequests, KeepTheirRateOnlyWithoutALogin) {
+  const auto rate_of_quick_one = [](bool logs_in) {
+    const std::vector<ServiceQuestion> questions{{"webdav.write", 5, false, "", true},
+                                                 {"quick", 5, false, "", logs_in}};
+    PlannedService service(questions, 900ms);
+    service.unqueued = 1;
+    return rates_within(questions, find_capacity(questions, service, {}).value()).value().at(1);
+  };
+  EXPECT_EQ(rate_of_quick_one(false), 5);
+  EXPECT_LT(rate_of_quick_one(true), 1);
+}
+
 TEST(SparingRates, LeaveMostOfASlowServiceToItsUsers) {
   const std::vector<ServiceQuestion> questions{{"webdav.write", 1}, {"ledger.webdav", 2}};
   const auto busy_share = [&questions](Nanos each, bool spare_users) {
