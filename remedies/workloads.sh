@@ -43,7 +43,7 @@ only_on_node() ( # NODE COMMAND...
   # shellcheck disable=SC2016,SC2086 # the inner shell's variables, and a list
   if [ -n "$closed" ]; then
     # A script that is killed runs no trap, so systemd opens the nodes once this shell has ended.
-    read -r shell _ </proc/self/stat
+    shell=$(exec sh -c 'echo $PPID')
     systemd-run --quiet --collect --unit "open-nodes-$shell" --property Restart=on-failure --property RestartSec=5s \
       sh -c 'tail --pid "$0" -f /dev/null && exec "$@"' "$shell" "$(command -v k3s)" kubectl --request-timeout=20s uncordon $closed
     trap 'kube uncordon $closed >/dev/null && systemctl stop "open-nodes-$shell"' EXIT

@@ -24,7 +24,11 @@ check "they fire early, but reach nobody" json_has "$page.json" \
 check "and limits says why" grep -q 'no Alertmanager' "$work/limits.log"
 
 # The receiver keeps what it is sent, and never answers.
-plant mirror "systemd-run --unit receiver -p Restart=always -p StandardOutput=append:/run/received sh -c 'sleep 600 | busybox nc -l -p 9999'"
+node mirror 'cat >/run/receiver.pl; systemd-run --quiet --unit receiver -p StandardOutput=append:/run/received perl /run/receiver.pl' <<'END'
+use IO::Socket::INET;
+my $listener = IO::Socket::INET->new(LocalPort => 9999, Listen => 5) or die "$!\n";
+while (my $sender = $listener->accept) { fork or do { syswrite STDOUT, $_ while sysread $sender, $_, 65536; exit } }
+END
 look_max=300 plant dash 'DEBIAN_FRONTEND=noninteractive apt-get install -y --no-install-recommends prometheus-alertmanager'
 node dash 'cat >/etc/prometheus/alertmanager.yml
   echo "alerting: {alertmanagers: [{static_configs: [{targets: [localhost:9093]}]}]}" >>/etc/prometheus/prometheus.yml
@@ -38,5 +42,6 @@ plant prod 'fallocate -l $(($(df -B1 --output=avail /srv/cloud | tail -n 1) - 40
 limits
 check "now every alert is in time" json_has "$page.json" \
   '[.limits[].alerts | values | .slow, .fast] | length > 8 and all(.in_time and .reaches_somebody)' '[.limits[] | {node, resource, alerts}]'
-check "the volume is nearly full, and the receiver hears of it" eventually 240 on_node mirror 'grep "firing.*ErnstfallDataVolumeNearLimit" /run/received'
+check "the volume is nearly full, and the rule fires" eventually 240 on_node dash 'curl -f localhost:9093/api/v2/alerts | grep ErnstfallDataVolume'
+check "the receiver hears of it" eventually 60 on_node mirror 'grep "firing.*ErnstfallDataVolumeNearLimit" /run/received'
 finish

@@ -3,6 +3,7 @@
 
 #include <set>
 
+#include "harness/core/lists.h"
 #include "tests/unit/lint/lint_planted.h"
 #include "tests/unit/lint/lint_worlds.h"
 

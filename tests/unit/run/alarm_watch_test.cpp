@@ -50,7 +50,7 @@ TEST(AlarmWatch, SaysHowManyThereAreWhenThatChangesAndAtTheEnd) {
   for (const AlarmFact& fact : read_facts(*read_history(folder.path() / "history")).alarms) {
     said.push_back(fact.alarms);
     EXPECT_LE(fact.since, fact.at);
-    EXPECT_EQ(fact.why, fact.alarms ? "" : "HTTP 503");
+    EXPECT_EQ(fact.why, fact.alarms ? "" : "HTTP 503, expected 200");
   }
   EXPECT_EQ(said, (std::vector<std::optional<std::int64_t>>{1, 3, std::nullopt, 2, 2}));
 }

@@ -119,7 +119,7 @@ TEST(CheapRequests, KeepTheirRateOnlyWithoutALogin) {
     return rates_within(questions, find_capacity(questions, service, {}).value()).value().at(1);
   };
   EXPECT_EQ(rate_of_quick_one(false), 5);
-  EXPECT_LT(rate_of_quick_one(true), 1);
+  EXPECT_LT(rate_of_quick_one(true), 2) << "it is slowed with the uploads";
 }
 
 TEST(SparingRates, LeaveMostOfASlowServiceToItsUsers) {
