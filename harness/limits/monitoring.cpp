@@ -36,7 +36,7 @@ class Monitoring {
     for (const WatchedLimit& one : watched_)
       if (needs_our_rule(*one.row))
         add_missing_rule(report_, one, series_, rules_.grafana_source_uid);
-    if (!cluster_.grafana && !report_.rules.empty())
+    if (!cluster_.grafana && !std::ranges::all_of(watched_, is_in_time))
       report_.alert_notes.emplace_back(Msg::lim_grafana_not_read);
     return {};
   }
@@ -141,6 +141,10 @@ class Monitoring {
         if (const Status judged = judge(watched_[i], deadline); !judged) failed = judged;
       return failed;
     });
+  }
+
+  static bool is_in_time(const WatchedLimit& watched) {
+    return watched.row->alerts && watched.row->alerts->is_in_time();
   }
 
   // The new file replaces an installed one, so it keeps the rules that are at work.

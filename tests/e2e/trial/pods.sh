@@ -84,7 +84,7 @@ downgrade() {
 }
 liveness='livenessProbe: {httpGet: {path: "/status.php", port: 9200}, periodSeconds: 4, failureThreshold: 3, timeoutSeconds: 3}'
 too_slow_for_its_probe() {
-  upgraded_to 1 'sleep 30' "{$liveness}"
+  upgraded_to 1 'sleep 30' "{$liveness, startupProbe: null}"
   says 'livenessProbe of apache fails for'
   check "the kubelet kills it too" eventually 180 pod_has '.status.containerStatuses[0] | .restartCount > 0 and (.ready | not)'
   check "for that probe" on_node load 'kubectl get events | grep "failed liveness probe"'
@@ -101,6 +101,6 @@ fits_probes_and_memory() {
     "{$liveness, startupProbe: {tcpSocket: {port: 9200}, periodSeconds: 2, failureThreshold: 60}, resources: {limits: {memory: \"64Mi\", cpu: 1}}}"
   trial_has '.not_tried | index("resources.limits.cpu")'
   check "the kubelet runs it too, without a restart" eventually 180 \
-    pod_has '.spec.containers[0].startupProbe and (.status.containerStatuses[0] | .ready and .restartCount == 0)'
+    pod_has '.spec.containers[0].startupProbe.tcpSocket and (.status.containerStatuses[0] | .ready and .restartCount == 0)'
   downgrade
 }
