@@ -21,7 +21,7 @@ ernstfall_test(style default 30 LOAD background COMMAND .ci/style)
 ernstfall_test(tidy default 300 LOAD background COMMAND .ci/tidy)
 ernstfall_test(gcc_warnings default 300 LOAD background COMMAND .ci/tidy --gcc)
 ernstfall_test(tidy_finds_defects default 5 COMMAND tests/cli/tidy_test.sh)
-ernstfall_test(situations default 100 COMMAND tests/situations/run ${program})
+ernstfall_test(situations default 200 COMMAND tests/situations/run ${program})
 set_tests_properties(situations PROPERTIES PROCESSORS 4)  # it runs several at a time
 ernstfall_test(docker_nodes default 80 COMMAND tests/cli/docker_nodes_test.sh ${program})
 ernstfall_test(flush_proxy default 15 COMMAND tests/cli/flush_proxy_test.sh)

@@ -61,7 +61,9 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
                                                          check.name == kUpgradeTrial.name;
                                                 }) &&
                             (trial.verdict != Verdict::pass || report.verdict == RunVerdict::pass);
-  if (view.one_screen && is_only_news) page.sections.clear();
+  // After a failed first look, production was neither touched nor watched.
+  const bool never_began = trial.steps.size() == 1 && trial.steps.front().name == "ahead";
+  if (never_began || (view.one_screen && is_only_news)) page.sections.clear();
   page.sections.insert(page.sections.begin(), trial_section(trial));
 }
 

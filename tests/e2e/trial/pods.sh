@@ -75,8 +75,9 @@ killed_while_pulling() {
 upgraded_to() { # EXIT-CODE SHELL-TEXT JQ-OBJECT for the container
   changed_manifest ".containers[0] += {command: [\"sh\", \"-ec\", \"$2; exec /usr/local/sbin/serve-cloud\"]} + $3"
   trial "$1" --manifest "$work/new.yaml"
-  sed '/^---/,$d' "$work/new.yaml" | node load 'kubectl replace -f -' >>"$work/node.log"
+  check "the real upgrade begins" replace_deployment
 }
+replace_deployment() { sed '/^---/,$d' "$work/new.yaml" | jq 'del(.metadata.resourceVersion, .status)' | node load 'kubectl replace -f -' >>"$work/node.log"; }
 pod_has() { node load 'kubectl get pods --selector app=cloud -o json' </dev/null | jq -e ".items | length == 1 and (.[0] | $1)" >/dev/null; }
 downgrade() {
   plant load 'kubectl rollout undo deployment/cloud'
@@ -84,21 +85,21 @@ downgrade() {
 }
 liveness='livenessProbe: {httpGet: {path: "/status.php", port: 9200}, periodSeconds: 4, failureThreshold: 3, timeoutSeconds: 3}'
 too_slow_for_its_probe() {
-  upgraded_to 1 'sleep 30' "{$liveness, startupProbe: null}"
+  upgraded_to 1 'sleep 30' "{$liveness, startupProbe: null}" || return
   says 'livenessProbe of apache fails for'
   check "the kubelet kills it too" eventually 180 pod_has '.status.containerStatuses[0] | .restartCount > 0 and (.ready | not)'
   check "for that probe" on_node load 'kubectl get events | grep "failed liveness probe"'
   downgrade
 }
 outgrows_its_memory() {
-  upgraded_to 1 'dd if=/dev/zero of=/dev/null bs=100M count=1' '{resources: {limits: {memory: "64Mi"}}}'
+  upgraded_to 1 'dd if=/dev/zero of=/dev/null bs=100M count=1' '{resources: {limits: {memory: "64Mi"}}}' || return
   says 'outgrows its memory limit of 64 MiB'
   check "on the kubelet too" eventually 180 pod_has '.status.containerStatuses[0].lastState.terminated.reason == "OOMKilled"'
   downgrade
 }
 fits_probes_and_memory() {
   upgraded_to 0 'sleep 30; dd if=/dev/zero of=/dev/null bs=10M count=1' \
-    "{$liveness, startupProbe: {tcpSocket: {port: 9200}, periodSeconds: 2, failureThreshold: 60}, resources: {limits: {memory: \"64Mi\", cpu: 1}}}"
+    "{$liveness, startupProbe: {tcpSocket: {port: 9200}, periodSeconds: 2, failureThreshold: 60}, resources: {limits: {memory: \"64Mi\", cpu: 1}}}" || return
   trial_has '.not_tried | index("resources.limits.cpu")'
   check "the kubelet runs it too, without a restart" eventually 180 \
     pod_has '.spec.containers[0].startupProbe.tcpSocket and (.status.containerStatuses[0] | .ready and .restartCount == 0)'
