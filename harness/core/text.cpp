@@ -175,12 +175,15 @@ bool is_alphanumeric(std::string_view text, std::string_view others) {
   });
 }
 
-std::string mask_secret(std::string text, std::string_view secret) {
-  constexpr std::string_view kMask = "***";
-  if (secret.empty()) return text;
-  for (std::size_t at = 0; (at = text.find(secret, at)) != text.npos; at += kMask.size())
-    text.replace(at, secret.size(), kMask);
+std::string replace_all(std::string text, std::string_view old, std::string_view with) {
+  if (old.empty()) return text;
+  for (std::size_t at = 0; (at = text.find(old, at)) != text.npos; at += with.size())
+    text.replace(at, old.size(), with);
   return text;
+}
+
+std::string mask_secret(std::string text, std::string_view secret) {
+  return replace_all(std::move(text), secret, "***");
 }
 
 std::string on_one_line(std::string text) {

@@ -29,6 +29,8 @@ std::vector<std::string> split(std::string_view text, char separator);  // keeps
 std::vector<std::string> words_of(std::string line);  // separated by spaces or tabs
 std::string_view trim(std::string_view text);
 std::string lower_case(std::string_view text);  // ASCII letters only
+// What was put in is not searched again, and an empty `old` matches nowhere.
+std::string replace_all(std::string text, std::string_view old, std::string_view with);
 bool starts_with_any(std::string_view text, std::initializer_list<std::string_view> prefixes);
 bool is_at_or_below(const std::string& path, const std::string& folder);  // by their text alone
 // Whether `text` holds nothing but ASCII letters, digits and characters of `others`.

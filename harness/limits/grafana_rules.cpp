@@ -4,6 +4,7 @@
 
 #include "harness/core/hash.h"
 #include "harness/core/lists.h"
+#include "harness/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -11,12 +12,6 @@ namespace {
 using PromQl = std::optional<std::string>;  // none: it does not translate
 
 constexpr int kMostChainedSteps = 8;
-
-std::string replace_all(std::string text, const std::string& old, const std::string& with) {
-  for (std::size_t at = 0; (at = text.find(old, at)) != std::string::npos; at += with.size())
-    text.replace(at, old.size(), with);
-  return text;
-}
 
 PromQl compared(const PromQl& value, const nlohmann::json& evaluator) {
   struct Comparison {

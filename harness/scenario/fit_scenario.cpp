@@ -379,11 +379,8 @@ Cluster usual_cluster() {
 }
 
 std::string in_general(std::string text) {
-  for (const Word& word : kWords) {
-    const std::string braced = fmt::format("{{{}}}", word.word);
-    for (std::size_t at = text.find(braced); at != std::string::npos; at = text.find(braced, at))
-      text.replace(at, braced.size(), word.in_general);
-  }
+  for (const Word& word : kWords)
+    text = replace_all(std::move(text), fmt::format("{{{}}}", word.word), word.in_general);
   return text;
 }
 

@@ -89,6 +89,12 @@ TEST(Split, KeepsEmptyPartsAndJoinsBack) {
     EXPECT_EQ(join(split(text, ','), ","), text);
 }
 
+TEST(ReplaceAll, DoesNotSearchWhatItHasPutIn) {
+  EXPECT_EQ(replace_all("$a $$", "$", "$$"), "$$a $$$$");
+  EXPECT_EQ(replace_all("aabb", "ab", ""), "ab");
+  EXPECT_EQ(replace_all("text", "", "x"), "text");
+}
+
 TEST(Trim, TakesWhiteSpaceOfBothEndsOnly) {
   EXPECT_EQ(trim(" \t\r\na b\n "), "a b");
   EXPECT_EQ(trim(" \n"), "");
