@@ -133,6 +133,8 @@ bool ServiceTurns::take(std::size_t index, TimeNs at, bool in_slot) {
   if (down)
     allowed = asker.role == Role::lead ? lead_may_ask_while_down(at, in_slot)
                                        : other_may_ask_while_down(asker, at);
+  else if (asker.role == Role::load && is_slow() && load_must_rest(asker, at))
+    allowed = false;
   else if (in_slot && is_slow() && is_recovering_)
     allowed = may_ask_while_recovering(asker, at);
   // A service that was slowed to one long request at a time is tipped over by a third one.
@@ -272,6 +274,14 @@ bool ServiceTurns::lead_may_ask_while_down(TimeNs at, bool in_slot) const {
 bool ServiceTurns::other_may_ask_while_down(const Asker& asker, TimeNs at) const {
   if (asker.role == Role::load || open_beside_lead() > 0) return false;
   return !asker.is_failing() || Nanos(at - asker.requests.rbegin()->first) >= long_pause();
+}
+
+// OpenCloud goes on working after its answers, so even requests that never overlap can pile up until
+// the lead times out. A load still writes now and then, because a fault may be what slows the service.
+bool ServiceTurns::load_must_rest(const Asker& load, TimeNs at) const {
+  const Nanos work = work_.value_or(Nanos());
+  return work >= kCostlyRequest && last_took_ > std::max(timeout_ / 3, 3 * work) &&
+         !load.requests.empty() && Nanos(at - load.requests.rbegin()->first) < 2 * timeout_;
 }
 
 bool ServiceTurns::may_ask_while_recovering(const Asker& asker, TimeNs at) const {

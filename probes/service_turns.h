@@ -107,6 +107,7 @@ class ServiceTurns : public std::enable_shared_from_this<ServiceTurns> {
   Nanos long_pause() const;
   bool lead_may_ask_while_down(TimeNs at, bool in_slot) const;
   bool other_may_ask_while_down(const Asker& asker, TimeNs at) const;
+  bool load_must_rest(const Asker& load, TimeNs at) const;
   bool may_ask_while_recovering(const Asker& asker, TimeNs at) const;
 
   std::string lead_id_;

@@ -64,6 +64,17 @@ TEST_F(SlowServiceTurns, TheLedgerAddsNoThirdLongRequest) {
   EXPECT_FALSE(takes(ledger_, 5s));
 }
 
+TEST_F(SlowServiceTurns, TheLedgerRestsBeforeTheLeadTimesOut) {
+  ask(ledger_, 3s, 1s, 200);
+  ask(write_, 5s, 3500ms, 200);
+  EXPECT_FALSE(takes(ledger_, 9s));
+  ask(write_, 10s, 3500ms, 200);
+  EXPECT_FALSE(takes(ledger_, 14s));
+  ask(ledger_, 19s, 1s, 200);
+  ask(write_, 20s, 1500ms, 200);
+  EXPECT_TRUE(takes(ledger_, 24s));
+}
+
 TEST_F(SlowServiceTurns, RefusalsAreFollowedCloselyByOneRequestAtATime) {
   ask(write_, 5s, 10ms, 503);
   EXPECT_FALSE(looks(5100ms));
