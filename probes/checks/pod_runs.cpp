@@ -113,6 +113,7 @@ PodRuns service_pod_runs(const History& history, const RunFacts& facts) {
     }
   }
   std::ranges::stable_sort(all.runs, {}, &PodRun::begin);
+  for (PodRun& run : all.runs) run.pod_begin = find_by(all.runs, &PodRun::uid, run.uid)->begin;
   return all;
 }
 

@@ -21,6 +21,7 @@ struct PodRun {
   TimeNs end = 0;            // last observed
   TimeNs ended_by = 0;       // latest possible end; `end` if the node reported it
   std::int64_t node_ns = 0;  // the node's clock when it was first seen, since 1970
+  TimeNs pod_begin = 0;      // the `begin` of its pod's first container
 };
 
 struct PodRuns {

@@ -14,6 +14,8 @@ namespace {
 constexpr TimeNs kArrivalMax = kNsPerSecond;
 // How long a pod may go unreported while another one runs.
 constexpr TimeNs kBlindMax = 15 * kNsPerSecond;
+// A container that ends this soon has failed to start.
+constexpr TimeNs kFailedStartMax = 5 * kNsPerSecond;
 
 TextValue span(TimeNs begin, TimeNs end) {
   return inner({Msg::check_span, {seconds_value(begin), seconds_value(end)}});
@@ -28,10 +30,13 @@ Evidence account(const PodRun& run) {
 bool lost_the_volume(const DrbdTimeline& drbd, const PodRun& pod, TimeNs begin, TimeNs end) {
   const DrbdNodeTimeline* node = drbd.find(pod.node);
   if (node == nullptr) return false;
+  // The kubelet keeps restarting a container whose volume was taken away. One that then fails is
+  // harmless, but one that stays may serve the empty folder.
+  const TimeNs since = pod.ended_by - pod.begin <= kFailedStartMax ? pod.pod_begin : pod.begin;
   bool had_it = false;
   for (const RoleSegment& role : node->segments) {
     if (role.end <= begin)
-      had_it = had_it || (role.primary() && role.end > pod.begin);
+      had_it = had_it || (role.primary() && role.end > since);
     else if (role.begin < end &&
              (role.primary() || role.knowledge == RoleSegment::Knowledge::blind))
       return false;
@@ -52,9 +57,10 @@ void compare(const DrbdTimeline& drbd, const PodRun& first, const PodRun& second
   else if (maybe - begin > kBlindMax)
     verdict = Verdict::unknown;
   if (verdict == Verdict::pass) return;
-  if (lost_the_volume(drbd, first, begin, maybe)) {
+  const PodRun& older = second.pod_begin < first.pod_begin ? second : first;
+  if (lost_the_volume(drbd, older, begin, maybe)) {
     if (result.verdict == Verdict::pass)
-      result.message = {Msg::pod_outvoted, {first.pod, first.node, span(begin, maybe)}};
+      result.message = {Msg::pod_outvoted, {older.pod, older.node, span(begin, maybe)}};
     return;
   }
   if (verdict > result.verdict)

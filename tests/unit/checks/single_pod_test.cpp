@@ -91,6 +91,23 @@ TEST_F(SinglePod, AnOldPodIsAWriterUnlessItsNodeLacksQuorum) {
   }
 }
 
+TEST_F(SinglePod, AContainerThatRestartsWithoutItsVolumeIsAWriterOnlyIfItStays) {
+  const HistoryBuilder begun = out_;
+  for (const double restarted_s : {34.5, 40.0})
+    for (const auto& [lasts_s, verdict] : {std::pair{2, Verdict::pass}, {20, Verdict::fail}}) {
+      out_ = begun;
+      out_.drbd_open("prod", 0.5, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
+      for (const int at_s : {21, 45, 70}) out_.drbd_role("prod", at_s, "Secondary");
+      same("prod", 1, 20);
+      change("prod", 20, "ended", "old");
+      change("prod", restarted_s, "running", "old");
+      change("prod", restarted_s + lasts_s, "ended", "old");
+      change("mirror", 35, "running", "new");
+      same("mirror", 36, 90);
+      EXPECT_EQ(judge().verdict, verdict) << restarted_s << " for " << lasts_s;
+    }
+}
+
 // It serves from the empty folder below the mount point.
 TEST_F(SinglePod, APodThatNeverHadTheVolumeIsASecondWriter) {
   out_.drbd_open("prod", 0.5, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");
