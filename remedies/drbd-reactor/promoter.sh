@@ -58,6 +58,11 @@ END
 ExecStartPre=/bin/sh -c 'until drbdadm adjust $resource; do sleep 2; done'
 TimeoutStartSec=infinity
 END
+  put "/etc/systemd/system/ocf.rs@$(systemd-escape "files_$resource").service.d/stop-in-order.conf" <<END
+# A stop would also end a check of the file system that is under way, and so leave this unit failed.
+[Service]
+KillMode=mixed
+END
   put_failback "drbd-reactorctl evict $resource"
   systemctl daemon-reload
   start_unit drbd-reactor.service

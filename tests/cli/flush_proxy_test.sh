@@ -12,7 +12,6 @@ volume=$work/volume pod=10.42.0.2 node=192.0.2.1 cluster_address=10.43.0.9 proxy
 trap 'umount -l "$volume"; rm -rf "$work"' EXIT
 touch "$work/said"
 
-await() { for _ in $(seq 600); do "$@" >"$work/said" 2>&1 && return; sleep 0.1; done; wrong "waited in vain for: $*"; }
 join() { # NAMESPACE ADDRESS GATEWAY
   ip netns add "$1"
   ip link add "$1" up type veth peer eth0 netns "$1"
