@@ -72,8 +72,16 @@ proxy_is_watched() {
 }
 
 # On a user-mode kernel an upload costs OpenCloud a second, so two processors cannot carry downloads and the block canary beside it.
+lacks_processors() { [ "$user" = admin ] && [ "$(nproc)" -le 2 ]; }
+# Nor can they carry OpenCloud's search, which walks the whole folder after each upload.
+leave_search_out() {
+  lacks_processors && not_seen prod 'grep -z ^OC_EXCLUDE_RUN_SERVICES /proc/$(pgrep -xo opencloud)/environ' || return 0
+  look_max=300 plant load 'kubectl cordon mirror && kubectl set env deployment/cloud OC_EXCLUDE_RUN_SERVICES=search &&
+    kubectl rollout status deployment/cloud && kubectl uncordon mirror'
+  is_served_after without-search
+}
 for_this_machine() {
-  [ "$user" = admin ] && [ "$(nproc)" -le 2 ] || { cat; return; }
+  lacks_processors || { cat; return; }
   sed '/probe: webdav.read/d; /load: canary.block/d; s/probe: http.get,/& rate_max: 2Hz,/'
 }
 # Shipped scenarios, with faults that last longer than the cluster needs to get over them.
@@ -90,10 +98,11 @@ scenario_of() { # FAULT: prints the file
   echo "$file"
 }
 run_fault() { # FAULT
+  leave_search_out || return
   check "$1 is conclusive" ends_with_a_result "$output/runs" "$output/$1-$EPOCHSECONDS.log" \
     "$program" run "$(scenario_of "$1")" --cluster "$cluster" --runs "$output/runs" || return
   say "$(jq -c '{class, acknowledged: .rpo.acknowledged, lost: .rpo.lost, broken: .rpo.broken} +
-    (.rto | {lower_ms, upper_ms, recovered_by, failback_ms: .way_back.upper_ms})' "$result")"
+    (.rto | {lower_ms, upper_ms, outages, recovered_by, failback_ms: .way_back.upper_ms})' "$result")"
 }
 as_it_is() { for fault; do run_fault "$fault"; done; }
 
@@ -108,6 +117,7 @@ by_itself() { # FAULT...
     run_fault "$fault" || continue
     check "it ends by itself, and nothing is lost" json_has "$result" \
       '((.rto.outage_observed | not) or .rto.recovered_by == "itself" or .series != null) and .rpo.acknowledged > 0 and .rpo.lost == 0 and .rpo.broken == 0' .why
+    check "the run passes" json_has "$result" '.verdict == "pass"' .why
     check "within $allowed_ms ms" json_has "$result" ".series != null or .rto.upper_ms <= $allowed_ms" .why
     case $fault in
       *-load) check "the route has moved once, and not back" test "$(moves) $(<"$files/hoster/route")" = "$((before + 1)) dash" ;;

@@ -5,10 +5,14 @@ client() { "$program" lab exec --lab "$lab" -- "$top/tests/e2e/owner_k3s/client"
 median() { sort -n | awk '{all[NR] = $1} END {print all[int((NR + 1) / 2)]}'; }
 holds() { awk "BEGIN {exit !($1)}"; } # EXPRESSION
 
-timed_uploads() { # COUNT FILE: each starts on a flushed volume, so that none pays for the one before
+# OpenCloud indexes a file and updates its folders for up to two seconds after its answer, and the next upload must not pay for that.
+let_volume_rest() {
+  plant prod 'until read -r now </sys/block/drbd0/stat && [ "$now" = "$before" ]; do before=$now; sleep 1.2; done; sync -f /srv/cloud'
+}
+timed_uploads() { # COUNT FILE
   local number
   for number in $(seq "$1"); do
-    node prod 'sync -f /srv/cloud'
+    let_volume_rest
     client time "$2-$EPOCHSECONDS-$number" "$work/$2" || bad "an upload of $2 failed"
   done
 }
@@ -31,7 +35,7 @@ upload_times() { # LABEL: writes OUTPUT/LABEL.small, .photo and .beside, with th
   head -c 5000000 /dev/urandom >"$work/photo"
   head -c 50000000 /dev/urandom >"$work/piece"
   check "uploads work" eventually 120 client write put first || return
-  timed_uploads 15 small >"$output/$1.small"
+  timed_uploads 9 small >"$output/$1.small"
   timed_uploads 5 photo >"$output/$1.photo"
   [ "${2:-}" != video ] || beside_a_video >"$output/$1.beside"
   for kind in "$output/$1".*; do say "${kind##*/}: median $(median <"$kind") s of: $(xargs <"$kind")"; done
@@ -49,10 +53,10 @@ flush_is_cheap() { # LABEL-WITHOUT LABEL-WITH
 with_and_without_flush() { # writes OUTPUT/flushed.small and OUTPUT/passed.small
   local number kind
   head -c 4096 /dev/urandom >"$work/small"
-  for number in $(seq 21); do
-    node prod 'sync -f /srv/cloud'
+  for number in $(seq 11); do
+    let_volume_rest
     client time "flushed-$EPOCHSECONDS-$number" "$work/small" >&4 || bad "an upload failed"
-    node prod 'sync -f /srv/cloud'
+    let_volume_rest
     client time "passed-$EPOCHSECONDS-$number" "$work/small" -H 'baggage: flush-proxy=prod' || bad "an upload failed"
   done 4>"$output/flushed.small" >"$output/passed.small"
   for kind in passed flushed; do say "$kind: median $(median <"$output/$kind.small") s of: $(xargs <"$output/$kind.small")"; done
