@@ -159,13 +159,15 @@ sub read_file {
     return print "problem $number $!\n" if $! != POSIX::ENOENT();
     return print "file $number absent\nrun $number gone $first $last\nend $number\n";
   }
-  my @read = ('dd', "if=$file", 'bs=64K', 'status=none', 'iflag=direct,nofollow');
+  # The dd of uutils cannot read past the cache, and Ubuntu has GNU's beside it.
+  my $dd = (grep { -x "$_/gnudd" } split /:/, $ENV{PATH}) ? 'gnudd' : 'dd';
+  my @read = ($dd, "if=$file", 'bs=64K', 'status=none', 'iflag=direct,nofollow');
   my $how = 'direct';
   if (sysopen(my $in, $file, O_RDONLY | O_DIRECT | O_NOFOLLOW)) { close $in }
   elsif ($! == POSIX::EINVAL()) {
     # No direct reads here: what is cached is dropped first, as far as the kernel does that.
     $how = 'cached';
-    system('dd', "if=$file", 'iflag=nocache,nofollow', 'count=0', 'status=none');
+    system($dd, "if=$file", 'iflag=nocache,nofollow', 'count=0', 'status=none');
     $read[-1] = 'iflag=nofollow';
   } else { return print "problem $number $!\n" }
   print "file $number $how\n";

@@ -43,6 +43,11 @@ class ScriptBench {
     write("lib-" + name, text);
     tool(name, "exec /usr/bin/perl \"$W/lib-" + name + "\" \"$@\"");
   }
+  // Like that of uutils, this dd refuses direct I/O.
+  void plant_dd_of_uutils() {
+    tool("dd", R"(case $* in *flag=direct*) echo 'dd: Invalid input' >&2; exit 1 ;; esac
+                  exec /bin/dd "$@")");
+  }
   // In every script, as a path that is not the machine's.
   void replace(std::string from, std::string to) {
     replaced_.emplace_back(std::move(from), std::move(to));

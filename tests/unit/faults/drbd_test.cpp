@@ -164,6 +164,27 @@ TEST(DrbdCorrupt, TouchesAFewBlocksAndOutlivesAReboot) {
   }
 }
 
+TEST(DrbdCorrupt, IsRefusedUnlessSomeDdReadsPastTheCache) {
+  testing_support::ScriptBench bench;
+  bench.tool("drbdadm", "case $1 in sh-ll-dev) echo $W/disk ;; esac");
+  bench.tool("drbdsetup", R"(case $1 in show) echo '_this_host ipv4 10.0.0.1:7789;' ;; events2)
+    echo 'exists resource name:r0 role:Secondary'
+    echo 'exists connection name:r0 conn-name:peer connection:Connected role:Primary'
+    echo 'exists device name:r0 volume:0 disk:UpToDate'
+    echo 'exists peer-device name:r0 volume:0 replication:Established peer-disk:UpToDate' ;; esac)");
+  bench.plant_dd_of_uutils();
+  Cluster cluster = drbd_pair();
+  cluster.disposable = true;
+  const auto plan = plan_on(cluster, "mirror", "drbd.corrupt");
+  ASSERT_TRUE(plan);
+  const auto refused = bench.ready(*plan);
+  EXPECT_FALSE(refused.ok);
+  EXPECT_THAT(refused.out + refused.err, HasSubstr("install gnu-coreutils"));
+  bench.tool("gnudd", "true");
+  const auto ready = bench.ready(*plan);
+  EXPECT_TRUE(ready.ok) << ready.out << ready.err;
+}
+
 // `drbdadm detach` returns when the resource is Diskless; the kernel closes the disk after that.
 // Here a disk that cannot be opened stands for one that DRBD still holds.
 TEST(DrbdDetach, IsSeenOnceDrbdHasLetGoOfTheDisk) {

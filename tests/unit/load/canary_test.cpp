@@ -1,6 +1,7 @@
 // canary_test: the real scripts write, are cut off, are lied to by the disk; what the checks say.
 #include "harness/process/process.h"
 #include "tests/mocks/fake_remote.h"
+#include "tests/mocks/script_bench.h"
 #include "tests/unit/load/canary_testing.h"
 
 namespace ernstfall {
@@ -55,6 +56,16 @@ TEST_F(CanaryDefect, ABlockInTheMiddleThatIsGoneIsLostOutOfOrder) {
   judge(Verdict::fail, Verdict::fail);
   EXPECT_THAT(judged("write-order").message,
               HasSubstr("block 17 was acknowledged and is lost, block 18 was issued after that"));
+}
+
+TEST_F(CanaryDefect, IsFoundWhereOnlyGnuddReadsPastTheCache) {
+  testing_support::ScriptBench bench;
+  bench.plant_dd_of_uutils();
+  bench.tool("gnudd", R"(touch $W/used; exec /bin/dd "$@")");
+  prod_.use_programs_in(bench.path("bin"));
+  overwrite(0, 17 * kBytes, zeros(kBytes));
+  judge(Verdict::fail, Verdict::fail);
+  EXPECT_TRUE(bench.has("used"));
 }
 
 TEST_F(CanaryDefect, TheLastBlocksMayBeLostInOrder) {

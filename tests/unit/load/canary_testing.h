@@ -13,6 +13,7 @@
 #include <memory>
 #include <string>
 
+#include "harness/core/text.h"
 #include "harness/history/kinds.h"
 #include "harness/load/canary.h"
 #include "harness/remote/transports.h"
@@ -48,10 +49,13 @@ class VolumeNode final : public Remote {
                        minor(st.st_dev), path.string(), options, source, of_fs);
   }
   void cut_power() { *on_ = false; }
+  void use_programs_in(const std::string& folder) { first_in_path_ = folder + ":"; }
   // With its own list of mounts.
   RemoteCommand own(RemoteCommand command) const {
     for (std::string& word : command.argv)
       if (word == kCanaryMounts) word = mounts_.string();
+    command.stdin_text =
+        replace_all(command.stdin_text, "{PATH} = '", "{PATH} = '" + first_in_path_);
     return command;
   }
 
@@ -91,6 +95,7 @@ class VolumeNode final : public Remote {
   const std::string name_;
   const std::filesystem::path mounts_;
   const std::unique_ptr<Remote> inner_;
+  std::string first_in_path_;
   const std::shared_ptr<std::atomic<bool>> on_ = std::make_shared<std::atomic<bool>>(true);
 };
 
