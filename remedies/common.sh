@@ -82,6 +82,14 @@ need_key() { [ -s "$keys/$1" ] || die "$keys/$1 is missing; step.sh copies it he
 is_running() { # UNIT: now, and after a restart of the node
   systemctl -q is-active "$1" && systemctl -q is-enabled "$1"
 }
+# A busy systemd lets a question time out, and that must not count as "no".
+is_enabled() { # UNIT
+  case $(systemctl is-enabled "$1" 2>/dev/null) in
+    enabled) return 0 ;;
+    '') [ "$(systemctl show -p LoadState --value "$1")" = not-found ] || die "systemd does not say whether $1 is enabled" ;;
+  esac
+  return 1
+}
 start_unit() { # UNIT...
   systemctl -q enable "$@"
   systemctl restart "$@"
@@ -149,7 +157,15 @@ set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm 
   drbdadm dump "$resource" | grep -F -- "$3;" | grep -qw -- "$2" || die "cannot set $2 in $config"
 }
 
-enabled_units() { systemctl list-unit-files --no-legend --type=service --state=enabled | cut -d ' ' -f 1; }
+# Only what these packages ship is named, so a question that fails cannot disable anything of the owner's.
+disable_services_of() { # PACKAGE...
+  [ $# -gt 0 ] || return 0
+  shipped=$(dpkg-query --listfiles "$@") || die "cannot list the files of $*; disable their services by hand"
+  for unit in $(printf '%s\n' "$shipped" | sed -n 's|^.*/systemd/system/\([^/@]*\.service\)$|\1|p'); do
+    ! is_enabled "$unit" || systemctl -q disable "$unit"
+  done
+}
+# shellcheck disable=SC2086 # lists
 install_packages() { # APT-OPTION...
   missing=
   for package in $packages; do
@@ -157,16 +173,18 @@ install_packages() { # APT-OPTION...
   done
   [ -n "$missing" ] || return 0
   if [ $# -gt 0 ]; then echo "$remedy on $node: downloads$missing"; else echo "$remedy on $node: installs$missing"; fi
+  [ $# -gt 0 ] || planned=$(apt-get install --simulate -qq --no-install-recommends $missing 2>&1) || die "cannot install$missing: $planned"
   # Debian would start and enable their daemons: SBD with the watchdog, and without this step's settings.
   policy=/usr/sbin/policy-rc.d
   # shellcheck disable=SC2016 # that script's; should it be left behind, it forbids nothing
   [ -e $policy ] || printf '#!/bin/sh\n[ -z "$ERNSTFALL_STEP" ] || exit 101\n' | install /dev/stdin $policy
-  [ $# -gt 0 ] || enabled=$(enabled_units)
-  # shellcheck disable=SC2086 # a list
   said=$(ERNSTFALL_STEP=$remedy DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" $missing 2>&1) && status=0 || status=$?
   ! grep -q ERNSTFALL_STEP $policy || rm $policy
   [ "$status" = 0 ] || die "cannot install$missing: $said"
-  [ $# -gt 0 ] || enabled_units | grep -vxF "$enabled" | xargs -r systemctl -q disable
+  [ $# -eq 0 ] || return 0
+  # A package that is only upgraded has its former version in square brackets.
+  added=$(printf '%s\n' "$planned" | awk '$1 == "Inst" && $3 !~ /^\[/ {print $2}')
+  disable_services_of $added
 }
 
 may_apply() {

@@ -13,28 +13,34 @@ can_hand_over() {
   can_unmount "$volume"
 }
 
-is_for_drbd() { systemctl show -p Id,ExecStart -- "$1" | grep -qE '^Id=drbd|drbdadm|drbdsetup'; } # UNIT
+is_for_drbd() { # UNIT
+  shown=$(systemctl show -p Id,ExecStart -- "$1") || die "systemd does not say what $1 runs"
+  printf '%s\n' "$shown" | grep -qE '^Id=drbd|drbdadm|drbdsetup'
+}
 
 # Prints "ours UNIT" for the mount, what promotes for it, and what starts DRBD for that. Whatever else they require, such as a
 # tunnel, is "needed UNIT": it must keep running.
 starters() { # UNIT
   echo "ours $1"
-  for required in $(systemctl show -p Requires --value -- "$1"); do
+  shown=$(systemctl show -p Requires --value -- "$1") || die "systemd does not say what $1 requires"
+  for required in $shown; do
     case $required in
       systemd-*) ;;
-      *.service) if is_for_drbd "$required"; then (starters "$required"); else echo "needed $required"; fi ;;
+      *.service) if is_for_drbd "$required"; then (starters "$required") || exit; else echo "needed $required"; fi ;;
     esac
   done
 }
-our_units() { starters "$mount_unit" | sed -n 's/^ours //p'; }
-needed_units() { starters "$mount_unit" | sed -n 's/^needed //p'; }
+starters_of_kind() { listed=$(starters "$mount_unit") && printf '%s\n' "$listed" | sed -n "s/^$1 //p"; } # ours|needed
+our_units() { starters_of_kind ours; }
+needed_units() { starters_of_kind needed; }
 
 hand_over() {
   mkdir -p "$kept"
-  at_boot=$(our_units; echo drbd.service)
-  [ -e "$kept/units" ] || for unit in $at_boot; do
-    [ "$(systemctl is-enabled "$unit" 2>/dev/null)" != enabled ] || echo "$unit"
-  done >"$kept/units"
+  at_boot=$(our_units && echo drbd.service)
+  if [ ! -e "$kept/units" ]; then
+    for unit in $at_boot; do ! is_enabled "$unit" || echo "$unit"; done >"$kept/units.new"
+    mv "$kept/units.new" "$kept/units"
+  fi
   # shellcheck disable=SC2016 # awk's
   ! findmnt --fstab "$volume" >/dev/null ||
     edit /etc/fstab awk -v at="$volume" '$2 == at && $4 !~ /noauto/ {$4 = $4 ",noauto"} 1'

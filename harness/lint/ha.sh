@@ -31,7 +31,9 @@ pacemaker_holds() {
 }
 reactor_holds() {
   for snippet in /etc/drbd-reactor.d/*.toml.disabled; do [ ! -e "$snippet" ] || echo "$snippet"; done
-  systemctl list-unit-files --no-legend --state=masked,masked-runtime 'drbd-services@*' | cut -d ' ' -f 1
+  # It also fails if nothing matches, but then says nothing.
+  masked=$(systemctl list-unit-files --no-legend --state=masked,masked-runtime 'drbd-services@*' 2>&1) || [ -z "$masked" ] || return 1
+  [ -z "$masked" ] || printf '%s\n' "$masked" | cut -d ' ' -f 1
 }
 
 ingress_conf=/etc/haproxy/second-ingress.cfg

@@ -18,7 +18,8 @@ can_apply() {
 
 apply() {
   watchdog=$(find_watchdog sbd.service)
-  needed_units | start_after pacemaker.service
+  needed=$(needed_units)
+  printf %s "$needed" | start_after pacemaker.service
   hand_over
   # A Primary that loses its peer acknowledges nothing until the peer is reset, or barred from promotion.
   set_drbd_option disk fencing resource-and-stonith

@@ -21,8 +21,9 @@ can_apply() {
 
 apply() {
   watchdog=$(find_watchdog feed-watchdog.service)
+  needed=$(needed_units && tunnel_units "$primary_address" "$standby_address" "$tiebreaker_address")
   for unit in drbd-reactor.service "drbd@$(systemd-escape "$resource").service"; do
-    { needed_units; tunnel_units "$primary_address" "$standby_address" "$tiebreaker_address"; } | start_after "$unit"
+    printf %s "$needed" | start_after "$unit"
   done
   hand_over
   set_drbd_option options auto-promote no

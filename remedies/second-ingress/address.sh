@@ -29,7 +29,7 @@ apply() {
   need_key password
   # A control node that has just booted is too busy to serve users well.
   is_up=/bin/true
-  [ "$node" != "${control:-}" ] || ! systemctl -q is-enabled k3s.service || is_up='/bin/systemctl -q is-active k3s.service'
+  [ "$node" != "${control:-}" ] || ! is_enabled k3s.service || is_up='/bin/systemctl -q is-active k3s.service'
   # The owner writes into this one.
   [ -e /etc/keepalived/address-is-here ] || put /etc/keepalived/address-is-here 755 <<END
 #!/bin/sh

@@ -26,7 +26,7 @@ apply() {
     base64 -d "$keys/certificate" | tar -xzO $file | put /etc/corosync/qdevice/net/nssdb/$file 600
   done
   # Its package makes Corosync wait for it, and it would reset this node.
-  ! systemctl -q is-enabled sbd.service 2>/dev/null || systemctl -q disable sbd.service
+  ! is_enabled sbd.service || systemctl -q disable sbd.service
   put /etc/corosync/corosync.conf <<END
 totem {
   version: 2

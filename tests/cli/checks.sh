@@ -13,3 +13,4 @@ ends_with() { # EXIT-CODE COMMAND...
 said() { grep -qE -- "$1" "$work/said" || wrong "it did not say: $1"; }
 did_not_say() { ! grep -qE -- "$1" "$work/said" || wrong "it said: $1"; }
 await() { for _ in $(seq 600); do "$@" >"$work/said" 2>&1 && return; sleep 0.1; done; wrong "waited in vain for: $*"; }
+stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"$work/bin/$1" && chmod +x "$work/bin/$1"; } # PROGRAM SHELL-TEXT

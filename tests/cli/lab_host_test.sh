@@ -5,7 +5,6 @@ set -euo pipefail
 (cd "$top" && cp -r --parents quickstart .ci lab/check-host "$work")
 mkdir "$work/bin"
 PATH=$work/bin:$PATH
-stand_in() { printf '#!/bin/sh\n%s\n' "$2" >"$work/bin/$1" && chmod +x "$work/bin/$1"; } # PROGRAM SHELL-TEXT
 for program in apt-get sudo cmake; do stand_in $program "touch '$work/went-on'; exit 1"; done
 
 stand_in uname 'echo aarch64'
