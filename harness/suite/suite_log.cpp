@@ -14,28 +14,29 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void take_run_end(const nlohmann::json& json, SuiteRun& run) {
+void take_run_end(const nlohmann::json& entry, SuiteRun& run) {
   run.ended = true;
-  run.folder = json_text_at(json, {"folder"});
-  run.outcome = trial_outcome_from(json_text_at(json, {"outcome"})).value_or(TrialOutcome::unclear);
-  run.why = message_at(json, "why");
-  run.dirty = json_at(json, {"dirty"}) == true;
-  run.interrupted = json_at(json, {"interrupted"}) == true;
+  run.folder = json_text_at(entry, {"folder"});
+  run.outcome =
+      trial_outcome_from(json_text_at(entry, {"outcome"})).value_or(TrialOutcome::unclear);
+  run.why = message_at(entry, "why");
+  run.dirty = json_at(entry, {"dirty"}) == true;
+  run.interrupted = json_at(entry, {"interrupted"}) == true;
 }
 
-void take_line(const nlohmann::json& json, SuiteState& state) {
-  const auto kind = json_text_at(json, {"kind"});
-  const auto number = static_cast<int>(json_integer_at(json, {"number"}).value_or(0));
+void take_line(const nlohmann::json& entry, SuiteState& state) {
+  const auto kind = json_text_at(entry, {"kind"});
+  const auto number = static_cast<int>(json_integer_at(entry, {"number"}).value_or(0));
   if (kind == "run-begin") {
     SuiteRun run;
     run.number = number;
-    run.level = json_text_at(json, {"level"});
+    run.level = json_text_at(entry, {"level"});
     state.runs.push_back(std::move(run));
   } else if (kind == "run-end") {
     const auto run = std::ranges::find(state.runs, number, &SuiteRun::number);
-    if (run != state.runs.end()) take_run_end(json, *run);
+    if (run != state.runs.end()) take_run_end(entry, *run);
   } else if (kind == "suite-end") {
-    state.end = message_at(json, "why");
+    state.end = message_at(entry, "why");
   } else if (kind == "resumed") {
     state.end = {};
   }

@@ -96,7 +96,7 @@ TEST_F(NetFilterScripts, OnlyDevicesThatIpUsesGetFilters) {
   EXPECT_THAT(rules(), Not(HasSubstr("dev veth1 ")));
 }
 
-struct Obstacle {
+struct FilterObstacle {
   const char* fault;
   std::map<std::string, std::string> params;
   std::function<void(testing_support::ScriptBench&)> make;
@@ -105,7 +105,7 @@ struct Obstacle {
 
 TEST_F(NetFilterScripts, WhatTcCannotDoIsRefusedWithBothReasons) {
   const auto nothing = [](auto&) {};
-  const std::vector<Obstacle> obstacles{
+  const std::vector<FilterObstacle> obstacles{
       {"net.port-block", {{"ports", "80"}, {"mode", "reject"}}, nothing, "not tell the sender"},
       {"net.partition", {}, [](auto& b) { b.tool("id", "echo 1000"); }, "we are not root"},
       {"net.partition",
@@ -124,7 +124,7 @@ TEST_F(NetFilterScripts, WhatTcCannotDoIsRefusedWithBothReasons) {
        },
        "no act_police"}};
   no_nft();
-  for (const Obstacle& obstacle : obstacles) {
+  for (const FilterObstacle& obstacle : obstacles) {
     const FaultPlan plan = this->plan(obstacle.fault, obstacle.params);
     for (const char* file : {"qdiscs", "filters"}) bench.remove(file);
     bench.tool("id", "echo 0");
