@@ -9,7 +9,7 @@ container_configs() { # NODE NAMESPACE SELECTOR
   for id in $(containers_here "$@"); do
     cat /run/containerd/*.task/k8s.io/"$id"/config.json /run/*/containerd/*.task/k8s.io/"$id"/config.json 2>/dev/null | tr -d '\n'
     echo
-  done | grep . || no "containerd runs no container of a pod $3 here"
+  done | grep . || no "containerd runs no container of a pod $3 here, or the Kubernetes API does not answer"
 }
 
 pack() { # KIND SOURCE

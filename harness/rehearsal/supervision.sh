@@ -38,6 +38,16 @@ look_at_probes() {
   # shellcheck source=/dev/null
   . "$room/probes"
 }
+probe_while() { # COMMAND...
+  : >"$room/probing"
+  while [ -e "$room/probing" ] && kill -0 $$; do
+    look_at_probes
+    sleep 1
+  done </dev/null >/dev/null 2>&1 &
+  "$@"
+  rm "$room/probing"
+  wait $!
+}
 # A probe may pass later than the user's request does.
 say_probes() {
   [ -s "$room/probes" ] || return 0

@@ -79,8 +79,8 @@ lab_test(rehearsal_storage 450 rehearsal ${with_storage} "file_system xfs" finds
          has_another_id reset luks reset "lvm thin" reset "lvm thick" "killed_at mount: 0" same_data COVERS ${rehearsal_code})
 lab_test(trial_pods 700 trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
          "pod_killed_after new-start" COVERS ${trial_code})
-lab_test(trial_kubelet 700 trial ${with_registry} too_slow_for_its_probe outgrows_its_memory fits_probes_and_memory
-         COVERS ${trial_code} harness/rehearsal/supervision.sh)
+lab_test(trial_kubelet 900 trial ${with_registry} too_slow_for_its_probe outgrows_its_memory fits_probes_and_memory
+         blocked_by_its_command COVERS ${trial_code} harness/rehearsal/supervision.sh)
 # Without KVM, libvirt's machines are emulated, and too slow beside another lab.
 lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/process/virsh)
 lab_test(k3s 790 k3s COVERS harness/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)

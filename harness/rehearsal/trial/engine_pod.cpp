@@ -19,7 +19,7 @@ Result<json> inspected(const Result<Argv>& said) {
 
 // In a pod, "$(NAME)" would be replaced.
 std::string with_plain_dollars(const std::string& text) {
-  return join(split(text, '$'), "$$");
+  return replace_all(text, "$", "$$");
 }
 
 // Podman 4 prints the entrypoint as one text, so it is taken from the whole command line.

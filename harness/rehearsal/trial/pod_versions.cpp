@@ -87,7 +87,7 @@ class PodVersions final : public Versions {
   Result<Nanos> run_before_start(const std::string& command) override {
     json spec = chosen_->container();
     // Doubled, a dollar sign reaches the shell as it was typed.
-    spec["command"] = {"/bin/sh", "-ec", join(split(command, '$'), "$$")};
+    spec["command"] = {"/bin/sh", "-ec", replace_all(command, "$", "$$")};
     spec.erase("args");
     ERNSTFALL_CHECK(add(spec, false));
     return run_to_end();

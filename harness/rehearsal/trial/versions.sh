@@ -86,7 +86,7 @@ run_command() { # SECONDS TEXT
   script=$(mktemp "$room/command-XXXXXX")
   write_script "$script" "$2"
   if [ -e "$keep/runc" ]; then
-    timed "$1" "$keep/runc" --root "$room/containers" exec "${target%.service}" /bin/sh -es <"$script" >"$log" 2>&1
+    probe_while timed "$1" "$keep/runc" --root "$room/containers" exec "${target%.service}" /bin/sh -es <"$script" >"$log" 2>&1
     judge_ending "$1"
   else
     { sed -E '1,/^\[Service\]/d; /^(Exec|RemainAfterExit)/d' "/run/systemd/system/$target"; exec_settings "$script"; } |

@@ -105,3 +105,10 @@ fits_probes_and_memory() {
     pod_has '.spec.containers[0].startupProbe.tcpSocket and (.status.containerStatuses[0] | .ready and .restartCount == 0)'
   downgrade
 }
+# A migration in maintenance mode, which ends before the trial's next step looks at the service.
+blocked_by_its_command() {
+  changed_manifest '.containers[0].livenessProbe = {exec: {command: ["sh", "-c", "test ! -e /run/maintenance"]}, periodSeconds: 5, timeoutSeconds: 5}'
+  trial 1 --manifest "$work/new.yaml" --after-start 'touch /run/maintenance; sleep 20; rm /run/maintenance'
+  says 'livenessProbe of apache fails for'
+  trial_has '.steps.new.verdict == "pass"'
+}
