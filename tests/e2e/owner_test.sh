@@ -66,4 +66,8 @@ check "no run begins while the API hangs" test $? -eq 69
 plant load "pkill -CONT -x 'kube-apiserver|k3s-server'"
 check "and it is the API that is named" grep -q 'load: the Kubernetes API does not answer in time' "$work/hung.out" || cat "$work/hung.out"
 
+plant load 'systemctl stop k3s'
+"$program" run kill-prod --lab "$lab" --runs "$work/runs" --dry-run >"$work/refused.out" 2>&1
+check "nor while it refuses connections" grep -q 'load: the Kubernetes API does not answer: .*refused' "$work/refused.out" || cat "$work/refused.out"
+
 finish
