@@ -25,8 +25,9 @@ class StandIn : public testing_support::FakeRoot {
     for (const StepScript& script : scripts)
       if (script.file.ends_with(file))
         write("/etc/step.sh", script.text.substr(0, script.text.rfind("main ")));
-    for (const char* name : {"systemctl", "ip", "ss", "modprobe", "drbdadm", "curl", "k3s", "sync"})
+    for (const char* name : {"ip", "ss", "modprobe", "drbdadm", "curl", "k3s", "sync"})
       tool(name, ":");
+    tool("systemctl", "[ $1 != is-enabled ] || echo enabled");
     tool("getent", "echo $2 STREAM");
     tool("timeout", "exit 1");
     write("/etc/os-release", "ID=debian\nVERSION_ID=13\n");
