@@ -4,6 +4,7 @@
 #include "embedded/rehearsal.h"
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
+#include "harness/rehearsal/trial/pod_settings.h"
 
 namespace ernstfall::trial {
 namespace {
@@ -15,11 +16,6 @@ Result<json> inspected(const Result<Argv>& said) {
   if (!list.is_array() || list.size() != 1)
     return fail(Errc::protocol, "`inspect` does not describe exactly one object");
   return list.front();
-}
-
-// In a pod, "$(NAME)" would be replaced.
-std::string with_plain_dollars(const std::string& text) {
-  return replace_all(text, "$", "$$");
 }
 
 // Podman 4 prints the entrypoint as one text, so it is taken from the whole command line.

@@ -109,6 +109,10 @@ Settings data_of(const json& object) {
   return data;
 }
 
+std::string with_plain_dollars(const std::string& text) {
+  return replace_all(text, "$", "$$");
+}
+
 std::string with_variables(std::string_view text, const Settings& variables) {
   std::string done;
   while (!text.empty()) {

@@ -20,6 +20,8 @@ struct Pod {
 
 Settings data_of(const nlohmann::json& object);  // of a ConfigMap or Secret, decoded
 std::string with_variables(std::string_view text, const Settings& variables);  // "$(NAME)"
+// Escapes a text, so that with_variables() returns it as it was typed.
+std::string with_plain_dollars(const std::string& text);
 
 // In both, Errc::corrupt means that Kubernetes would not start the pod either.
 Result<Settings> variables_of(const Pod& pod, const nlohmann::json& container);

@@ -8,6 +8,7 @@
 #include "harness/rehearsal/trial/kubelet_probes.h"
 #include "harness/rehearsal/trial/manifest.h"
 #include "harness/rehearsal/trial/pod_fields.h"
+#include "harness/rehearsal/trial/pod_settings.h"
 #include "harness/rehearsal/trial/pod_volumes.h"
 #include "harness/rehearsal/trial/versions.h"
 
@@ -86,8 +87,7 @@ class PodVersions final : public Versions {
 
   Result<Nanos> run_before_start(const std::string& command) override {
     json spec = chosen_->container();
-    // Doubled, a dollar sign reaches the shell as it was typed.
-    spec["command"] = {"/bin/sh", "-ec", replace_all(command, "$", "$$")};
+    spec["command"] = {"/bin/sh", "-ec", with_plain_dollars(command)};
     spec.erase("args");
     ERNSTFALL_CHECK(add(spec, false));
     return run_to_end();
