@@ -49,6 +49,8 @@ Result<std::vector<std::string>> lab_ssh_argv(const std::string& lab, const std:
               "StrictHostKeyChecking=yes",
               "-o",
               "ConnectTimeout=10",
+              "-o",
+              "ServerAliveInterval=30",
               "root@" + found->address};
 }
 

@@ -50,7 +50,8 @@ Argv way_to(const Node& node, const std::string& program) {
     return {program, "lab", "ssh", node.name, "--lab", node.power.lab, "--"};
   if (node.ssh.transport == Transport::local) return through_sudo({});
   Argv argv = ssh_options(node.ssh);
-  argv.insert(argv.begin(), "ssh");
+  // A node that dies during a step would otherwise keep it waiting, perhaps with the service stopped.
+  argv.insert(argv.begin(), {"ssh", "-o", "ServerAliveInterval=30"});
   argv.insert(argv.end(), {"--", node.ssh.host});
   // The user may come from ssh_config, so only the node knows whether it is root. Its shell reads this.
   if (node.ssh.user != "root") argv.push_back(shell_quote(through_sudo({})));

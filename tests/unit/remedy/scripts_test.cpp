@@ -336,6 +336,7 @@ TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
     desk.write("/srv/step.sh", step_script(step, four_nodes(), "ernstfall"));
     for (const StepScript& script : step.scripts) desk.write("/srv/" + script.file, script.file);
     desk.tool("ssh",
+              "case $* in *ServerAliveInterval=*) ;; *) exit 255 ;; esac\n"
               "case $* in *' cat '*) echo the-key; exit ;; esac\n"
               "for action; do :; done; said=\"$(cat) $action\"; echo \"$said\"; [ \"$said\" != '" +
                   failing + "' ]");
