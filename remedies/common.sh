@@ -90,6 +90,9 @@ is_enabled() { # UNIT
   esac
   return 1
 }
+is_stopped() { # UNIT...: all of them, and systemd has answered
+  ! complaint=$(systemctl -q is-active "$@" 2>&1) && [ -z "$complaint" ]
+}
 start_unit() { # UNIT...
   systemctl -q enable "$@"
   systemctl restart "$@"
@@ -165,26 +168,46 @@ disable_services_of() { # PACKAGE...
     ! is_enabled "$unit" || systemctl -q disable "$unit"
   done
 }
-# shellcheck disable=SC2086 # lists
-install_packages() { # APT-OPTION...
+is_installed() { dpkg-query -W -f '${Status}' "$1" 2>/dev/null | grep -q ' installed$'; } # PACKAGE
+lacks_packages() { # sets missing
   missing=
-  for package in $packages; do
-    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q ' installed$' || missing="$missing $package"
-  done
-  [ -n "$missing" ] || return 0
-  if [ $# -gt 0 ]; then echo "$remedy on $node: downloads$missing"; else echo "$remedy on $node: installs$missing"; fi
-  [ $# -gt 0 ] || planned=$(apt-get install --simulate -qq --no-install-recommends $missing 2>&1) || die "cannot install$missing: $planned"
-  # Debian would start and enable their daemons: SBD with the watchdog, and without this step's settings.
+  for package in $packages; do is_installed "$package" || missing="$missing $package"; done
+  [ -n "$missing" ]
+}
+apt_install() { # OPTION...: for the missing packages; sets said
+  # Debian would start their daemons: SBD with the watchdog, and without this step's settings.
   policy=/usr/sbin/policy-rc.d
   # shellcheck disable=SC2016 # that script's; should it be left behind, it forbids nothing
   [ -e $policy ] || printf '#!/bin/sh\n[ -z "$ERNSTFALL_STEP" ] || exit 101\n' | install /dev/stdin $policy
+  # shellcheck disable=SC2086 # a list
   said=$(ERNSTFALL_STEP=$remedy DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "$@" $missing 2>&1) && status=0 || status=$?
   ! grep -q ERNSTFALL_STEP $policy || rm $policy
   [ "$status" = 0 ] || die "cannot install$missing: $said"
-  [ $# -eq 0 ] || return 0
-  # A package that is only upgraded has its former version in square brackets.
-  added=$(printf '%s\n' "$planned" | awk '$1 == "Inst" && $3 !~ /^\[/ {print $2}')
+}
+download_packages() {
+  lacks_packages || return 0
+  echo "$remedy on $node: downloads$missing"
+  apt_install --download-only
+}
+# The list is a file, so that a second try or the rollback finishes what a failed one has left.
+disable_new_services() {
+  [ -e "$kept/new-packages" ] || return 0
+  added=
+  while read -r package; do ! is_installed "$package" || added="$added $package"; done <"$kept/new-packages"
+  # shellcheck disable=SC2086 # a list
   disable_services_of $added
+  rm "$kept/new-packages"
+}
+install_packages() {
+  if lacks_packages; then
+    echo "$remedy on $node: installs$missing"
+    apt_install --simulate
+    mkdir -p "$kept"
+    # A package that is only upgraded has its former version in square brackets.
+    printf '%s\n' "$said" | awk '$1 == "Inst" && $3 !~ /^\[/ {print $2}' >>"$kept/new-packages"
+    apt_install
+  fi
+  disable_new_services
 }
 
 may_apply() {
@@ -217,11 +240,12 @@ main() {
     echo "$remedy on $node: nothing stands in the way"
     exit
   elif [ "$1" = undo ]; then
+    disable_new_services
     undo
   elif ! in_place 2>/dev/null; then
     may_apply
     if [ "$1" = prepare ]; then
-      install_packages --download-only
+      download_packages
     elif [ "$1" = install ]; then
       install_packages
     else

@@ -38,7 +38,7 @@ tunnel_units() { # ADDRESS...: the services that carry packets there
       tailscale*) echo tailscaled.service ;;
       zt*) echo zerotier-one.service ;;
       tun* | tap*) systemctl list-units --plain --no-legend --state=running 'openvpn*' | cut -d ' ' -f 1 ;;
-      *) ! systemctl -q is-active "wg-quick@$device.service" || echo "wg-quick@$device.service" ;;
+      *) is_stopped "wg-quick@$device.service" || echo "wg-quick@$device.service" ;;
     esac
   done
 }

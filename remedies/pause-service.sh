@@ -13,7 +13,8 @@ stop_pods() { if is_cron_job; then set_suspend true; else kube scale "$workload"
 start_pods() { if is_cron_job; then set_suspend false; else kube scale "$workload" --replicas="$replicas"; fi; }
 
 in_place() {
-  if [ -n "${pods:-}" ]; then all_workloads has_ended; else ! service_units | xargs systemctl -q is-active; fi
+  # shellcheck disable=SC2046 # a list
+  if [ -n "${pods:-}" ]; then all_workloads has_ended; else is_stopped $(service_units); fi
 }
 
 can_apply() {

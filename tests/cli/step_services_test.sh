@@ -12,6 +12,7 @@ touch free-volume
 stand_in systemctl 'echo "$*" >>node/calls
   [ "$(wc -l <node/calls)" != "$FAILING_CALL" ] || { echo "Connection timed out" >&2; exit 1; }
   case $* in
+    *is-active*) exit 3 ;;
     list-unit-files*) ls node/enabled ;;
     "is-enabled drbd.service") exit 1 ;;
     is-enabled*) if [ -e "node/enabled/$2" ]; then echo enabled; else echo static; fi ;;
@@ -24,9 +25,12 @@ stand_in systemctl 'echo "$*" >>node/calls
 # It brings sbd along, and upgrades ssh.
 stand_in apt-get 'case $* in
     *--simulate*) printf "Inst %s\n" "ssh [9.1] (9.2 Debian)" "sbd (1.5 Debian)" "pacemaker (2.1 Debian)" ;;
-    *) touch node/enabled/sbd.service node/enabled/pacemaker.service ;;
+    *) touch node/installed node/enabled/sbd.service node/enabled/pacemaker.service ;;
   esac'
-stand_in dpkg-query '[ "$1" = --listfiles ] && shift && printf "/lib/systemd/system/%s.service\n" "$@"'
+stand_in dpkg-query 'case $1 in
+    --listfiles) shift && printf "/lib/systemd/system/%s.service\n" "$@" ;;
+    *) [ -e node/installed ] && echo install ok installed ;;
+  esac'
 stand_in drbdadm true
 stand_in findmnt false
 
@@ -34,8 +38,12 @@ on_fresh_node() { # FUNCTION FAILING-CALL
   rm -rf node
   mkdir -p node/enabled
   touch node/enabled/{ssh.service,tunnel.service,promote.service,srv.mount}
+  on_node "$@"
+}
+
+on_node() { # COMMAND FAILING-CALL
   FAILING_CALL=$2 remedy=any part=any node=prod packages=pacemaker resource=r0 volume=/srv mount_unit=srv.mount \
-    sh -euc '. ./functions; put() { :; }; "$0"' "$1" >said 2>&1
+    sh -euc '. ./functions; put() { :; }; undo() { :; }; uname() { echo prod; }; unset=; $0' "$1" >said 2>&1
 }
 
 leaves_enabled() { # FUNCTION UNIT...
@@ -51,4 +59,10 @@ leaves_enabled() { # FUNCTION UNIT...
 
 leaves_enabled install_packages promote.service srv.mount ssh.service tunnel.service
 leaves_enabled hand_over ssh.service tunnel.service
-echo "2 passed, 0 failed"
+for afterwards in install_packages "main undo"; do
+  ! on_fresh_node install_packages 2 || wrong "an installation succeeds although it cannot disable a service"
+  on_node "$afterwards" 0 && [ ! -e node/enabled/sbd.service ] || wrong "after a failed installation, $afterwards leaves SBD enabled"
+done
+on_fresh_node "is_stopped any.service" 0 || wrong "an inactive service does not count as stopped"
+! on_fresh_node "is_stopped any.service" 1 || wrong "a service counts as stopped although systemd has not answered"
+echo "6 passed, 0 failed"
