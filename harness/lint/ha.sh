@@ -49,10 +49,10 @@ status_of() { # DAEMON
   if [ -n "$(find "$status" -mmin -5 2>/dev/null)" ]; then head -n 1 "$status"; else echo 'no report in the last five minutes'; fi
 }
 
-# Those of release 1.1.0.
+# Those from before release 1.2.0.
 old_steps() {
   ! grep -qs -- --watch-only /usr/local/sbin/pod-mover || echo pod-follows-volume
-  [ ! -e $steps/third-vote/member.sh/before ] || grep -qs 'tls: required' $corosync_conf || ! has_unit corosync || echo third-vote
+  [ ! -e $steps/third-vote/member.sh/before ] || grep -qs '^ *consensus:' $corosync_conf || ! has_unit corosync || echo third-vote
   [ ! -d $steps/third-vote/witness.sh ] || ! grep -qs -- '-s off' /etc/default/corosync-qnetd || echo third-vote
   for step in automatic-promotion/member.sh drbd-reactor/promoter.sh; do
     [ ! -e $steps/$step/units ] || [ -e /usr/local/sbin/fail-back ] || echo "${step%/*}"

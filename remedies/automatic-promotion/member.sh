@@ -5,13 +5,14 @@
 . ../hand-over.sh
 
 in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service && ! is_outdated; }
-is_outdated() { [ -e "$kept/units" ] && [ ! -e /usr/local/sbin/fail-back ]; }
+has_current_third_vote() { grep -qs '^ *consensus:' /etc/corosync/corosync.conf && grep -q knet_pong_count /etc/corosync/corosync.conf; }
+is_outdated() { [ -e "$kept/units" ] && ! { [ -e /usr/local/sbin/fail-back ] && has_current_third_vote; }; }
 corosync_has_both_nodes() { corosync-quorumtool -s | grep -qx 'Nodes: *2'; }
 
 can_apply() {
   grep -q '^version: 8' /proc/drbd || does_not_fit "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
   ! is_outdated || die "an earlier version of this step is in place; roll it back first"
-  grep -qs knet_pong_count /etc/corosync/corosync.conf && corosync-qdevice-tool -s >/dev/null || die "the step third-vote comes first"
+  has_current_third_vote && corosync-qdevice-tool -s >/dev/null || die "the step third-vote comes first"
   [ "$action" != prepare ] || within 60 corosync_has_both_nodes
   can_hand_over
 }

@@ -9,12 +9,10 @@ cost:
   en: >-
     A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its line drops for more than 3 s.
     Uploads then wait for about 20 s, and so do downloads of files that are not in memory.
-    Now and then, a drop of about 4 s resets the Primary too.
     After a failover the service stays on the standby until you run fail-back there, which is a second outage.
   de: >-
     Ein Knoten, der sein Quorum verliert oder 7 s stockt, wird zurückgesetzt: der Standby, sooft seine Leitung länger als 3 s ausfällt.
     Uploads warten dann etwa 20 s, ebenso Downloads von Dateien, die nicht im Speicher liegen.
-    Hin und wieder setzt ein Ausfall von etwa 4 s auch den Primary zurück.
     Nach einem Failover bleibt der Dienst auf dem Standby, bis Sie dort fail-back aufrufen, was ein zweiter Ausfall ist.
 before:
   en: Both nodes must boot without help, and whatever else runs on them must stand a reset.

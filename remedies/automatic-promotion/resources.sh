@@ -15,8 +15,10 @@ can_apply() {
 
 apply() {
   within 180 both_joined
-  # A node that is cut off waits 4.5 s for the witness, SBD notices within 4 s, and the watchdog takes 7 s.
-  crm_attribute --name stonith-watchdog-timeout --update 17s
+  # A node that is cut off waits 7 s for the witness, SBD notices within 4 s, and the watchdog takes 7 s.
+  crm_attribute --name stonith-watchdog-timeout --update 20s
+  # A node that boots slowly can join in time to hear that it was fenced. Pacemaker would stop there, and so would the replication.
+  crm_attribute --name fence-reaction --update panic
   # Pacemaker would take one step at a time on a busy node, which a takeover always is.
   crm_attribute --name load-threshold --update 1000%
   cibadmin --modify --scope configuration --xml-pipe <<END

@@ -3,16 +3,16 @@
 
 . ../network.sh
 
-is_authenticated() { grep -q '^ *tls: required' /etc/corosync/corosync.conf; }
-in_place() { is_running corosync-qdevice.service && is_authenticated && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
-is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! is_authenticated; }
+is_current() { grep -q '^ *tls: required' /etc/corosync/corosync.conf && grep -q '^ *consensus:' /etc/corosync/corosync.conf; }
+in_place() { is_running corosync-qdevice.service && is_current && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
+is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! is_current; }
 
 can_apply() {
   need_debian
   need_host_names
   if [ "$node" = "$primary" ]; then need_own_address "$primary_address" primary_address; else need_own_address "$standby_address" standby_address; fi
   [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first, and take it again afterwards"
-  ! systemctl -q is-active pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
+  is_stopped pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
 }
 
 random_key() { head -c 256 /dev/urandom | base64; }
@@ -32,8 +32,9 @@ totem {
   version: 2
   cluster_name: $resource
   transport: knet
-  # Milliseconds. A node that is silent for this long is lost 1.2 times as long later.
+  # Milliseconds. A silent node is lost after their sum. With only two nodes, consensus may be the shorter one.
   token: 3000
+  consensus: 2000
   crypto_cipher: aes256
   crypto_hash: sha256
   interface {
@@ -41,7 +42,7 @@ totem {
     # A link counts as down before the nodes would part, and then stays down for 25 s. So a node that has lost its
     # quorum is reset before it can come back; otherwise its view of the cluster can get the healthy node reset.
     knet_ping_interval: 500
-    knet_ping_timeout: 4500
+    knet_ping_timeout: 4000
     knet_pong_count: 50
   }
 }
@@ -64,9 +65,11 @@ quorum {
   wait_for_all: 1
   device {
     model: net
-    # The witness gives up a silent node after 1.2 times `timeout`; the other waits for the vote a little longer.
+    # The witness gives up a silent node after 1.2 times this.
     timeout: 3000
-    sync_timeout: 4500
+    # If the line drops while a membership forms, the vote has to last until the next one: token plus consensus later.
+    # SBD accepts no more than its watchdog's timeout.
+    sync_timeout: 7000
     net {
       host: $witness_address
       # If both reach the witness but not each other, $primary wins.

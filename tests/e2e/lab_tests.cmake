@@ -28,8 +28,8 @@ lab_test(owner 320 owner LOAD machine
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
          COVERS harness/path/ harness/cluster/pod_steering harness/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
-lab_test(steps 1200 steps take wrong_keys lost_witness "drops 4 7 8.5" power_cut roll_back LOAD machine
-         COVERS remedies/ tests/e2e/ordinary_days)
+lab_test(steps 1500 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
+         LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
          COVERS harness/run/recovery/ harness/run/guards/ harness/run/settle)
 lab_test(every_fault 530 faults COVERS harness/faults/ tests/e2e/faults.tsv)

@@ -24,6 +24,11 @@ watch_aftermath() { sleep 15 && eventually 300 is_calm; }
 # Outside the nodes, so that a drop outlasts a reset.
 home_line() { "$program" lab exec --lab "$lab" -- ip link set near0 "$@"; }
 
+prod_went_on() { # BOOT-ID UNIX-TIME
+  check "prod was not reset, and has the volume" on_node prod "grep -x $1 /proc/sys/kernel/random/boot_id && mountpoint /srv/cloud" || return
+  check "no download failed" test "$(failed_since "$2" download)" = 0 || true
+}
+
 drops() { # SECONDS...
   local length began prod_boot mirror_boot
   start_client || return
@@ -35,9 +40,41 @@ drops() { # SECONDS...
     home_line master lab0
     check "whole again after a drop of $length s" watch_aftermath || break
     say "drop of $length s: $(failures_since "$began")$([ "$(boot_of mirror)" = "$mirror_boot" ] || echo ', mirror was reset')"
-    check "prod was not reset, and has the volume" on_node prod "grep -x $prod_boot /proc/sys/kernel/random/boot_id && mountpoint /srv/cloud" || break
-    check "no download failed" test "$(failed_since "$began" download)" = 0
+    prod_went_on "$prod_boot" "$began" || break
   done
+  stop_client
+}
+
+# Corosync's log since then, with "<" for a membership that begins to form, and ">" for one that is complete.
+memberships_since() { # UNIX-TIME
+  node prod "journalctl -t corosync --since @$1" | sed -n 's/.*Sync members.*/</p; s/.*Completed service synchronization.*/>/p' | tr -d '\n'
+}
+
+# While a membership forms, the witness's vote cannot be renewed. That takes only a few round trips, so a slow line helps to hit it.
+drop_while_joining() {
+  local began=$EPOCHSECONDS prod_boot slow_device
+  start_client || return
+  prod_boot=$(boot_of prod) slow_device=$(node mirror "ip -o route get $address" | grep -o 'dev [^ ]*')
+  node mirror "systemctl stop pacemaker corosync && tc qdisc add $slow_device root netem delay 200ms && systemctl start --no-block pacemaker"
+  check "mirror begins to join" grep -q 'Sync joined' < <(node prod 'timeout 90 journalctl -f -n 0 -t corosync')
+  home_line nomaster || bad "the line cannot be dropped"
+  sleep 20
+  home_line master lab0
+  on_node mirror "tc qdisc del $slow_device root"
+  check "whole again after a drop at that moment" watch_aftermath
+  prod_went_on "$prod_boot" "$began" && check "although a membership was left unfinished" grep -q '<<>' <(memberships_since "$began")
+  stop_client
+}
+
+# As when both nodes boot, and prod gives up waiting just before mirror joins.
+told_it_was_fenced() {
+  local began=$EPOCHSECONDS prod_boot mirror_boot
+  start_client || return
+  prod_boot=$(boot_of prod) mirror_boot=$(boot_of mirror)
+  plant prod 'stonith_admin --confirm mirror'
+  check "mirror resets itself when it hears that it was fenced" eventually 120 not_seen mirror "grep -x $mirror_boot /proc/sys/kernel/random/boot_id"
+  check "and becomes the second copy again" watch_aftermath
+  prod_went_on "$prod_boot" "$began"
   stop_client
 }
 

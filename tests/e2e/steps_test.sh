@@ -3,8 +3,8 @@
 # usage: steps_test PROGRAM [--lab NAME --output FOLDER] [--topology FILE] CASE...
 #   take                 first, unless an earlier call has taken the steps with the same lab and folder
 #   take_old  renew      in its place: the steps of release 1.1.0, and the way from those to today's
-#   wrong_keys  lost_witness  "drops SECONDS..."  upgrade  power_cut  roll_back
-# With a topology that has DRBD 9, and drbd-reactor in its overlay, it takes that way; two cases then do not fit: the keys and the witness.
+#   wrong_keys  lost_witness  "drops SECONDS..."  drop_while_joining  told_it_was_fenced  upgrade  power_cut  roll_back
+# With a topology that has DRBD 9, and drbd-reactor in its overlay, it takes that way; the four cases about Corosync and Pacemaker then do not fit.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/ordinary_days.sh"
@@ -109,6 +109,6 @@ roll_back() {
   done
 }
 
-[ $# -gt 0 ] || set -- take wrong_keys lost_witness "drops 4 7 8.5" upgrade power_cut roll_back
+[ $# -gt 0 ] || set -- take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced upgrade power_cut roll_back
 for case in "$@"; do $case || [ "$case" != "$1" ] || break; done
 finish
