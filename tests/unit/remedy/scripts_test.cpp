@@ -56,6 +56,21 @@ TEST(RemedyScripts, RefuseAnotherDistributionAndAnAddressThatTheNodeDoesNotHave)
   EXPECT_THAT(node.run("can_apply"), HasSubstr("this is ubuntu 24.04"));
 }
 
+TEST(RemedyScripts, WithTheShorterThirdVoteBothStepsAreOutdated) {
+  for (const char* remedy : {"third-vote", "automatic-promotion"}) {
+    StandIn node(remedy, "atlas-member.sh");
+    const auto state_with = [&node](const std::string& line) {
+      node.write("/etc/corosync/corosync.conf", "  tls: required\n  knet_pong_count: 50\n" + line);
+      return node.run(
+          "for file in $kept/before/etc/corosync/corosync.conf $kept/units "
+          "/usr/local/sbin/fail-back; do install -D /dev/null $file; done; "
+          "if is_outdated; then echo outdated; else echo current; fi");
+    };
+    EXPECT_EQ(state_with(""), "outdated\n") << remedy;
+    EXPECT_EQ(state_with("  consensus: 2000\n"), "current\n") << remedy;
+  }
+}
+
 TEST(RemedyScripts, LeaveATunnelRunningAndStartAfterIt) {
   StandIn node("automatic-promotion", "atlas-member.sh");
   node.tool("systemctl", R"(case $* in
