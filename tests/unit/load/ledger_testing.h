@@ -53,9 +53,11 @@ class LedgerTest : public testing::Test {
     ledger_ = std::move(*ledger);
   }
 
-  bool wait_for_acknowledged(std::size_t count) {
-    return eventually(std::chrono::seconds(60),
-                      [&] { return service_.acknowledged().size() >= count; });
+  // The service also counts the answers that came too late for the ledger.
+  bool wait_for_acknowledged(std::size_t writes) {
+    return eventually(std::chrono::seconds(60), [&] {
+      return service_.acknowledged().size() >= writes && count(LedgerStep::acknowledged) >= writes;
+    });
   }
 
   void record_fault() {
