@@ -93,6 +93,9 @@ is_enabled() { # UNIT
 is_stopped() { # UNIT...: all of them, and systemd has answered
   ! complaint=$(systemctl -q is-active "$@" 2>&1) && [ -z "$complaint" ]
 }
+is_active() { # UNIT
+  ! is_stopped "$1" && { [ -z "$complaint" ] || die "systemd does not say whether $1 runs: $complaint"; }
+}
 start_unit() { # UNIT...
   systemctl -q enable "$@"
   systemctl restart "$@"

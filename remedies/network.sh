@@ -35,10 +35,13 @@ tunnel_units() { # ADDRESS...: the services that carry packets there
   for address; do
     device=$(device_to "$address")
     case $device in
+      '') ;; # no route, so no tunnel that is up
       tailscale*) echo tailscaled.service ;;
       zt*) echo zerotier-one.service ;;
-      tun* | tap*) systemctl list-units --plain --no-legend --state=running 'openvpn*' | cut -d ' ' -f 1 ;;
-      *) is_stopped "wg-quick@$device.service" || echo "wg-quick@$device.service" ;;
+      tun* | tap*)
+        running=$(systemctl list-units --plain --no-legend --state=running 'openvpn*') || die "systemd does not say which OpenVPN tunnels run"
+        printf %s "$running" | cut -d ' ' -f 1 ;;
+      *) ! is_active "wg-quick@$device.service" || echo "wg-quick@$device.service" ;;
     esac
   done
 }

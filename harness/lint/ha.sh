@@ -1,6 +1,8 @@
 # shellcheck shell=sh disable=SC2154 # sections.sh sets the variable sudo
 # ha: what moves the service or its address by itself. A node that has no such thing has no such section.
 
+. ../../remedies/vote-settings.sh
+
 corosync_conf=/etc/corosync/corosync.conf
 steps=/var/lib/ernstfall-remedies
 
@@ -52,7 +54,7 @@ status_of() { # DAEMON
 # Those from before release 1.2.0.
 old_steps() {
   ! grep -qs -- --watch-only /usr/local/sbin/pod-mover || echo pod-follows-volume
-  [ ! -e $steps/third-vote/member.sh/before ] || grep -qs '^ *consensus:' $corosync_conf || ! has_unit corosync || echo third-vote
+  [ ! -e $steps/third-vote/member.sh/before ] || has_current_third_vote || ! has_unit corosync || echo third-vote
   [ ! -d $steps/third-vote/witness.sh ] || ! grep -qs -- '-s off' /etc/default/corosync-qnetd || echo third-vote
   for step in automatic-promotion/member.sh drbd-reactor/promoter.sh; do
     [ ! -e $steps/$step/units ] || [ -e /usr/local/sbin/fail-back ] || echo "${step%/*}"

@@ -2,10 +2,10 @@
 # Hands DRBD and the volume over to Pacemaker. SBD feeds the watchdog only while this node has quorum.
 
 . ../network.sh
+. ../vote-settings.sh
 . ../hand-over.sh
 
 in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service && ! is_outdated; }
-has_current_third_vote() { grep -qs '^ *consensus:' /etc/corosync/corosync.conf && grep -q knet_pong_count /etc/corosync/corosync.conf; }
 is_outdated() { [ -e "$kept/units" ] && ! { [ -e /usr/local/sbin/fail-back ] && has_current_third_vote; }; }
 corosync_has_both_nodes() { corosync-quorumtool -s | grep -qx 'Nodes: *2'; }
 

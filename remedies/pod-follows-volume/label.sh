@@ -25,5 +25,5 @@ undo() {
     below_the_mount -i
   fi
   restore_files
-  is_stopped volume-label.service || systemctl restart volume-label.service
+  ! is_active volume-label.service || systemctl restart volume-label.service
 }

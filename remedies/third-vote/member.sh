@@ -2,22 +2,23 @@
 # Corosync tells each node with data whether it has two of the three votes.
 
 . ../network.sh
+. ../vote-settings.sh
 
-is_current() { grep -q '^ *tls: required' /etc/corosync/corosync.conf && grep -q '^ *consensus:' /etc/corosync/corosync.conf; }
-in_place() { is_running corosync-qdevice.service && is_current && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
-is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! is_current; }
+in_place() { is_running corosync-qdevice.service && has_current_third_vote && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
+is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! has_current_third_vote; }
 
 can_apply() {
   need_debian
   need_host_names
   if [ "$node" = "$primary" ]; then need_own_address "$primary_address" primary_address; else need_own_address "$standby_address" standby_address; fi
   [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first, and take it again afterwards"
-  is_stopped pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
+  ! is_active pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
 }
 
 random_key() { head -c 256 /dev/urandom | base64; }
 
 apply() {
+  tunnels=$(tunnel_units "$primary_address" "$standby_address" "$witness_address")
   [ "$node" != "$primary" ] || make_key authkey random_key
   need_key authkey
   need_key certificate
@@ -87,7 +88,7 @@ END
 [Unit]
 Upholds=corosync-qdevice.service
 END
-  tunnel_units "$primary_address" "$standby_address" "$witness_address" | start_after corosync.service
+  printf %s "$tunnels" | start_after corosync.service
   systemctl daemon-reload
   start_unit corosync.service corosync-qdevice.service
 }

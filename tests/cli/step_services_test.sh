@@ -6,7 +6,7 @@ set -euo pipefail
 cd "$work"
 mkdir bin
 PATH=$work/bin:$PATH
-sed "s|/usr/sbin/|$work/|; s|/var/lib/|$work/node/|" "$top"/remedies/{common,hand-over}.sh >functions
+sed "s|/usr/sbin/|$work/|; s|/var/lib/|$work/node/|" "$top"/remedies/{common,hand-over,network}.sh >functions
 touch free-volume
 
 stand_in systemctl 'echo "$*" >>node/calls
@@ -65,4 +65,10 @@ for afterwards in install_packages "main undo"; do
 done
 on_fresh_node "is_stopped any.service" 0 || wrong "an inactive service does not count as stopped"
 ! on_fresh_node "is_stopped any.service" 1 || wrong "a service counts as stopped although systemd has not answered"
-echo "6 passed, 0 failed"
+stand_in getent 'echo "$2"'
+for device in wg0 tun0; do
+  stand_in ip "echo 192.0.2.3 dev $device src 192.0.2.2"
+  on_fresh_node "tunnel_units 192.0.2.3" 0 && [ ! -s said ] || wrong "$device is said to need a service that does not run"
+  ! on_fresh_node "tunnel_units 192.0.2.3" 1 && grep -q "systemd does not say" said || wrong "the service of $device is guessed"
+done
+echo "10 passed, 0 failed"

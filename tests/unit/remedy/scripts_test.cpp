@@ -56,18 +56,26 @@ TEST(RemedyScripts, RefuseAnotherDistributionAndAnAddressThatTheNodeDoesNotHave)
   EXPECT_THAT(node.run("can_apply"), HasSubstr("this is ubuntu 24.04"));
 }
 
-TEST(RemedyScripts, WithTheShorterThirdVoteBothStepsAreOutdated) {
+TEST(RemedyScripts, BothStepsAndCheckAgreeOnWhetherTheThirdVoteIsOutdated) {
+  const std::map<std::string, bool> is_current = {{"consensus: 2000\nsync_timeout: 7000", true},
+                                                  {"\tsync_timeout: 10000", true},
+                                                  {"sync_timeout: 4500", false},
+                                                  {"# consensus: 2000\nsync_timeout: 6000", false},
+                                                  {"consensus: 4000\nsync_timeout: 7000", false},
+                                                  {"sync_timeout: 7000\ntls: off", false}};
   for (const char* remedy : {"third-vote", "automatic-promotion"}) {
     StandIn node(remedy, "atlas-member.sh");
-    const auto state_with = [&node](const std::string& line) {
-      node.write("/etc/corosync/corosync.conf", "  tls: required\n  knet_pong_count: 50\n" + line);
-      return node.run(
-          "for file in $kept/before/etc/corosync/corosync.conf $kept/units "
-          "/usr/local/sbin/fail-back; do install -D /dev/null $file; done; "
-          "if is_outdated; then echo outdated; else echo current; fi");
-    };
-    EXPECT_EQ(state_with(""), "outdated\n") << remedy;
-    EXPECT_EQ(state_with("  consensus: 2000\n"), "current\n") << remedy;
+    node.run(
+        "for file in ${kept%/*/*}/third-vote/member.sh/before/etc/corosync/corosync.conf "
+        "$kept/units /usr/local/sbin/fail-back; do install -D /dev/null $file; done");
+    for (const auto& [lines, current] : is_current) {
+      SCOPED_TRACE(remedy + (": " + lines));
+      node.write("/etc/corosync/corosync.conf",
+                 "  token: 3000\n  tls: required\n  knet_pong_count: 50\n" + lines + "\n");
+      EXPECT_EQ(node.run("! is_outdated || echo outdated"), current ? "" : "outdated\n");
+      EXPECT_EQ(node.said("harness/lint/ha.sh", "units='corosync.service active'; old_steps"),
+                current ? "" : "third-vote\n");
+    }
   }
 }
 
