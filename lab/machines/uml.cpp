@@ -148,7 +148,8 @@ class UserModeMachine final : public Machine {
               "seccomp=auto", "lab.root=/dev/ubda", "lab.modules=/dev/ubdc", "net.ifnames=0",
               "audit=0", "lsm=", "quiet",
               // Skip the one-second RAID 6 benchmark and 512 unused legacy terminals at boot.
-              "initcall_blacklist=raid6_init", "pty.legacy_count=0"};
+              // The unused virtio driver crashes if two programs reset the machine at once.
+              "initcall_blacklist=raid6_init,virtio_uml_init", "pty.legacy_count=0"};
     if (topology_.in_pair(node_.name))
       argv.insert(argv.end(), {"ubd1=" + file(kData).string(), "lab.data=/dev/ubdb"});
     return argv;

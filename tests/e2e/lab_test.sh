@@ -9,7 +9,7 @@ set -euo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 functions=("$@")
 [ $# -gt 0 ] || functions=(test_kill_prod test_plain_cluster_file test_synchronous_replica test_lagging_replica test_dead_volume
-  test_lost_files "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2" test_killed_lab_up test_two_labs test_overlay test_planted_delays)
+  test_lost_files "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2" test_killed_lab_up test_two_labs test_overlay test_resets_at_once test_planted_delays)
 
 die() { bad "$*"; tail -n 20 "$work"/*.log >&3; exit 1; }
 at_exit() { "$program" lab down --lab "$lab-2" --purge >/dev/null 2>&1; }
@@ -336,6 +336,17 @@ test_overlay() {
   check "the overlay's script runs on the node" same_text "from the overlay" "$program" lab ssh --lab "$other" only -- own-tool
   check "the overlay's kernel module is loaded" "$program" lab ssh --lab "$other" only -- grep -q '^dummy ' /proc/modules
   "$program" lab down --lab "$other" --purge >"$work/down2.log" 2>&1 || die "lab down of the lab with an overlay"
+}
+
+# Pacemaker and SBD can both reset a node in the same moment.
+test_resets_at_once() {
+  local round boot
+  for round in 1 2 3; do
+    boot=$(run_on mirror cat /proc/sys/kernel/random/boot_id)
+    run_on mirror systemd-run --quiet perl -e "$(<"$top/tests/e2e/reset_at_once.pl")"
+    check "mirror boots again after overlapping resets, round $round" \
+      eventually 120 not_seen mirror "grep -x $boot /proc/sys/kernel/random/boot_id"
+  done
 }
 same_text() { # TEXT COMMAND...
   local text=$1

@@ -64,7 +64,7 @@ lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_r
 lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
 lab_test(lived_in_lab 110 lived_in_lab LOAD machine COVERS lab/life/ lab/lines/ lab/topology_life)
-lab_test(lab_up 140 lab test_killed_lab_up test_two_labs test_overlay COVERS lab/)
+lab_test(lab_up 140 lab test_killed_lab_up test_two_labs test_overlay test_resets_at_once COVERS lab/)
 lab_test(dead_man_at_every_step 1000 dead_man "at_every_step killed" "cut_off confirmed net disk node observer"
          "cut_off confirmed unit drbd resource" "restarted confirmed net disk node observer" "restarted applying unit drbd resource"
          test_cut_short test_two_at_it test_planted test_own_state COVERS harness/inject/)
