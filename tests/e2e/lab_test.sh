@@ -340,12 +340,11 @@ test_overlay() {
 
 # Pacemaker and SBD can both reset a node in the same moment.
 test_resets_at_once() {
-  local round boot
+  local round
   for round in 1 2 3; do
-    boot=$(run_on mirror cat /proc/sys/kernel/random/boot_id)
-    run_on mirror systemd-run --quiet perl -e "$(<"$top/tests/e2e/reset_at_once.pl")"
-    check "mirror boots again after overlapping resets, round $round" \
-      eventually 120 not_seen mirror "grep -x $boot /proc/sys/kernel/random/boot_id"
+    run_on mirror tee /run/reset.pl <"$top/tests/e2e/reset_at_once.pl"
+    run_on mirror systemd-run --quiet perl /run/reset.pl
+    check "mirror boots again after overlapping resets, round $round" eventually 120 not_seen mirror 'test -e /run/reset.pl'
   done
 }
 same_text() { # TEXT COMMAND...
