@@ -110,7 +110,8 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
       EXPECT_EQ(stored[key], now[key]) << key;
     for (const auto& [key, value] : stored["rpo"].items()) EXPECT_EQ(value, now["rpo"][key]) << key;
     std::map<std::string, Json> known = verdicts(now);
-    known.erase("broken-files");  // a part of what `rpo` counted already
+    // Earlier releases counted broken files as a part of `rpo`.
+    if (!verdicts(stored).contains("broken-files")) known.erase("broken-files");
     EXPECT_EQ(verdicts(stored), known);
     if (stored["rto"]["recovered_by"] == "undo") {
       EXPECT_THAT(result.out, AllOf(HasSubstr("rto.ended_by_test_ms: stored null"),
@@ -120,7 +121,8 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
   }
 }
 
-INSTANTIATE_TEST_SUITE_P(Of, Releases, ::testing::Values("2dfb1ce", "16dba31", "5b6f270"),
+INSTANTIATE_TEST_SUITE_P(Of, Releases,
+                         ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179"),
                          [](const auto& one) { return std::string(one.param); });
 
 class SecondRelease : public Releases {};
@@ -145,6 +147,12 @@ TEST_P(ThirdRelease, ItsMemoryStillOpens) {
   EXPECT_EQ(remembered_scenarios("homelab")[0]["proof"]["outage_ms"]["upper"], 340.037642);
 }
 INSTANTIATE_TEST_SUITE_P(Of, ThirdRelease, ::testing::Values("5b6f270"));
+
+class Release120 : public Releases {};
+TEST_P(Release120, ItsMemoryStillOpens) {
+  EXPECT_EQ(remembered_scenarios("homelab")[0]["proof"]["outage_ms"]["upper"], 458.402024);
+}
+INSTANTIATE_TEST_SUITE_P(Of, Release120, ::testing::Values("c6b5179"));
 
 // 2dfb1ce asked a node past the ingress with a parameter of http.get.
 TEST_F(Program, TheOlderWordsForAPageAtANodeAreUnderstood) {
