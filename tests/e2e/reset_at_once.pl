@@ -2,6 +2,8 @@
 use strict;
 use warnings;
 
+system('grep', '-qF', 'lab.root=', '/proc/cmdline') == 0 or die "this is no node of a lab\n";
+
 my ($sched_setscheduler, $sched_fifo) = (144, 1);
 pipe my $start, my $hold or die "pipe: $!";
 for my $priority (1 .. 40) {
