@@ -1,8 +1,8 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: each cluster daemon is restarted in turn
 cause: >-
-  Kubernetes, Corosync, Pacemaker, drbd-reactor, the third vote and the ingress are restarted one after the other,
-  wherever they run, as their packages do in an upgrade
+  Kubernetes, Corosync, Pacemaker, drbd-reactor, the third vote, the ingress and the daemons that `plan` installs
+  are restarted one after the other, wherever they run, as their packages do in an upgrade
 effect: >-
   the node that serves is never reset; a restart of its own cluster manager may hand the service over
 tags: [everyday, unit, assess]

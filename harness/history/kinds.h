@@ -82,7 +82,7 @@ inline constexpr std::string_view kRates = "run.rates";
 inline constexpr std::string_view kSeries = "run.series";
 // Before each of its steps: {"step": as in kFaultApplied}, with "length_ns" or "unit"
 inline constexpr std::string_view kSeriesStep = "run.series-step";
-inline constexpr std::string_view kSeriesEnded = "run.series-ended";  // before its last: {"why":..}
+inline constexpr std::string_view kSeriesEnded = "run.series-ended";  // with trouble: {"why":..}
 // Each node's boot id, where a run watches for resets: {"prod":".."}; a silent node is missing
 inline constexpr std::string_view kBoots = "run.boots";
 // {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, the
@@ -169,5 +169,13 @@ inline constexpr std::string_view kContainersClosed = "containers.closed";  // {
 inline constexpr std::string_view kContainer = "containers.change";
 // Nothing else has changed until now: {"node_ns"}
 inline constexpr std::string_view kContainersSame = "containers.same";
+
+// source "service.mounts@NODE": whether the service's mounts lie on DRBD.
+inline constexpr std::string_view kMountsSource = "service.mounts";
+inline constexpr std::string_view kMountsOpen = "mounts.open";      // {}
+inline constexpr std::string_view kMountsClosed = "mounts.closed";  // {"why":..}
+// One look; the last has the source "run". A pod's name is its UID, and it may be another's pod:
+// {"node","off":[{"kind":"pod|container|unit","name","process","place","device","volume"}]}
+inline constexpr std::string_view kMounts = "mounts.seen";
 
 }  // namespace ernstfall::kinds

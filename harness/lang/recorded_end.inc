@@ -21,5 +21,7 @@ MESSAGE(end_no_repair, "the cluster file allows no repair (runbook.repair)", "di
 MESSAGE(end_repair_in_vain, "the repair steps did not help", "die Reparaturschritte halfen nicht")
 MESSAGE(end_repair_failed, "the repair was not possible: {0}", "die Reparatur war nicht möglich: {0}")
 MESSAGE(rec_series_server_reset, "{0} was reset while it served", "{0} wurde zurückgesetzt, während er den Dienst trug")
+MESSAGE(rec_off_volume, "the service runs off its volume: on {0}, its {1} lies on {2} instead of the DRBD volume {3}", "der Dienst läuft neben seinem Volume: Auf {0} liegt sein {1} auf {2} statt auf dem DRBD-Volume {3}")
+MESSAGE(rec_series_no_failback, "the failback did not bring the service back to {0}", "der Rückweg brachte den Dienst nicht auf {0} zurück")
 MESSAGE(rec_series_moved, "the service has left {0}", "der Dienst hat {0} verlassen")
 MESSAGE(end_client_broke, "it is unknown whether users are served: {0}", "ob Benutzer bedient werden, ist unbekannt: {0}")

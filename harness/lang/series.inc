@@ -1,11 +1,17 @@
-// series: sweeps and other runs of many steps, and the check `undisturbed`.
+// series: sweeps and other runs of many steps, and the checks `undisturbed` and `recovers`.
 MESSAGE(undisturbed_held, "the node that serves was neither reset nor stopped in {0} {0|step|steps}", "der Knoten mit dem Dienst wurde in {0} {0|Schritt|Schritten} weder zurückgesetzt noch angehalten")
 MESSAGE(undisturbed_unknown, "it is not known whether the node that serves was reset", "ob der Knoten mit dem Dienst zurückgesetzt wurde, ist nicht bekannt")
 MESSAGE(undisturbed_reset, "{0} was reset while it served", "{0} wurde zurückgesetzt, während er den Dienst trug")
 MESSAGE(undisturbed_stopped, "{0} stopped serving", "{0} stellte den Dienst ein")
 MESSAGE(undisturbed_for, "{0} for {1}", "{0} für {1}")
 MESSAGE(reason_undisturbed, "the node that serves was left alone", "der Knoten mit dem Dienst blieb ungestört")
+MESSAGE(recovers_held, "users were served again without a repair in {0} {0|step|steps}", "die Benutzer wurden in {0} {0|Schritt|Schritten} ohne Reparatur wieder bedient")
+MESSAGE(recovers_not, "the service did not come back by itself", "der Dienst kam nicht von selbst zurück")
+MESSAGE(recovers_cut_short, "the steps ended early: {0}", "die Schritte endeten vorzeitig: {0}")
+MESSAGE(recovers_unseen, "the end of an outage was not seen", "das Ende eines Ausfalls wurde nicht gesehen")
+MESSAGE(reason_recovers, "every step ended by itself", "jeder Schritt endete von selbst")
 
+MESSAGE(series_not_recovered, "The cluster did not get over {0}.", "Der Cluster erholte sich nicht von {0}.")
 MESSAGE(series_disturbed, "This needed no failover, but disturbed the node that serves ({0}).", "Das erforderte kein Failover, störte aber den Knoten mit dem Dienst ({0}).")
 MESSAGE(series_taken, "Steps taken: {0} of {1}.", "Ausgeführte Schritte: {0} von {1}.")
 MESSAGE(series_node_reset, "{0} was reset in {1} of them.", "{0} wurde in {1} davon zurückgesetzt.")

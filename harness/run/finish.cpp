@@ -6,6 +6,7 @@
 #include "harness/process/docker.h"
 #include "harness/run/phases.h"
 #include "harness/run/state/footprint.h"
+#include "harness/run/watchers/mounts.h"
 #include "probes/service_folder.h"
 #include "probes/service_request.h"
 
@@ -59,6 +60,8 @@ void keep_evidence(RunContext& run, Deadline deadline) {
 
 void end_watch(RunContext& run) {
   run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
+  // The watch may not have found its way back to a node that has just booted.
+  for (const json& look : look_at_mounts(run.nodes, run.stop)) run.event(kinds::kMounts, look);
   run.event(kinds::kWatchEnded);
   run.traffic->stop_probes();
   run.streams.stop();

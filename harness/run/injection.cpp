@@ -11,6 +11,7 @@
 #include "harness/lang/stored.h"
 #include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
+#include "harness/run/watchers/mounts.h"
 
 namespace ernstfall {
 namespace {
@@ -129,6 +130,9 @@ void inject_faults(RunContext& run) {
       sleep_until(until, run.stop);
     return;
   }
+  // A fault or a repair could destroy what users have stored beside the volume.
+  if (run.scenario.may_disturb())
+    if (const Text off = off_volume_now(run.nodes, run.stop); !off.empty()) return run.abort(off);
   std::stop_source end;
   const std::stop_callback forward(run.stop, [&end] { end.request_stop(); });
   if (!run.scenario.attended && !run.plan.restore_steps.empty() && !plan_failback(run)) return;

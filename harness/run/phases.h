@@ -50,6 +50,7 @@ bool plan_failback(RunContext& run);
 bool has_moved(const RunContext& run);  // the DRBD Primary is not the one from before the run
 void settle(RunContext& run);           // until the service is stable and redundancy is back
 void restore(RunContext& run);          // the runbook's failback, if that is safe
+bool fail_back(RunContext& run);        // its steps; the canary stays paused. False: one has failed
 void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
 
 // finish.cpp

@@ -10,6 +10,7 @@
 #include "harness/lang/stored.h"
 #include "harness/run/phases.h"
 #include "harness/run/timing/timeouts.h"
+#include "harness/run/watchers/mounts.h"
 
 namespace ernstfall {
 namespace series {
@@ -19,6 +20,11 @@ namespace {
 constexpr std::array kDaemons{"haproxy",
                               "second-ingress",
                               "keepalived",
+                              "route-keeper",
+                              "node-dns",
+                              "flush-rules",
+                              "flush-volume",
+                              "flush-proxy",
                               "pod-mover",
                               "volume-label",
                               "k3s",
@@ -32,11 +38,14 @@ constexpr std::array kDaemons{"haproxy",
                               "linstor-satellite",
                               "corosync-qnetd",
                               "corosync-qdevice",
+                              "feed-watchdog",
                               "drbd-reactor",
                               "pacemaker",
                               "corosync"};
 
 constexpr Nanos kResetMargin = std::chrono::seconds(5);
+// Longer than a start that fails for want of the volume.
+constexpr Nanos kOffVolumeMax = std::chrono::seconds(10);
 constexpr Nanos kReturnsByItselfMax = std::chrono::minutes(2);  // scaled
 
 bool runs_unit(const ClusterState& state, const std::string& node, const std::string& unit) {
@@ -72,9 +81,11 @@ class Series {
     announce(count);
     for (std::size_t i = 0; i < count; ++i) {
       PlannedStep planned = run_.plan.faults[step.sweep ? 0 : i];
-      const Text why_not = take(std::move(planned), fmt::format("{} of {}", i + 1, count));
+      Text why_not = take(std::move(planned), fmt::format("{} of {}", i + 1, count));
+      if (why_not.empty() && step.sweep && !stop_.stop_requested())
+        why_not = come_home(i + 1 == count);
       if (stop_.stop_requested()) return;
-      if (why_not.empty() || i + 1 == count) continue;
+      if (why_not.empty()) continue;
       run_.event(kinds::kSeriesEnded, put_message("why", why_not, {}));
       return run_.progress.warn("no further step is tried: " + why_not.english());
     }
@@ -106,7 +117,7 @@ class Series {
     planned.planned_for.clear();
     run_step(run_, planned, 0, end_);
     if (stop_.stop_requested()) return {};
-    Text trouble = wait_for_aftermath();
+    const Text trouble = wait_for_aftermath();
     if (stop_.stop_requested()) return {};
     const std::vector<std::string> reset = nodes_reset(planned);
     tried_.push_back({step.hold, !reset.empty()});
@@ -114,8 +125,29 @@ class Series {
     // One outage is proof enough.
     if (run_.scenario.expect.undisturbed && contains(reset, home_))
       return {Msg::rec_series_server_reset, {home_}};
-    if (!trouble.empty() || !step.sweep) return trouble;
-    return is_home() ? Text() : Text(Msg::rec_series_moved, {home_});
+    const Text off = stays_off_volume();
+    return off.empty() ? trouble : off;
+  }
+
+  Text stays_off_volume() const {
+    if (off_volume_now(run_.nodes, stop_).empty() ||
+        !sleep_until(Deadline::after(kOffVolumeMax), stop_))
+      return {};
+    return off_volume_now(run_.nodes, stop_);
+  }
+
+  // Every try is meant for the same roles. After the last one, the run's own failback follows.
+  Text come_home(bool is_last) {
+    if (is_home() || is_last) return {};
+    if (!run_.owes_failback || run_.scenario.expect.undisturbed || stop_.stop_requested())
+      return {Msg::rec_series_moved, {home_}};
+    // Steps that have failed halfway are still owed, wherever the Primary is now.
+    if (!fail_back(run_)) run_.runbook_failed = run_.runbook_begun = true;
+    if (run_.runbook_failed || !plan_failback(run_) || has_moved(run_) ||
+        !run_.wait_until_stable(run_.within(kReturnsByItselfMax), stop_))
+      return {Msg::rec_series_no_failback, {home_}};
+    run_.traffic->resume_canary();
+    return {};
   }
 
   Text wait_for_aftermath() {

@@ -182,8 +182,12 @@ void restore(RunContext& run) {
     run.progress.warn(Text(Msg::end_way_back_waits).english());
     return;
   }
+  fail_back(run);
+}
+
+bool fail_back(RunContext& run) {
   run.phase("restore", "the failback");
-  // Never resumed: writes would only interfere with the rollback.
+  // Writes would only interfere with the rollback.
   run.traffic->pause_canary();
   if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
     run.progress.warn("audit of the block canary: " + to_string(audit.error()));
@@ -195,13 +199,14 @@ void restore(RunContext& run) {
     run.progress.warn("the failback did not end: " + to_string(back.error()));
     // Its first steps stopped the service, which nothing starts again by itself.
     run.last_served -= run.care->grace();
-    return;
+    return false;
   }
   run.last_served = steady_now();
   const Deadline deadline = Deadline::after(patience);
   (void)wait_until_redundant(run.nodes, {.patience = patience}, {});
   while (!run.wait_until_stable(deadline.at_most(kLookPeriod), {}) && !deadline.expired())
     rescue_stranded_pods(run);
+  return true;
 }
 
 void serve_users(RunContext& run) {

@@ -9,6 +9,7 @@
 #include "harness/run/watchers/alarm.h"
 #include "harness/run/watchers/journal.h"
 #include "harness/run/watchers/kubernetes.h"
+#include "harness/run/watchers/mounts.h"
 #include "harness/run/watchers/power.h"
 #include "harness/run/watchers/waiting.h"
 
@@ -46,6 +47,7 @@ Status start_watchers(RunContext& run, const std::set<std::string>& kubernetes) 
     ERNSTFALL_CHECK(
         watch_journal(run.streams, run.nodes, board, node, kubernetes.contains(node), run.stop));
   ERNSTFALL_CHECK(watch_kubernetes(run.streams, run.nodes, board, kubernetes));
+  ERNSTFALL_CHECK(watch_mounts(run.streams, run.nodes, board));
   if (!run.plan.path.kubernetes.empty())
     run.streams.start([&run, &board](const std::stop_token& stop) {
       tell_what_users_wait_for(board, run.plan.path, run.say, stop);

@@ -57,6 +57,19 @@ Found second_ingress(const Cluster& cluster) {
   return std::nullopt;
 }
 
+// DRBD's tiebreaker, or else the node that `plan` gives the third vote.
+Found third_member(const Cluster& cluster) {
+  const auto rank = [&cluster](const Node& node) {
+    return std::array{cluster.runs_drbd(node.name), node.has_role("control"), !node.is_protected};
+  };
+  const Node* best = nullptr;
+  for (const Node& node : cluster.nodes) {
+    if (node.has_copy() || node.name == primary(cluster) || node.name == standby(cluster)) continue;
+    if (best == nullptr || rank(node) > rank(*best)) best = &node;
+  }
+  return best == nullptr || !cluster.drbd ? Found() : best->name;
+}
+
 // Where several nodes may run it, it is beside the data.
 Found service_node(const Cluster& cluster) {
   const Found holder = primary(cluster);
@@ -91,6 +104,9 @@ constexpr std::array kWords{
     Word{"standby", "the standby", "node with the role `drbd-secondary`", standby, true},
     Word{"each-standby", "each standby in turn", "node with the role `drbd-secondary`", standby,
          true},
+    Word{"third-member", "the third member",
+         "node without data beside `drbd`: its tiebreaker, the control node or another",
+         third_member, true},
     Word{"service-node", "the service's node", "node with the role `service`", service_node, true},
     Word{"ingress", "the ingress", "node with the role `ingress`", ingress},
     Word{"second-ingress", "the second ingress", "second node with the role `ingress`",

@@ -127,6 +127,7 @@ struct Expectations {
   std::optional<Nanos> redundancy_max;    // redundancy restored within
   std::optional<Nanos> latency_max;       // p99 limit for good answers
   bool undisturbed = false;               // the node that serves is neither reset nor stopped
+  bool recovers = false;  // users are served again after every step, without a repair
 };
 
 // A Prometheus value that stays past a limit for a given time.

@@ -174,6 +174,9 @@ void expect_keys(Keys& keys, Expectations& expect) {
     keys.boolean(
         "undisturbed", expect.undisturbed,
         "the node that serves must not be reset or stopped: for events that need no failover");
+  if (!keys.writing() || expect.recovers)
+    keys.boolean("recovers", expect.recovers,
+                 "users must be served again after every step, without a repair: for sweeps");
 }
 
 void error_rate_keys(Keys& keys, ErrorRateCondition& rate) {

@@ -166,7 +166,9 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
   else if (cluster.runbook && cluster.runbook->restore_after_takeover && !price.is_rehearsal &&
            scenario.touches_anything())
     price.side_effects.emplace_back(
-        "if the service fails over, the failback cuts users off a second time");
+        scenario.is_series() && scenario.faults.front().sweep && !scenario.expect.undisturbed
+            ? "each time the service fails over, a failback cuts users off again"
+            : "if the service fails over, the failback cuts users off a second time");
   return price;
 }
 

@@ -78,6 +78,7 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
   const TimeNs until = recovery_until(facts);
   for (const auto& [sample, outcome] : slots_in_order(samples)) {
     if (sample->scheduled < baseline.from || sample->scheduled > until) continue;
+    if (facts.is_between_steps(sample->scheduled)) continue;
     whole.add(outcome);
     if (sample->ended <= baseline.until) before.add(outcome);
   }

@@ -16,9 +16,11 @@ extern const CheckType kBlockLoss;
 extern const CheckType kWriteOrder;
 extern const CheckType kSinglePrimary;
 extern const CheckType kSinglePod;
+extern const CheckType kOnVolume;
 extern const CheckType kNoSplitBrain;
 extern const CheckType kConverged;
 extern const CheckType kUndisturbed;
+extern const CheckType kRecovers;
 extern const CheckType kRehearsal;
 extern const CheckType kBrokenFiles;
 extern const CheckType kObserver;
@@ -26,9 +28,10 @@ extern const CheckType kHousehold;
 extern const CheckType kCapacity;
 extern const CheckType kUpgradeTrial;
 
-inline constexpr std::array kAllChecks{
-    &kAvailability, &kRto,           &kLatency,   &kRpo,          &kStaleReads, &kBlockLoss,
-    &kWriteOrder,   &kSinglePrimary, &kSinglePod, &kNoSplitBrain, &kConverged,  &kUndisturbed,
-    &kRehearsal,    &kBrokenFiles,   &kObserver,  &kHousehold,    &kCapacity,   &kUpgradeTrial};
+inline constexpr std::array kAllChecks{&kAvailability, &kRto,       &kLatency,      &kRpo,
+                                       &kStaleReads,   &kBlockLoss, &kWriteOrder,   &kSinglePrimary,
+                                       &kSinglePod,    &kOnVolume,  &kNoSplitBrain, &kConverged,
+                                       &kUndisturbed,  &kRecovers,  &kRehearsal,    &kBrokenFiles,
+                                       &kObserver,     &kHousehold, &kCapacity,     &kUpgradeTrial};
 
 }  // namespace ernstfall

@@ -113,6 +113,7 @@ ProbeLatency latency_of(const std::vector<const Sample*>& samples, const Source&
   GoodAnswers limited(late);
   for (const Sample* sample : samples) {
     const TimeNs at = sample->scheduled;
+    if (facts.is_between_steps(at)) continue;
     const bool in_fault =
         std::ranges::any_of(faults, [at](const RunPart& fault) { return fault.has(at); });
     const bool since_fault =

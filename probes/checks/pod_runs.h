@@ -11,6 +11,9 @@
 
 namespace ernstfall {
 
+// A container that ends this soon has failed to start.
+inline constexpr TimeNs kFailedStartMax = 5 * kNsPerSecond;
+
 // One container of a pod, from its start to its end.
 struct PodRun {
   std::string pod;  // "default/cloud-5d9c6b9f7-x2x8k"

@@ -275,12 +275,23 @@ void measure_without_outage(const Candidate& chosen, const Scenario& scenario,
   result.upper_ms = to_ms(chosen.found.longest_gap_ns);
 }
 
+// A request that a fault or the failback cut short was sent before it. An outage that lasts into the
+// next fault is judged with that.
+bool is_of_sweeps_failback(const Outage& outage, const RunFacts& facts) {
+  return outage.first_bad != nullptr && facts.is_between_steps(outage.first_bad->ended) &&
+         outage.ended_by && std::ranges::none_of(facts.faults, [&](const FaultFacts& fault) {
+           return fault.effect_from > outage.first_bad->ended &&
+                  fault.effect_from < outage.ended_by;
+         });
+}
+
 }  // namespace
 
 // Switching back is the owner's planned work, and comparing the nodes and reading every file back
 // is ours: neither is the recovery.
 bool after_recovery(const Outage& outage, const RunFacts& facts) {
-  return (facts.first_restore_at() && outage.first_bad_at >= *facts.first_restore_at()) ||
+  return is_of_sweeps_failback(outage, facts) ||
+         (facts.first_restore_at() && outage.first_bad_at >= *facts.first_restore_at()) ||
          (facts.judged_until() && outage.first_bad_at >= *facts.judged_until());
 }
 
@@ -327,10 +338,11 @@ RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
 
 std::optional<RtoMeasurement> measure_failback(const History& history, const Scenario& scenario,
                                                const RunFacts& facts) {
-  const std::optional<TimeNs> began = facts.first_restore_at();
-  if (!began) return std::nullopt;
+  const auto first = std::ranges::find_if(facts.operator_steps, &OperatorFacts::restore);
+  if (first == facts.operator_steps.end()) return std::nullopt;
+  const TimeNs began = first->begin;
   const auto chosen = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
-    return outage.first_bad_at >= *began &&
+    return after_recovery(outage, facts) &&
            outage.first_bad_at < facts.judged_until().value_or(kForever);
   });
   RtoMeasurement result;
@@ -344,9 +356,9 @@ std::optional<RtoMeasurement> measure_failback(const History& history, const Sce
   }
   // If users were still cut off, or nobody saw them, the failback's own share is unknown.
   const bool was_served = std::ranges::none_of(chosen->found.outages, [&](const Outage& outage) {
-    return outage.first_bad_at < *began && outage.ended_by.value_or(kForever) > *began;
+    return outage.first_bad_at < began && outage.ended_by.value_or(kForever) > began;
   });
-  if (was_served && chosen->found.observed_until > *began && !was_blind(history, *began, kForever))
+  if (was_served && chosen->found.observed_until > began && !was_blind(history, began, kForever))
     result.lower_ms = result.upper_ms = 0;
   return result;
 }

@@ -73,7 +73,7 @@ struct RtoMeasurement {
   Text problem;  // why there is no answer; empty when there is one
 };
 
-// The longest outage from the runbook's failback on, as `outage` and its bounds. None: no failback
+// The longest outage of the runbook's failbacks, as `outage` and its bounds. None: no failback
 // was taken.
 std::optional<RtoMeasurement> measure_failback(const History& history, const Scenario& scenario,
                                                const RunFacts& facts);

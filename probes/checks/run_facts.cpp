@@ -314,8 +314,19 @@ std::optional<TimeNs> RunFacts::first_operator_step_at() const {
 
 std::optional<TimeNs> RunFacts::first_restore_at() const {
   for (const OperatorFacts& step : operator_steps)
-    if (step.restore) return step.begin;
+    if (step.restore && !is_between_steps(step.begin)) return step.begin;
   return std::nullopt;
+}
+
+bool RunFacts::is_between_steps(TimeNs at) const {
+  if (series.planned == 0) return false;
+  std::optional<TimeNs> failback;
+  for (const OperatorFacts& step : operator_steps)
+    if (step.restore && step.begin <= at) failback = step.begin;
+  if (!failback) return false;
+  for (const FaultFacts& fault : faults)
+    if (fault.effect_from > failback) return fault.effect_from > at;
+  return false;
 }
 
 std::optional<TimeNs> RunFacts::judged_until() const {

@@ -151,7 +151,7 @@ struct SeriesFacts {
   std::size_t planned = 0;  // steps; 0: the run is no series
   std::vector<Timeout> timeouts;
   std::map<int, Step> steps;  // by FaultFacts::step
-  Text ended_because;         // before its last step
+  Text ended_because;         // empty if every step ended well
 };
 
 struct BootsFact {
@@ -198,7 +198,10 @@ struct RunFacts {
   std::optional<TimeNs> undo_begin_at() const;
   std::optional<TimeNs> undone_at() const;  // all of them; nullopt: not all
   std::optional<TimeNs> first_operator_step_at() const;
+  // Of the failback after the last fault.
   std::optional<TimeNs> first_restore_at() const;
+  // Whether `at` lies between the start of a sweep's failback and its next fault.
+  bool is_between_steps(TimeNs at) const;
   // When everything had recovered. After that the harness only compares nodes and reads writes
   // back.
   std::optional<TimeNs> judged_until() const;

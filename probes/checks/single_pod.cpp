@@ -14,8 +14,6 @@ namespace {
 constexpr TimeNs kArrivalMax = kNsPerSecond;
 // How long a pod may go unreported while another one runs.
 constexpr TimeNs kBlindMax = 15 * kNsPerSecond;
-// A container that ends this soon has failed to start.
-constexpr TimeNs kFailedStartMax = 5 * kNsPerSecond;
 
 TextValue span(TimeNs begin, TimeNs end) {
   return inner({Msg::check_span, {seconds_value(begin), seconds_value(end)}});

@@ -104,6 +104,7 @@ bool Disturbance::server_was_reset() const {
 }
 
 Verdict Disturbance::verdict() const {
+  if (may_give_way) return Verdict::pass;
   const bool may_stop =
       node == server && (traits.has(FaultTrait::node_restarts) || !taken_over_by.empty());
   if (server_was_reset() || (server_stopped && !may_stop)) return Verdict::fail;
@@ -146,6 +147,8 @@ std::vector<Disturbance> disturbances(const History& history, const Cluster& clu
       facts.first_restore_at().value_or(facts.judged_until().value_or(facts.watched_until));
   for (std::size_t i = 0; i < steps.size(); ++i) {
     steps[i].until = i + 1 < steps.size() ? steps[i + 1].from : end;
+    for (const OperatorFacts& back : facts.operator_steps)
+      if (back.restore && is_within(steps[i], back.begin)) steps[i].until = back.begin;
     take_roles(steps[i], drbd);
     take_pods(steps[i], pods);
     take_units(steps[i], cluster, journal);

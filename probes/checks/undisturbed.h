@@ -7,7 +7,7 @@
 
 namespace ernstfall {
 
-// One step that took effect. What happens until the next one does belongs to it.
+// One step that took effect. What happens until the next one does, or a failback, belongs to it.
 struct Disturbance {
   std::string fault;
   std::string node;
@@ -21,6 +21,7 @@ struct Disturbance {
   bool resets_known = false;       // the server's boot id was read before and after
   bool server_stopped = false;     // it gave up the volume, or the service's pod or unit ended
   std::string taken_over_by;
+  bool may_give_way = false;  // the scenario only asks that the service comes back
 
   bool server_was_reset() const;
   // The node that serves may stop if the step reboots it, or hand over if it restarts its daemon.

@@ -67,8 +67,8 @@ std::string render_rubric_page() {
       "of |\n|---|---|---|---|\n";
   page += need_rows();
   page +=
-      "\n## Everyday events\n\nTheir scenarios have `expect.undisturbed`. Without a run of one, "
-      "the "
+      "\n## Everyday events\n\nTheir scenarios have `expect.undisturbed`, except that the "
+      "Primary may give way when it is cut off itself. Without a run of one, the "
       "class stands, and the report says what was not tested.\n\n| event | what happens | a "
       "scenario "
       "is one if it has |\n|---|---|---|\n";

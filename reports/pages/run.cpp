@@ -292,8 +292,9 @@ Section about(const RunReport& report) {
 // Any other limit has a line of its own among the checks.
 Text missed_limits(const RunReport& report) {
   const Text missed =
-      sentences(report.rto.exceeds(report.rto_allowed_ms) ? Msg::run_missed_outage : Text(),
-                report.rpo.lost > report.lost_allowed ? Msg::run_missed_loss : Text());
+      sentences({failed_check(report, kOnVolume) != nullptr ? Msg::run_missed_volume : Text(),
+                 report.rto.exceeds(report.rto_allowed_ms) ? Msg::run_missed_outage : Text(),
+                 report.rpo.lost > report.lost_allowed ? Msg::run_missed_loss : Text()});
   return missed.empty() ? Msg::run_means_violated : missed;
 }
 

@@ -47,7 +47,9 @@ Cell links_cell(const std::vector<RunRef>& runs, const View& view) {
 Cell resets_cell(const EverydayResult& result) {
   if (result.runs.empty()) return {Msg::day_not_tested, Tone::unclear};
   const bool is_judged = everyday_entry(result.kind).is_judged;
-  Cell cell = result.harm.empty() ? Cell(Msg::day_undisturbed, Tone::good)
+  const Msg well =
+      result.kind == EverydayKind::primary_cuts ? Msg::day_recovers : Msg::day_undisturbed;
+  Cell cell = result.harm.empty() ? Cell(well, Tone::good)
                                   : Cell(result.harm, is_judged ? Tone::bad : Tone::between);
   for (const auto& [node, times] : result.resets)
     cell.notes.push_back({Msg::day_resets, {node, CountValue{times}, CountValue{result.steps}}});

@@ -110,6 +110,7 @@ void Model::step_machine(Machine& machine) {
 void Model::end_drop(const Machine& machine, Mark& mark) {
   const Nanos lasted = std::exchange(mark.lasts, {}).value_or(Nanos());
   mark.program.clear();
+  if (after_drop) after_drop(lasted);
   if (&machine != &mirror || !traits.fatal_drop || lasted < traits.fatal_drop->first ||
       lasted > traits.fatal_drop->second)
     return;
@@ -233,6 +234,7 @@ std::string Model::unmount(Machine& machine) {
 std::string Model::start_service(Machine& machine) {
   if (!machine.mounted) return "its volume is not mounted";
   if (machine.serves_from) return {};
+  machine.is_off_volume = false;
   machine.serves_from = steady_now() + traits.service_start;
   if (traits.slow) machine.warm_up_left = traits.slow->warm_up;
   return {};

@@ -85,6 +85,7 @@ struct Machine {
   std::vector<std::string> events = {};  // its changes, stamped
 
   bool mounted = false;
+  bool is_off_volume = false;  // its service, until that starts again
   std::optional<SteadyTime> serves_from = {};
   Nanos warm_up_left = {};
   int pages_at_work = 0;
@@ -151,6 +152,7 @@ class Model {
   // Answers a script in place of the shell, unless it returns nothing.
   std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
       own_script;
+  std::function<void(Nanos lasted)> after_drop;  // what a cluster manager makes of a net.drop
   std::vector<Outage> outages;     // a slow service's warm-up is not included
   int most_logins_in_warm_up = 0;  // at the same time
   std::vector<std::string> trace;

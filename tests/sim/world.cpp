@@ -75,6 +75,30 @@ class EventStream final : public LineStream {
   SteadyTime heard_ = steady_now();
 };
 
+// Repeats a script's answer every few seconds, whenever the node can be heard.
+class RepeatingStream final : public LineStream {
+ public:
+  RepeatingStream(const SimWorld& world, Machine& machine, RemoteCommand command)
+      : world_(world), machine_(machine), command_(std::move(command)) {}
+
+  Result<std::optional<std::string>> next_line(Deadline /*deadline*/, const std::stop_token& stop) override {
+    while (lines_.empty()) {
+      if (!sleep_until(Deadline::after(4s), stop)) return fail(Errc::cancelled, "stopped");
+      if (machine_.up && world_.line_is_up())
+        lines_ = split(trim(execute(world_.model, machine_, command_).out), '\n');
+    }
+    std::string line = lines_.front();
+    lines_.erase(lines_.begin());
+    return line;
+  }
+
+ private:
+  const SimWorld& world_;
+  Machine& machine_;
+  RemoteCommand command_;
+  Argv lines_;
+};
+
 class SimSsh final : public Remote {
  public:
   SimSsh(const SimWorld& world, Machine& machine) : world_(world), machine_(machine) {}
@@ -96,6 +120,7 @@ class SimSsh final : public Remote {
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
+    if (command.name() == "mounts") return std::make_unique<RepeatingStream>(world_, machine_, command);
     if (command.argv.front() != "drbdsetup") return fail(Errc::unsupported, "not simulated");
     ERNSTFALL_CHECK(exec(command, deadline, stop));
     return std::make_unique<EventStream>(world_, machine_,

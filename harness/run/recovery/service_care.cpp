@@ -9,6 +9,7 @@
 #include "harness/faults/fault.h"
 #include "harness/lang/stored.h"
 #include "harness/run/recovery/steer_pods.h"
+#include "harness/run/watchers/mounts.h"
 #include "probes/client_engine.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
@@ -68,6 +69,14 @@ Status upload_a_file(const NodeSet& nodes, const std::string& run_id, const std:
   return served_if_good(answer, judge_known_file(answer, run_id.size(), sha256_hex(run_id)));
 }
 
+Text why_not_served(const Status& page, const Error& error) {
+  return {error.code == Errc::busy          ? Msg::end_turned_away
+          : error.code == Errc::unsupported ? Msg::end_client_broke
+          : page                            ? Msg::end_uploads_fail
+                                            : Msg::end_health_fails,
+          {inner(message_of(error))}};
+}
+
 }  // namespace
 
 ServiceProof prove_service(const NodeSet& nodes, const std::string& run_id, ServiceProof wanted,
@@ -114,17 +123,15 @@ bool ServiceCare::rescue_pods(const std::stop_token& stop) {
 
 Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& stop) {
   const Cluster& cluster = nodes_.cluster();
+  // Nothing is demanded of a service that the run has not disturbed, or that failed before.
+  if (!run_.service.health && !run_.service.uploads) return {};
   for (int asked = 1;; ++asked) {
     const Status page = run_.service.health ? ask_health_page(nodes_, stop) : Status();
     const Status stored =
         page && run_.service.uploads ? upload_a_file(nodes_, run_.run_id, stop) : page;
-    if (stored) return {};
-    const bool turned_away = stored.error().code == Errc::busy;
-    Text trouble(turned_away                                ? Msg::end_turned_away
-                 : stored.error().code == Errc::unsupported ? Msg::end_client_broke
-                 : page                                     ? Msg::end_uploads_fail
-                                                            : Msg::end_health_fails,
-                 {inner(message_of(stored.error()))});
+    // A service on an empty folder may answer, and even take uploads.
+    Text trouble = stored ? off_volume_now(nodes_, stop) : why_not_served(page, stored.error());
+    if (trouble.empty()) return {};
     if (asked >= kLeastRequests && rescue_pods(stop)) deadline = Deadline::after(grace());
     if (asked >= kLeastRequests && deadline.expired()) return trouble;
     if (asked == kLeastRequests)
@@ -132,7 +139,8 @@ Text ServiceCare::wait_until_served(Deadline deadline, const std::stop_token& st
                        format_roughly(deadline.remaining())));
     // Services ban an address that keeps sending a refused password.
     const Nanos pause = cluster.scaled(kAskServiceEvery);
-    const bool refused = stored.error().code == Errc::auth || turned_away;
+    const bool refused =
+        !stored && (stored.error().code == Errc::auth || stored.error().code == Errc::busy);
     if (!sleep_until(refused ? deadline.at_most(10 * asked * pause) : Deadline::after(pause), stop))
       return trouble;
   }

@@ -15,6 +15,8 @@ namespace {
 
 using Timeouts = std::vector<ClusterTimeout>;
 
+constexpr const char* kPeerLost = "DRBD ping-int + ping-timeout";
+
 void add(Timeouts& all, std::string name, Nanos after, bool resets = false) {
   const auto same = [&](const ClusterTimeout& one) {
     return one.name == name && one.after == after;
@@ -31,10 +33,25 @@ void add_drbd(Timeouts& all, const DrbdOptions& options) {
   };
   constexpr Nanos kTenth = std::chrono::milliseconds(100);
   const Nanos timeout = kTenth * value("timeout", 60);
-  add(all, "DRBD ping-int + ping-timeout",
-      kTenth * (10 * value("ping-int", 10) + value("ping-timeout", 5)));
+  add(all, kPeerLost, kTenth * (10 * value("ping-int", 10) + value("ping-timeout", 5)));
   add(all, "DRBD timeout", timeout);
   add(all, "DRBD timeout * ko-count", timeout * value("ko-count", 7));
+  // A peer that has sent anything during one interval is pinged only after the next.
+  const auto is_on = [](const std::string& quorum) { return quorum != "off"; };
+  if (std::ranges::any_of(options.values("quorum"), is_on))
+    add(all, "DRBD quorum lost: 2 * ping-int + ping-timeout",
+        kTenth * (20 * value("ping-int", 10) + value("ping-timeout", 5)));
+}
+
+// A line that returns while the standby sleeps lets the demoted node take the volume again. No
+// setting says how long the demotion takes, so the middle of that time stands for it.
+void add_promoter(Timeouts& all, Nanos sleep) {
+  Nanos lost = Nanos::max();
+  for (const ClusterTimeout& one : all)
+    if (one.name == kPeerLost) lost = std::min(lost, one.after);
+  if (sleep == Nanos() || lost == Nanos::max()) return;
+  add(all, "drbd-reactor between demotion and takeover", lost + sleep / 2);
+  add(all, std::string(kPeerLost) + " + drbd-reactor sleep-before-promote", lost + sleep);
 }
 
 void add_said(Timeouts& all, const std::string& said) {
@@ -47,6 +64,7 @@ void add_said(Timeouts& all, const std::string& said) {
   }
   add(all, "HAProxy inter", of["inter"]);
   add(all, "HAProxy timeout server", of["server"]);
+  add_promoter(all, of["promote"]);
   if (of["token"] == Nanos()) return;
   const Nanos split_off = of["token"] + of["consensus"];
   add(all, "Corosync knet_ping_timeout", of["knet_ping_timeout"]);

@@ -14,6 +14,14 @@ if runs sbd.service; then
   echo "watchdog ${seconds:-5}s"
   echo "fencing $(crm_attribute --query --quiet --name stonith-watchdog-timeout 2>/dev/null)"
 fi
+if runs drbd-reactor.service; then
+  # The second of the preferred nodes waits two seconds, times the factor.
+  cat /etc/drbd-reactor.toml /etc/drbd-reactor.d/*.toml 2>/dev/null | awk -F = '
+    BEGIN {factor = 1}
+    $1 ~ /^[ \t]*sleep-before-promote-factor[ \t]*$/ {factor = $2 + 0}
+    $1 ~ /^[ \t]*preferred-nodes[ \t]*$/ {prefers = 1}
+    END {if (prefers) printf "promote %dms\n", 2000 * factor}'
+fi
 # HAProxy takes a number without a unit for milliseconds.
 ! grep -qsx haproxy /proc/[0-9]*/comm || cat /etc/haproxy/*.cfg 2>/dev/null | awk '
   function with_unit(time) {return time ~ /[0-9]$/ ? time "ms" : time ~ /[0-9]m$/ ? time "in" : time}

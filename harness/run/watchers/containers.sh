@@ -5,13 +5,10 @@
 #   - POD-UID CONTAINER NANOSECONDS   it has ended
 #   = NANOSECONDS                     all is said, and still so; every few seconds
 # Looks twice a second, and starts no program unless something has changed.
+. ./ticks.sh
+
 running=' '
 looks=0
-# Starting `sleep` twice a second took a tenth of an emulated node's processor.
-ticks() {
-  ! command -v perl >/dev/null || exec perl -e '$| = 1; select undef, undef, undef, 0.5 while print "\n"'
-  while echo; do sleep 0.5; done
-}
 ticks | while read -r _; do
   now=' ' changed=
   for folder in /run/k3s/containerd/io.containerd.runtime.v2.task/k8s.io/* /run/containerd/io.containerd.runtime.v2.task/k8s.io/*; do

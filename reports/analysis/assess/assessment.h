@@ -103,6 +103,8 @@ enum class EverydayKind : std::uint8_t {
   reboots,
   daemon_restarts,
   large_upload,
+  primary_cuts,
+  third_member_cuts,
   standby_away
 };
 

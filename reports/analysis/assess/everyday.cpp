@@ -1,4 +1,4 @@
-// everyday: sorts runs by what their scenario does, and reads their check `undisturbed`.
+// everyday: sorts runs by what their scenario does, and reads their checks.
 #include "reports/analysis/assess/everyday.h"
 
 #include <algorithm>
@@ -13,7 +13,7 @@ namespace ernstfall {
 namespace everyday {
 namespace {
 
-constexpr std::array<EverydayEntry, 5> kEvents{{
+constexpr std::array<EverydayEntry, 7> kEvents{{
     {EverydayKind::line_drops, "line-drops", Msg::day_line_drops,
      "a `sweep` that cuts off a node with role drbd-secondary", true, true},
     {EverydayKind::reboots, "reboots", Msg::day_reboots, "a restart `for_each: node`", true, false},
@@ -21,6 +21,10 @@ constexpr std::array<EverydayEntry, 5> kEvents{{
      "`unit.restart` `for_each: daemon`", true, false},
     {EverydayKind::large_upload, "large-upload", Msg::day_large_upload, "`service.large-upload`",
      true, false},
+    {EverydayKind::primary_cuts, "primary-cuts", Msg::day_primary_cuts,
+     "`expect.recovers`, and a `sweep` that cuts off the node with role drbd-primary", true, true},
+    {EverydayKind::third_member_cuts, "third-member-cuts", Msg::day_third_member_cuts,
+     "`expect.recovers`, and a `sweep` that cuts off a node without data", true, true},
     {EverydayKind::standby_away, "standby-away", Msg::day_standby_away,
      "a node with role drbd-secondary is switched off, then another restarts; shown, not judged",
      false, true},
@@ -31,16 +35,36 @@ bool does(const FaultStep& step, const FaultTraits& traits) {
   return type != nullptr && type->traits.has_any(traits);
 }
 
-bool hits_standby(const FaultStep& step, const Cluster& cluster) {
+bool is_standby(const Node& node) {
+  return node.has_role("drbd-secondary");
+}
+bool is_primary(const Node& node) {
+  return node.has_role("drbd-primary");
+}
+bool is_third(const Node& node) {
+  return !node.has_copy();
+}
+
+bool hits(const FaultStep& step, const Cluster& cluster, bool (*is_meant)(const Node&)) {
   const auto selector = parse_selector(step.on, cluster);
   return selector && std::ranges::all_of(selector->candidates, [&](const std::string& name) {
            const Node* node = cluster.find_node(name);
-           return node != nullptr && node->has_role("drbd-secondary");
+           return node != nullptr && is_meant(*node);
          });
 }
 
+// The worst of the checks that the rule reads.
 const CheckResult* check_of(const AssessedRun& run) {
-  return find_by(run.run.report.checks, &CheckResult::name, kUndisturbed.name);
+  const RunReport& report = run.run.report;
+  const Expectations& expect = run.scenario.expect;
+  if (const CheckResult* off = failed_check(report, kOnVolume)) return off;
+  const CheckResult* worst = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
+  if (!expect.recovers) return worst;
+  for (const CheckType* type : {&kRecovers, &kRto, &kOnVolume}) {
+    const CheckResult* check = find_by(report.checks, &CheckResult::name, type->name);
+    if (check != nullptr && (worst == nullptr || check->verdict > worst->verdict)) worst = check;
+  }
+  return worst;
 }
 
 Text title_of(const AssessedRun& run) {
@@ -62,6 +86,7 @@ void add_run(EverydayResult& result, const AssessedRun& run) {
     for (const std::string& node : step.reset) ++result.resets[node];
     if (result.harm.empty()) result.harm = step.harm();
   }
+  if (result.harm.empty() && has_disturbed(run)) result.harm = check_of(run)->message;
 }
 
 }  // namespace
@@ -79,22 +104,30 @@ std::vector<EverydayKind> everyday_events_of(const Cluster& cluster) {
   std::vector<EverydayKind> kinds;
   for (const EverydayEntry& entry : everyday_events())
     if (!entry.needs_standby || !is_moving_pod(cluster)) kinds.push_back(entry.kind);
+  if (std::ranges::none_of(cluster.nodes, everyday::is_third))
+    std::erase(kinds, EverydayKind::third_member_cuts);
   return kinds;
 }
 
 std::optional<EverydayKind> everyday_kind(const AssessedRun& run) {
   using namespace everyday;
   const std::vector<FaultStep>& steps = run.scenario.faults;
-  if (!run.scenario.expect.undisturbed || steps.empty() || steps.size() > 2) return std::nullopt;
+  if (steps.empty() || steps.size() > 2) return std::nullopt;
   const FaultStep& step = steps.front();
+  const Expectations& expect = run.scenario.expect;
+  const bool cuts = step.sweep && does(step, {FaultTrait::node_isolated});
+  if (cuts && expect.recovers && hits(step, run.cluster, is_primary))
+    return EverydayKind::primary_cuts;
+  if (!expect.undisturbed) return std::nullopt;
+  if (cuts && expect.recovers && hits(step, run.cluster, is_third))
+    return EverydayKind::third_member_cuts;
   if (steps.size() == 2) {
-    const bool is_away = does(step, {FaultTrait::node_dies}) && hits_standby(step, run.cluster);
+    const bool is_away = does(step, {FaultTrait::node_dies}) && hits(step, run.cluster, is_standby);
     if (is_away && does(steps.back(), {FaultTrait::node_restarts}))
       return EverydayKind::standby_away;
     return std::nullopt;
   }
-  if (step.sweep && does(step, {FaultTrait::node_isolated}) && hits_standby(step, run.cluster))
-    return EverydayKind::line_drops;
+  if (cuts && hits(step, run.cluster, is_standby)) return EverydayKind::line_drops;
   if (step.for_each == ForEach::node && does(step, {FaultTrait::node_restarts}))
     return EverydayKind::reboots;
   if (step.for_each == ForEach::daemon && does(step, {FaultTrait::unit_restarted}))
@@ -113,7 +146,8 @@ bool shows_everyday_event(const AssessedRun& run) {
 
 bool has_disturbed(const AssessedRun& run) {
   const CheckResult* check = everyday::check_of(run);
-  return check != nullptr && check->verdict == Verdict::fail && run.scenario.faults.size() == 1;
+  return check != nullptr && check->verdict == Verdict::fail &&
+         (run.scenario.faults.size() == 1 || check->name == kOnVolume.name);
 }
 
 std::vector<EverydayResult> everyday_results(const std::vector<const AssessedRun*>& readable,

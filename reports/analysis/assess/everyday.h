@@ -24,6 +24,7 @@ std::optional<EverydayKind> everyday_kind(const AssessedRun& run);
 // It ran to its end, and the resets are known; whatever its other checks say.
 bool shows_everyday_event(const AssessedRun& run);
 // One fault at a time reset or stopped the node that served, though its scenario says that none may.
+// Or it did not end by itself in time, though it has to; or the service ran off its volume.
 bool has_disturbed(const AssessedRun& run);
 
 std::vector<EverydayResult> everyday_results(const std::vector<const AssessedRun*>& readable,

@@ -200,6 +200,10 @@ class Costing {
         return add(YearEvent::daemon_restarts, {});
       case EverydayKind::large_upload:
         return add(YearEvent::large_uploads, {});
+      // Nothing says how often these happen.
+      case EverydayKind::primary_cuts:
+      case EverydayKind::third_member_cuts:
+        return;
       case EverydayKind::standby_away:
         return add(YearEvent::restarts_without_standby, {});
       case EverydayKind::reboots:

@@ -246,6 +246,10 @@ void drop_advice(RunReport& report) {
 
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Environment& settings) {
+  if (has_failed(report, kOnVolume)) {
+    report.next_steps.push_back(Msg::next_off_volume);
+    if (report.cluster_class != ClusterClass::unsafe) return;
+  }
   if (has_failed(report, kSinglePod)) {
     report.next_steps.push_back(Msg::next_two_pods);
     report.next_steps.push_back(Msg::next_fence_node);

@@ -145,8 +145,8 @@ void run_checks(RunReport& report, const AssembleInput& input) {
   const auto& wanted = input.scenario.checks;
   for (const CheckType* check : all_checks()) {
     const bool named = std::find(wanted.begin(), wanted.end(), check->name) != wanted.end();
-    // No scenario can do without its observer.
-    if ((!wanted.empty() && !named && check != &kObserver) ||
+    // No scenario can do without its observer, or allow a service off its volume.
+    if ((!wanted.empty() && !named && check != &kObserver && check != &kOnVolume) ||
         !check->applies(input.cluster, input.scenario))
       continue;
     if (!named && check->has_data != nullptr && !check->has_data(input.history)) continue;
@@ -377,6 +377,11 @@ bool is_whole_at_end(const RunReport& report) {
   return std::ranges::any_of(report.checks, [](const CheckResult& check) {
     return check.name == kConverged.name && check.verdict == Verdict::pass;
   });
+}
+
+const CheckResult* failed_check(const RunReport& report, const CheckType& type) {
+  const CheckResult* check = find_by(report.checks, &CheckResult::name, type.name);
+  return check != nullptr && check->verdict == Verdict::fail ? check : nullptr;
 }
 
 bool was_blind_in_fault(const RunReport& report) {

@@ -2,6 +2,7 @@
 #include "reports/analysis/run/classify.h"
 
 #include <algorithm>
+#include <array>
 
 #include "harness/lang/messages.h"
 
@@ -38,6 +39,11 @@ const CheckResult* loss_by_stale_read(const RunReport& report) {
   return report.rpo.lost == 0 && check != nullptr && !check->evidence.empty() ? check : nullptr;
 }
 
+// What the class `ha` also needs, in the runs that have these checks.
+constexpr std::array kFurtherRules{std::pair{&kUndisturbed, Msg::reason_undisturbed},
+                                   std::pair{&kRecovers, Msg::reason_recovers},
+                                   std::pair{&kOnVolume, Msg::reason_on_volume}};
+
 struct Rules {
   Verdict fault_proven = Verdict::unknown;
   Verdict invariants = Verdict::unknown;
@@ -47,8 +53,8 @@ struct Rules {
   Verdict recovered_in_fault = Verdict::unknown;
   Verdict unattended = Verdict::unknown;
   Verdict redundant = Verdict::unknown;
-  std::optional<Verdict> undisturbed;  // only where the scenario expects it
-  bool cut = false;                    // the end of the run is not recorded
+  Verdict further = Verdict::pass;  // the worst of kFurtherRules
+  bool cut = false;                 // the end of the run is not recorded
 };
 
 Verdict holds_if(bool condition) {
@@ -87,8 +93,9 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
   }
   if (was_blind_in_fault(report)) rules.recovered_in_fault = rules.unattended = Verdict::unknown;
   rules.redundant = verdict_of(check_of(report, kConverged.name));
-  if (const CheckResult* check = check_of(report, kUndisturbed.name))
-    rules.undisturbed = check->verdict;
+  for (const auto& [type, reason] : kFurtherRules)
+    if (const CheckResult* check = check_of(report, type->name))
+      rules.further = merge(rules.further, check->verdict);
   rules.cut = report.history_truncated;
   return rules;
 }
@@ -104,9 +111,9 @@ ClusterClass class_of(const Rules& rules) {
     return ClusterClass::unknown;
   if (rules.canary && rules.blocks != Verdict::pass) return ClusterClass::unknown;
   if (rules.unattended == Verdict::fail || rules.redundant == Verdict::fail ||
-      rules.undisturbed == Verdict::fail)
+      rules.further == Verdict::fail)
     return ClusterClass::data_ha;
-  if (rules.cut || rules.undisturbed == Verdict::unknown) return ClusterClass::unknown;
+  if (rules.cut || rules.further == Verdict::unknown) return ClusterClass::unknown;
   return rules.redundant == Verdict::pass ? ClusterClass::ha : ClusterClass::unknown;
 }
 
@@ -159,9 +166,9 @@ void classify(RunReport& report, const RunFacts& facts) {
           : report.rto.problem);
   add(Msg::reason_unattended, rules.unattended, recovered);
   add(Msg::reason_redundant, rules.redundant, message_of(check_of(report, kConverged.name)));
-  if (rules.undisturbed)
-    add(Msg::reason_undisturbed, *rules.undisturbed,
-        message_of(check_of(report, kUndisturbed.name)));
+  for (const auto& [type, reason] : kFurtherRules)
+    if (const CheckResult* check = check_of(report, type->name))
+      add(reason, check->verdict, check->message);
 }
 
 }  // namespace ernstfall

@@ -190,7 +190,10 @@ Text series_story(const RunReport& report) {
     story = sentences(story, {Msg::series_node_reset, {node, CountValue{times}}});
   if (resets.empty() && std::ranges::all_of(report.impacts, &Impact::resets_known))
     story = sentences(story, Msg::series_no_reset);
-  if (!report.series.ended_because.empty())
+  const CheckResult* stuck = failed_check(report, kRecovers);
+  if (stuck != nullptr)
+    story = sentences({Msg::series_not_recovered, {inner(stuck->evidence.front().source)}}, story);
+  else if (!report.series.ended_because.empty() && report.impacts.size() < report.series.planned)
     story = sentences(story, {Msg::series_ended, {inner(report.series.ended_because)}});
   if (report.rto.failback && report.rto.failback->observed)
     story = sentences(story, {Msg::why_way_back, {*report.rto.failback}});
@@ -201,6 +204,11 @@ Text disturbance_story(const RunReport& report) {
   const CheckResult* check = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
   if (check == nullptr || check->verdict != Verdict::fail) return {};
   return {Msg::series_disturbed, {inner(check->message)}};
+}
+
+Text volume_story(const RunReport& report) {
+  const CheckResult* check = failed_check(report, kOnVolume);
+  return check == nullptr ? Text() : Text(Msg::why_off_volume, check->message.values);
 }
 
 Text files_story(const RunReport& report) {
@@ -299,6 +307,7 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
 void explain(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Scenario& scenario, const Environment& settings) {
   report.why = sentences(storage_story(report.storage), why(report, facts, cluster));
+  report.why = sentences(volume_story(report), report.why);
   suggest(report, facts, cluster, settings);
   state_limits(report, facts, cluster, scenario);
 }

@@ -47,6 +47,7 @@ std::vector<Impact> impacts_of(const CheckContext& run, const RunFacts& facts,
   std::vector<Impact> impacts;
   for (const Disturbance& step : disturbances(run.history, run.cluster, facts, drbd)) {
     Impact& impact = impacts.emplace_back(Impact{step, {}, {}, impacts.empty()});
+    impact.may_give_way = run.scenario.expect.recovers && !run.scenario.expect.undisturbed;
     if (was_blind(run.history, step.from, step.until)) continue;
     impact.downloads = outage_in(step, reads, facts);
     impact.uploads = outage_in(step, writes, facts);

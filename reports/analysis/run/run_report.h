@@ -431,5 +431,7 @@ RunReport assemble(const AssembleInput& input);
 bool is_whole_at_end(const RunReport& report);
 // Check `observer` did not.
 bool was_blind_in_fault(const RunReport& report);
+// nullptr unless that check has failed.
+const CheckResult* failed_check(const RunReport& report, const CheckType& type);
 
 }  // namespace ernstfall

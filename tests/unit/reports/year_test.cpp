@@ -80,6 +80,27 @@ TEST(Everyday, AResetOfTheServerRulesOutHaEvenInARunThatEndedBadly) {
   EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::data_ha);
 }
 
+TEST(Everyday, ShortCutsMustEndByThemselves) {
+  for (const auto& [node, kind] : {std::pair{"prod", EverydayKind::primary_cuts}, {"load", EverydayKind::third_member_cuts}}) {
+    AssessedRun run = everyday_run("net.drop");
+    run.scenario.faults.front().on = node;
+    run.scenario.expect.recovers = true;
+    run.scenario.expect.undisturbed = kind != EverydayKind::primary_cuts;
+    run.run.report.checks.push_back({"recovers", Verdict::pass, "as it was seen", {}});
+    const Assessment passed = ha_with(run);
+    EXPECT_EQ(passed.cluster_class, ClusterClass::ha);
+    EXPECT_EQ(find_by(passed.everyday, &EverydayResult::kind, kind)->runs.size(), 1U);
+    run.run.report.checks.back().verdict = Verdict::fail;
+    EXPECT_EQ(ha_with(run).cluster_class, ClusterClass::data_ha);
+  }
+}
+
+TEST(Everyday, AServiceOffItsVolumeRulesOutHaInAnyRun) {
+  std::vector<AssessedRun> runs = mocks::recovering_runs();
+  runs.front().run.report.checks.push_back({"on-volume", Verdict::fail, "as it was seen", {}});
+  EXPECT_EQ(assess(runs).cluster_class, ClusterClass::data_ha);
+}
+
 TEST(Everyday, ARunThatMayHideAResetLeavesTheClassUnknown) {
   AssessedRun run = everyday_run("net.drop", Verdict::unknown);
   run.run.report.verdict = RunVerdict::inconclusive;
