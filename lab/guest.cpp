@@ -8,6 +8,7 @@
 #include "harness/core/lists.h"
 #include "harness/core/parallel.h"
 #include "harness/process/process.h"
+#include "lab/hardening/hardening.h"
 
 namespace ernstfall {
 
@@ -253,6 +254,10 @@ std::string lab_status_page() {
 
 Status Guests::make_service(Deadline deadline, const std::stop_token& stop) {
   std::vector<Script> all;
+  for (const LabNode& node : topology_.nodes) {
+    ERNSTFALL_TRY(const std::string text, hardening_script(topology_, node));
+    if (!text.empty()) all.push_back({node.name, "firewall and needrestart", text});
+  }
   for (const LabNode& node : topology_.nodes)
     if (std::count(node.roles.begin(), node.roles.end(), "monitoring") > 0)
       all.push_back({node.name, "monitoring",

@@ -10,6 +10,7 @@
 
 #include "harness/cluster/cluster_keys.h"
 #include "harness/core/text.h"
+#include "lab/hardening/hardening.h"
 #include "lab/ipv4.h"
 #include "lab/k3d/k3d_key.h"
 #include "lab/stock_k3s.h"
@@ -84,6 +85,7 @@ class TopologyKeys {
     libvirt(keys, lab);
     keys.boolean("nat", lab.nat,
                  "user-mode kernels get the modules for address translation, as with `k3s.stock`");
+    hardening_keys(keys, lab);
     const yaml::Format host_name{
         yaml::text_like(kHostNames), [](std::string_view, const std::string& name) {
           return is_lab_name(name) ? std::string()
@@ -107,6 +109,7 @@ class TopologyKeys {
                [&](Keys& inner) { service(inner, lab); });
     hoster(keys, lab);
     package_keys(keys, lab);
+    add_hardening_needs(lab);
     overlays(keys, lab);
     if (lab.k3s) add_kubernetes_packages(lab);
     if (lab.has_stock_k3s() && with_overlays_) add_stock_overlays(lab);
@@ -141,6 +144,7 @@ class TopologyKeys {
                   "bmc: libvirt switches the power of its machines; they have no controllers");
     keys.bytes("memory", node.memory_bytes, kMinMemory, kMaxMemory, "");
     if (keys.given("memory")) fixed_.memory_by_address.insert(node.address);
+    node_firewall_key(keys, node, lab);
     keys.words("roles", node.roles, yaml::free_text(), "as in cluster files");
     keys.texts("labels", node.labels, yaml::free_text(), yaml::free_text(), "name -> text");
   }

@@ -61,6 +61,8 @@ struct GivenPrograms {
 };
 GivenPrograms programs_in_environment();
 
+enum class LabFirewall { none, nftables, ufw };
+
 struct LabNode {
   std::string name;
   MachineKind machine = MachineKind::automatic;
@@ -69,6 +71,7 @@ struct LabNode {
   std::vector<std::string> roles;
   std::map<std::string, std::string> labels;
   std::string bmc;  // address of its management controller; empty: none
+  LabFirewall firewall = LabFirewall::none;
 };
 
 // Nodes behind a line. Every line ends where the host and all other nodes are.
@@ -119,6 +122,9 @@ struct Topology {
   std::vector<LabSite> sites;
   bool default_timings = false;  // DRBD's and Kubernetes' own, instead of the lab's short ones
   bool nat = false;
+  LabFirewall firewall = LabFirewall::none;  // of the nodes that name none
+  bool firewall_trusts_pods = false;
+  bool needrestart = false;
   std::optional<LabHoster> hoster;
   LabVolume volume;
   LabNeighbours neighbours;

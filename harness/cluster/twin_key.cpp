@@ -7,8 +7,9 @@
 namespace ernstfall {
 
 const std::vector<std::string>& twin_lacks() {
-  static const std::vector<std::string> kLacks{"kubernetes", "service",   "members",      "quorum",
-                                               "fencing",    "manifests", "control-plane"};
+  static const std::vector<std::string> kLacks{"kubernetes",    "service", "members",
+                                               "quorum",        "fencing", "manifests",
+                                               "control-plane", "firewall"};
   return kLacks;
 }
 

@@ -1,6 +1,7 @@
 // topology_text: writes a topology in the style of the shipped files, for the user to edit.
 #include "harness/core/units.h"
 #include "harness/twin/twin.h"
+#include "lab/hardening/hardening.h"
 
 namespace ernstfall {
 namespace {
@@ -41,6 +42,7 @@ std::string node_text(const Topology& lab, const LabNode& node) {
   const bool sized_for_opencloud = lab.runs_opencloud && lab.serves(node.name);
   if (!sized_for_opencloud && node.memory_bytes != LabNode().memory_bytes)
     text += fmt::format(", memory: {}MiB", node.memory_bytes >> 20U);
+  if (node.firewall != LabFirewall::none) text += ", firewall: " + firewall_name(node.firewall);
   if (!node.roles.empty()) text += fmt::format(", roles: [{}]", join(node.roles, ", "));
   if (!node.labels.empty()) text += ", labels: " + joined(node.labels);
   return text + "}\n";
@@ -55,6 +57,8 @@ std::string topology_text(const Topology& lab) {
         fmt::format("# A copy of cluster {}, made by `ernstfall lab up --like`.\n", lab.twin->name);
   text += fmt::format("lab: {}\nnetwork: {}\n", lab.name, lab.network);
   if (lab.debian != Topology().debian) text += fmt::format("debian: {}\n", lab.debian);
+  if (lab.firewall_trusts_pods) text += "firewall_trusts_pods: true\n";
+  if (lab.needrestart) text += "needrestart: true\n";
   text += drbd_text(lab);
   if (lab.k3s) text += kubernetes_text(*lab.k3s);
   text += fmt::format("service: {{name: {}, user: {}, runs: {}, ingress: {}}}\nnodes:\n",

@@ -5,6 +5,7 @@
 #include <array>
 #include <cctype>
 
+#include "harness/core/lists.h"
 #include "harness/drbd/members.h"
 
 namespace ernstfall {
@@ -191,6 +192,16 @@ void rename_for_lab(Topology& lab) {
 std::string twin_name(const Cluster& cluster, const char* ending) {
   constexpr std::size_t kMaxName = 27;  // 32 with the ending
   return name_in_lab(cluster.name, kMaxName) + ending;
+}
+
+void copy_hardening(const Answers& said, std::size_t node, Topology& lab) {
+  lab.needrestart = lab.needrestart || said.text("needrestart").has_value();
+  const Result<std::string> kind = said.text("firewall");
+  if (!kind) add_once(lab.twin->lacks, std::string("firewall"));
+  if (!kind || trim(*kind) == "none") return;
+  lab.nodes.at(node).firewall = trim(*kind) == "ufw" ? LabFirewall::ufw : LabFirewall::nftables;
+  // The owner's rules are not copied; each step asks the real cluster for the ports that it needs.
+  lab.firewall_trusts_pods = true;
 }
 
 Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& drbd,

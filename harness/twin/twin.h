@@ -22,6 +22,8 @@ Result<Topology> twin_of(const Cluster& cluster, const std::vector<DrbdFacts>& d
                          const std::map<std::string, std::string>& versions,
                          const GivenPrograms& programs,
                          const std::optional<LabK3s>& kubernetes = {}, const UserPath& path = {});
+// Gives the twin's node the firewall and needrestart that hardening.sh has found on the real one.
+void copy_hardening(const Answers& said, std::size_t node, Topology& lab);
 // Readable YAML for load_topology().
 std::string topology_text(const Topology& topology);
 

@@ -11,6 +11,7 @@ Msg lack_word(const std::string& lack) {
          : lack == "service"       ? Msg::twin_service
          : lack == "manifests"     ? Msg::twin_manifests
          : lack == "control-plane" ? Msg::twin_control_plane
+         : lack == "firewall"      ? Msg::twin_firewall
          : lack == "members"       ? Msg::twin_members
          : lack == "quorum"        ? Msg::twin_quorum
                                    : Msg::twin_fencing;
