@@ -1,5 +1,6 @@
 #!/bin/sh
-# What the scripts of all steps share. Each defines apply, undo and in_place, and may define can_apply and is_outdated.
+# What the scripts of all steps share. Each defines apply, undo and in_place, and may define more:
+# see docs/reference/remedy-file.md.
 
 # The files as they were before this script; another of the same step may run on this node too.
 kept=/var/lib/ernstfall-remedies/$remedy/$part
@@ -30,46 +31,7 @@ within() { # SECONDS COMMAND...: tries until it succeeds
   done
 }
 
-keep() { # FILE: before its first change
-  [ ! -e "$kept/before$1" ] && [ ! -e "$kept/absent$1" ] || return 0
-  if [ -e "$1" ]; then
-    mkdir -p "$kept/before${1%/*}" && cp -p "$1" "$kept/before$1"
-  else
-    mkdir -p "$kept/absent${1%/*}" && : >"$kept/absent$1"
-  fi
-  sync
-}
-
-put() { # FILE [MODE]: from standard input
-  # The owner may have edited it since the first time.
-  [ ! -e "$1" ] || { mkdir -p "$kept/replaced${1%/*}" && cp -p "$1" "$kept/replaced$1"; }
-  keep "$1"
-  mkdir -p "${1%/*}"
-  (umask 077 && cat >"$1.new")
-  chmod "${2:-$(stat -c %a "$1" 2>/dev/null || echo 644)}" "$1.new"
-  sync "$1.new"
-  mv "$1.new" "$1"
-}
-
-edit() { # FILE COMMAND...: the file becomes what the command makes of it
-  file=$1
-  shift
-  text=$("$@" <"$file")
-  printf '%s\n' "$text" | put "$file"
-}
-
-# Somebody may have edited them since, so what they hold now is kept too.
-restore_files() {
-  for was in before absent; do
-    [ ! -d "$kept/$was" ] || find "$kept/$was" -type f | while read -r copy; do
-      file=${copy#"$kept/$was"}
-      mkdir -p "$kept/undone${file%/*}"
-      [ ! -e "$file" ] || mv "$file" "$kept/undone$file"
-      if [ $was = before ]; then mv "$copy" "$file"; else rm "$copy"; fi
-    done
-  done
-  systemctl daemon-reload
-}
+. ./files.sh
 
 make_key() { # NAME COMMAND...: what it prints, unless there is one from an earlier attempt
   key=$keys/$1
@@ -96,9 +58,24 @@ is_stopped() { # UNIT...: all of them, and systemd has answered
 is_active() { # UNIT
   ! is_stopped "$1" && { [ -z "$complaint" ] || die "systemd does not say whether $1 runs: $complaint"; }
 }
+# A renewal that has changed no file restarts nothing.
 start_unit() { # UNIT...
+  ! is_renewal || for unit; do is_enabled "$unit" || echo "$unit" >>"$attempt/new-units"; done
   systemctl -q enable "$@"
-  systemctl restart "$@"
+  if is_renewal && [ ! -e "$attempt/changed" ]; then
+    systemctl start "$@"
+  else
+    for unit; do on_revert "! is_enabled $unit || systemctl restart $unit"; done
+    systemctl restart "$@"
+  fi
+}
+# After an update of a library, needrestart would restart these and so cut users off.
+spare_from_needrestart() { # BEGINNING-OF-UNIT...
+  {
+    echo "# From the step $remedy: a restart of these cuts users off, so choose the time yourself."
+    # shellcheck disable=SC2016 # Perl's variable
+    printf '$nrconf{override_rc}{qr(^%s)} = 0;\n' "$@"
+  } | put "/etc/needrestart/conf.d/$remedy-${part%.sh}.conf"
 }
 put_unit() { # NAME DESCRIPTION RESTART-DELAY UNIT-LINE...; the lines of its section [Service] on standard input
   put "/etc/systemd/system/$1.service" <<END
@@ -136,8 +113,16 @@ can_unmount() {
   done
 }
 
+# A member without a disk has the options for disks only in its file.
 drbd_option() { # NAME: its value in the running resource
-  drbdsetup show --show-defaults "$resource" | awk -v name="$1" '$1 == name {sub(/;.*/, "", $2); print $2; exit}'
+  {
+    drbdsetup show --show-defaults "$resource"
+    [ "$node" != "${tiebreaker:-}" ] || drbdadm dump "$resource"
+  } | awk -v name="$1" '$1 == name && !said++ {sub(/;.*/, "", $2); print $2}'
+}
+need_drbd_options() { # for still_holds
+  drbdsetup status "$resource" >/dev/null
+  in_place || die "DRBD no longer runs with this step's options; take the step again"
 }
 find_drbd_file() { # sets config
   config=$(drbdadm dump "$resource" | sed -n 's/^# defined at \(.*\):[0-9]*$/\1/p' | head -n 1)
@@ -153,6 +138,7 @@ can_adjust() {
 }
 set_drbd_option() { # SECTION NAME VALUE: in the file of the resource; `drbdadm adjust` makes it count
   find_drbd_file
+  on_revert "within 120 drbdadm adjust $resource"
   if grep -qE "^([^#]*[[:space:]{;])?$2[[:space:]][^;{]*;" "$config"; then
     edit "$config" sed -E "s|^(([^#]*[[:space:]{;])?$2[[:space:]]+)[^;{]*;|\\1$3;|"
   elif grep -qE "^[[:space:]]*$1[[:space:]]*\\{" "$config"; then
@@ -213,54 +199,6 @@ install_packages() {
   disable_new_services
 }
 
-may_apply() {
-  [ -z "$packages" ] || command -v apt-get >/dev/null || does_not_fit "this step installs Debian packages, and there is no apt-get"
-  ! command -v can_apply >/dev/null || can_apply
-}
-short_name() { echo "${1%%.*}" | tr '[:upper:]' '[:lower:]'; } # HOST
-
-main() {
-  case ${1:-} in
-    can_apply | prepare | install | apply | undo | check) ;;
-    *) echo "usage: sh THIS-FILE can_apply|prepare|install|apply|undo|check" >&2; exit 64 ;;
-  esac
-  action=$1
-  if [ "$1" = check ]; then # only reads
-    if said=$(in_place 2>&1); then echo "in place"; exit; fi
-    # A misspelled variable is a mistake in the script, not a step that is missing.
-    case $said in *"parameter not set"* | *"unbound variable"*) die "$said" ;; esac
-    if command -v is_outdated >/dev/null && is_outdated 2>/dev/null; then printf 'outdated: '; fi
-    echo "not in place"
-    exit 1
-  fi
-  [ "$(short_name "$(uname -n)")" = "$(short_name "$node")" ] || { echo "this script is for $node, and this is $(uname -n)" >&2; exit 64; }
-  for name in $unset; do
-    eval "[ -n \"\$$name\" ]" || { echo "$name has no value; give it one with: ernstfall plan --set $name=VALUE" >&2; exit 64; }
-  done
-  if [ "$1" = can_apply ]; then # only reads
-    [ "$(id -u)" = 0 ] || die "steps need root, and $(id -un) may not use sudo without a password"
-    (in_place) >/dev/null 2>&1 || may_apply
-    echo "$remedy on $node: nothing stands in the way"
-    exit
-  elif [ "$1" = undo ]; then
-    disable_new_services
-    undo
-  elif ! in_place 2>/dev/null; then
-    may_apply
-    if [ "$1" = prepare ]; then
-      download_packages
-    elif [ "$1" = install ]; then
-      install_packages
-    else
-      install_packages
-      apply
-      within 180 in_place
-    fi
-  fi
-  sync
-  case $part:$1 in
-    pause-service.sh:apply) echo "$remedy: the service is stopped" ;;
-    pause-service.sh:undo) echo "$remedy: the service runs again" ;;
-    *) echo "$remedy on $node: $1 is done" ;;
-  esac
-}
+. ./outlast.sh
+. ./record.sh
+. ./actions.sh

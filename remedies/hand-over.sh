@@ -3,9 +3,15 @@
 
 good_copies() { drbdadm dstate "$resource" | grep -o UpToDate | wc -l; }
 
+# Whether the manager has the volume already, so that only its files change.
+changes_live() { is_renewal && [ -e "$kept/units" ]; }
+
 can_hand_over() {
   need_debian
   need_host_names
+  [ "$action" != prepare ] || [ -x /usr/local/sbin/pod-volumes ] ||
+    die "take or renew the step pod-follows-volume first"
+  ! changes_live || return 0
   [ "$(drbdadm sh-resources | wc -w)" = 1 ] || die "DRBD has further resources here, which this step would stop"
   [ "$node" != "$primary" ] || [ -e "$kept/units" ] || [ "$(good_copies)" -ge 2 ] || die "both copies must be UpToDate"
   [ -c /dev/watchdog0 ] || modprobe --dry-run softdog || die "there is no watchdog"
@@ -34,7 +40,7 @@ starters_of_kind() { listed=$(starters "$mount_unit") && printf '%s\n' "$listed"
 our_units() { starters_of_kind ours; }
 needed_units() { starters_of_kind needed; }
 
-hand_over() {
+take_from_systemd() {
   mkdir -p "$kept"
   at_boot=$(our_units && echo drbd.service)
   if [ ! -e "$kept/units" ]; then
@@ -47,6 +53,10 @@ hand_over() {
   for unit in $at_boot; do systemctl stop "$unit"; done
   xargs -r systemctl -q disable <"$kept/units"
   drbdadm down "$resource"
+}
+
+hand_over() {
+  changes_live || take_from_systemd
   put /usr/local/sbin/free-volume 755 <free-volume
   put /etc/systemd/system/free-volume.service <<END
 [Unit]

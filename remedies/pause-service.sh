@@ -24,7 +24,16 @@ can_apply() {
     die "pods use the volume too (${workloads:-}). Stop them yourself for this step, then: ernstfall plan --set workloads=none"
 }
 
+# The machine that runs step.sh may go away, and then this node starts the service again.
+arm_restart() {
+  has_own_file && is_stopped resume-service.timer || return 0
+  systemd-run --quiet --collect --unit resume-service --on-active=15min \
+    --timer-property AccuracySec=1s --property Restart=on-failure --property RestartSec=30s \
+    sh "$(realpath "$0")" undo
+}
+
 apply() {
+  arm_restart
   [ -n "${pods:-}" ] || { service_units | xargs systemctl stop; return; }
   mkdir -p "$kept"
   [ -s "$kept/node" ] || serving_node >"$kept/node"
@@ -37,10 +46,15 @@ start_all_pods() {
   within 300 all_workloads is_ready
 }
 
-undo() {
+resume_service() {
   [ -n "${pods:-}" ] || { service_units | xargs systemctl start; return; }
   # A pod that follows the volume finds it by itself, also where a promoter has moved it.
   served_on=$(of_service_pods follows_label || cat "$kept/node" 2>/dev/null || true)
   only_on_node "$served_on" start_all_pods
   rm -f "$kept/node"
+}
+
+undo() {
+  resume_service
+  is_stopped resume-service.timer || systemctl stop resume-service.timer
 }

@@ -26,6 +26,7 @@ set_tests_properties(situations PROPERTIES PROCESSORS 4)  # it runs several at a
 ernstfall_test(docker_nodes default 80 COMMAND tests/cli/docker_nodes_test.sh ${program})
 ernstfall_test(flush_proxy default 15 COMMAND tests/cli/flush_proxy_test.sh)
 ernstfall_test(free_volume default 5 COMMAND tests/cli/free_volume_test.sh)
+ernstfall_test(pod_volumes default 5 COMMAND tests/cli/pod_volumes_test.sh)
 ernstfall_test(step_services fast 1 COMMAND tests/cli/step_services_test.sh)
 ernstfall_test(lab_kernel default 20 COMMAND tests/cli/lab_kernel_test.sh)
 ernstfall_test(lab_tests_fail default 30 COMMAND tests/cli/lab_tests_fail_test.sh)

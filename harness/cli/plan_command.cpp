@@ -3,10 +3,33 @@
 #include "harness/cli/options.h"
 #include "harness/core/units.h"
 #include "harness/workflows/plan/plan.h"
+#include "harness/workflows/plan/proof.h"
 
 namespace ernstfall::cli {
+namespace {
+
+// Called by a plan's step.sh, not by people.
+void add_prove_step(CLI::App& app, Context& context) {
+  const auto [command, options] =
+      add_command<ProofRequest>(app, context, "prove-step", prove_step, "the proof of a step");
+  command->group("");
+  add_cluster_options(*command, options->cluster);
+  command->add_option("moment", options->moment, "before the step, after it, or after its rollback")
+      ->required()
+      ->check(CLI::IsMember({"before", "after", "back"}));
+  command->add_option("file", options->file, "what was found before the step")->required();
+  command->add_option("--entry", options->entries, "an address that may serve users");
+  command->add_option("--new-entry", options->new_entries, "one that has to after the step");
+  command->add_option("--opens", options->opens, "NODE:PORT that the step may open");
+  command->add_option("--port", options->service_port, "the service's port")->required();
+  add_parsed(*command, "--within", options->within, parse_duration,
+             "how long to wait for the service");
+}
+
+}  // namespace
 
 void add_plan(CLI::App& app, Context& context) {
+  add_prove_step(app, context);
   const auto [command, options] =
       add_command<PlanRequest>(app, context, "plan", plan_cluster,
                                "the steps to HA, each measured on a twin; only reads the nodes");

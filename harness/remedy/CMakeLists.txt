@@ -1,1 +1,2 @@
 ernstfall_module(remedy ernstfall_lang ernstfall_config ernstfall_cluster ernstfall_remote)
+ernstfall_embed(remedy take_step.sh)

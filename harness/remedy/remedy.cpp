@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/hash.h"
 #include "harness/core/installed.h"
 #include "harness/core/lists.h"
 #include "harness/remedy/variables.h"
@@ -76,10 +77,14 @@ void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
   keys.distinct_words("on", part.on, node,
                       required("[variables](#variables) that name nodes, in this order"));
   keys.refuse_empty("on", "on: the list is empty");
+  keys.distinct_words("also_on", part.also_on, node, "further ones, where the cluster has them");
   keys.text("script", part.script, yaml::plain_name(), required("a file in this folder"));
   keys.words("packages", part.packages,
              yaml::like("^[a-z0-9][a-z0-9+.-]+$", " is no name of a Debian package"),
              "Debian packages, installed first");
+  keys.distinct_words("opens", part.opens, yaml::like("^[1-9][0-9]{0,4}$", " is no port"),
+                      "TCP ports of its nodes that may begin to answer from outside; any other "
+                      "rolls the step back");
   keys.texts("twin_copies", part.twin_copies, one_of(variable_names(), "variable"), node,
              "for a file that the owner has to bring: the variable with its path -> the node from "
              "which a twin takes it");
@@ -176,6 +181,10 @@ Status add_folders(const fs::path& root, std::map<std::string, fs::path>& folder
 }  // namespace
 }  // namespace remedy_file
 
+std::string RemedyPart::version() const {
+  return sha256_hex(text).substr(0, 12);
+}
+
 Result<Remedies> load_remedies(const std::filesystem::path& own) {
   using namespace remedy_file;
   const fs::path shipped = data_folder() / "remedies";
@@ -185,12 +194,13 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   std::vector<std::string> names;
   for (const auto& [name, folder] : folders) names.push_back(name);
   Remedies remedies;
-  ERNSTFALL_TRY(remedies.common, read_script(shipped / "common.sh"));
+  ERNSTFALL_TRY(remedies.common, with_its_files(shipped / "common.sh"));
   ERNSTFALL_TRY(remedies.pause_service, with_its_files(shipped / "pause-service.sh"));
   for (const std::string& name : names) {
     Remedy& remedy = remedies.all.emplace_back();
     remedy.name = name;
     remedy.folder = folders[name];
+    remedy.is_shipped = remedy.folder == shipped / name;
     const fs::path file = folders[name] / "remedy.yaml";
     ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
     ERNSTFALL_CHECK(yaml::read_keys(text, file, "the remedy", [&](Keys& keys) {

@@ -33,6 +33,10 @@ struct RemedyPart {
   Phrase unproven = {};
   bool stops_service = false;
   bool restarts_pod = false;
+  std::vector<std::string> also_on = {};  // after `on`, those of them that the cluster has
+  std::vector<std::string> opens = {};    // TCP ports of its nodes that may answer from outside
+
+  std::string version() const;  // a hash of its script, and of the files that this reads
 };
 
 // What has to change in the cluster file afterwards.
@@ -46,6 +50,7 @@ struct ClusterFileChange {
 struct Remedy {
   std::string name;  // of its folder
   std::filesystem::path folder;
+  bool is_shipped = false;
   int order = 50;
   Phrase title;
   Phrase change;  // what to do; reports, `assess` and `check` advise it in these words

@@ -1,49 +1,13 @@
-// step_script: one line for each command of the step, so that the owner can read what will happen.
+// step_script: what is special about one step, followed by take_step.sh, which all steps share.
 #include "harness/remedy/step_script.h"
 
+#include "embedded/remedy.h"
 #include "harness/core/lists.h"
 #include "harness/remote/ssh_settings.h"
 #include "harness/remote/sudo.h"
 
 namespace ernstfall {
 namespace {
-
-// A key travels through a variable and the shell's own printf, so it is in no file and no process list.
-constexpr std::string_view kStepFunctions = R"sh(
-failed() { printf '%s\n' "" "FAILED: $1" "$then_do" >&2; exit 1; }
-began_s=$(date +%s) number=0 stopped_s=
-tell() {
-  passed_s=$(($(date +%s) - began_s))
-  printf '[%d:%02d] %s\n' $((passed_s / 60)) $((passed_s % 60)) "$1" >&2
-}
-show_life() { # WHAT: every 15 s, as long as this script runs
-  ticks=0
-  while sleep 1 >/dev/null 2>&1 && kill -0 $$ 2>/dev/null; do
-    ticks=$((ticks + 1))
-    [ $((ticks % 15)) != 0 ] || tell "$1 is still running${stopped_s:+; the service has been down for $(($(date +%s) - stopped_s)) s}"
-  done
-}
-run() { # NODE FILE ACTION
-  number=$((number + 1))
-  tell "$number of $commands: $3 of $2 on $1"
-  show_life "$number of $commands" &
-  life=$!
-  on "$1" sh -s "$3" <"$here/$2"
-  ran=$?
-  { kill $life && wait $life; } 2>/dev/null
-  [ $ran = 0 ] || failed "$3 of $2 on $1"
-}
-service_stops() { stopped_s=$(date +%s); tell "stopping the service: users are cut off from now on"; }
-service_is_back() { tell "the service is back after $(($(date +%s) - stopped_s)) s"; stopped_s=; }
-copy_key() { # PATH FROM TO
-  key=$(on "$2" cat "$1" </dev/null) && printf '%s\n' "$key" | on "$3" install -D -m 600 /dev/stdin "$1" ||
-    failed "copying $1 from $2 to $3"
-}
-ask() { # NODE FILE
-  printf '%s: ' "$2"
-  on "$1" sh -s check <"$here/$2" || status=1
-}
-)sh";
 
 Argv way_to(const Node& node, const std::string& program) {
   if (node.power.kind == PowerConfig::Kind::lab)
@@ -58,53 +22,76 @@ Argv way_to(const Node& node, const std::string& program) {
   return argv;
 }
 
-std::string lines_of(const Step& step, bool undo) {
-  const std::vector<StepCommand> commands = step.commands(undo);
-  std::string lines = fmt::format("  commands={}\n", commands.size());
-  if (step.remedy.restarts_pod && !step.pause_service)
-    lines += "  tell \"a pod will restart, and users are cut off meanwhile\"\n";
-  bool only_prepares = !undo;
-  for (const auto& [script, action] : commands) {
-    const std::string_view what = action;
-    const bool is_pause = step.pause_service && script == &*step.pause_service;
-    if (what != "prepare" && std::exchange(only_prepares, false))
-      lines += fmt::format("  then_do=\"{}Roll back with: sh $0 undo\"\n",
-                           step.pause_service ? "The service may be stopped. " : "");
-    if (what == "apply" && !undo)
-      for (const auto& [path, from] : script->keys)
-        lines += "  " + shell_quote({"copy_key", path, from, script->node}) + "\n";
-    if (is_pause && what == "apply") lines += "  service_stops\n";
-    lines += "  " + shell_quote({"run", script->node, script->file, action}) + "\n";
-    if (is_pause && what == "undo") lines += "  service_is_back\n";
+std::string function_on(const Step& step, const Cluster& cluster, const std::string& program) {
+  const std::vector<StepScript> scripts = step.all_scripts();
+  std::string text = "on() { # NODE COMMAND...\n  node=$1\n  shift\n  case $node in\n";
+  for (const Node& node : cluster.nodes)
+    if (contains(scripts, &StepScript::node, node.name))
+      text += fmt::format("    {}) {} \"$@\" ;;\n", shell_quote_word(node.name),
+                          shell_quote(way_to(node, program)));
+  return text + "  esac\n}\n";
+}
+
+std::string function_each_part(const Step& step) {
+  std::string text = "each_part() { # FUNCTION: gets NODE FILE HAS-PACKAGES [KEY FROM-NODE]...\n";
+  for (const StepScript& script : step.scripts) {
+    Argv words{script.node, script.file, script.installs ? "yes" : "no"};
+    for (const auto& [path, from] : script.keys) words.insert(words.end(), {path, from});
+    text += "  \"$1\" " + shell_quote(words) + "\n";
   }
-  return lines + fmt::format("  tell \"the step is {}\"\n", undo ? "rolled back" : "taken");
+  return text + "}\n";
+}
+
+// Nobody knows yet which other steps will have been taken, so every possible entry is named.
+Argv entry_options(const Step& step, const Cluster& cluster, const Variables& variables) {
+  if (!cluster.service) return {};
+  const std::string& usual = cluster.service->resolve_address;
+  Argv options{"--entry=" + (usual.empty() ? kEntryByName : usual)};
+  if (!cluster.has_web_service()) return options;
+  const auto name_entry = [&options](const std::string& address, bool is_new) {
+    add_once(options, "--entry=" + address);
+    if (is_new) options.push_back("--new-entry=" + address);
+  };
+  for (const Node& node : cluster.nodes)
+    if (node.has_role("ingress")) name_entry(node.address, false);
+  const ClusterFileChange& change = step.remedy.cluster_file;
+  const std::string& moving = variables.at("service_address");
+  if (moving.empty()) return options;
+  if (variables.contains("second_ingress"))
+    name_entry(variables.at("second_ingress_address"), change.roles.contains("second_ingress"));
+  name_entry(moving, change.moves_address);
+  return options;
+}
+
+std::string function_prove(const Step& step, const Cluster& cluster, const Variables& variables,
+                           const std::string& program) {
+  Argv options = entry_options(step, cluster, variables);
+  options.push_back("--port=" + variables.at("service_port"));
+  options.push_back("--within=" + variables.at("served_within_s") + "s");
+  for (const StepScript& script : step.scripts)
+    for (const std::string& port : script.opens)
+      options.push_back(fmt::format("--opens={}:{}", script.node, port));
+  return fmt::format(
+      "prove() {{ # before|after|back FILE\n"
+      "  program={}\n"
+      "  [ -x \"$program\" ] || program=ernstfall\n"
+      "  \"$program\" prove-step \"$@\" --cluster \"$here/{}\" \\\n    {}\n}}\n",
+      shell_quote_word(program), kStepClusterFile, shell_quote(options));
 }
 
 }  // namespace
 
-std::string step_script(const Step& step, const Cluster& cluster, const std::string& program) {
-  std::string text = fmt::format(
+std::string step_script(const Step& step, const Cluster& cluster, const Variables& variables,
+                        const std::string& program) {
+  const StepScript pause = step.pause_service.value_or(StepScript());
+  return fmt::format(
       "{} On a machine that reaches the nodes: sh THIS-FILE apply|undo|check\n"
-      "set -u\nhere=$(dirname \"$0\")\n\non() {{ # NODE COMMAND...\n  node=$1\n  shift\n  case "
-      "$node in\n",
-      kScriptHead);
-  const std::vector<StepCommand> commands = step.commands(false);
-  for (const Node& node : cluster.nodes)
-    if (contains(
-            commands, [](const StepCommand& one) { return one.script->node; }, node.name))
-      text += fmt::format("    {}) {} \"$@\" ;;\n", shell_quote_word(node.name),
-                          shell_quote(way_to(node, program)));
-  text += fmt::format("  esac\n}}{}\napply() {{\n  then_do=\"Nothing was changed.\"\n{}}}\n",
-                      kStepFunctions, lines_of(step, false));
-  text +=
-      fmt::format("\nundo() {{\n  then_do=\"{}Mend that, then once more: sh $0 undo\"\n{}}}\n",
-                  step.pause_service ? "The service may be stopped. " : "", lines_of(step, true));
-  text += "\ncheck() {\n  status=0\n";
-  for (const StepScript& script : step.scripts)
-    text += "  " + shell_quote({"ask", script.node, script.file}) + "\n";
-  return text +
-         "  return $status\n}\n\ncase ${1:-} in\n  apply | undo | check) \"$1\" ;;\n  *) echo "
-         "\"usage: sh $0 apply|undo|check\" >&2; exit 64 ;;\nesac\n";
+      "set -u\nhere=$(dirname \"$0\")\nremedy={} restarts_pod={} pause_node={} pause_file={}\n"
+      "\n{}\n{}\n{}\n{}",
+      kScriptHead, shell_quote_word(step.remedy.name), step.remedy.restarts_pod,
+      shell_quote_word(pause.node), shell_quote_word(pause.file),
+      function_on(step, cluster, program), function_each_part(step),
+      function_prove(step, cluster, variables, program), embedded::take_step_sh);
 }
 
 }  // namespace ernstfall

@@ -7,7 +7,12 @@ namespace ernstfall {
 
 inline constexpr const char* kStepScriptFile = "step.sh";
 
-// `program` is this one, by which the nodes of a lab are reached.
-std::string step_script(const Step& step, const Cluster& cluster, const std::string& program);
+inline constexpr const char* kStepClusterFile = "cluster.yaml";
+// In place of an entry's address: wherever DNS leads the service's name.
+inline constexpr const char* kEntryByName = "dns";
+
+// `cluster` is the one before any step of the plan. `program` is this one, which proves the step.
+std::string step_script(const Step& step, const Cluster& cluster, const Variables& variables,
+                        const std::string& program);
 
 }  // namespace ernstfall

@@ -21,6 +21,7 @@ std::string whole_script(const Remedy& remedy, const RemedyPart& part, const std
   };
   set("remedy", remedy.name);
   set("part", part.script);
+  set("part_version", (remedy.is_shipped ? "" : kOwnVersion) + part.version());
   set("node", node);
   set("packages", join(part.packages, " "));
   std::vector<std::string> unset;
@@ -73,21 +74,9 @@ Remedy with_parts_that_apply(Remedy remedy, const Variables& variables) {
 
 }  // namespace
 
-std::vector<StepCommand> Step::commands(bool undo) const {
-  std::vector<StepCommand> all;
-  for (const StepScript& script : scripts)
-    all.insert(undo ? all.begin() : all.end(), {&script, undo ? "undo" : "apply"});
-  if (pause_service) {
-    all.insert(all.begin(), {&*pause_service, "apply"});
-    all.push_back({&*pause_service, "undo"});
-  }
-  if (undo) return all;
-  // Every node refuses what it must before the first one changes, and before users are cut off.
-  std::vector<StepCommand> first;
-  for (const StepScript& script : scripts) first.push_back({&script, "prepare"});
-  for (const StepScript& script : scripts)
-    if (pause_service && script.installs) first.push_back({&script, "install"});
-  all.insert(all.begin(), first.begin(), first.end());
+std::vector<StepScript> Step::all_scripts() const {
+  std::vector<StepScript> all = scripts;
+  if (pause_service) all.push_back(*pause_service);
   return all;
 }
 
@@ -122,12 +111,15 @@ Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& 
       if (variables.contains(from) && variables.at(from) != node)
         made.keys[fmt::format("/var/lib/ernstfall-remedies/{}/keys/{}", remedy.name, name)] =
             variables.at(from);
+    made.opens = part.opens;
     made.installs = !part.packages.empty();
     return made;
   };
   for (const RemedyPart& part : remedy.parts)
-    for (const std::string& on : part.on)
-      step.scripts.push_back(script(part, on, step.scripts.size() + 1));
+    for (const auto* nodes : {&part.on, &part.also_on})
+      for (const std::string& on : *nodes)
+        if (variables.contains(on))
+          step.scripts.push_back(script(part, on, step.scripts.size() + 1));
   if (remedy.stops_service) step.pause_service = script(pause, "manager", 0);
   return step;
 }

@@ -9,6 +9,9 @@ namespace ernstfall {
 
 inline constexpr std::string_view kScriptHead = "#!/bin/sh\n# A step of `ernstfall plan`.";
 
+// Begins the version of a remedy that is not shipped, which `check` cannot compare with anything.
+inline constexpr const char* kOwnVersion = "own-";
+
 // Called as `sh FILE apply|undo|check`, as root on its node.
 struct StepScript {
   std::string node;
@@ -18,10 +21,7 @@ struct StepScript {
   std::map<std::string, std::string> keys =
       {};  // before `apply`: path -> the other node that has made it
   bool installs = false;
-};
-struct StepCommand {
-  const StepScript* script;
-  const char* action;
+  std::vector<std::string> opens = {};
 };
 
 struct Step {
@@ -33,7 +33,7 @@ struct Step {
   std::optional<StepScript> pause_service;
 
   bool fits() const { return lacks.empty() && excluded_by.empty(); }
-  std::vector<StepCommand> commands(bool undo) const;  // in order
+  std::vector<StepScript> all_scripts() const;  // with pause_service
 };
 
 Step fit_remedy(const Remedy& whole, const Remedies& remedies, const Variables& variables);

@@ -166,6 +166,14 @@ constexpr std::array kOthers{
     Variable{"service_port", "where the nodes with data answer, with or without TLS: 9200",
              [](C, V) { return Value("9200"); }},
     Variable{
+        "try_ports",
+        "`yes`: a step refuses if a port that it needs is silent. Set `no` if your nodes never "
+        "answer on a closed port, even on one that the firewall allows",
+        [](C, V) { return Value("yes"); }, false, "yes no"},
+    Variable{"served_within_s",
+             "a step rolls itself back unless users are served this soon after it: 180",
+             [](C, V) { return Value("180"); }},
+    Variable{
         "certificate",
         "the service's certificate and key on the second ingress: `/etc/ssl/cloud/ingress.pem`",
         [](C, V) { return Value("/etc/ssl/cloud/ingress.pem"); }},
@@ -292,6 +300,8 @@ Result<Variables> variables_of(const Cluster& cluster, const Variables& set,
   if (const std::string& address = known["service_address"];
       !address.empty() && !is_ip_address(address))
     return fail(Errc::usage, "--set service_address={}: expected an IP address", address);
+  if (const std::string& time = known["served_within_s"]; parse_number<int>(time).value_or(0) < 1)
+    return fail(Errc::usage, "--set served_within_s={}: expected a number of seconds", time);
   return known;
 }
 

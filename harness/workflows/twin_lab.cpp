@@ -6,8 +6,10 @@
 #include <algorithm>
 #include <cmath>
 
+#include "embedded/workflows.h"
 #include "harness/core/files.h"
 #include "harness/core/json.h"
+#include "harness/inject/ask_sections.h"
 #include "harness/inject/executor.h"
 #include "harness/launch/cluster_option.h"
 #include "harness/launch/signals.h"
@@ -90,10 +92,13 @@ Status print_twin(const std::filesystem::path& cluster_file) {
   ERNSTFALL_TRY(const auto versions, ask_versions(*nodes, stop));
   const Result<UserPath> path = facts.path();
   if (!path && path.error().code != Errc::unsupported) return tl::unexpected(path.error());
-  ERNSTFALL_TRY(
-      const Topology lab,
-      twin_of(cluster, facts.drbd, versions, programs_in_environment(),
-              kubernetes_timeouts(*nodes, facts, versions, stop), path.value_or(UserPath())));
+  ERNSTFALL_TRY(Topology lab, twin_of(cluster, facts.drbd, versions, programs_in_environment(),
+                                      kubernetes_timeouts(*nodes, facts, versions, stop),
+                                      path.value_or(UserPath())));
+  for (std::size_t i = 0; i < cluster.nodes.size(); ++i)
+    copy_hardening(ask_sections(*nodes, cluster.nodes[i].name, embedded::hardening_sh, {},
+                                Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop),
+                   i, lab);
   fmt::print("{}", topology_text(lab));
   return {};
 }

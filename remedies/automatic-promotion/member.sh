@@ -7,11 +7,12 @@
 
 in_place() { is_running pacemaker.service && systemctl -q is-active sbd.service && ! is_outdated; }
 is_outdated() { [ -e "$kept/units" ] && ! { [ -e /usr/local/sbin/fail-back ] && has_current_third_vote; }; }
+# Corosync has to restart for its new settings, which it cannot do below Pacemaker.
+needs_rollback() { is_outdated; }
 corosync_has_both_nodes() { corosync-quorumtool -s | grep -qx 'Nodes: *2'; }
 
 can_apply() {
   grep -q '^version: 8' /proc/drbd || does_not_fit "this step is for DRBD 8.4; with DRBD 9, use its quorum and drbd-reactor"
-  ! is_outdated || die "an earlier version of this step is in place; roll it back first"
   has_current_third_vote && corosync-qdevice-tool -s >/dev/null || die "the step third-vote comes first"
   [ "$action" != prepare ] || within 60 corosync_has_both_nodes
   can_hand_over
@@ -48,9 +49,21 @@ TimeoutStartSec=infinity
 END
   put /usr/local/sbin/move-primary 755 <move-primary
   put_failback "/usr/local/sbin/move-primary $resource $(host_name_of "$primary")"
+  put /etc/systemd/system/pod-volumes.service <<END
+[Unit]
+Description=When stopped, keeps pods from starting without $volume
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=-/usr/local/sbin/pod-volumes starting $volume
+ExecStop=-/usr/local/sbin/pod-volumes stopping $volume
+END
+  on_revert "/usr/local/sbin/pod-volumes starting $volume"
+  spare_from_needrestart pacemaker corosync sbd
   systemctl daemon-reload
   systemctl -q enable sbd.service pacemaker.service
-  systemctl stop corosync.service
+  changes_live || systemctl stop corosync.service
   systemctl start corosync-qdevice.service
   systemctl start --no-block pacemaker.service
 }

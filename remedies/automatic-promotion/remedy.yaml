@@ -22,11 +22,16 @@ unproven:
   de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume, third-vote]
 unless: [tiebreaker]
-proven_by: [isolate-prod, isolate-mirror, sweep-home-link]
+proven_by: [isolate-prod, isolate-mirror, sweep-home-link, sweep-prod, sweep-third-member]
 also_changes: [kill-prod, freeze-prod, power-cycle-prod, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 stops_service: true
 parts:
-  - {on: [primary, standby], script: member.sh, packages: [pacemaker, pacemaker-cli-utils, resource-agents, sbd, psmisc]}
+  - on: [primary, standby]
+    script: member.sh
+    packages: [pacemaker, pacemaker-cli-utils, resource-agents, sbd, psmisc]
+    cost:
+      en: needrestart leaves Pacemaker, Corosync and SBD alone, so they keep old libraries until you restart them.
+      de: needrestart lässt Pacemaker, Corosync und SBD in Ruhe; sie behalten alte Bibliotheken, bis Sie sie neu starten.
   - {on: [primary], script: resources.sh}
 cluster_file:
   # Promoting by hand would now work against Pacemaker.

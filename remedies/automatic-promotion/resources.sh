@@ -4,17 +4,19 @@
 . ../network.sh
 
 is_configured() { cibadmin --query --xpath '//clone[@id="pair"]' >/dev/null 2>&1; }
-in_place() { is_configured && { mountpoint -q "$volume" || crm_resource --locate -r files 2>&1 | grep -q 'running on'; }; }
+holds_pods() { cibadmin --query --xpath '//primitive[@id="pod-volumes"]' >/dev/null 2>&1; }
+is_outdated() { is_configured && ! holds_pods; }
+changes_live() { is_configured; }
+in_place() { holds_pods && { mountpoint -q "$volume" || crm_resource --locate -r files 2>&1 | grep -q 'running on'; }; }
 both_joined() { [ "$(cibadmin --query --scope status | grep -c 'join="member"')" = 2 ]; }
 
 # The way back erases Pacemaker's whole configuration.
 can_apply() {
-  ! grep -s '<primitive' /var/lib/pacemaker/cib/cib.xml | grep -qvE 'id="(replica|files|free-volume)"' ||
+  ! grep -s '<primitive' /var/lib/pacemaker/cib/cib.xml | grep -qvE 'id="(replica|files|free-volume|pod-volumes)"' ||
     die "Pacemaker has other resources here"
 }
 
-apply() {
-  within 180 both_joined
+add_volume() {
   # A node that is cut off waits 7 s for the witness, SBD notices within 4 s, and the watchdog takes 7 s.
   crm_attribute --name stonith-watchdog-timeout --update 20s
   # A node that boots slowly can join in time to hear that it was fenced. Pacemaker would stop there, and so would the replication.
@@ -88,6 +90,39 @@ apply() {
   </constraints>
 </configuration>
 END
+}
+
+# The Filesystem agent also unmounts what the kubelet has mounted, so this unit stops before it.
+add_pod_volumes() {
+  cibadmin --modify --scope configuration --xml-pipe <<END
+<configuration>
+  <resources>
+    <primitive id="pod-volumes" class="systemd" type="pod-volumes">
+      <operations>
+        <op id="pods-start" name="start" interval="0" timeout="60s"/>
+        <op id="pods-stop" name="stop" interval="0" timeout="60s"/>
+      </operations>
+    </primitive>
+  </resources>
+  <constraints>
+    <rsc_colocation id="pods-with-files" score="INFINITY" rsc="pod-volumes" with-rsc="files"/>
+    <rsc_order id="pods-after-files" first="files" then="pod-volumes"/>
+  </constraints>
+</configuration>
+END
+}
+
+remove_pod_volumes() {
+  cibadmin --delete-all --force --xpath \
+    '//configuration//*[@id="pod-volumes" or @rsc="pod-volumes" or @then="pod-volumes"]'
+  crm_resource --wait --timeout 60s
+}
+
+apply() {
+  within 180 both_joined
+  is_configured || add_volume
+  holds_pods || on_revert remove_pod_volumes
+  add_pod_volumes
 }
 
 undo() {

@@ -3,15 +3,14 @@
 
 . ../network.sh
 . ../hand-over.sh
+. ./options.sh
 
 snippet=/etc/drbd-reactor.d/$resource.toml
-is_outdated() { [ -e "$kept/units" ] && [ ! -e /usr/local/sbin/fail-back ]; }
-in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml && ! is_outdated; }
+in_place() { is_running drbd-reactor.service && grep -qs "promoter.resources.$resource" /etc/drbd-reactor.d/*.toml; }
 
 can_apply() {
   need_debian
   command -v drbd-reactor >/dev/null || die "drbd-reactor is not installed"
-  ! is_outdated || die "an earlier version of this step is in place; roll it back first"
   dpkg --compare-versions "$(drbd-reactor --version | cut -d ' ' -f 2)" ge 1.9 || die "drbd-reactor before 1.9 always fails back by itself"
   [ $(($(drbdadm --version | sed -n 's/^DRBDADM_VERSION_CODE=//p'))) -ge $((0x091d00)) ] || die "drbd-reactor needs drbd-utils 9.29 or later"
   drbdadm dump "$resource" | grep -qw "$tiebreaker" || die "$tiebreaker is no member of $resource"
@@ -26,12 +25,7 @@ apply() {
     printf %s "$needed" | start_after "$unit"
   done
   hand_over
-  set_drbd_option options auto-promote no
-  # Writes that wait for a quorum would keep the volume from being unmounted.
-  set_drbd_option options on-no-quorum io-error
-  set_drbd_option options on-no-data-accessible io-error
-  set_drbd_option options on-suspended-primary-outdated force-secondary
-  set_drbd_option net rr-conflict retry-connect
+  set_promoter_options
   put /usr/local/sbin/feed-watchdog 755 <feed-watchdog
   put /etc/systemd/system/feed-watchdog.service <<END
 [Unit]
@@ -42,7 +36,9 @@ ExecStart=/usr/local/sbin/feed-watchdog $watchdog
 CPUWeight=1000
 END
   files="device=$(drbdadm sh-dev "$resource") directory=$volume fstype=$(systemctl show -p Type --value "$mount_unit")"
-  options=$(systemctl show -p Options --value "$mount_unit")
+  # While the volume is mounted, systemd shows the kernel's options and not those of the owner.
+  options=$(sed -n 's/^start = .* options=\([^"]*\).*/\1/p' "$snippet" 2>/dev/null || true)
+  [ -n "$options" ] || options=$(systemctl show -p Options --value "$mount_unit")
   put "$snippet" <<END
 [[promoter]]
 [promoter.resources.$resource]
@@ -63,10 +59,14 @@ END
 # A stop would also end a check of the file system that is under way, and so leave this unit failed.
 [Service]
 KillMode=mixed
+# The agent also unmounts what the kubelet has mounted for pods.
+ExecStartPre=-/usr/local/sbin/pod-volumes starting $volume
+ExecStop=-/usr/local/sbin/pod-volumes stopping $volume
 END
   put_failback "drbd-reactorctl evict $resource"
   systemctl daemon-reload
   start_unit drbd-reactor.service
+  spare_from_needrestart feed-watchdog ocf.rs
 }
 
 undo() {

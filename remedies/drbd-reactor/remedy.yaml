@@ -26,11 +26,17 @@ unproven:
   en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
   de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume]
-proven_by: [isolate-prod, freeze-prod, sweep-home-link]
+proven_by: [isolate-prod, freeze-prod, sweep-home-link, sweep-prod, sweep-third-member]
 also_changes: [kill-prod, power-cycle-prod, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
 stops_service: true
 parts:
-  - {on: [primary, standby], script: promoter.sh, packages: [resource-agents, psmisc]}
+  - {on: [tiebreaker], script: tiebreaker.sh}
+  - on: [primary, standby]
+    script: promoter.sh
+    packages: [resource-agents, psmisc]
+    cost:
+      en: needrestart leaves the units that hold the volume alone, so they keep old libraries until the next failover or reboot.
+      de: needrestart lässt die Units in Ruhe, die das Volume halten; sie behalten alte Bibliotheken bis zum nächsten Failover oder Neustart.
 cluster_file:
   # Promoting by hand would now work against the promoter.
   runbook:

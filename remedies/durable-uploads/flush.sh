@@ -3,9 +3,9 @@
 # It runs on both nodes with data and changes nothing in Kubernetes, so neither a failover nor an upgrade of a chart gets past it.
 
 . ./plain-http.sh
+. ./scan.sh
 
 folder=/etc/flush-proxy
-proxy_port=19200
 our_units="flush-rules.service flush-volume.service flush-proxy.service"
 
 # The proxy answers this itself while the service is elsewhere.
@@ -14,7 +14,22 @@ is_redirected() {
 }
 in_place() {
   for unit in $our_units; do is_running "$unit" || return; done
-  is_redirected
+  grep -qF "{ $(cat "$keys/cluster-addresses") }" $folder/settings.nft && is_redirected
+}
+changes_live() { is_renewal; }
+
+# Docker applies these rules to what it forwards, and connections to the proxy are not forwarded.
+need_no_docker_rules() {
+  [ -z "${pods:-}" ] || return 0
+  rules=$(iptables-save 2>/dev/null | grep -e '^-A DOCKER-USER' -e "^-A DOCKER .*--dport $service_port .*DNAT" || true)
+  case $rules in *DNAT*) ;; *) return 0 ;; esac
+  ! printf '%s\n' "$rules" | grep '^-A DOCKER-USER' | grep -qvx -- '-A DOCKER-USER -j RETURN' ||
+    die "the flush proxy would get past the rules in DOCKER-USER; move them to the input chain" \
+      "for port $proxy_port, $otherwise"
+}
+still_holds() {
+  need_no_postprocessing
+  need_no_docker_rules
 }
 
 # The chains of Kubernetes and Docker are no firewall of the owner's.
@@ -26,9 +41,10 @@ firewall_names() { # PORT
 can_apply() {
   case $(uname -m) in x86_64 | aarch64) ;; *) die "expected x86_64 or aarch64, found $(uname -m); $otherwise" ;; esac
   dpkg --compare-versions "$(uname -r)" ge 5.15 || die "Linux $(uname -r) hides some errors of a flush; install 5.15 or later, $otherwise"
-  ! command -v nft >/dev/null || echo 'table ip flush_proxy { chain try { fib daddr type local; }; }' | nft --check --file - 2>/dev/null ||
+  ! command -v nft >/dev/null || echo 'table ip flush_proxy { chain try { fib daddr type local socket wildcard 1; }; }' | nft --check --file - 2>/dev/null ||
     die "this kernel's nftables cannot redirect connections; $otherwise"
-  systemctl -q is-active flush-proxy.service || ! ss -Hltn sport = $proxy_port | grep -q . || die "port $proxy_port is in use; free it, $otherwise"
+  still_holds
+  is_active flush-proxy.service || ! ss -Hltn sport = $proxy_port | grep -q . || die "port $proxy_port is in use; free it, $otherwise"
   # At `apply` the service is stopped already.
   [ ! -d $folder ] && [ "$action" != apply ] || return 0
   ! firewall_names "$service_port" || firewall_names $proxy_port ||
@@ -42,12 +58,20 @@ put_proxy_unit() { # NAME DESCRIPTION; the lines of its section [Service] on sta
   put_unit "$1" "$2" 200ms After=nftables.service "Before=k3s.service k3s-agent.service $(service_units)" StartLimitIntervalSec=0
 }
 
+# A pod's hostPort has no listener, so the rules let the cluster's ingresses through by address.
+own_nodes() {
+  for address in 127.0.0.1 ${pods:+${ingress_address:-} ${second_ingress_address:-}}; do
+    getent ahostsv4 "$address" || true
+  done | cut -d ' ' -f 1 | sort -u | paste -s -d ,
+}
+
 put_rules() {
   # The kubelet runs as root, and its probes must reach the pod itself.
   put $folder/settings.nft <<END
 define port = $service_port
 define proxy_port = $proxy_port
 define exempt_users = { $(id -u flush-proxy)$([ -z "${pods:-}" ] || echo ", 0") }
+define own_nodes = { $(own_nodes) }
 define cluster_addresses = { $(cat "$keys/cluster-addresses") }
 END
   put $folder/rules.nft <rules.nft
@@ -76,6 +100,7 @@ User=flush-proxy
 NoNewPrivileges=yes
 LimitNOFILE=16384
 Environment=FLUSH_NODE=$node FLUSH_FOLDER=$folder FLUSH_PORT=$proxy_port FLUSH_SOCKET=/run/flush-volume/socket FLUSH_TIMEOUT_S=120
+Environment=FLUSH_SILENT_STREAM=15m
 ExecStart=/usr/sbin/haproxy -db -f $folder/haproxy.cfg
 SuccessExitStatus=143
 END
@@ -85,6 +110,7 @@ END
   systemctl daemon-reload
   # shellcheck disable=SC2086 # a list
   start_unit $our_units
+  spare_from_needrestart flush-proxy flush-volume
 }
 
 undo() {

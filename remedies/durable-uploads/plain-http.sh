@@ -1,6 +1,8 @@
 # shellcheck shell=sh
 # The flush proxy reads the service's answers, so they must come without TLS.
 
+# shellcheck disable=SC2034 # for the scripts that read this file
+proxy_port=19200
 otherwise="or use mount options with: ernstfall plan --set durable_by=mount"
 
 need_plain_http() { # WHO ADDRESS...: one of the addresses must answer

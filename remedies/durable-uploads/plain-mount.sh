@@ -4,12 +4,17 @@
 . ./remount.sh
 
 in_place() { [ ! -e "$drop_in" ]; }
-can_apply() { can_mount_again; }
+changes_live() { in_place; }
+can_apply() { changes_live || can_mount_again; }
 
 apply() {
+  ! changes_live || return 0
   unmount
-  keep "$drop_in"
-  rm "$drop_in"
+  # The record of the options goes with them, and comes back with them.
+  for gone in "$drop_in" "${kept%/*}/mount.sh/version" "${kept%/*}/mount.sh/script"; do
+    keep "$gone"
+    rm -f "$gone"
+  done
   mount_again
 }
 

@@ -22,8 +22,14 @@ parts:
     packages: [haproxy, nftables, curl]
     keys: {cluster-addresses: manager}
     cost:
-      en: All requests pass one more proxy, and those that change data wait for one flush of the volume.
-      de: Alle Anfragen passieren einen weiteren Proxy, und solche, die Daten ändern, warten auf ein Schreiben des Volumes.
+      en: >-
+        All requests pass one more proxy, and those that change data wait for one flush of the volume.
+        If that takes over 10 s, as when the standby's line drops, Collabora reports a failed save although the file is stored.
+        needrestart leaves the proxy alone, so restart flush-proxy yourself after a security update.
+      de: >-
+        Alle Anfragen passieren einen weiteren Proxy, und solche, die Daten ändern, warten auf ein Schreiben des Volumes.
+        Dauert das über 10 s, etwa wenn die Leitung des Standby ausfällt, meldet Collabora einen Fehler beim Speichern, obwohl die Datei gespeichert ist.
+        needrestart lässt den Proxy in Ruhe; starten Sie flush-proxy nach einem Sicherheitsupdate selbst neu.
     before:
       en: >-
         The service must answer without TLS on port 9200 (or --set service_port=PORT). Its connections will come from its own node,
@@ -45,4 +51,8 @@ parts:
       de: >-
         Mit Mount-Optionen und OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
         --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
-  - {on: [manager], script: service.sh}
+  - on: [manager]
+    script: service.sh
+    cost:
+      en: OpenCloud's activity list omits uploads. Its virus scan and content policies could block no file, so the step refuses where they are on.
+      de: In OpenClouds Aktivitäten fehlen Uploads. Virenscan und Inhaltsrichtlinien könnten keine Datei sperren, daher lehnt der Schritt ab, wo sie aktiv sind.

@@ -3,6 +3,7 @@
 
 in_place() { [ "$(drbd_option ping-int)" -le 3 ]; }
 can_apply() { can_adjust; }
+still_holds() { need_drbd_options; }
 
 apply() {
   set_drbd_option net ping-int 3

@@ -11,4 +11,4 @@ cost:
 proven_by: [isolate-mirror]
 also_changes: [sweep-home-link]
 parts:
-  - {on: [standby, primary], script: drbd.sh}
+  - {on: [standby, primary], also_on: [tiebreaker], script: drbd.sh}

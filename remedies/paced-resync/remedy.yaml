@@ -11,4 +11,9 @@ cost:
 proven_by: [reboot-mirror]
 also_changes: [kill-prod-attended]
 parts:
-  - {on: [standby, primary], script: drbd.sh}
+  - on: [standby, primary]
+    also_on: [tiebreaker]
+    script: drbd.sh
+    cost:
+      en: The activity log shrinks to what that rate sends in nine minutes, which slows widely scattered writes.
+      de: Das Activity Log schrumpft auf das, was diese Rate in neun Minuten sendet; weit verstreute Schreibvorgänge werden langsamer.

@@ -13,6 +13,7 @@ apply() {
   mkdir -p "$kept"
   [ -s "$kept/sysctls" ] || sysctl vm.dirty_ratio vm.dirty_bytes vm.dirty_background_ratio vm.dirty_background_bytes | grep -v ' = 0$' >"$kept/sysctls"
   printf 'vm.dirty_bytes = %s\nvm.dirty_background_bytes = %s\n' $bytes $((bytes / 2)) | put $settings
+  on_revert "[ ! -e $settings ] || sysctl -q -p $settings"
   sysctl -q -p $settings
 }
 

@@ -4,10 +4,20 @@
 . ../workloads.sh
 
 of_pod() { kube get "$workload" -o "jsonpath={.spec.template.spec.$1}"; } # FIELD
-is_pinned() { of_pod nodeSelector | grep -q kubernetes.io/hostname; }
+selects_volume() {
+  case $(of_pod nodeSelector) in *kubernetes.io/hostname*) false ;; *'"volume":"cloud"'*) ;; *) false ;; esac
+}
 is_outdated() { grep -qs -- --watch-only /usr/local/sbin/pod-mover; }
-follows_volume() { is_cron_job || { of_pod tolerations | grep -q node.kubernetes.io/unreachable && ! is_pinned; }; }
+follows_volume() { is_cron_job || { of_pod tolerations | grep -q node.kubernetes.io/unreachable && selects_volume; }; }
 in_place() { is_running pod-mover.service && all_workloads follows_volume && ! is_outdated; }
+
+need_label() {
+  ! is_cron_job || return 0
+  label=$(of_pod nodeSelector.volume)
+  [ "$label" = cloud ] ||
+    die "$workload has lost its nodeSelector volume=cloud; add it to its source, or take the step again"
+}
+still_holds() { each_workload need_label; }
 
 rules_standby_out() { # NODE-AFFINITY
   case $1 in *\"$standby\"* | *\"$standby.*) false ;; *kubernetes.io/hostname* | *metadata.name*) ;; *) false ;; esac
@@ -49,6 +59,11 @@ let_follow() {
   find_rollback
   [ ! -s "$kept/revision" ] || rollback_from_revision
   [ -e "$rollback" ] || rollback_patch "$(of_pod nodeSelector)" "$(of_pod tolerations)" >"$rollback"
+  if is_renewal; then
+    ! follows_volume || return 0
+    rollback_patch "$(of_pod nodeSelector)" "$(of_pod tolerations)" >"$attempt/${rollback##*/}"
+    on_revert "kube -n $namespace patch $workload --type json --patch-file $attempt/${rollback##*/}"
+  fi
   stays='"operator": "Exists", "effect": "NoExecute"'
   # Of two tolerations for one taint, the one with a time would count.
   own=$(of_pod tolerations | sed -E 's/^\[//; s/\]$//; s#\{[^}]*node.kubernetes.io/(unreachable|not-ready)[^}]*\},?##g; s/,$//')

@@ -2,6 +2,7 @@
 # The address belongs to the first ingress, unless that is lost, or only the second one reaches the service.
 
 . ../network.sh
+. ../firewall.sh
 . keepalived.sh
 
 is_outdated() { is_ours && ! grep -q auth_type $config; }
@@ -21,17 +22,30 @@ can_apply() {
   case $(device_to "$peer") in tailscale*) die "Tailscale does not carry VRRP, so both would hold the address; name other addresses with: ernstfall plan --set $variable=ADDRESS" ;; esac
 }
 
+# An ingress that cannot hear the other would hold the address too. Nothing answers this protocol,
+# so it can be tried only once the first ingress sends.
+need_to_hear_peer() {
+  timeout 60 perl -MSocket -e '
+    socket(my $ah, AF_INET, SOCK_RAW, 51) or die "$!\n";
+    connect($ah, sockaddr_in(0, inet_aton(shift))) && sysread($ah, $_, 1) or die "$!\n"' "$peer" ||
+    refuse_for_firewall "$node does not hear the VRRP of $ingress, which must pass both ways" \
+      "proto ah from $(numeric "$peer")" "ip saddr $(numeric "$peer") ip protocol ah"
+}
+
 # keepalived uses eight characters at most.
 random_password() { head -c 6 /dev/urandom | base64; }
 
 apply() {
   [ "$node" != "$ingress" ] || make_key password random_password
   need_key password
+  [ "$node" = "$ingress" ] || is_renewal || need_to_hear_peer
   # A control node that has just booted is too busy to serve users well.
   is_up=/bin/true
   [ "$node" != "${control:-}" ] || ! is_enabled k3s.service || is_up='/bin/systemctl -q is-active k3s.service'
+  restore_ports=/usr/local/sbin/restore-host-ports
+  [ -x $restore_ports ] || restore_ports=/bin/true
   # The owner writes into this one.
-  [ -e /etc/keepalived/address-is-here ] || put /etc/keepalived/address-is-here 755 <<END
+  [ -e /etc/keepalived/address-is-here ] || put_editable /etc/keepalived/address-is-here 755 <<END
 #!/bin/sh
 # Runs when $service_address has come to this node. One call from here cannot keep a hoster's route right.
 END
@@ -64,6 +78,12 @@ vrrp_script is_connected {
   fall 2
   rise 1
 }
+# This one only repairs, and its weight decides nothing.
+vrrp_script has_ports {
+  script "$restore_ports"
+  interval 10
+  weight -1
+}
 vrrp_instance service {
   interface $(device_to "$peer")
   virtual_router_id 77
@@ -87,11 +107,13 @@ vrrp_instance service {
     serves
     is_up
     is_connected
+    has_ports
   }
   notify_master /etc/keepalived/address-is-here
 }
 END
   start_unit keepalived.service
+  spare_from_needrestart keepalived
 }
 
 undo() {

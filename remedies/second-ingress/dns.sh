@@ -42,12 +42,13 @@ can_apply() {
 apply() {
   put /usr/local/sbin/node-dns 755 <node-dns
   if names_first_ingress; then
+    has_moved=yes
     : >"$kept/moved-name"
     move_custom_name "$ingress_address" "$service_address"
   fi
   start_service node-dns "Keeps a CoreDNS on every node" /usr/local/sbin/node-dns
   within 420 is_local
-  [ ! -e "$kept/moved-name" ] || restart_original
+  [ -z "${has_moved:-}" ] || restart_original
 }
 
 undo() {

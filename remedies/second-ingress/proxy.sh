@@ -8,7 +8,7 @@ in_place() { is_running second-ingress.service && ! is_outdated && ss -Hltn spor
 
 # K3s' ServiceLB takes a port by DNAT, without a listener; so this connects.
 is_free() { # PORT
-  ss -Hltnp sport = "$1" | grep -q haproxy && systemctl -q is-active second-ingress.service && return
+  ss -Hltnp sport = "$1" | grep -q haproxy && is_active second-ingress.service && return
   ! ss -Hltn sport = "$1" | grep -q . && ! timeout 3 bash -c ': <>"/dev/tcp/$0/$1"' "$second_ingress_address" "$1" 2>/dev/null
 }
 
@@ -66,6 +66,7 @@ $redirect
   server $standby $standby_address:$service_port
 END
   start_service second-ingress "The second way in" "/usr/sbin/haproxy -W -db -f /etc/haproxy/second-ingress.cfg"
+  spare_from_needrestart second-ingress
 }
 
 undo() {

@@ -20,10 +20,11 @@ parts:
     script: proxy.sh
     when: {entry: haproxy}
     packages: [haproxy]
+    opens: [80, 443]
     twin_copies: {certificate: ingress}
     cost:
-      en: A second copy of the certificate to renew.
-      de: Eine zweite Kopie des Zertifikats, die erneuert werden muss.
+      en: A second copy of the certificate to renew. needrestart leaves this proxy alone, so restart second-ingress yourself after a security update.
+      de: Eine zweite Kopie des Zertifikats, die erneuert werden muss. needrestart lässt diesen Proxy in Ruhe; starten Sie second-ingress nach einem Sicherheitsupdate selbst neu.
     before:
       en: >-
         Put the certificate and its key on the second ingress, as one file (/etc/ssl/cloud/ingress.pem, or --set certificate=PATH), and keep its port 443 free.
@@ -36,8 +37,12 @@ parts:
     restarts_pod: true
     when: {entry: traefik}
     cost:
-      en: A second Traefik. An update of Traefik closes one ingress after the other for some seconds.
-      de: Ein zweiter Traefik. Ein Update von Traefik schließt einen Ingress nach dem anderen für einige Sekunden.
+      en: >-
+        A second Traefik. An update of Traefik closes one ingress after the other for some seconds, and a reload of a node's firewall closes that one.
+        Each Ingress names the address that moves, so external-dns will point its hosts there.
+      de: >-
+        Ein zweiter Traefik. Ein Update von Traefik schließt einen Ingress nach dem anderen für einige Sekunden, das Neuladen einer Firewall den auf ihrem Knoten.
+        Jeder Ingress nennt die Adresse, die umzieht; external-dns lässt seine Namen also dorthin zeigen.
     before:
       en: >-
         The second ingress must be a node of K3s, and the certificate must be in a Secret. Traefik takes ports 80 and 443 over from ServiceLB,
@@ -48,12 +53,15 @@ parts:
     unproven:
       en: Your Traefik's chart. The twin has no Helm controller, so there the step patches Traefik's objects instead.
       de: Das Chart Ihres Traefik. Der Zwilling hat keinen Helm-Controller, daher ändert der Schritt dort Traefiks Objekte direkt.
-  - {on: [ingress, second_ingress], script: port.sh, when: {entry: traefik}, packages: [curl]}
+  - {on: [ingress, second_ingress], script: port.sh, when: {entry: traefik}, packages: [curl, jq], opens: [80, 443]}
   - on: [ingress, second_ingress]
     script: address.sh
     when: {hoster: none}
     packages: [keepalived, curl, iputils-ping]
     keys: {password: ingress}
+    cost:
+      en: needrestart leaves keepalived alone.
+      de: needrestart lässt keepalived in Ruhe.
     unproven:
       en: >-
         A hoster's failover address. The twin moves its own by ARP. At a hoster other than netcup, /etc/keepalived/address-is-here has to call an API,

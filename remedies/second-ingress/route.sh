@@ -2,15 +2,16 @@
 # Both ingresses have the address for good. A keeper on each has the hoster route it there when only that one serves.
 
 . ../network.sh
+. ../firewall.sh
 . keepalived.sh
 
 hook=/usr/local/sbin/hoster-route
 settings=/etc/default/route-keeper
 
 if [ "$node" = "$ingress" ]; then
-  own=$ingress_address peer=$second_ingress_address variable=ingress_address
+  own=$ingress_address peer=$second_ingress_address peer_name=$second_ingress variable=ingress_address
 else
-  own=$second_ingress_address peer=$ingress_address variable=second_ingress_address
+  own=$second_ingress_address peer=$ingress_address peer_name=$ingress variable=second_ingress_address
 fi
 
 has_address() { ip -o address show dev lo | grep -qF " $service_address/"; }
@@ -39,6 +40,7 @@ can_apply() {
   command -v curl >/dev/null || die "install curl first"
   [ ! -e "$hoster_token" ] || [ -z "$(find -L "$hoster_token" -perm /077)" ] || die "others can read $hoster_token; run: chmod 600 $hoster_token"
   check_account
+  [ "$action" = apply ] || need_way_in "$peer_name" "$peer" tcp 443 "$(numeric "$own")"
   # Later the earlier parts of this step may be restarting the ingress.
   [ "$action" = apply ] || serves "$ingress_address" ||
     die "$ingress does not answer $health on port 443 of $ingress_address; each ingress must reach the other there"
@@ -59,6 +61,7 @@ apply() {
   within 120 serves "$own"
   within 120 serves "$peer"
   was_in_use=$(! has_address || echo yes)
+  [ -n "$was_in_use" ] || on_revert "! has_address || ip address delete $service_address/32 dev lo"
   settings_text | put $settings 644
   hook_text | put $hook 755
   put /usr/local/sbin/route-keeper 755 <route-keeper

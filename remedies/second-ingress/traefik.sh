@@ -6,6 +6,7 @@
 . k3s.sh
 
 own_config=$manifests/traefik-second-ingress.yaml
+names_address=--providers.kubernetesingress.ingressendpoint.ip=$service_address
 is_traefik=app.kubernetes.io/name=traefik
 
 find_member() { # NODE ADDRESS: its line of list_nodes
@@ -26,11 +27,22 @@ list_traefiks() {
     'jsonpath={range .items[*]}{.metadata.deletionTimestamp},{.spec.nodeName},{.spec.containers[*].ports[?(@.hostPort==443)].protocol},{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}' |
     awk -F , '$1 == "" {print $2, ($3 ~ /TCP/ ? "https" : "-"), $4}' | sort
 }
-in_place() {
+has_both_ports() {
   find_entries
   [ "$(list_traefiks | cut -d ' ' -f 1,2)" = "$(of_entries 1 | sed 's/$/ https/' | sort)" ]
 }
-both_serve() { [ "$(list_traefiks)" = "$(of_entries 1 | sed 's/$/ https True/' | sort)" ]; }
+# Traefik copies its Service's outside address into each Ingress, and a ClusterIP has none.
+publishes_service() {
+  api get pods --all-namespaces --selector $is_traefik --field-selector status.phase=Running \
+    -o 'jsonpath={.items[*].spec.containers[0].args}' | grep -qiF kubernetesingress.ingressendpoint.publishedservice
+}
+in_place() { has_both_ports && ! publishes_service; }
+is_outdated() { [ -s "$kept/workload" ] && [ ! -e "$kept/version" ]; }
+still_holds() {
+  ports=$(api get deployments,daemonsets --all-namespaces --selector $is_traefik -o 'jsonpath={..hostPort}')
+  case " $ports " in *' 443 '*) ;; *) die "Traefik has lost its hostPort 443; take the step again" ;; esac
+}
+both_serve() { ! publishes_service && [ "$(list_traefiks)" = "$(of_entries 1 | sed 's/$/ https True/' | sort)" ]; }
 
 find_traefik() { # sets home, its namespace, and workload and service
   found=$(api get deployments,daemonsets,services --all-namespaces --selector $is_traefik -o \
@@ -65,10 +77,17 @@ service:
   spec: {type: ClusterIP}
 ports:
 $(list_ports | awk '$1 !~ /-http3$/ {print "  " $1 ": {hostPort: " $2 "}"}')
+$(address_values)
+END
+}
+address_values() {
+  cat <<END
+providers: {kubernetesIngress: {publishedService: {enabled: false}}}
+additionalArguments: [$names_address]
 END
 }
 write_config() { # VALUES
-  put "$own_config" 600 <<END
+  put_editable "$own_config" 600 <<END
 # Traefik on both ingress nodes, from the step $remedy. You can add values of your own.
 apiVersion: helm.cattle.io/v1
 kind: HelmChartConfig
@@ -108,7 +127,12 @@ need_traefik_that_can_run_twice() {
 # A chart has one HelmChartConfig, and two files with it would overwrite each other.
 need_no_other_config() {
   [ -d $manifests ] || die "$manifests is missing; expected K3s with its usual data folder"
-  [ ! -e $own_config ] || return 0
+  if [ -e $own_config ]; then
+    ! publishes_service || ! grep -qE '^    (providers|additionalArguments):' $own_config ||
+      die "Merge these into your values in $own_config, and take the step again:
+$(address_values)"
+    return
+  fi
   theirs=$(grep -rlE 'kind"?: *"?HelmChartConfig' $manifests --include='*.yaml' --include='*.yml' --include='*.json' | xargs -r grep -lE 'name"?: *"?traefik"?( *$|[,}])' | head -n 1)
   [ -n "$theirs" ] || theirs=$(in_system get helmchartconfigs.helm.cattle.io traefik --ignore-not-found -o name)
   [ -z "$theirs" ] || die "Traefik has settings of yours in $theirs. Merge these into its valuesContent, remove any nodeSelector and externalTrafficPolicy there, and take the step again when Traefik runs on both nodes:
@@ -128,16 +152,18 @@ can_apply() {
 
 # A JSON patch that brings back what this step changes, and nothing else: the image may be newer by then.
 keep_rollback() { # NAME OBJECT PATH...
-  rollback=$kept/$1 object=$2 changes=
+  rollback=$1 object=$2 changes=
   shift 2
-  [ ! -s "$rollback" ] || return 0
+  [ ! -s "$kept/$rollback" ] || is_renewal || return 0
   for path; do
     before=$(field_of "$object" "{$(echo "$path" | sed 's|/0/|[0].|; s|/|.|g')}")
     case $before in [A-Z]*) before=\"$before\" ;; esac
     changes="${changes:+$changes,}{\"op\": \"add\", \"path\": \"$path\", \"value\": ${before:-null}}"
   done
   mkdir -p "$kept"
-  printf '[%s]\n' "$changes" >"$rollback"
+  [ -s "$kept/$rollback" ] || printf '[%s]\n' "$changes" >"$kept/$rollback"
+  ! is_renewal || printf '[%s]\n' "$changes" >"$attempt/$rollback"
+  on_revert "api -n $home patch $object --type json --patch-file $attempt/$rollback"
   sync
 }
 
@@ -147,6 +173,11 @@ with_host_ports() { # prints the container's ports that the Service has, as a pa
     /^ own/ {number[++n] = $2; protocol[n] = $3; name[n] = $4; next}
     {for (i = 1; i <= n; i++) if (protocol[i] == $3 && (name[i] == $4 || number[i] == $4)) host[i] = $2}
     END {for (i = 1; i <= n; i++) printf "%s{\"name\": \"%s\", \"containerPort\": %d, \"protocol\": \"%s\", \"hostPort\": %d}", (i > 1 ? "," : "["), name[i], number[i], protocol[i], host[i]; print "]"}'
+}
+with_argument() { # NEW: prints Traefik's arguments, with this one for the address in each Ingress
+  arguments=$(field_of "$workload" '{.spec.template.spec.containers[0].args}')
+  printf '%s\n' "${arguments:-[]}" |
+    sed -E "s#--providers.kubernetesingress.ingressendpoint.(publishedservice=[^\"]*|ip=$service_address)#$1#I"
 }
 patch_objects() {
   pod=/spec/template/spec
@@ -158,12 +189,15 @@ patch_objects() {
   tolerations=$(field_of "$workload" '{.spec.template.spec.tolerations}' |
     sed -E 's/^\[//; s/\]$//; s#\{[^}]*node.kubernetes.io/(unreachable|not-ready)[^}]*\},?##g; s/,$//')
   ports=$(with_host_ports)
+  arguments=$(with_argument "$names_address")
+  ! is_renewal || keep_rollback arguments "$workload" $pod/containers/0/args
   api --namespace "$home" patch "$workload" --type json --patch '['"${replicas:+{\"op\": \"add\", \"path\": \"$replicas\", \"value\": 2\},}"'
     {"op": "add", "path": "'$strategy'", "value": {"type": "RollingUpdate", "rollingUpdate": {"maxUnavailable": 1, "maxSurge": 0}}},
     {"op": "add", "path": "'$pod'/affinity", "value": {"nodeAffinity": '"$(node_affinity)"'}},
     {"op": "add", "path": "'$pod'/nodeSelector", "value": {}},
     {"op": "add", "path": "'$pod'/tolerations", "value": ['"${tolerations:+$tolerations,}"'
       {"key": "node.kubernetes.io/unreachable", '"$stays"'}, {"key": "node.kubernetes.io/not-ready", '"$stays"'}]},
+    {"op": "add", "path": "'$pod'/containers/0/args", "value": '"$arguments"'},
     {"op": "add", "path": "'$pod'/containers/0/ports", "value": '"$ports"'}]'
   api --namespace "$home" patch "$service" --type merge --patch '{"spec": {"type": "ClusterIP", "externalTrafficPolicy": null}}'
   printf '%s\n' "K3s' Helm controller does not manage this Traefik, so $workload and $service in $home were patched." \
@@ -171,12 +205,16 @@ patch_objects() {
 }
 
 apply() {
+  ! is_renewal || ! in_place || return 0
   find_entries
   find_traefik
   if ! has_helm_controller; then
     patch_objects
   elif [ ! -e $own_config ]; then
     write_config "$(chart_values)"
+  elif publishes_service; then
+    edit "$own_config" awk -v more="$(address_values | sed 's/^/    /; s/$/\\n/' | tr -d '\n')" \
+      '1; /^  valuesContent:/ {printf "%s", more}'
   fi
   # K3s' Helm job and the second Traefik may have to pull their images.
   within 420 both_serve
@@ -194,9 +232,11 @@ undo() {
     in_system delete --ignore-not-found helmchartconfigs.helm.cattle.io/traefik addons.k3s.cattle.io/traefik-second-ingress
   elif [ -s "$kept/workload" ]; then
     find_traefik
-    api --namespace "$home" patch "$workload" --type json --patch-file "$kept/workload"
+    arguments=$(with_argument "--providers.kubernetesingress.ingressendpoint.publishedservice=$home/${service#*/}")
+    api --namespace "$home" patch "$workload" --type json --patch "$(sed 's/]$/,/' "$kept/workload")"'
+      {"op": "add", "path": "/spec/template/spec/containers/0/args", "value": '"$arguments"'}]'
     [ ! -s "$kept/service" ] || api --namespace "$home" patch "$service" --type json --patch-file "$kept/service"
     within 420 api --namespace "$home" rollout status "$workload" --timeout=15s >/dev/null
-    rm -f "$kept/workload" "$kept/service"
+    rm -f "$kept/arguments" "$kept/workload" "$kept/service"
   fi
 }

@@ -10,4 +10,4 @@ cost:
   de: Schreibvorgänge, die sich über mehr als 1 GiB verteilen, werden langsamer, und ein Abgleich belegt mindestens 1 MiB/s der Leitung.
 proven_by: [power-cycle-prod]
 parts:
-  - {on: [standby, primary], script: drbd.sh}
+  - {on: [standby, primary], also_on: [tiebreaker], script: drbd.sh}

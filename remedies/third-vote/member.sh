@@ -2,22 +2,38 @@
 # Corosync tells each node with data whether it has two of the three votes.
 
 . ../network.sh
+. ../firewall.sh
 . ../vote-settings.sh
 
 in_place() { is_running corosync-qdevice.service && has_current_third_vote && corosync-qdevice-tool -s | grep -q 'State:.*Connected'; }
 is_outdated() { [ -e "$kept/before/etc/corosync/corosync.conf" ] && ! has_current_third_vote; }
 
+# With today's settings in place, a renewal leaves Corosync running.
+changes_live() { is_renewal && has_current_third_vote; }
+
+if [ "$node" = "$primary" ]; then
+  own=$primary_address peer=$standby peer_address=$standby_address variable=primary_address
+else
+  own=$standby_address peer=$primary peer_address=$primary_address variable=standby_address
+fi
+
 can_apply() {
   need_debian
   need_host_names
-  if [ "$node" = "$primary" ]; then need_own_address "$primary_address" primary_address; else need_own_address "$standby_address" standby_address; fi
+  need_own_address "$own" $variable
+  ! changes_live || return 0
   [ ! -e "${kept%/*/*}/automatic-promotion/member.sh/units" ] || die "roll back the step automatic-promotion first, and take it again afterwards"
   ! is_active pacemaker.service || die "Pacemaker runs here; add the vote to its corosync.conf by hand"
+  # A Corosync that runs already does not answer a stranger's packet.
+  [ "$action" != apply ] && is_stopped corosync.service || return 0
+  need_way_in "$witness" "$witness_address" tcp 5403 "$(numeric "$own")"
+  need_way_in "$peer" "$peer_address" udp 5405 "$(numeric "$own")"
 }
 
 random_key() { head -c 256 /dev/urandom | base64; }
 
 apply() {
+  stays_up=$(! changes_live || echo yes)
   tunnels=$(tunnel_units "$primary_address" "$standby_address" "$witness_address")
   [ "$node" != "$primary" ] || make_key authkey random_key
   need_key authkey
@@ -27,7 +43,7 @@ apply() {
     base64 -d "$keys/certificate" | tar -xzO $file | put /etc/corosync/qdevice/net/nssdb/$file 600
   done
   # Its package makes Corosync wait for it, and it would reset this node.
-  ! is_enabled sbd.service || systemctl -q disable sbd.service
+  [ -n "$stays_up" ] || ! is_enabled sbd.service || systemctl -q disable sbd.service
   put /etc/corosync/corosync.conf <<END
 totem {
   version: 2
@@ -90,7 +106,11 @@ Upholds=corosync-qdevice.service
 END
   printf %s "$tunnels" | start_after corosync.service
   systemctl daemon-reload
-  start_unit corosync.service corosync-qdevice.service
+  if [ -n "$stays_up" ]; then
+    systemctl -q enable --now corosync.service corosync-qdevice.service
+  else
+    start_unit corosync.service corosync-qdevice.service
+  fi
 }
 
 undo() {

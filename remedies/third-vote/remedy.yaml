@@ -18,7 +18,7 @@ before:
 unless: [tiebreaker]
 proven_by: [partition-prod-from-mirror]
 parts:
-  - {on: [witness], script: witness.sh, packages: [corosync-qnetd]}
+  - {on: [witness], script: witness.sh, packages: [corosync-qnetd], opens: [5403]}
   - on: [primary, standby]
     script: member.sh
     packages: [corosync, corosync-qdevice]

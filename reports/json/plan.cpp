@@ -53,6 +53,8 @@ OrderedJson of_step(const PlanStep& planned) {
           {"state", step_state_name(planned.state)},
           {"detail", or_null(planned.detail)},
           {"outdated", planned.is_outdated},
+          {"needs_rollback", planned.needs_rollback},
+          {"recorded", planned.is_recorded},
           {"needs", remedy.needs},
           {"lacks", planned.step.lacks},
           {"excluded_by", planned.step.excluded_by},

@@ -19,7 +19,6 @@ Items step_command(Msg title, const PlanStep& planned, const char* action) {
   return {title, {to_paste(shell_quote({"sh", planned.folder + "/" + kStepScriptFile, action}))}};
 }
 
-// A step that holds the volume cannot be changed while it runs; the others are just taken again.
 Section renewal(const PlanReport& report) {
   Section section{Msg::plan_renew_title};
   const auto outdated = [](const PlanStep& planned) {
@@ -28,7 +27,7 @@ Section renewal(const PlanReport& report) {
   if (std::ranges::none_of(report.steps, outdated)) return section;
   section.parts.emplace_back(Paragraph{Msg::plan_renew});
   for (auto planned = report.steps.rbegin(); planned != report.steps.rend(); ++planned)
-    if (outdated(*planned) && planned->step.remedy.stops_service)
+    if (outdated(*planned) && planned->needs_rollback)
       section.parts.emplace_back(step_command(Msg::plan_renew_first, *planned, "undo"));
   return section;
 }
@@ -45,7 +44,7 @@ Section step_instructions(const PlanReport& report, const PlanStep& planned) {
   say_if(!remedy.before.english.empty(), labelled(Msg::plan_first, remedy.before));
   say_if(!planned.step.unset.empty(), {Msg::plan_unset, {join(planned.step.unset, ", ")}});
   section.parts.emplace_back(Items{Msg::plan_refusals, plan_step_refusals(planned)});
-  say_if(remedy.stops_service, Msg::plan_stops_service);
+  say_if(remedy.stops_service && !planned.is_outdated, Msg::plan_stops_service);
   say_if(true, plan_step_downtime_in_full(planned));
   section.parts.emplace_back(step_command(Msg::plan_take, planned, "apply"));
   say_if(change.runbook || change.usual_runbook || change.moves_address || !change.roles.empty(),

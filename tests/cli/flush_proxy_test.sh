@@ -3,7 +3,7 @@
 set -uo pipefail
 PATH=$PATH:/usr/sbin
 if [ $$ != 1 ]; then
-  [ "$(id -u)" = 0 ] && losetup --find >/dev/null && unshare --net nft 'table ip any { chain any { fib daddr type local; }; }' 2>/dev/null ||
+  [ "$(id -u)" = 0 ] && losetup --find >/dev/null && unshare --net nft 'table ip any { chain any { fib daddr type local socket wildcard 1; }; }' 2>/dev/null ||
     { echo 'skipped: it needs root, a loop device and nftables'; exit 77; }
   exec unshare --net --mount --pid --fork --kill-child --mount-proc "$0" "$@"
 fi
@@ -35,9 +35,10 @@ make_node() {
   mount -o loop,commit=600 "$work/disk" "$volume"
   ip netns exec pod perl "$top/tests/mocks/writing_service.pl" "$volume" &
   perl "$top/tests/mocks/writing_service.pl" "$volume" &
+  on_the_node=$!
 }
 start_proxy() { # FLUSH-TIMEOUT-S
-  FLUSH_NODE=prod FLUSH_FOLDER=$work FLUSH_PORT=19200 FLUSH_SOCKET=$work/socket FLUSH_TIMEOUT_S=$1 \
+  FLUSH_NODE=prod FLUSH_FOLDER=$work FLUSH_PORT=19200 FLUSH_SOCKET=$work/socket FLUSH_TIMEOUT_S=$1 FLUSH_SILENT_STREAM=1s \
     setpriv --reuid $proxy_user haproxy -db -f "$work/haproxy.cfg" 2>>"$work/proxy.log" &
   proxy=$!
   await ask ingress $pod:9200/
@@ -46,7 +47,7 @@ take_step() {
   chmod 755 "$work"
   install -m 644 "$top"/remedies/durable-uploads/{haproxy.cfg,flush.lua,rules.nft} "$work"
   printf 'define %s\n' 'port = 9200' 'proxy_port = 19200' "exempt_users = { $proxy_user }" \
-    "cluster_addresses = { $cluster_address . 80 }" >"$work/settings.nft"
+    'own_nodes = { 127.0.0.1 }' "cluster_addresses = { $cluster_address . 80 }" >"$work/settings.nft"
   ends_with 0 nft --includepath "$work" --file "$work/rules.nft"
   sh "$top/remedies/durable-uploads/keep-rules" "$work" &
   perl "$top/remedies/durable-uploads/flush-volume" "$volume" "$work/socket" 2>>"$work/proxy.log" &
@@ -102,7 +103,22 @@ is_flushed curl -fsSi --noproxy '*' -X PUT http://127.0.0.1:9200/any
 ends_with 7 curl -fsS --noproxy '*' -X PUT 'http://[::1]:9200/any'
 nft "insert rule ip kube prerouting tcp dport 30200 dnat to $pod:9200"
 ends_with 7 ask ingress $node:30200/any -X PUT
-! ask ingress $node:19200/ >/dev/null 2>&1 || wrong "the proxy's own port serves"
+
+# It opens no port: neither its own, nor the service's where nothing listens.
+ends_with 7 ask ingress $node:19200/
+kill $on_the_node
+wait $on_the_node
+ends_with 7 ask ingress $node:9200/
+
+# What the service would accept passes.
+ends_with 0 ask ingress $pod:9200/ -H "Cookie: $(printf '%060000d' 0)"
+ends_with 0 ask ingress $pod:9200/ -H @<(printf 'X-%d: 1\n' {1..300})
+ends_with 0 ask ingress $pod:9200/ --request-target '/?name=Grüße'
+
+# A silent event stream is closed, and any other silent answer is not.
+begin_slowly patient -X GET -H 'X-Early: yes'
+ends_with 18 ask ingress $pod:9200/ -H 'Accept: text/event-stream' -H 'X-Early: yes' -H "X-Wait: $work/patient"
+ends_with 0 end_slowly patient
 
 # A body reaches the service before it has ended.
 mkfifo "$work/body"

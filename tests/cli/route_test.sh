@@ -27,7 +27,8 @@ defects=(
 run_case() { # CASE FOLDER [FILE SED-SCRIPT]
   mkdir -p "$2/programs"
   install "$top"/remedies/second-ingress/{route-keeper,netcup-route,route.sh,keepalived.sh} "$2/programs"
-  cp "$top"/remedies/{common,network}.sh "$2"
+  cp "$top"/remedies/{common,network,firewall}.sh "$2"
+  cp "$top"/remedies/{{files,outlast,record,actions}.sh,note-for-administrators.txt} "$2/programs"
   [ $# = 2 ] || sed -i "$4" "$2/programs/$3"
   env -i PATH="$PATH" "${alone[@]}" "$top/tests/cli/route/case" "$1" "$2/programs" "$2" >"$2/said" 2>&1
 }

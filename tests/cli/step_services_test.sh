@@ -7,6 +7,7 @@ cd "$work"
 mkdir bin
 PATH=$work/bin:$PATH
 sed "s|/usr/sbin/|$work/|; s|/var/lib/|$work/node/|" "$top"/remedies/{common,hand-over,network}.sh >functions
+cp "$top"/remedies/{files,outlast,record,actions}.sh .
 touch free-volume
 
 stand_in systemctl 'echo "$*" >>node/calls

@@ -21,11 +21,19 @@ namespace fs = std::filesystem;
 constexpr Nanos kCheckMax = std::chrono::seconds(60);
 constexpr int kExitDoesNotFit = 78;  // of does_not_fit() in remedies/common.sh
 
+// Reads the answers of tell_state() in remedies/actions.sh.
 Status ask_for_step(PlanStep& planned, const NodeSet& nodes, const std::stop_token& stop) {
+  const auto answers = in_parallel(planned.step.scripts, [&](const StepScript& script) {
+    return exec_script(*nodes.remote(script.node), script.text, {"check"},
+                       Deadline::after(nodes.cluster().scaled(kCheckMax)), stop);
+  });
   bool in_place = true;
-  for (const StepScript& script : planned.step.scripts) {
-    ERNSTFALL_TRY(const ExecResult said, exec_script(*nodes.remote(script.node), script.text,
-                                                     {"check"}, Deadline::after(kCheckMax), stop));
+  for (std::size_t i = 0; i < answers.size(); ++i) {
+    const StepScript& script = planned.step.scripts[i];
+    ERNSTFALL_TRY(const ExecResult said, Result<ExecResult>(answers[i]));
+    planned.is_recorded = planned.is_recorded || trim(said.out).ends_with("taken: in place");
+    planned.needs_rollback = planned.needs_rollback ||
+                             trim(said.out).ends_with("roll back first: outdated: not in place");
     if (said.ok()) continue;
     if (!trim(said.out).ends_with("not in place"))
       return fail_at(Errc::protocol, script.node, "{}: {}", planned.step.remedy.name,
@@ -60,8 +68,7 @@ void note_refusal(PlanStep& planned, StepRefusal refusal) {
 }
 
 void ask_for_refusals(PlanStep& planned, const NodeSet& nodes, const std::stop_token& stop) {
-  std::vector<StepScript> scripts = planned.step.scripts;
-  if (planned.step.pause_service) scripts.push_back(*planned.step.pause_service);
+  const std::vector<StepScript> scripts = planned.step.all_scripts();
   const auto ask = [&](const StepScript& script) {
     return refusal_of(script, planned.step.remedy.name, nodes, stop);
   };
@@ -97,6 +104,8 @@ std::vector<RunSummary> own_runs(const PlanRequest& request, const Cluster& clus
 void note_answer(PlanStep& planned, const Json& step) {
   using Kind = StepRefusal::Kind;
   planned.is_outdated = json_at(step, {"outdated"}) == true;
+  planned.needs_rollback = flag_of(step, "needs_rollback");
+  planned.is_recorded = flag_of(step, "recorded");
   if (json_text_at(step, {"state"}) == step_state_name(StepState::in_place))
     planned.state = StepState::in_place;
   for (const Json& one : objects_of(step, "refusals"))
@@ -114,6 +123,7 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
   for (Node& node : cluster.nodes) node.power = {};
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
+  fmt::print(stderr, "plan: reading the cluster\n");
   const Result<UserPath> path = read_path(*nodes, stop);
   ERNSTFALL_TRY(const ToldByNodes told,
                 ask_for_variables(subject, *nodes, path.value_or(UserPath()), stop));
@@ -123,10 +133,12 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
     report.entry_assumed = to_string(path.error());
   for (PlanStep& planned : report.steps) {
     if (planned.state == StepState::does_not_fit) continue;
+    fmt::print(stderr, "plan: asking the nodes about {}\n", planned.folder);
     if (is_in_cluster_file(planned.step.remedy, cluster, subject.variables))
       ERNSTFALL_CHECK(ask_for_step(planned, *nodes, stop));
     if (planned.state != StepState::in_place) ask_for_refusals(planned, *nodes, stop);
   }
+  fmt::print(stderr, "plan: reading the line, the volume and the nodes' logs\n");
   report.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
   report.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
   report.journals = ask_journals(*nodes, own_runs(request, cluster), stop);

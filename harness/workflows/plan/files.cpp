@@ -8,20 +8,10 @@ namespace {
 
 namespace fs = std::filesystem;
 
-Status write_step_files(const fs::path& folder, const Step& step, const Cluster& after) {
-  ERNSTFALL_CHECK(make_directories(folder));
-  for (const StepCommand& command : step.commands(false))
-    ERNSTFALL_CHECK(write_file_atomic(folder / command.script->file, command.script->text));
-  if (!step.scripts.empty())
-    ERNSTFALL_CHECK(write_file_atomic(folder / kStepScriptFile,
-                                      step_script(step, after, own_program().string())));
-  return write_file_atomic(folder / "cluster.yaml", dump_cluster(after));
-}
-
 void remove_step_files(const fs::path& folder) {
   std::error_code ec;
   for (const auto& file : fs::directory_iterator(folder, ec))
-    if (file.path().filename() == "cluster.yaml" ||
+    if (file.path().filename() == kStepClusterFile ||
         read_file(file.path()).value_or("").starts_with(kScriptHead))
       fs::remove(file.path(), ec);
   fs::remove(folder, ec);
@@ -47,6 +37,17 @@ void clear_earlier_files(const fs::path& files, const PlanReport& report) {
 
 }  // namespace
 
+Status write_step_files(const fs::path& folder, const Step& step, const Cluster& cluster,
+                        const Variables& variables, const Cluster& after) {
+  ERNSTFALL_CHECK(make_directories(folder));
+  for (const StepScript& script : step.all_scripts())
+    ERNSTFALL_CHECK(write_file_atomic(folder / script.file, script.text));
+  if (!step.scripts.empty())
+    ERNSTFALL_CHECK(write_file_atomic(
+        folder / kStepScriptFile, step_script(step, cluster, variables, own_program().string())));
+  return write_file_atomic(folder / kStepClusterFile, dump_cluster(after));
+}
+
 Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
                             const PlanReport& report) {
   const fs::path files = fs::path(request.folder) / "files";
@@ -58,11 +59,13 @@ Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subje
     // Today's scripts can roll back what an earlier plan's have done, and do it better.
     std::error_code ec;
     const bool was_taken = planned.state == StepState::in_place &&
-                           fs::exists(files / planned.folder, ec) && !planned.step.scripts.empty();
+                           (planned.is_recorded || fs::exists(files / planned.folder, ec)) &&
+                           !planned.step.scripts.empty();
     if (was_taken) taken.push_back(planned.folder);
     if (!planned.is_recommended() && !was_taken) continue;
     after = cluster_after(planned.step.remedy, after, subject.variables);
-    ERNSTFALL_CHECK(write_step_files(files / planned.folder, planned.step, after));
+    ERNSTFALL_CHECK(write_step_files(files / planned.folder, planned.step, subject.cluster,
+                                     subject.variables, after));
   }
   ERNSTFALL_CHECK(write_file_atomic(files / "README.md",
                                     render_instructions(report, request.output.language, taken)));

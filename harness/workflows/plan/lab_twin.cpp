@@ -6,6 +6,7 @@
 #include "harness/core/hash.h"
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
+#include "harness/remedy/step_script.h"
 #include "harness/twin/plan_topology.h"
 #include "harness/twin/twin.h"
 #include "harness/workflows/plan/twin.h"
@@ -21,6 +22,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Nanos kStepScriptMax = std::chrono::minutes(10);
+constexpr Nanos kWholeStepMax = std::chrono::hours(1);
 constexpr const char* kDrbdNineVariable = "ERNSTFALL_DRBD9";
 constexpr const char* kReactorVariable = "ERNSTFALL_DRBD_REACTOR";
 
@@ -113,22 +115,26 @@ class LabMachines : public TwinMachines {
     return said.ok() ? Status() : fail(Errc::unreachable, "{}", trim(said.err));
   }
 
+  // The twin runs the same step.sh as the owner will, with its proof and its rollback.
   Status take(const Step& step, const std::stop_token& stop) override {
+    if (step.scripts.empty()) return {};
+    fmt::print(stderr, "plan: {}: taking the step\n", step.remedy.name);
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(plain_));
-    for (const StepCommand& command : step.commands(false)) {
-      const StepScript& script = *command.script;
-      fmt::print(stderr, "plan: {}: {} {}\n", step.remedy.name, script.file, command.action);
-      Remote& remote = *nodes->remote(script.node);
+    for (const StepScript& script : step.scripts)
       for (const auto& [path, from] : script.copies)
-        ERNSTFALL_CHECK(copy_between(*nodes->remote(from), remote, path, stop));
-      if (command.action == std::string_view("apply"))
-        for (const auto& [path, from] : script.keys)
-          ERNSTFALL_CHECK(copy_between(*nodes->remote(from), remote, path, stop));
-      ERNSTFALL_TRY(const ExecResult said, exec_script(remote, script.text, {command.action},
-                                                       Deadline::after(kStepScriptMax), stop));
-      if (!said.ok()) return fail_at(Errc::protocol, script.file, "{}", said.summary());
-    }
-    return {};
+        ERNSTFALL_CHECK(
+            copy_between(*nodes->remote(from), *nodes->remote(script.node), path, stop));
+    ERNSTFALL_TRY(const LabStore store, LabStore::open(plain_.name));
+    const fs::path folder = store.file("steps") / step.remedy.name;
+    ERNSTFALL_CHECK(write_step_files(folder, step, plain_, variables_, plain_));
+    ERNSTFALL_TRY(const ProcessResult said,
+                  run_process({{"sh", (folder / kStepScriptFile).string(), "apply"}},
+                              Deadline::after(kWholeStepMax), stop));
+    if (said.ok()) return {};
+    constexpr std::string_view kFailed = "\nFAILED: ";
+    const std::size_t at = said.out.rfind(kFailed);
+    if (at == std::string::npos) return fail(Errc::protocol, "{}", said.summary());
+    return fail(Errc::protocol, "{}", split(said.out.substr(at + kFailed.size()), '\n').front());
   }
 
   // Resizing the activity log empties it, and the next resync would look shorter than it is.

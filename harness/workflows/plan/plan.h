@@ -40,6 +40,9 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
 Status ask_nodes_in_child(const PlanRequest& request, PlanSubject& subject, PlanReport& report);
 // Leaves out each open step that needs one which is neither in place nor recommended.
 void leave_out_dependents(PlanReport& report);
+// `cluster` is the one before any step, and `after` the one that the folder gets as its file.
+Status write_step_files(const std::filesystem::path& folder, const Step& step,
+                        const Cluster& cluster, const Variables& variables, const Cluster& after);
 // The page, and the files of the recommended steps. Returns the page's path.
 Result<std::filesystem::path> write_plan(const PlanRequest& request, const PlanSubject& subject,
                                          const PlanReport& report);

@@ -62,9 +62,11 @@ std::string_view refusal_kind_name(StepRefusal::Kind kind);  // "until-mended"
 struct PlanStep {
   Step step;
   StepState state = StepState::unproven;
-  std::string detail = {};   // left_out: the remedy that it lacks; failed: the error
-  std::string folder = {};   // of its files, below the plan's
-  bool is_outdated = false;  // the real cluster has an earlier version of it
+  std::string detail = {};      // left_out: the remedy that it lacks; failed: the error
+  std::string folder = {};      // of its files, below the plan's
+  bool is_outdated = false;     // the real cluster has an earlier version of it
+  bool needs_rollback = false;  // that version cannot be renewed in place
+  bool is_recorded = false;     // a node says that a step.sh has made it
   std::vector<StepRefusal> refusals = {};
   std::vector<std::string> twin_needs = {};  // environment variables that name no program yet
   // What users noticed while the twin took it; without bounds if the service could not be asked.

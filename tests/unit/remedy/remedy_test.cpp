@@ -40,12 +40,12 @@ TEST(Remedy, EveryShippedOneGivesWholeScriptsWithTheClustersOwnNames) {
     if (!step.fits()) step = step_for(remedy.name, four_nodes(), {{"tiebreaker", "curie"}});
     EXPECT_TRUE(step.fits()) << remedy.name;
     EXPECT_THAT(remedy.cost.german, Not(IsEmpty())) << remedy.name;
-    for (const StepCommand& command : step.commands(false)) {
-      const std::string& text = command.script->text;
-      EXPECT_EQ(run_sh({"sh", "-n"}, text).err, "") << command.script->file;
+    for (const StepScript& script : step.all_scripts()) {
+      const std::string& text = script.text;
+      EXPECT_EQ(run_sh({"sh", "-n"}, text).err, "") << script.file;
       EXPECT_THAT(text, Not(HasSubstr("\n. ."))) << "no other file reaches the node";
       for (const char* of_the_lab : {"prod", "mirror", "10.77."})
-        EXPECT_THAT(text, Not(HasSubstr(of_the_lab))) << command.script->file;
+        EXPECT_THAT(text, Not(HasSubstr(of_the_lab))) << script.file;
     }
   }
   EXPECT_THAT(step_for("pod-follows-volume", four_nodes()).scripts.back().text,
@@ -61,16 +61,6 @@ TEST(Remedy, AScriptRefusesAnotherNode) {
   EXPECT_THAT(said.err, HasSubstr("this script is for curie"));
 }
 
-TEST(Remedy, TheRollbackIsInTheOppositeOrderWhileTheServiceIsStopped) {
-  const Step step = step_for("durable-uploads", four_nodes(), {{"durable_by", "mount"}});
-  std::vector<std::string> lines;
-  for (const StepCommand& command : step.commands(true))
-    lines.push_back(command.script->file + " " + command.action);
-  EXPECT_THAT(lines, ElementsAre("0-curie-pause-service.sh apply", "3-curie-service.sh undo",
-                                 "2-borg-mount.sh undo", "1-atlas-mount.sh undo",
-                                 "0-curie-pause-service.sh undo"));
-}
-
 TEST(Remedy, TwoScriptsOnOneNodeDoNotRestoreEachOthersFiles) {
   std::vector<std::string> folders;
   const Step step = step_for("second-ingress", four_nodes(), {{"ingress", "atlas"}});
@@ -81,11 +71,7 @@ TEST(Remedy, TwoScriptsOnOneNodeDoNotRestoreEachOthersFiles) {
                                    "/var/lib/ernstfall-remedies/second-ingress/name.sh\n"));
 }
 
-TEST(Remedy, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
-  const Step step = step_for("durable-uploads", four_nodes(), {{"durable_by", "mount"}});
-  EXPECT_THAT(
-      pluck(step.commands(false), [](const auto& one) { return std::string(one.action); }),
-      ElementsAre("prepare", "prepare", "prepare", "apply", "apply", "apply", "apply", "undo"));
+TEST(Remedy, ANodeMayRefuseBeforeItChanges) {
   EXPECT_THAT(prepare("true").out, AllOf(HasSubstr("is done"), Not(HasSubstr("changed"))));
   EXPECT_EQ(prepare("die no").exit_code, 1);
 }

@@ -2,7 +2,6 @@
 #include <gmock/gmock.h>
 
 #include "harness/core/lists.h"
-#include "harness/remedy/step_script.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/unit/remedy/remedy_testing.h"
 
@@ -20,9 +19,7 @@ class StandIn : public testing_support::FakeRoot {
   StandIn(const std::string& remedy, const std::string& file, Variables set = {}) {
     set.insert({"service_address", "192.0.2.9"});
     const Step step = step_for(remedy, four_nodes(), set);
-    std::vector<StepScript> scripts = step.scripts;
-    if (step.pause_service) scripts.push_back(*step.pause_service);
-    for (const StepScript& script : scripts)
+    for (const StepScript& script : step.all_scripts())
       if (script.file.ends_with(file))
         write("/etc/step.sh", script.text.substr(0, script.text.rfind("main ")));
     for (const char* name : {"ip", "ss", "modprobe", "drbdadm", "curl", "k3s", "sync"})
@@ -30,6 +27,7 @@ class StandIn : public testing_support::FakeRoot {
     tool("systemctl", "[ $1 != is-enabled ] || echo enabled");
     tool("getent", "echo $2 STREAM");
     tool("timeout", "exit 1");
+    tool("perl", "exit 1");  // it would try the ports of other nodes
     write("/etc/os-release", "ID=debian\nVERSION_ID=13\n");
   }
   std::string run(const std::string& command) const {
@@ -73,8 +71,9 @@ TEST(RemedyScripts, BothStepsAndCheckAgreeOnWhetherTheThirdVoteIsOutdated) {
       node.write("/etc/corosync/corosync.conf",
                  "  token: 3000\n  tls: required\n  knet_pong_count: 50\n" + lines + "\n");
       EXPECT_EQ(node.run("! is_outdated || echo outdated"), current ? "" : "outdated\n");
-      EXPECT_EQ(node.said("harness/lint/ha.sh", "units='corosync.service active'; old_steps"),
-                current ? "" : "third-vote\n");
+      EXPECT_EQ(
+          node.said("harness/lint/ha.sh", "units='corosync.service active'; steps_of_release_110"),
+          current ? "" : "third-vote\n");
     }
   }
 }
@@ -352,56 +351,34 @@ TEST(PodMover, FollowsAVolumeThatMovedBetweenTwoWatches) {
       << "it is not known which is the new one";
 }
 
-TEST(StepScript, StopsAtTheFirstFailureAndSaysHowToRollBack) {
-  const Step step = step_for("third-vote", four_nodes());
-  const auto run = [&step](const std::string& failing) {
-    testing_support::FakeRoot desk;
-    desk.write("/srv/step.sh", step_script(step, four_nodes(), "ernstfall"));
-    for (const StepScript& script : step.scripts) desk.write("/srv/" + script.file, script.file);
-    desk.tool("ssh",
-              "case $* in *ServerAliveInterval=*) ;; *) exit 255 ;; esac\n"
-              "case $* in *' cat '*) echo the-key; exit ;; esac\n"
-              "for action; do :; done; said=\"$(cat) $action\"; echo \"$said\"; [ \"$said\" != '" +
-                  failing + "' ]");
-    return desk.said("/dev/null", "sh /srv/step.sh apply 2>&1; echo \"status $?\"");
-  };
-  EXPECT_THAT(
-      run(""),
-      AllOf(HasSubstr("the-key /var/lib/ernstfall-remedies/third-vote/keys/authkey\n"),
-            HasSubstr("3-borg-member.sh apply\n"), HasSubstr("the step is taken\nstatus 0")));
-  EXPECT_THAT(run("3-borg-member.sh prepare"),
-              AllOf(HasSubstr("Nothing was changed.\nstatus 1"), Not(HasSubstr(" apply"))));
-  EXPECT_THAT(run("2-atlas-member.sh apply"),
-              AllOf(HasSubstr("Roll back with: sh /srv/step.sh undo\nstatus 1"),
-                    Not(HasSubstr("borg-member.sh apply"))));
+TEST(RemedyScripts, RefuseToSwitchOffAVirusScanOrDockersRules) {
+  StandIn node("durable-uploads", "atlas-flush.sh");
+  node.tool("pgrep", "echo 7");
+  node.write("/proc/7/environ", "POSTPROCESSING_STEPS=delay");
+  const std::string published =
+      "echo '-A DOCKER -p tcp --dport 9200 -j DNAT'; echo -A DOCKER-USER ";
+  node.tool("iptables-save", published + "-j RETURN");
+  EXPECT_EQ(node.run("pods=; still_holds"), "");
+  node.tool("iptables-save", published + "-i eth0 -j DROP");
+  EXPECT_THAT(node.run("pods=; still_holds"), HasSubstr("past the rules in DOCKER-USER"));
+  node.write("/proc/7/environ", "POSTPROCESSING_STEPS=delay,virusscan");
+  EXPECT_THAT(node.run("still_holds"), HasSubstr("postprocessing has virusscan,"));
+  node.write("/proc/7/environ", "OC_CONFIG_DIR=/config");
+  node.write("/proc/7/root/config/postprocessing.yaml",
+             "postprocessing:\n  steps:\n  - policies\n");
+  EXPECT_THAT(node.run("still_holds"), HasSubstr("postprocessing has policies,"));
 }
 
-TEST(StepScript, SaysWhereItIsAndWhenTheServiceIsDown) {
-  Remedy remedy;
-  remedy.stops_service = true;
-  remedy.parts = {{.on = {"primary"}, .script = "slow.sh"}};
-  const Step step =
-      fit_remedy(remedy, load_remedies().value(), variables_of(four_nodes(), {}).value());
-  testing_support::FakeRoot desk;
-  desk.write("/srv/step.sh", step_script(step, four_nodes(), "ernstfall"));
-  for (const StepCommand& command : step.commands(false))
-    desk.write("/srv/" + command.script->file, command.script->file);
-  // Time passes only while slow.sh is applied, and that takes 65 s.
-  desk.write("/var/now", "0\n");
-  desk.tool("date", "tail -n 1 /var/now");
-  desk.tool("sleep",
-            R"sh(until [ -e /var/slow ]; do command -p sleep 0.01; kill -0 $PPID || exit; done
-now=$(($(date) + 1)); [ $now != 65 ] || rm /var/slow; echo $now >>/var/now)sh");
-  desk.tool("ssh",
-            R"sh(for action; do :; done; [ "$(cat) $action" = '1-atlas-slow.sh apply' ] || exit 0
-: >/var/slow; until [ "$(date)" = 65 ]; do command -p sleep 0.01; done)sh");
-  const std::string said = desk.said("/dev/null", "sh /srv/step.sh apply 2>&1");
-  EXPECT_THAT(said, StartsWith("[0:00] 1 of 4: prepare of 1-atlas-slow.sh on atlas\n"
-                               "[0:00] stopping the service: users are cut off from now on\n"));
-  EXPECT_THAT(said, HasSubstr("3 of 4 is still running; the service has been down for "));
-  EXPECT_THAT(said, testing::EndsWith("[1:05] 4 of 4: undo of 0-curie-pause-service.sh on curie\n"
-                                      "[1:05] the service is back after 65 s\n"
-                                      "[1:05] the step is taken\n"));
+TEST(RemedyScripts, AConditionIsUnknownWhileKubernetesDoesNotAnswer) {
+  for (const auto& [remedy, file] : {std::pair("durable-uploads", "curie-service.sh"),
+                                     {"durable-uploads", "pod-ways.sh"},
+                                     {"pod-follows-volume", "mover.sh"},
+                                     {"second-ingress", "traefik.sh"}}) {
+    StandIn node(remedy, file, {{"workloads", "a:deployment/b:1:app=b"}, {"entry", "traefik"}});
+    EXPECT_THAT(node.run("verify_record"), HasSubstr(".sh broken ")) << file;
+    node.tool("k3s", "echo connection refused >&2; exit 1");
+    EXPECT_THAT(node.run("verify_record"), HasSubstr(".sh unknown connection refused")) << file;
+  }
 }
 
 }  // namespace
