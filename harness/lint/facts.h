@@ -17,6 +17,7 @@
 #include "harness/drbd/options.h"
 #include "harness/lint/k8s_facts.h"
 #include "harness/lint/service_facts.h"
+#include "harness/lint/step_facts.h"
 #include "harness/lint/upgrade_target.h"
 #include "harness/path/containers.h"
 
@@ -97,7 +98,9 @@ struct HostFacts {
   Result<std::string> route_keeper;           // "ok", or what is wrong
   Result<std::string> node_dns;               // the same
   Result<std::vector<ExpiryFacts>> ingress_certificate;
-  Result<std::vector<std::string>> old_steps;
+  Result<std::vector<std::string>> old_steps;  // those that have no record
+  Result<std::vector<StepFinding>> steps;
+  Result<std::vector<std::string>> off_volume;  // mounts of the service that are not on DRBD
   Result<std::vector<NodeContainer>> containers;
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell

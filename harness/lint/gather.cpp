@@ -13,10 +13,31 @@ namespace {
 
 // Scaled. For a node that is busy: one that is away is given up after its connect_timeout.
 constexpr Nanos kAskMax = std::chrono::seconds(30);
+constexpr Nanos kVerifyStepsMax = std::chrono::seconds(90);
 constexpr Nanos kAskServiceMax = std::chrono::seconds(10);
 
 double seconds_since_1970() {
   return std::chrono::duration<double>(wall_now().time_since_epoch()).count();
+}
+
+Argv host_arguments(const Cluster& cluster, const Node& node) {
+  if (!cluster.runs_drbd(node.name)) return {};
+  Argv arguments{cluster.service ? join(cluster.service->units, " ") : ""};
+  for (const Cluster& view : cluster.each_resource())
+    if (view.drbd && !view.drbd->mount.empty()) arguments.push_back(view.drbd->mount);
+  return arguments;
+}
+
+// Apart from host.sh, because conditions ask Kubernetes and must not use up that script's time.
+void verify_steps(const NodeSet& nodes, HostFacts& host, const std::stop_token& stop) {
+  if (!host.steps) return;
+  const auto found =
+      step_findings(ask_sections(nodes, host.node, embedded::verify_steps_sh, {},
+                                 Deadline::after(nodes.cluster().scaled(kVerifyStepsMax)), stop));
+  if (found)
+    host.steps->insert(host.steps->end(), found->begin(), found->end());
+  else
+    host.steps->push_back({StepFinding::Kind::unknown, {}, found.error().what});
 }
 
 }  // namespace
@@ -69,7 +90,7 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
     std::erase_if(machines, [](const Node& node) { return node.is_in_docker(); });
     facts.hosts = in_parallel(machines, [&](const Node& node) {
       const double from = seconds_since_1970();
-      const Answers said = answers(node.name, embedded::host_sh, {});
+      const Answers said = answers(node.name, embedded::host_sh, host_arguments(cluster, node));
       return host_facts(node.name, said, {from, seconds_since_1970()});
     });
   }
@@ -79,8 +100,9 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
 LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
                              const std::stop_token& stop) {
   const SteadyTime begun = steady_now();
-  const LintFacts facts =
+  LintFacts facts =
       gather_facts(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop, choice.target);
+  in_parallel(facts.hosts, [&](HostFacts& host) { verify_steps(nodes, host, stop); });
   LintReport report = lint(facts, choice);
   report.took = steady_now() - begun;
   return report;

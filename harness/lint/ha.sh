@@ -51,8 +51,28 @@ status_of() { # DAEMON
   if [ -n "$(find "$status" -mmin -5 2>/dev/null)" ]; then head -n 1 "$status"; else echo 'no report in the last five minutes'; fi
 }
 
-# Those from before release 1.2.0.
-old_steps() {
+step_versions() {
+  for record in "$steps"/*/*/version; do
+    [ -e "$record" ] || continue
+    script=${record%/version}
+    step=${script%/*}
+    read -r recorded <"$record" || return
+    echo "${step##*/} ${script##*/} version $recorded"
+  done
+}
+
+# Releases up to 1.2.0 kept no record, but they left the copies for their rollback.
+steps_without_record() {
+  for step in "$steps"/*; do
+    set -- "$step"/*/version
+    [ ! -e "$1" ] || continue
+    copies=$(find "$step"/*/before "$step"/*/absent -type f 2>/dev/null)
+    [ -z "$copies" ] || echo "${step##*/}"
+  done
+}
+
+old_steps() { { steps_without_record; steps_of_release_110; } | sort -u; }
+steps_of_release_110() {
   ! grep -qs -- --watch-only /usr/local/sbin/pod-mover || echo pod-follows-volume
   [ ! -e $steps/third-vote/member.sh/before ] || has_current_third_vote || ! has_unit corosync || echo third-vote
   [ ! -d $steps/third-vote/witness.sh ] || ! grep -qs -- '-s off' /etc/default/corosync-qnetd || echo third-vote
@@ -68,6 +88,7 @@ tell_ha() {
   units=$(ha_units 2>/dev/null)
   [ -z "$units" ] || printf '== ha-units\n%s\n' "$units"
   [ ! -d $steps ] || tell old-steps old_steps
+  [ ! -d $steps ] || tell steps step_versions
   if has_unit corosync; then
     tell corosync corosync_keys
     ! grep -qs '^[[:space:]]*device' $corosync_conf || tell votes votes

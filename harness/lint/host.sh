@@ -1,11 +1,13 @@
 #!/bin/sh
 # host: what `check` wants to know of any node.
+# On a member of DRBD, $1 has the service's units, and the further arguments are its volumes.
 . ./sections.sh
 . ./any_drbd.sh
 . ./ha.sh
 . ./thin_pools.sh
 . ../kubernetes/kubernetes.sh
 . ../path/engines.sh
+. ../path/off_volume.sh
 
 ext4_errors() {
   for errors in /sys/fs/ext4/*/errors_count; do
@@ -90,6 +92,13 @@ etcd_snapshot() {
   newest_file "$kubernetes_snapshots"
 }
 
+off_volumes() { # UNITS VOLUME...
+  service_units=$1
+  shift
+  # shellcheck disable=SC2086 # a list
+  for place; do off_volume "$place" $service_units || return; done
+}
+
 tell clock date +%s.%N
 file kernel /proc/sys/kernel/osrelease
 tell virtualization virtualization
@@ -112,6 +121,8 @@ tell reboot-required reboot_required
 ! command -v apt-config >/dev/null || tell automatic-reboot automatic_reboot
 ! command -v smartctl >/dev/null || tell dying-disks dying_disks
 tell_thin_pools
+[ $# -lt 2 ] || tell off-volume off_volumes "$@"
+set --
 find_kubernetes
 if [ "$kubernetes" = kubeadm ]; then
   set -- /etc/kubernetes/pki

@@ -211,6 +211,8 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.node_dns = word("node-dns");
   host.containers = read_containers(answers);
   host.old_steps = answers.lines("old-steps");
+  host.steps = step_findings(answers);
+  host.off_volume = answers.lines("off-volume");
   const auto age = [&clock](const std::string& text) {
     return clock.and_then([&](double now) { return parse_snapshot(text, now); });
   };

@@ -131,6 +131,24 @@ void judge_status(const Result<std::string>& fact, const std::string& daemon, Lo
   if (status != nullptr && *status != "ok") look.found(*status, "journalctl -u " + daemon);
 }
 
+void judge_old_steps(const HostFacts& host, Look& look) {
+  std::set<std::string> steps;
+  if (const auto* old = look.need(host.old_steps)) steps.insert(old->begin(), old->end());
+  if (const auto* findings = look.need(host.steps))
+    for (const StepFinding& one : *findings)
+      if (one.kind == StepFinding::Kind::outdated) steps.insert(one.step);
+  for (const std::string& step : steps) look.found(step);
+}
+
+void judge_steps(const HostFacts& host, StepFinding::Kind kind, Look& look) {
+  const auto* findings = look.need(host.steps);
+  if (findings == nullptr) return;
+  for (const StepFinding& one : *findings) {
+    if (one.kind == kind) look.found(labelled(one.step, one.detail));
+    if (one.kind == StepFinding::Kind::unknown) look.unknown(one.detail);
+  }
+}
+
 const LintRule kRules[] = {
     {.id = "ha.stopped",
      .severity = LintSeverity::warning,
@@ -218,11 +236,21 @@ const LintRule kRules[] = {
      .title = Msg::lint_old_steps,
      .why = Msg::lint_old_steps_why,
      .source = "docs/how-to/plan.md",
-     .judge =
-         [](const HostFacts& host, Look& look) {
-           if (const auto* steps = look.need(host.old_steps))
-             for (const std::string& step : *steps) look.found(step);
-         }},
+     .judge = judge_old_steps},
+    {.id = "ha.changed-steps",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_changed_steps,
+     .why = Msg::lint_changed_steps_why,
+     .source = "docs/how-to/plan.md",
+     .judge = [](const HostFacts& host,
+                 Look& look) { judge_steps(host, StepFinding::Kind::changed, look); }},
+    {.id = "ha.step-conditions",
+     .severity = LintSeverity::error,
+     .title = Msg::lint_step_conditions,
+     .why = Msg::lint_step_conditions_why,
+     .source = "docs/how-to/plan.md",
+     .judge = [](const HostFacts& host,
+                 Look& look) { judge_steps(host, StepFinding::Kind::broken, look); }},
 };
 
 }  // namespace

@@ -78,6 +78,17 @@ const LintRule kServiceRules[] = {
                  answers + ", " + service.unhealthy,
                  "curl -v " + shell_quote_word(service_request(config, config.health.path).url));
          }},
+    {.id = "service.off-volume",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_off_volume,
+     .why = Msg::lint_off_volume_why,
+     .source = "proc(5): mountinfo",
+     .judge =
+         [](const HostFacts& host, Look& look) {
+           if (const auto* mounts = look.need(host.off_volume))
+             for (const std::string& mount : *mounts) look.found(mount);
+         }},
     {.id = "service.login",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,

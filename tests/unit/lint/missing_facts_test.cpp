@@ -75,6 +75,8 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, route_keeper),
       FACT(hosts, HostFacts, node_dns),
       FACT(hosts, HostFacts, old_steps),
+      FACT(hosts, HostFacts, steps),
+      FACT(hosts, HostFacts, off_volume),
       FACT(hosts, HostFacts, containers),
       FACT(drbd, DrbdFacts, version),
       FACT(drbd, DrbdFacts, state),
