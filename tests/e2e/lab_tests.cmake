@@ -49,6 +49,7 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
          "unit_killed_after old-start" "unit_killed_after old-stop" "unit_killed_after new-start" "unit_killed_after upload"
          COVERS ${trial_code})
 lab_test(plan 300 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
+lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies/files remedies/record lab/hardening/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
 # Its time includes building the package, which ./test does first.
@@ -94,6 +95,11 @@ lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_pro
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
+lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses take every_kind_of_volume conditions_are_watched
+         "reload_firewall prod mirror load dash" "reinstall_libc prod mirror load dash" "restart_units prod mirror load dash"
+         power_cut LOAD machine COVERS remedies/ tests/e2e/owner_k3s/)
+lab_test(short_cuts 3600 second_month allow_pods take_old sweep_finds_empty_folder renew "sweep sweep-prod"
+         "sweep sweep-third-member" LOAD machine COVERS remedies/pod-follows-volume/ remedies/drbd-reactor/)
 lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harness more_faults life_cycle own_cluster four_faults
          COVERS lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker harness/init/k3d)
 lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version

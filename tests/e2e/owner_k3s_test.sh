@@ -10,6 +10,7 @@ set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/taking_steps.sh"
 . "$top/tests/e2e/owner_k3s/uploads.sh"
+. "$top/tests/e2e/owner_k3s/small_machine.sh"
 need_kubernetes
 case " $* " in
   *" by_itself "*) [ -n "${ERNSTFALL_DRBD_REACTOR:-}" ] || { say "skipped: set ERNSTFALL_DRBD9 and ERNSTFALL_DRBD_REACTOR"; exit 77; } ;;
@@ -71,19 +72,6 @@ proxy_is_watched() {
   check "and check is content again" eventually 60 ha_findings_are
 }
 
-# On a user-mode kernel an upload costs OpenCloud a second, so two processors cannot carry downloads and the block canary beside it.
-lacks_processors() { [ "$user" = admin ] && [ "$(nproc)" -le 2 ]; }
-# Nor can they carry OpenCloud's search, which walks the whole folder after each upload.
-leave_search_out() {
-  lacks_processors && not_seen prod 'grep -z ^OC_EXCLUDE_RUN_SERVICES /proc/$(pgrep -xo opencloud)/environ' || return 0
-  look_max=300 plant load 'kubectl cordon mirror && kubectl set env deployment/cloud OC_EXCLUDE_RUN_SERVICES=search &&
-    kubectl rollout status deployment/cloud && kubectl uncordon mirror'
-  is_served_after without-search
-}
-for_this_machine() {
-  lacks_processors || { cat; return; }
-  sed '/probe: webdav.read/d; /load: canary.block/d; s/probe: http.get,/& rate_max: 2Hz,/'
-}
 # Shipped scenarios, with faults that last longer than the cluster needs to get over them.
 scenario_of() { # FAULT: prints the file
   local file=$work/$1.yaml shipped=$top/scenarios

@@ -12,11 +12,12 @@ set -uo pipefail
 need_kubernetes
 # Pacemaker resets a node that is too slow for it.
 first_on_the_processors
-topology=${topology:-$top/lab/topologies/owner-home-line.yaml}
+hardened "$top/lab/topologies/owner-home-line.yaml" mirror:ufw dash:ufw >"$work/topology.yaml"
+topology=${topology:-$work/topology.yaml}
 release_with_old_steps=711d953e
 unset ERNSTFALL_OPENCLOUD ERNSTFALL_DRBD9
 case " $* " in
-  *" take_old "*) git -C "$top" cat-file -e $release_with_old_steps 2>/dev/null || { say "skipped: git lacks release 1.1.0"; exit 77; } ;;
+  *" take_old "*) need_release $release_with_old_steps ;;
 esac
 bring_lab_up
 output=${output:-$work}
@@ -46,10 +47,7 @@ take() {
 }
 
 take_old() {
-  mkdir "$work/old"
-  git -C "$top" archive $release_with_old_steps remedies scenarios | tar -x -C "$work/old"
-  ERNSTFALL_DATA=$work/old check "the files of release 1.1.0" plan || return
-  sed -i '/ install$/d' "$steps"/*/step.sh # an action that they do not have
+  check "the files of release 1.1.0" plan_of_release $release_with_old_steps || return
   take_all || return
   check "check finds them" eventually 60 ha_findings_are ha.unauthenticated ha.old-steps
 }

@@ -1,0 +1,16 @@
+# shellcheck shell=bash disable=SC2154 # the test sets the variable user
+# small_machine: what two processors have to leave out with real OpenCloud.
+
+# On a user-mode kernel an upload costs OpenCloud a second, so two processors cannot carry downloads and the block canary beside it.
+lacks_processors() { [ "$user" = admin ] && [ "$(nproc)" -le 2 ]; }
+# Nor can they carry OpenCloud's search, which walks the whole folder after each upload.
+leave_search_out() {
+  lacks_processors && not_seen prod 'grep -z ^OC_EXCLUDE_RUN_SERVICES /proc/$(pgrep -xo opencloud)/environ' || return 0
+  look_max=300 plant load 'kubectl cordon mirror && kubectl set env deployment/cloud OC_EXCLUDE_RUN_SERVICES=search &&
+    kubectl rollout status deployment/cloud && kubectl uncordon mirror'
+  is_served_after without-search
+}
+for_this_machine() {
+  lacks_processors || { cat; return; }
+  sed '/probe: webdav.read/d; /load: canary.block/d; s/probe: http.get,/& rate_max: 2Hz,/'
+}
