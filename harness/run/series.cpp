@@ -143,8 +143,7 @@ class Series {
       return {Msg::rec_series_moved, {home_}};
     // Steps that have failed halfway are still owed, wherever the Primary is now.
     if (!fail_back(run_)) run_.runbook_failed = run_.runbook_begun = true;
-    if (run_.runbook_failed || !plan_failback(run_) || has_moved(run_) ||
-        !run_.wait_until_stable(run_.within(kReturnsByItselfMax), stop_))
+    if (run_.runbook_failed || !plan_failback(run_) || has_moved(run_) || !is_stable_anew())
       return {Msg::rec_series_no_failback, {home_}};
     run_.traffic->resume_canary();
     return {};
@@ -178,6 +177,12 @@ class Series {
         reset.push_back(node);
     }
     return reset;
+  }
+
+  // Right after a quick failback, the probes still show the service as it was before.
+  bool is_stable_anew() const {
+    return sleep_until(Deadline::after(run_.scenario.stable), stop_) &&
+           run_.wait_until_stable(run_.within(kReturnsByItselfMax), stop_);
   }
 
   bool is_home() const {

@@ -153,8 +153,8 @@ class Model {
   std::function<std::optional<ExecResult>(const Machine&, const std::string& order, const Argv&)>
       own_script;
   std::function<void(Nanos lasted)> after_drop;  // what a cluster manager makes of a net.drop
-  std::vector<Outage> outages;     // a slow service's warm-up is not included
-  int most_logins_in_warm_up = 0;  // at the same time
+  std::vector<Outage> outages;                   // a slow service's warm-up is not included
+  int most_logins_in_warm_up = 0;                // at the same time
   std::vector<std::string> trace;
 
  private:

@@ -142,7 +142,8 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
   if (order == "mounts")
     return says(machine.is_off_volume ? "unit cloud.service (process 70) has /data on /dev/vda1 "
-    "instead of the volume /srv/cloud\n=\n" : "=\n");
+                                        "instead of the volume /srv/cloud\n=\n"
+                                      : "=\n");
   if (order == "bad_moment") return says(steady_now() < machine.upgrades_until ? "dpkg\n" : "");
   if (order == "timeouts" && model.traits.fatal_drop)
     return says("token 3000ms\nconsensus 3600ms\nwatchdog 7s\n");

@@ -81,7 +81,8 @@ class RepeatingStream final : public LineStream {
   RepeatingStream(const SimWorld& world, Machine& machine, RemoteCommand command)
       : world_(world), machine_(machine), command_(std::move(command)) {}
 
-  Result<std::optional<std::string>> next_line(Deadline /*deadline*/, const std::stop_token& stop) override {
+  Result<std::optional<std::string>> next_line(Deadline /*deadline*/,
+                                               const std::stop_token& stop) override {
     while (lines_.empty()) {
       if (!sleep_until(Deadline::after(4s), stop)) return fail(Errc::cancelled, "stopped");
       if (machine_.up && world_.line_is_up())
@@ -120,7 +121,8 @@ class SimSsh final : public Remote {
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
                                              const std::stop_token& stop) override {
-    if (command.name() == "mounts") return std::make_unique<RepeatingStream>(world_, machine_, command);
+    if (command.name() == "mounts")
+      return std::make_unique<RepeatingStream>(world_, machine_, command);
     if (command.argv.front() != "drbdsetup") return fail(Errc::unsupported, "not simulated");
     ERNSTFALL_CHECK(exec(command, deadline, stop));
     return std::make_unique<EventStream>(world_, machine_,

@@ -12,7 +12,8 @@ class OnVolume : public ::testing::Test {
   // `process` is off the volume, unless it is empty.
   void look(double at, const std::string& process = "") {
     const std::string off = R"({"name":"uid","place":"/data","device":"/dev/vda1",)"
-                            R"("volume":"/srv/cloud","process":")" + process + R"("})";
+                            R"("volume":"/srv/cloud","process":")" +
+                            process + R"("})";
     out_.event(out_.source("service.mounts", "prod"), at, kinds::kMounts,
                R"({"node":"prod","off":[)" + (process.empty() ? "" : off) + "]}");
   }

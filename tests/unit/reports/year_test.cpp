@@ -81,7 +81,8 @@ TEST(Everyday, AResetOfTheServerRulesOutHaEvenInARunThatEndedBadly) {
 }
 
 TEST(Everyday, ShortCutsMustEndByThemselves) {
-  for (const auto& [node, kind] : {std::pair{"prod", EverydayKind::primary_cuts}, {"load", EverydayKind::third_member_cuts}}) {
+  for (const auto& [node, kind] :
+       {std::pair{"prod", EverydayKind::primary_cuts}, {"load", EverydayKind::third_member_cuts}}) {
     AssessedRun run = everyday_run("net.drop");
     run.scenario.faults.front().on = node;
     run.scenario.expect.recovers = true;

@@ -59,8 +59,9 @@ TEST_F(OffVolume, FindsLocalVolumesHostPathsAndSubPathsOnTheRootDisk) {
   for (const char* root : {"/var/lib/kubelet/pods/4f2a-11/volumes/kubernetes.io~local-volume/data",
                            "/var/lib/kubelet/pods/4f2a-11/volume-subpaths/data/cloud/0",
                            "/srv/cloud", "/srv/cloud/files"})
-    EXPECT_EQ(pod_with(mounted("8:1", root, "/data")),
-              "pod 4f2a-11 (process 70) has /data on /dev/8:1 instead of the volume /srv/cloud\n=\n");
+    EXPECT_EQ(
+        pod_with(mounted("8:1", root, "/data")),
+        "pod 4f2a-11 (process 70) has /data on /dev/8:1 instead of the volume /srv/cloud\n=\n");
 }
 
 TEST_F(OffVolume, LeavesAloneWhatIsOnTheVolumeOrNotMeantToBe) {
@@ -98,7 +99,8 @@ TEST_F(OffVolume, AUnitMustSeeTheVolumeButMayWaitOnTheStandby) {
   process(70, "/system.slice/cloud.service", root_disk_ + mounted("147:0", "/", "/srv/cloud"));
   EXPECT_EQ(look("unit"), "=\n");
   process(70, "/system.slice/cloud.service", root_disk_);
-  EXPECT_THAT(look("unit"), HasSubstr("unit cloud.service (process 70) has /srv/cloud on /dev/8:1"));
+  EXPECT_THAT(look("unit"),
+              HasSubstr("unit cloud.service (process 70) has /srv/cloud on /dev/8:1"));
   process(1, "/init.scope", root_disk_);
   EXPECT_EQ(look("unit"), "=\n");
   std::filesystem::create_symlink("/srv/cloud/files", folder_.path() / "proc/70/cwd");

@@ -27,6 +27,7 @@ void hand_over(Model& model) {
   model.prod.serves_from.reset();
   model.unmount(model.prod);
   model.demote(model.prod);
+  model.step();
   model.promote(model.mirror, false);
   model.mount(model.mirror);
   model.start_service(model.mirror);
@@ -41,9 +42,11 @@ TEST(SimulatedCuts, FailsBackAfterEachTakeoverAndDoesNotJudgeThat) {
     Cuts cuts([](Model& model) {
       model.traits.service_start = 3s;
       hand_over(model);
-      model.traits.service_start = 130s;  // of the failback, and above the scenario's limit
+      model.traits.service_start = 60s;  // of the failback, and above the scenario's limit
     });
-    const RunReport report = cuts.sweep();
+    Scenario scenario = cuts.scenario("sweep-prod");
+    scenario.expect.rto_max = 40s;
+    const RunReport report = cuts.run(scenario).value();
     EXPECT_EQ(report.verdict, RunVerdict::pass) << report.why.english();
     ASSERT_EQ(report.impacts.size(), 12U);
     for (const Impact& step : report.impacts) {
@@ -52,7 +55,7 @@ TEST(SimulatedCuts, FailsBackAfterEachTakeoverAndDoesNotJudgeThat) {
       EXPECT_LT(step.uploads.upper_ms.value(), step.length_ms.value() + 6e3);
     }
     EXPECT_GT(report.rto.lower_ms, 25e3) << "the longest cut comes after the first failback";
-    EXPECT_GT(report.rto.failback.value().lower_ms, 120e3);
+    EXPECT_GT(report.rto.failback.value().lower_ms, 55e3);
     EXPECT_THAT(cuts.model.leftovers(), IsEmpty());
   });
 }
@@ -89,8 +92,9 @@ TEST(SimulatedCuts, AServiceThatAnswersOffItsVolumeIsNamedAndRepaired) {
     const RunReport report = cuts.sweep();
     EXPECT_EQ(report.verdict, RunVerdict::violated);
     EXPECT_EQ(report.impacts.size(), 3U);
-    EXPECT_THAT(report.why.english(),
-                testing::StartsWith("The service ran off its volume: on prod, its /data lay on /dev/vda1"));
+    EXPECT_THAT(
+        report.why.english(),
+        testing::StartsWith("The service ran off its volume: on prod, its /data lay on /dev/vda1"));
     EXPECT_FALSE(cuts.model.prod.is_off_volume);
   });
 }
@@ -123,7 +127,8 @@ TEST(SimulatedCuts, TheThirdMembersCutsMustLeaveTheServerAlone) {
         if (moves) hand_over(model);
       });
       const RunReport report = cuts.sweep("sweep-third-member");
-      EXPECT_EQ(report.verdict, moves ? RunVerdict::violated : RunVerdict::pass) << report.why.english();
+      EXPECT_EQ(report.verdict, moves ? RunVerdict::violated : RunVerdict::pass)
+          << report.why.english();
       EXPECT_EQ(report.impacts.size(), moves ? 3U : 12U);
       EXPECT_EQ(report.impacts.at(0).node, "load");
     });
