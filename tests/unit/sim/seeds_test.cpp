@@ -26,12 +26,12 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
   const bool promotes = order.starts_with("drbdadm primary");
   const bool is_fault = order == "power off" || order.starts_with("apply");
   const bool takes_over = &machine == &model.mirror &&
-                          (promotes || starts_with_any(order, {"mount", "systemctl start"}));
+                          (promotes || starts_with_any(order, {"mount ", "systemctl start"}));
   const bool leaves_standby =
       &machine == &model.mirror &&
       starts_with_any(order, {"systemctl stop", "umount", "drbdadm secondary"});
   if (is_fault || promotes ||
-      starts_with_any(order, {"power", "systemctl st", "systemctl re", "mount", "umount", "undo ",
+      starts_with_any(order, {"power", "systemctl st", "systemctl re", "mount ", "umount", "undo ",
                               "drbdadm s"}))
     model.note("-> " + machine.name + ": " + order);
   EXPECT_FALSE(simulation.stopped_at && (is_fault || takes_over))
