@@ -30,11 +30,17 @@ apply() {
   put /etc/systemd/system/feed-watchdog.service <<END
 [Unit]
 Description=Resets this node if its programs hang while it has the volume
+# Not in the promoter's list, where a restart of this unit would unmount the volume.
+PartOf=free-volume.service
+Before=free-volume.service
 
 [Service]
 ExecStart=/usr/local/sbin/feed-watchdog $watchdog
 CPUWeight=1000
+Restart=always
 END
+  printf '[Unit]\nWants=feed-watchdog.service\n' |
+    put /etc/systemd/system/free-volume.service.d/watchdog.conf
   files="device=$(drbdadm sh-dev "$resource") directory=$volume fstype=$(systemctl show -p Type --value "$mount_unit")"
   # While the volume is mounted, systemd shows the kernel's options and not those of the owner.
   options=$(sed -n 's/^start = .* options=\([^"]*\).*/\1/p' "$snippet" 2>/dev/null || true)
@@ -42,7 +48,7 @@ END
   put "$snippet" <<END
 [[promoter]]
 [promoter.resources.$resource]
-start = ["feed-watchdog.service", "free-volume.service", "ocf:heartbeat:Filesystem files $files run_fsck=no options=${options:-defaults}"]
+start = ["free-volume.service", "ocf:heartbeat:Filesystem files $files run_fsck=no options=${options:-defaults}"]
 on-drbd-demote-failure = "reboot-immediate"
 preferred-nodes = ["$(host_name_of "$primary")", "$(host_name_of "$standby")"]
 preferred-nodes-policy = "start-only"
@@ -66,7 +72,7 @@ END
   put_failback "drbd-reactorctl evict $resource"
   systemctl daemon-reload
   start_unit drbd-reactor.service
-  spare_from_needrestart feed-watchdog ocf.rs
+  spare_from_needrestart ocf.rs
 }
 
 undo() {

@@ -35,8 +35,8 @@ parts:
     script: promoter.sh
     packages: [resource-agents, psmisc]
     cost:
-      en: needrestart leaves the units that hold the volume alone, so they keep old libraries until the next failover or reboot.
-      de: needrestart lässt die Units in Ruhe, die das Volume halten; sie behalten alte Bibliotheken bis zum nächsten Failover oder Neustart.
+      en: needrestart leaves the unit that mounts the volume alone, so it keeps old libraries until the next failover or reboot.
+      de: needrestart lässt die Unit in Ruhe, die das Volume einhängt; sie behält alte Bibliotheken bis zum nächsten Failover oder Neustart.
 cluster_file:
   # Promoting by hand would now work against the promoter.
   runbook:

@@ -60,7 +60,8 @@ put_proxy_unit() { # NAME DESCRIPTION; the lines of its section [Service] on sta
 
 # A pod's hostPort has no listener, so the rules let the cluster's ingresses through by address.
 own_nodes() {
-  for address in 127.0.0.1 ${pods:+${ingress_address:-} ${second_ingress_address:-}}; do
+  ingresses=$([ -z "${pods:-}" ] || echo "${ingress_address:-} ${second_ingress_address:-}")
+  for address in 127.0.0.1 $ingresses; do
     getent ahostsv4 "$address" || true
   done | cut -d ' ' -f 1 | sort -u | paste -s -d ,
 }

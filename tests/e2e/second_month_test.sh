@@ -57,7 +57,7 @@ write_cluster_file() {
   leave_search_out
   check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" \
     --user "$user" --password-file "$files/password" || return
-  sed -i 's/^drbd:$/&\n  line_rate: 20Mbit/' "$cluster"
+  sed -i 's/^drbd: {/&line_rate: 20Mbit, /' "$cluster"
   complaints >"$output/complaints-before"
 }
 

@@ -72,6 +72,16 @@ Result<Topology> twin(const GivenPrograms& programs) {
   return twin_of(*home, facts("9.2.4"), {{"drbd@prod", "9.2.4"}}, programs);
 }
 
+TEST(Twin, HasEachNodesFirewallOrSaysThatItIsNotKnown) {
+  Topology lab = twin({}).value();
+  copy_hardening(Answers("== firewall\nufw\n== needrestart\n== end\n"), 0, lab);
+  copy_hardening(Answers("== firewall\nnone\n== end\n"), 1, lab);
+  copy_hardening(Answers("!! firewall a password is required\n== end\n"), 2, lab);
+  EXPECT_EQ(lab.nodes[1].firewall, LabFirewall::none);
+  for (const char* part : {"firewall: ufw", "needrestart: true", ", firewall]"})
+    EXPECT_THAT(topology_text(lab), testing::HasSubstr(part));
+}
+
 TEST(Twin, HasNamesThatAMachineOfALabCanHave) {
   std::string home = kHome;
   for (const auto& [from, to] :
