@@ -7,6 +7,8 @@ namespace ernstfall {
 namespace {
 
 constexpr std::size_t kMaxUnsentBytes = 64U << 10U;
+// A connection has eight channels, and streams must leave room for commands, an undo among them.
+constexpr long kStreamsPerConnection = 6;
 constexpr std::size_t kResumeBelow = LineStream::kMaxBufferedLines / 2;
 
 tl::unexpected<Error> with_place(Error error, const std::string& where) {
@@ -69,7 +71,7 @@ class Ssh2LineStream final : public LineStream {
 class Ssh2Remote final : public Remote {
  public:
   Ssh2Remote(const std::string& node_name, const SshSettings& settings)
-      : access_(settings.access),
+      : settings_(settings),
         description_(fmt::format("{}@{}:{} (libssh2)", settings.access.user, settings.access.host,
                                  settings.access.port)),
         owner_(std::make_shared<Ssh2Owner>(settings, node_name)) {}
@@ -83,7 +85,7 @@ class Ssh2Remote final : public Remote {
     std::unique_lock lock(job->mutex);
     const bool ended =
         job->changed.wait_until(lock, stop, deadline.time(), [&job] { return job->ended; });
-    if (!ended) return give_up(*job, stop);
+    if (!ended) return give_up(*owner_, *job, stop);
     if (job->error) return with_place(*job->error, owner_->where());
     return std::move(job->result);
   }
@@ -93,19 +95,20 @@ class Ssh2Remote final : public Remote {
     const std::string mark = random_mark();
     auto job =
         std::make_shared<Ssh2Job>(command, stream_line(command, mark), mark, true, deadline, stop);
-    ERNSTFALL_CHECK(owner_->submit(job));
+    const std::shared_ptr<Ssh2Owner> owner = owner_for_stream();
+    ERNSTFALL_CHECK(owner->submit(job));
     std::unique_lock lock(job->mutex);
     const bool known = job->changed.wait_until(lock, stop, deadline.time(),
                                                [&job] { return job->started || job->ended; });
-    if (!known) return give_up(*job, stop);
+    if (!known) return give_up(*owner, *job, stop);
     if (!job->started) return with_place(*job->error, owner_->where());
-    return std::make_unique<Ssh2LineStream>(owner_, job);
+    return std::make_unique<Ssh2LineStream>(owner, job);
   }
 
   std::string describe() const override { return description_; }
 
   SignOfLife knock(Deadline deadline, const std::stop_token& stop) override {
-    return knock_at(access_.host, access_.port, deadline, stop);
+    return knock_at(settings_.access.host, settings_.access.port, deadline, stop);
   }
 
   Result<ControlPath> control_path(Deadline deadline, const std::stop_token& stop) override {
@@ -113,16 +116,27 @@ class Ssh2Remote final : public Remote {
   }
 
  private:
-  tl::unexpected<Error> give_up(Ssh2Job& job, const std::stop_token& stop) {
+  // Each stream holds one reference to its owner, and this object holds one more.
+  std::shared_ptr<Ssh2Owner> owner_for_stream() {
+    const std::scoped_lock lock(mutex_);
+    if (owner_.use_count() <= kStreamsPerConnection) return owner_;
+    for (const auto& owner : further_owners_)
+      if (owner.use_count() <= kStreamsPerConnection) return owner;
+    return further_owners_.emplace_back(std::make_shared<Ssh2Owner>(settings_, owner_->where()));
+  }
+
+  tl::unexpected<Error> give_up(Ssh2Owner& owner, Ssh2Job& job, const std::stop_token& stop) {
     job.abandoned = true;
-    owner_->nudge();
+    owner.nudge();
     if (stop.stop_requested()) return fail_at(Errc::cancelled, owner_->where(), "cancelled");
     return fail_at(Errc::timeout, owner_->where(), "not finished at its deadline");
   }
 
-  const SshAccess access_;
+  const SshSettings settings_;
   const std::string description_;
   std::shared_ptr<Ssh2Owner> owner_;  // shared with the streams, which may live longer
+  std::mutex mutex_;
+  std::vector<std::shared_ptr<Ssh2Owner>> further_owners_;
 };
 
 }  // namespace

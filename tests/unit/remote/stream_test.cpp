@@ -250,6 +250,17 @@ TEST_P(Stream, RemoteAndStreamMayGoInAnyOrder) {
   EXPECT_TRUE(ends_soon(pid));
 }
 
+// A control node that is also a member of DRBD is watched through eight of them.
+TEST_P(Stream, ManyOfThemLeaveRoomForACommand) {
+  std::vector<std::unique_ptr<LineStream>> streams(13);
+  for (auto& stream : streams) {
+    stream = open("echo go; sleep 600");
+    ASSERT_NE(stream, nullptr);
+    EXPECT_EQ(stream->next_line(soon(), {}).value(), "go");
+  }
+  EXPECT_EQ(remote_->exec({.argv = {"echo", "room"}}, soon(), {}).value().out, "room\n");
+}
+
 TEST_P(Stream, SeveralStreamsAndCommandsSideBySide) {
   std::vector<std::unique_ptr<LineStream>> streams;
   for (int i = 0; i < 4; ++i)
