@@ -21,8 +21,8 @@ double seconds_since_1970() {
 }
 
 Argv host_arguments(const Cluster& cluster, const Node& node) {
-  if (!cluster.runs_drbd(node.name)) return {};
-  Argv arguments{cluster.service ? join(cluster.service->units, " ") : ""};
+  if (!cluster.service || !cluster.runs_drbd(node.name)) return {};
+  Argv arguments{join(cluster.service->units, " ")};
   for (const Cluster& view : cluster.each_resource())
     if (view.drbd && !view.drbd->mount.empty()) arguments.push_back(view.drbd->mount);
   return arguments;
