@@ -1,5 +1,5 @@
 # shellcheck shell=sh
-# For the steps that need a way through another node's firewall. They try it instead of reading rules.
+# For the steps that need a way through another node's firewall. They try it, and read no rules.
 
 # A closed port answers too, so this works before anything listens.
 is_blocked() { # tcp|udp ADDRESS PORT

@@ -96,6 +96,8 @@ END
 }
 
 hand_back() {
+  # The manager has announced its unmount, and systemd will announce no mount.
+  [ ! -x /usr/local/sbin/pod-volumes ] || /usr/local/sbin/pod-volumes starting "$volume"
   # One that somebody has started meanwhile still counts as active, although the manager has taken DRBD down.
   mountpoint -q "$volume" || our_units | xargs -d '\n' systemctl stop
   # Not waited for: DRBD waits for its peer, whose turn may come next.

@@ -4,9 +4,11 @@
 # The running programs are asked, because the setting may come from a Secret, a unit or a file.
 postprocessing_steps() {
   for pid in $(pgrep -x 'opencloud|ocis'); do
-    settings=$(tr '\0' '\n' <"/proc/$pid/environ" | grep -E '^(POSTPROCESSING_STEPS|OC_CONFIG_DIR|HOME)=' || true)
+    settings=$(tr '\0' '\n' <"/proc/$pid/environ" |
+      grep -E '^(POSTPROCESSING_STEPS|OC_CONFIG_DIR|HOME)=' || true)
     printf '%s\n' "$settings" | sed -n 's/^POSTPROCESSING_STEPS=//p'
-    places=$(printf '%s\n' "$settings" | sed -n 's/^OC_CONFIG_DIR=//p; s|^HOME=\(.*\)|\1/.opencloud/config|p')
+    places=$(printf '%s\n' "$settings" |
+      sed -n 's/^OC_CONFIG_DIR=//p; s|^HOME=\(.*\)|\1/.opencloud/config|p')
     for place in $places /etc/opencloud; do
       grep -hsE '^ *(steps:|- )' "/proc/$pid/root$place/opencloud.yaml" \
         "/proc/$pid/root$place/postprocessing.yaml" | grep -owE 'virusscan|policies' || true
