@@ -72,7 +72,8 @@ can_start a1 && ! grep -q delete /run/asked || wrong "a pod that nothing would r
 echo '{"uid":"a1","ownerReferences":[{"kind":"ReplicaSet"}]}' >/run/answer
 volume_goes
 volume_returns
-grep -q 'delete --raw /api/v1/namespaces/default/pods/cloud-1$' /run/asked || wrong "it is not replaced"
+grep -q 'delete --raw /api/v1/namespaces/default/pods/cloud-1$' /run/asked ||
+  wrong "it is not replaced"
 ! can_start a1 || wrong "the old pod can start beside the new one"
 umount $claim
 rm $pods/a1/on-volume

@@ -117,7 +117,9 @@ run_scenario() { # NAME [SED-SCRIPT]
   check "$1 is conclusive" ends_with_a_result "$output/runs" "$output/$1-$EPOCHSECONDS.log" \
     ernstfall run "$work/$1.yaml" --cluster "$cluster" --runs "$output/runs" --yes
 }
-verdict_of_check() { jq -r --arg name "$1" '.checks[] | select(.name == $name) | .verdict' "$result"; }
+verdict_of_check() { # NAME
+  jq -r --arg name "$1" '.checks[] | select(.name == $name) | .verdict' "$result"
+}
 
 sweep_finds_empty_folder() {
   run_scenario sweep-prod || return
@@ -146,12 +148,14 @@ conditions_are_watched() {
   plant mirror 'echo "# mine" >>/etc/flush-proxy/haproxy.cfg'
   plant load 'kubectl rollout pause deployment/cloud &&
     kubectl set env deployment/cloud OC_ASYNC_UPLOADS- &&
-    kubectl run search --image none --port 9200 --overrides "{\"spec\": {\"schedulerName\": \"none\"}}"'
+    kubectl run search --image none --port 9200 \
+      --overrides "{\"spec\": {\"schedulerName\": \"none\"}}"'
   run_check
   check "check names a file that was changed" check_found ha.changed-steps haproxy.cfg
   check "a setting that was lost" check_found ha.step-conditions OC_ASYNC_UPLOADS
   check "and a later pod on the service's port" check_found ha.step-conditions default/search
-  plant load 'kubectl delete pod search && kubectl set env deployment/cloud OC_ASYNC_UPLOADS=false &&
+  plant load 'kubectl delete pod search &&
+    kubectl set env deployment/cloud OC_ASYNC_UPLOADS=false &&
     kubectl rollout resume deployment/cloud'
   check "the step renews the file" step durable-uploads apply
   check "and check is content" eventually 60 ha_findings_are

@@ -42,7 +42,8 @@ breaks_uploads() {
 }
 
 opens_a_port() {
-  local open='nft add rule inet filter input tcp dport 9100 accept' close='systemctl reload nftables'
+  local open='nft add rule inet filter input tcp dport 9100 accept'
+  local close='systemctl reload nftables'
   own_step '' "$open" "$close" || return
   check "a step that opens a port fails" step_ends_with 1 mine apply
   check "names it" step_said '^FAILED: .*unannounced: port 9100 of atlas'
@@ -101,12 +102,14 @@ renewal() {
   check "and a condition that is broken" check_found ha.step-conditions 'there is an obstacle'
   plant atlas 'rm /etc/obstacle'
   check "the step renews itself" step mine apply
-  check "and keeps the edit aside" on_node atlas "grep first /etc/mine && grep edited $record/replaced/etc/mine"
+  check "and keeps the edit aside" \
+    on_node atlas "grep first /etc/mine && grep edited $record/replaced/etc/mine"
   own_step 'stops_service: true' 'echo second | put /etc/mine; echo new | put /etc/more; false'
   check "a new version that fails" step_ends_with 1 mine apply
   check "leaves the earlier one" on_node atlas 'grep first /etc/mine && ! ls /etc/more'
   check "with its record" ha_findings_are
-  check "neither stopped the service" test "$(node atlas 'systemctl show -p InvocationID apache2')" = "$began"
+  check "neither stopped the service" test \
+    "$(node atlas 'systemctl show -p InvocationID apache2')" = "$began"
   plant atlas "grep 'script undo' $record/../../README && sh $record/script undo"
   check "the node's note tells how to remove it" is_gone
 }
@@ -119,8 +122,10 @@ third_vote_refuses() {
   plant borg 'ufw prepend deny 5405/udp'
   plant curie 'nft insert rule inet filter input ip saddr 10.78.0.22 tcp dport 5403 drop'
   check "a plan behind stricter ones" plan
-  check "names the rule for UDP" grep -q 'ufw allow proto udp from 10.78.0.21 to any port 5405' "$work/plan/plan.json"
-  check "and that for TCP" grep -q 'ip saddr 10.78.0.22 tcp dport 5403 accept' "$work/plan/plan.json"
+  check "names the rule for UDP" \
+    grep -q 'ufw allow proto udp from 10.78.0.21 to any port 5405' "$work/plan/plan.json"
+  check "and that for TCP" \
+    grep -q 'ip saddr 10.78.0.22 tcp dport 5403 accept' "$work/plan/plan.json"
   plant borg 'ufw delete deny 5405/udp'
   plant curie 'systemctl reload nftables'
 }
@@ -128,10 +133,11 @@ third_vote_refuses() {
 twin_has_firewall() {
   "$program" lab topology --like "$cluster" >"$work/twin.yaml"
   check "a twin has both firewalls and needrestart" test 3 = \
-    "$(grep -cE 'atlas:.*firewall: nftables|borg:.*firewall: ufw|^needrestart: true' "$work/twin.yaml")"
+    "$(grep -cE 'atlas:.*firewall: nftables|borg:.*firewall: ufw|^needrestart: true' \
+      "$work/twin.yaml")"
 }
 
-[ $# -gt 0 ] || set -- breaks_uploads opens_a_port closed_terminal interrupted lost_machine renewal \
-  third_vote_refuses twin_has_firewall
+[ $# -gt 0 ] || set -- breaks_uploads opens_a_port closed_terminal interrupted lost_machine \
+  renewal third_vote_refuses twin_has_firewall
 for case in "$@"; do $case; done
 finish

@@ -20,8 +20,10 @@ stop_clients() {
 is_calm_after() { # UNIX-TIME
   local log
   for log in "$work"/*.curl; do
-    awk -v from="$1" '$3 != "ok" {good = 0} $3 == "ok" && $1 >= from {good++} END {exit good < 12}' \
-      "$log" || return
+    awk -v from="$1" '
+      $3 != "ok" {good = 0}
+      $3 == "ok" && $1 >= from {good++}
+      END {exit good < 12}' "$log" || return
   done
 }
 outage_s_since() { # UNIX-TIME: from the first request that failed to the last
@@ -59,7 +61,8 @@ reload_firewall() { on_each_node reload_firewall_of "$@"; }
 
 reinstall_libc_of() { # NODE
   costs_at_most 0 "$1" 'apt-get install -y --reinstall libc6 >/var/log/libc.log 2>&1' || return
-  check "needrestart has restarted services" on_node "$1" 'grep "systemctl restart" /var/log/libc.log'
+  check "needrestart has restarted services" \
+    on_node "$1" 'grep "systemctl restart" /var/log/libc.log'
 }
 reinstall_libc() { on_each_node reinstall_libc_of "$@"; }
 

@@ -33,8 +33,10 @@ spec:
   containers:
     - name: writer
       image: docker.io/lab/cloud:1
-      command: [sh, -c, 'grep " /data " /proc/mounts >>/starts/$1; while sleep 5; do date >/data/$1; done']
-      volumeMounts: [{name: data, mountPath: /data, subPath: "$sub_path"}, {name: starts, mountPath: /starts}]
+      command: [sh, -c,
+        'grep " /data " /proc/mounts >>/starts/$1; while sleep 5; do date >/data/$1; done']
+      volumeMounts: [{name: data, mountPath: /data, subPath: "$sub_path"},
+        {name: starts, mountPath: /starts}]
   volumes: [{name: data, $volume}, {name: starts, hostPath: {path: /run/starts}}]
 END
 }
