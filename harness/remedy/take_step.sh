@@ -104,9 +104,9 @@ apply_part() {
 roll_back() {
   cause=$failure failure=''
   tell "rolling back, because of: $cause"
-  if [ -n "$begun" ] && stop_service; then
-    for part in $begun; do run "${part%/*}" "${part#*/}" revert; done
-  fi
+  # The step itself may be why the service cannot be stopped.
+  [ -z "$begun" ] || stop_service
+  for part in $begun; do run "${part%/*}" "${part#*/}" revert; done
   start_service
   try_as_user back
   trouble=$failure failure=$cause

@@ -74,6 +74,14 @@ TEST(StepScript, TakesBackWhatItHasBegunAndSaysWhy) {
   EXPECT_THAT(desk.run("apply", "'proof after' | 'proof back') exit 1;;"), EndsWith("status 3\n"));
 }
 
+TEST(StepScript, RollsBackAlthoughTheServiceCannotBeStoppedAgain) {
+  Desk desk;
+  EXPECT_THAT(desk.run("apply", "'proof after') exit 1;; '0 apply') ! grep -q after /var/calls;;"),
+              EndsWith("status 3\n"));
+  EXPECT_THAT(desk.calls(),
+              EndsWith("0 apply, 3 revert, 2 revert, 1 revert, 0 undo, proof back, "));
+}
+
 TEST(StepScript, StopsTheServiceOnlyIfAPartNeedsThat) {
   Desk desk;
   desk.run("apply", "*prepare) exit 10;;");
