@@ -26,6 +26,9 @@ void declare_emergency(RunContext& run, const Text& why) {
 
 // The watch says for free whether it is worth asking for stranded pods.
 void rescue_stranded_pods(RunContext& run) {
+  // The step pod-follows-volume holds the old pod on purpose, and is about to replace it.
+  if (const Hop* pod = run.plan.path.find(HopKind::pod); pod != nullptr && pod->follows_volume)
+    return;
   const bool any = std::ranges::any_of(run.board->pods(), [](const PodState& pod) {
     return pod.is_waiting() && !pod.node.empty() && !pod.reason.empty();
   });

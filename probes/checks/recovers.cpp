@@ -13,8 +13,10 @@ Text why_not(const RunFacts& facts) {
   if (ended.id == Msg::rec_off_volume) return ended;
   // What the failback breaks is not the fault's doing.
   const std::optional<TimeNs> failback = facts.first_restore_at();
-  const std::vector<OperatorFacts>& repairs = facts.aftermath.repairs;
-  const bool was_repaired = !repairs.empty() && (!failback || repairs.front().begin < *failback);
+  const bool was_repaired =
+      std::ranges::any_of(facts.aftermath.repairs, [&](const OperatorFacts& repair) {
+        return !facts.is_between_steps(repair.begin) && (!failback || repair.begin < *failback);
+      });
   const bool stayed_down = !failback && !facts.aftermath.emergency.empty();
   if (ended.id == Msg::rec_not_stable_again || was_repaired || stayed_down)
     return Msg::recovers_not;

@@ -6,6 +6,7 @@ start_clients() {
   touch "$work/client-runs"
   clients=()
   for entry in "${entries[@]}"; do
+    : >"$work/$entry.curl"
     in_lab "$top/tests/e2e/curl_client" "$files" "$entry" "$work/client-runs" >"$work/$entry.curl" &
     clients+=($!)
   done
