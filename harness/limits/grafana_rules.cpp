@@ -155,7 +155,13 @@ void translate_rule(const nlohmann::json& rule, double interval_s, const Labels&
       promql_seconds(json_text_at(rule, {"for"})).value_or(0) + std::max(0.0, interval_s - 60);
   const std::string title = json_text_at(alert, {"title"});
   if (const PromQl condition = steps.value_of(json_text_at(alert, {"condition"})))
-    rules.translated.push_back({title, true, fmt::format("({}) != 0", *condition), for_s});
+    rules.translated.push_back({title,
+                                true,
+                                fmt::format("({}) != 0", *condition),
+                                for_s,
+                                {},
+                                Delivery::unknown,
+                                json_text_at(alert, {"notification_settings", "receiver"})});
   else
     rules.untranslated.push_back({title, true, steps.all_promql()});
 }
@@ -172,7 +178,7 @@ GrafanaRules translate_grafana_rules(const nlohmann::json& folders, const Labels
   return rules;
 }
 
-void add_grafana_rule(std::string& file, const ThresholdRule& rule, const std::string& source_uid) {
+void add_grafana_rule(std::string& file, const ThresholdRule& rule, const GrafanaPlace& place) {
   if (file.empty())
     file =
         "# Written by `ernstfall limits` for Grafana's folder provisioning/alerting: each alert "
@@ -202,9 +208,12 @@ void add_grafana_rule(std::string& file, const ThresholdRule& rule, const std::s
         annotations: {{summary: {8}}}
 )",
       sha256_hex(rule.name + rule.limit).substr(0, 16), literal(rule.name + " " + rule.limit),
-      source_uid.empty() ? "$PROMETHEUS_UID" : literal(source_uid), quoted_text(rule.expression),
-      rule.fires_above ? "gt" : "lt", rule.threshold, rule.wait, literal(rule.limit),
-      literal(rule.summary));
+      place.source_uid.empty() ? "$PROMETHEUS_UID" : literal(place.source_uid),
+      quoted_text(rule.expression), rule.fires_above ? "gt" : "lt", rule.threshold, rule.wait,
+      literal(rule.limit), literal(rule.summary));
+  if (!place.contact_point.empty())
+    file += fmt::format("        notification_settings: {{receiver: {}}}\n",
+                        literal(place.contact_point));
 }
 
 }  // namespace ernstfall

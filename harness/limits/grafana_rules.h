@@ -25,7 +25,12 @@ struct ThresholdRule {
   std::string wait;       // as "2m"
 };
 
+struct GrafanaPlace {
+  std::string source_uid;     // of Prometheus there; empty: not known
+  std::string contact_point;  // empty: the notification policy will do
+};
+
 // Appends to the text of a provisioning file. Without `source_uid`, Grafana takes it from its environment.
-void add_grafana_rule(std::string& file, const ThresholdRule& rule, const std::string& source_uid);
+void add_grafana_rule(std::string& file, const ThresholdRule& rule, const GrafanaPlace& place);
 
 }  // namespace ernstfall

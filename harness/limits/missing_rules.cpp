@@ -30,7 +30,7 @@ std::string alert_name(Resource resource) {
 }  // namespace
 
 void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
-                      std::vector<ExportedSeries> series, const std::string& grafana_source_uid) {
+                      std::vector<ExportedSeries> series, const GrafanaPlace& grafana) {
   if (report.rules.empty()) {
     report.rules =
         "# Written by `ernstfall limits`: each alert fires 10 % before a limit.\ngroups:\n  - "
@@ -55,7 +55,7 @@ void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
       "        labels: {{severity: warning, limit: {}}}\n        annotations: {{summary: {}}}\n",
       name, rule.expression, rule.fires_above ? ">" : "<", rule.threshold, rule.wait,
       quoted_text(rule.limit), quoted_text(summary));
-  add_grafana_rule(report.grafana_rules, rule, grafana_source_uid);
+  add_grafana_rule(report.grafana_rules, rule, grafana);
 
   std::erase_if(series, [&](const ExportedSeries& one) {
     return one.labels != watched.series.labels ||

@@ -2,11 +2,12 @@
 #pragma once
 
 #include "harness/limits/exporter.h"
+#include "harness/limits/grafana_rules.h"
 
 namespace ernstfall {
 
 // Appends to `report.rules`, `report.rules_test` and `report.grafana_rules`.
 void add_missing_rule(LimitsReport& report, const WatchedLimit& watched,
-                      std::vector<ExportedSeries> series, const std::string& grafana_source_uid);
+                      std::vector<ExportedSeries> series, const GrafanaPlace& grafana);
 
 }  // namespace ernstfall

@@ -34,8 +34,7 @@ class Monitoring {
                   [](const WatchedLimit& one) { return !one.row->limit || one.row->is_bound; });
     note(Msg::lim_not_judged, judge_all());
     for (const WatchedLimit& one : watched_)
-      if (needs_our_rule(*one.row))
-        add_missing_rule(report_, one, series_, rules_.grafana_source_uid);
+      if (needs_our_rule(*one.row)) add_missing_rule(report_, one, series_, rules_.grafana);
     if (!cluster_.grafana && !std::ranges::all_of(watched_, is_in_time))
       report_.alert_notes.emplace_back(Msg::lim_grafana_not_read);
     return {};

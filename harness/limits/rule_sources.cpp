@@ -100,9 +100,34 @@ class RuleFetcher {
       const int rank = is_ours ? 2 : static_cast<int>(flag_of(source, "isDefault"));
       if (types[uid] != "prometheus" || rank <= best_rank) continue;
       best_rank = rank;
-      rules_.grafana_source_uid = uid;
+      rules_.grafana.source_uid = uid;
     }
     return types;
+  }
+
+  // A rule goes to its own contact point, or else by the notification policy.
+  void follow_routing(std::span<PrometheusRule> rules, const Json& contact_points,
+                      const Json& policy) {
+    Argv working;
+    for (const Json& one : contact_points)
+      if (leads_somewhere(one)) working.push_back(text_of(one, "name"));
+    const auto delivery_to = [&working](const std::string& name) {
+      return contains(working, name) ? Delivery::somebody : Delivery::nobody;
+    };
+    Delivery by_policy = delivery_to(text_of(policy, "receiver"));
+    if (!policy.contains("receiver") ||
+        (by_policy == Delivery::nobody && !json_at(policy, {"routes"}).empty()))
+      by_policy = Delivery::unknown;
+    std::string usual = working.front();
+    for (PrometheusRule& rule : rules) {
+      rule.delivery = rule.contact_point.empty() ? by_policy : delivery_to(rule.contact_point);
+      if (contains(working, rule.contact_point)) usual = rule.contact_point;
+      if (rule.delivery != Delivery::somebody)
+        add_once(rules_.notes,
+                 Text(rule.delivery == Delivery::nobody ? Msg::lim_dead_contact_point
+                                                        : Msg::lim_contact_point_unknown));
+    }
+    if (by_policy != Delivery::somebody) rules_.grafana.contact_point = usual;
   }
 
   Status add_grafana(const GrafanaConfig& grafana) {
@@ -111,8 +136,12 @@ class RuleFetcher {
     GrafanaRules found = translate_grafana_rules(folders, read_source_types(grafana));
     const nlohmann::json contact_points =
         ask_grafana(grafana, "/api/v1/provisioning/contact-points").value_or(nlohmann::json());
+    const std::size_t first = rules_.seen.size();
     add(std::move(found.translated), delivery_by(contact_points, leads_somewhere),
         Msg::lim_no_contact_point, Msg::lim_contact_point_unknown);
+    if (delivery_by(contact_points, leads_somewhere) == Delivery::somebody)
+      follow_routing(std::span(rules_.seen).subspan(first), contact_points,
+                     ask_grafana(grafana, "/api/v1/provisioning/policies").value_or(Json()));
     rules_.untranslated = std::move(found.untranslated);
     if (!rules_.untranslated.empty())
       rules_.notes.push_back(

@@ -2,7 +2,7 @@
 #pragma once
 
 #include "harness/http/engine.h"
-#include "harness/limits/rules.h"
+#include "harness/limits/grafana_rules.h"
 
 namespace ernstfall {
 
@@ -12,7 +12,7 @@ struct OwnersRules {
   bool has_gaps = false;                     // a source of rules could not be read
   std::vector<Text> problems;                // why, for LimitsReport::missing
   std::vector<Text> notes;                   // for LimitsReport::alert_notes
-  std::string grafana_source_uid;            // of Prometheus there; empty: not known
+  GrafanaPlace grafana;                      // for our own rules
 
   // Whether a rule that we could not judge may watch `resource`.
   bool may_hide_alert_for(Resource resource) const;

@@ -12,6 +12,7 @@ struct PrometheusRule {
   double for_s = 0;
   Labels labels = {};
   Delivery delivery = Delivery::unknown;
+  std::string contact_point = {};  // in Grafana; empty: its notification policy decides
 };
 
 // Alerts of the severity `info` or `none` are not meant to call anybody.

@@ -40,6 +40,7 @@ class Grafana : public testing::Test {
             "[{uid: logs, type: loki, isDefault: true}, {uid: prom, type: prometheus}, {uid: "
             "other, type: influxdb}]");
       if (request.target.ends_with("contact-points")) answer = contact_points_;
+      if (request.target.ends_with("policies")) answer = {{"receiver", "default"}};
       return HttpServer::Answer{.body = answer.dump()};
     });
     EXPECT_TRUE(write_file_atomic(folder_.path() / "token", token_, 0600));
@@ -50,7 +51,7 @@ class Grafana : public testing::Test {
 
   testing_support::TempFolder folder_;
   std::string token_ = "sesame";
-  json contact_points_ = from_yaml("[{type: webhook}]");
+  json contact_points_ = from_yaml("[{name: default, type: webhook}]");
   std::vector<json> own_rules_;
 };
 
@@ -113,6 +114,16 @@ TEST_F(Grafana, TheRulesThatWeWriteForItWarnInTime) {
   const LimitsReport after = judged({json{{"for", written["for"]}, {"grafana_alert", written}}});
   EXPECT_TRUE(after.limits.front().alerts.value().is_in_time());
   EXPECT_EQ(after.grafana_rules, before.grafana_rules);
+}
+
+TEST_F(Grafana, OurRulesNameAContactPointIfThePolicyLeadsNowhere) {
+  EXPECT_THAT(judged({}).grafana_rules, testing::Not(HasSubstr("receiver")));
+  contact_points_ = from_yaml("[{name: default, type: email}, {name: phone, type: webhook}]");
+  json rule = grafana_rule({kLast, kBelowAFifth});
+  EXPECT_THAT(page_in_words(judged({rule})), HasSubstr("Nobody is warned"));
+  rule["grafana_alert"]["notification_settings"] =
+      from_yaml(judged({}).grafana_rules)["groups"][0]["rules"].at(0).at("notification_settings");
+  EXPECT_THAT(page_in_words(judged({rule})), testing::Not(HasSubstr("Nobody is warned")));
 }
 
 }  // namespace
