@@ -250,9 +250,14 @@ Result<Draft> draft_cluster(const std::vector<SurveyedNode>& surveyed, const Dra
     if (!node.lacks_root.empty()) draft.notes["nodes." + node.name + ".ssh"] = node.lacks_root;
   ERNSTFALL_CHECK(draft_service(surveyed, choice, draft));
   const Route* route = nullptr;
-  for (const SurveyedNode& node : nodes)
-    if (route == nullptr && draft.cluster.has_web_service())
-      route = route_to(node.routes, draft.cluster.service->url);
+  std::vector<Route> with_wildcards;
+  for (const SurveyedNode& node : nodes) {
+    if (route != nullptr || !draft.cluster.has_web_service()) break;
+    const std::string url = draft.cluster.service.value_or(ServiceConfig()).url;
+    with_wildcards = read_routes(ApiLists(node.answers), host_of_url(url));
+    route = route_to(node.routes, url);
+    if (route == nullptr) route = route_to(with_wildcards, url);
+  }
   ERNSTFALL_CHECK(draft_drbd(nodes, choice, route, draft));
   draft_prometheus(nodes, draft);
   if (route != nullptr)

@@ -47,6 +47,8 @@ statefulsets StatefulSet /apis/apps/v1/statefulsets
 cronjobs CronJob /apis/batch/v1/cronjobs
 budgets PodDisruptionBudget /apis/policy/v1/poddisruptionbudgets
 ingresses Ingress /apis/networking.k8s.io/v1/ingresses
+ingress-classes IngressClass /apis/networking.k8s.io/v1/ingressclasses
+network-policies NetworkPolicy /apis/networking.k8s.io/v1/networkpolicies
 priority-classes PriorityClass /apis/scheduling.k8s.io/v1/priorityclasses
 validating-webhooks ValidatingWebhookConfiguration /apis/admissionregistration.k8s.io/v1/validatingwebhookconfigurations
 mutating-webhooks MutatingWebhookConfiguration /apis/admissionregistration.k8s.io/v1/mutatingwebhookconfigurations
@@ -57,6 +59,7 @@ END
   # One busy moment should not be taken for the node's usual speed.
   [ "$first_ms" -lt 2000 ] || ask_for_groups
   tell kubectl-ms echo $((took_ms < first_ms ? took_ms : first_ms))
+  tell groups echo "$groups"
   tell gateways if_installed gateway.networking.k8s.io/v1/gateways
   tell http-routes if_installed gateway.networking.k8s.io/v1/httproutes
   tell traefik-routes if_installed traefik.io/v1alpha1/ingressroutes

@@ -79,6 +79,12 @@ std::optional<double> stays_for(const Json& pod) {
   return stays;
 }
 
+bool uses_cluster_dns(const Json& pod) {
+  const std::string policy = json_text_at(pod, {"spec", "dnsPolicy"});
+  return policy == "ClusterFirstWithHostNet" ||
+         (policy != "Default" && policy != "None" && json_at(pod, {"spec", "hostNetwork"}) != true);
+}
+
 bool follows_volume_label(const json& pod) {
   return json_text_at(pod, {"spec", "nodeSelector", "volume"}) == "cloud";
 }

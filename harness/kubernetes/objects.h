@@ -23,6 +23,7 @@ std::string controller_of(const nlohmann::json& pod);
 std::optional<double> stays_for(const nlohmann::json& pod);
 // Whether the step pod-follows-volume moves it.
 bool follows_volume_label(const nlohmann::json& pod);
+bool uses_cluster_dns(const nlohmann::json& pod);
 std::vector<const nlohmann::json*> all_containers(const nlohmann::json& pod);
 // When, on average, the probes notice a container that serves this long after its start.
 Nanos until_ready(const nlohmann::json& container, Nanos serving);

@@ -4,6 +4,7 @@
 #include "harness/cluster/pods_runbook.h"
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace pod_owners {
@@ -86,6 +87,44 @@ Reference top_owner_of(const ApiLists& api, const Json& pod) {
 
 }  // namespace
 }  // namespace pod_owners
+
+const Json& template_of(const ApiLists& api, const Workload& owner) {
+  const Argv parts = split(owner.name, '/');
+  return json_at(api.item(parts.front() + "s", owner.pods.name_space, parts.back()),
+                 {"spec", "template"});
+}
+
+bool is_same_workload(const Workload& a, const Workload& b) {
+  return a.name == b.name && a.pods.name_space == b.pods.name_space;
+}
+
+bool is_behind_service(const Json& pod, const Json& service) {
+  const std::string selector = label_selector(json_at(service, {"spec", "selector"}));
+  return !selector.empty() && selects({object_namespace(service), selector}, pod);
+}
+
+std::int64_t target_port(const Json& pod, const Json& service_port) {
+  if (starts_with_any(text_of(service_port, "protocol"), {"UDP", "SCTP"})) return 0;
+  const char* key = service_port.contains("targetPort") ? "targetPort" : "port";
+  for (const Json* container : all_containers(pod))
+    for (const Json& port : json_at(*container, {"ports"}))
+      if (json_at(port, {"name"}) == json_at(service_port, {key}))
+        return json_integer_at(port, {"containerPort"}).value_or(0);
+  return json_integer_at(service_port, {key}).value_or(0);
+}
+
+std::vector<std::int64_t> served_ports(const ApiLists& api, const Json& pod) {
+  std::vector<std::int64_t> ports;
+  for (const Json& service : api.items("services"))
+    for (const Json& port : json_at(service, {"spec", "ports"}))
+      if (is_behind_service(pod, service)) add_once(ports, target_port(pod, port));
+  if (ports.empty())
+    for (const Json* container : all_containers(pod))
+      for (const Json& port : json_at(*container, {"ports"}))
+        add_once(ports, json_integer_at(port, {"containerPort"}).value_or(0));
+  std::erase(ports, 0);
+  return ports;
+}
 
 std::vector<OwnedPod> read_pod_owners(const ApiLists& api) {
   std::vector<OwnedPod> all;

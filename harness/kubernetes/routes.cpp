@@ -46,6 +46,16 @@ struct Routes {
   std::string any_host;
   std::vector<Route> all = {};
 
+  // Of an HTTPRoute's Gateway, or from the annotation that older Ingresses have.
+  std::string class_of(const Json& holder) const {
+    const std::vector<Json> parents = objects_of(json_at(holder, {"spec"}), "parentRefs");
+    if (parents.empty())
+      return json_text_at(holder, {"metadata", "annotations", "kubernetes.io/ingress.class"});
+    return json_text_at(
+        api.item("gateways", namespace_meant(parents[0], holder), text_of(parents[0], "name")),
+        {"spec", "gatewayClassName"});
+  }
+
   void add(Entrance entrance, const Json& service, const Json& holder) {
     Route route;
     const std::string& name_space = route.pods.name_space = namespace_meant(service, holder);
@@ -54,12 +64,16 @@ struct Routes {
     if (route.pods.selector.empty()) return;
     route.service = json_text_at(service, {"name"});
     route.ingress_class = json_text_at(holder, {"spec", "ingressClassName"});
+    if (route.ingress_class.empty()) route.ingress_class = class_of(holder);
     for (const Json& pod : api.items("pods"))
       if (selects(route.pods, pod))
         api.add_storage(json_at(pod, {"spec"}), name_space, route.storage);
     if (entrance.prefixes.empty()) entrance.prefixes = {"/"};
     std::erase(entrance.hosts, "");
-    if (entrance.hosts.empty() && !any_host.empty()) entrance.hosts = {any_host};
+    if (entrance.hosts.empty() && !any_host.empty()) entrance.hosts = {"*"};
+    route.names_host = contains(entrance.hosts, any_host);
+    for (std::string& host : entrance.hosts)
+      if (matches_glob(host, any_host)) host = any_host;
     for (const std::string& host : entrance.hosts)
       for (const std::string& prefix : entrance.prefixes) {
         // Some controllers take a regular expression.
@@ -133,7 +147,8 @@ const Route* route_to(const std::vector<Route>& all, const std::string& url) {
   const Route* best = nullptr;
   for (const Route& route : all)
     if (routes::host_and_path(url).starts_with(routes::host_and_path(route.url)) &&
-        (best == nullptr || route.url.size() > best->url.size()))
+        (best == nullptr || std::pair(route.names_host, route.url.size()) >
+                                std::pair(best->names_host, best->url.size())))
       best = &route;
   return best;
 }

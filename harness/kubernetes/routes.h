@@ -15,9 +15,10 @@ struct Route {
   PodStorage storage = {};
   std::string service = {};
   std::string ingress_class = {};
+  bool names_host = false;  // it has `any_host` itself, and so comes before a wildcard
 };
 
-// A route without a host takes `any_host`, or is left out if that is empty.
+// A wildcard that fits takes `any_host`. So does a route without a host, or else it is left out.
 std::vector<Route> read_routes(const ApiLists& api, const std::string& any_host = {});
 // The one with the longest path that `url` lies under; nullptr: there is none.
 const Route* route_to(const std::vector<Route>& routes, const std::string& url);

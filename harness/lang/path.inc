@@ -1,6 +1,7 @@
 // path: the hops between a user and the disk, before and after a fault.
 MESSAGE(hop_name, "the name {0}", "der Name {0}")
 MESSAGE(hop_entry, "the entry at {0}", "der Eingang auf {0}")
+MESSAGE(hop_tunnel, "the tunnel {0}", "der Tunnel {0}")
 MESSAGE(hop_ingress, "the ingress controller {0}", "der Ingress-Controller {0}")
 MESSAGE(hop_service, "the Service {0}", "der Service {0}")
 MESSAGE(hop_pod, "the service's pod", "der Pod des Dienstes")
@@ -31,6 +32,15 @@ MESSAGE(obstacle_folder, "its host path {0} is missing", "der Host-Pfad {0} fehl
 MESSAGE(obstacle_image, "the image {0} is missing, and is never pulled", "das Image {0} fehlt und wird nie geladen")
 MESSAGE(obstacle_pull, "the image {0} is missing, and would have to be pulled first", "das Image {0} fehlt und müsste erst geladen werden")
 MESSAGE(obstacle_always, "the image {0} is pulled at every start, so its registry has to answer", "das Image {0} wird bei jedem Start geladen, die Registry muss also antworten")
+MESSAGE(obstacle_other_image, "the image {0} has another digest there", "das Image {0} hat dort einen anderen Digest")
+
+MESSAGE(unknown_ingress, "the ingress controller is not recognised", "der Ingress-Controller ist nicht erkannt")
+MESSAGE(unknown_controller, "the controller {0} is not recognised", "der Controller {0} ist nicht erkannt")
+MESSAGE(unknown_storage, "the storage driver {0} is not recognised", "der Speichertreiber {0} ist nicht erkannt")
+MESSAGE(unknown_tunnel, "{0} may be a tunnel", "{0} könnte ein Tunnel sein")
+MESSAGE(unknown_balancer, "the load balancer of the Service {0} is not recognised", "der Load-Balancer des Service {0} ist nicht erkannt")
+MESSAGE(unknown_way, "the users' way to {0} is not recognised", "der Weg der Benutzer zu {0} ist nicht erkannt")
+MESSAGE(unknown_command, "the runbook's command `{0}` is not recognised", "der Befehl `{0}` des Runbooks ist nicht erkannt")
 
 MESSAGE(path_title, "The user's path", "Der Weg der Benutzer")
 MESSAGE(path_legend, "A filled dot shows where a hop is now, a ring where else it could be, and a cross where something prevents that. Dashed lines lead to what the service needs.", "Ein Punkt zeigt, wo eine Station jetzt ist, ein Ring, wo sie sonst sein könnte, und ein Kreuz, wo etwas das verhindert. Gestrichelte Linien führen zu dem, was der Dienst braucht.")
@@ -48,8 +58,14 @@ MESSAGE(loss_never_evicted, "Kubernetes never replaces this pod on a silent node
 MESSAGE(loss_of_hop, "{0} would be gone {1}", "{0} würde fehlen, {1}")
 MESSAGE(loss_control, "the Kubernetes API: no pod is replaced until the node is back", "die Kubernetes-API: Kein Pod wird ersetzt, bis der Knoten zurück ist")
 MESSAGE(loss_second_copy, "a copy of the data: writes pause until DRBD has noticed", "eine Kopie der Daten: Schreibzugriffe warten, bis DRBD es bemerkt hat")
+MESSAGE(loss_unknown, "for an unknown time", "für unbekannte Zeit")
+MESSAGE(loss_more_unknown, "anything else is unknown: {0}", "alles Weitere ist unbekannt: {0}")
+MESSAGE(loss_only_here, "What else runs on one node only", "Was sonst nur auf einem Knoten läuft")
 MESSAGE(loss_nothing, "nothing on the user's path", "nichts auf dem Weg der Benutzer")
 
+MESSAGE(path_off, "a pod is on a node that does not have its volume", "ein Pod liegt auf einem Knoten, der sein Volume nicht hat")
+MESSAGE(path_off_why, "Either it cannot start, or it serves from an empty folder. Bring it back to the Primary.", "Entweder startet er nicht, oder er arbeitet auf einem leeren Ordner. Bringen Sie ihn zurück auf den Primary.")
+MESSAGE(path_off_what, "{0} is on {1}, but the Primary is {2}", "{0} ist auf {1}, Primary ist aber {2}")
 MESSAGE(path_lone, "a pod that users need runs on one node only", "ein Pod, den Benutzer brauchen, läuft nur auf einem Knoten")
 MESSAGE(path_lone_why, "If that node fails, users wait for this pod even when the service itself is ready. Run it on several nodes, or tie it to the node at which users enter. A database belongs on the replicated volume, and in the runbook.", "Fällt der Knoten aus, warten Benutzer auf diesen Pod, auch wenn der Dienst selbst bereit ist. Betreiben Sie ihn auf mehreren Knoten, oder binden Sie ihn an den Eingangsknoten. Eine Datenbank gehört auf das replizierte Volume und ins Runbook.")
 MESSAGE(path_lone_what, "{0} runs only on {1}, and would be gone {2}", "{0} läuft nur auf {1} und würde fehlen: {2}")

@@ -74,6 +74,7 @@ struct HostFacts {
   // Files where something belongs that is not mounted, and of which the node cannot tell whether it lies on DRBD.
   Result<std::vector<std::string>> perhaps_astray;
   Result<std::vector<std::string>> failed_units;
+  Result<std::vector<std::string>> running_units;
   Result<std::vector<std::string>> ext4_errors;    // "sda1 3"
   Result<std::vector<std::string>> ours;           // traces of a current or past Ernstfall run
   Result<std::string> panic;                       // seconds until a kernel that panicked restarts
@@ -147,6 +148,7 @@ struct LintFacts {
   std::set<std::string> replicated_places() const;
   // The API to trust: the first that is ready, else the first; nullptr if none was queried.
   const K8sFacts* k8s_that_answers() const;
+  std::string primary() const;  // as DRBD says; empty unless exactly one node is
   Result<UserPath> path() const;
 };
 
@@ -157,6 +159,7 @@ struct AskedAt {
 };
 HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked);
 DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers answers);
-K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers);
+K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers,
+                   const std::string& primary = {});
 
 }  // namespace ernstfall

@@ -52,6 +52,9 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
   const auto answers = [&](const std::string& node, std::string_view program, const Argv& args) {
     return ask_sections(nodes, node, program, args, deadline, stop);
   };
+  std::map<std::string, Answers> of_api;
+  const Argv controls = nodes_with_api_key(cluster);
+  for (const std::string& name : controls) of_api.emplace(name, std::string_view());
   {
     const Thread drbd([&] {
       std::vector<std::string> names;  // in the order of the cluster file's nodes
@@ -70,14 +73,11 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
       }
     });
     const Thread k8s([&] {
-      const std::vector<std::string> names = nodes_with_api_key(cluster);
-      facts.k8s = in_parallel(names, [&](const std::string& name) {
+      in_parallel(controls, [&](const std::string& name) {
         const Argv args{
             target.kubernetes ? "traefik" : "no-traefik",
             cluster.service && cluster.service->pods ? cluster.service->pods->name_space : ""};
-        K8sFacts said = k8s_facts(name, cluster, answers(name, embedded::k8s_sh, args));
-        if (said.path && cluster.serves_from_pods()) complete_path(*said.path, nodes, stop);
-        return said;
+        of_api.at(name) = answers(name, embedded::k8s_sh, args);
       });
     });
     const Thread service([&] {
@@ -94,6 +94,11 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
       return host_facts(node.name, said, {from, seconds_since_1970()});
     });
   }
+  facts.k8s = in_parallel(controls, [&](const std::string& name) {
+    K8sFacts said = k8s_facts(name, cluster, of_api.at(name), facts.primary());
+    if (said.path && cluster.serves_from_pods()) complete_path(*said.path, nodes, stop);
+    return said;
+  });
   return facts;
 }
 

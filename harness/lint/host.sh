@@ -110,6 +110,7 @@ tell on-drbd which_on_drbd
 ! has_drbd || tell drbd-resources every_resource
 tell perhaps-astray files_astray perhaps
 tell failed-units systemctl list-units --failed --plain --no-legend --no-pager
+tell running-units systemctl list-units --type=service --state=running --plain --no-legend
 tell ext4-errors ext4_errors
 tell ours ours
 file panic /proc/sys/kernel/panic

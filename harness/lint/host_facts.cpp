@@ -175,11 +175,13 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.fstab = answers.lines("fstab");
   host.on_drbd = answers.lines("on-drbd").map(parse_on_drbd);
   host.perhaps_astray = answers.lines("perhaps-astray");
-  host.failed_units = answers.lines("failed-units").map([](const auto& lines) {
+  const auto unit_names = [](const auto& lines) {
     std::vector<std::string> units;
     for (const std::string& line : lines) units.push_back(line.substr(0, line.find(' ')));
     return units;
-  });
+  };
+  host.failed_units = answers.lines("failed-units").map(unit_names);
+  host.running_units = answers.lines("running-units").map(unit_names);
   host.ext4_errors = answers.lines("ext4-errors");
   host.ours = answers.lines("ours");
   host.panic = word("panic");

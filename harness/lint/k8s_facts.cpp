@@ -177,13 +177,8 @@ const K8sFacts* LintFacts::k8s_that_answers() const {
   return k8s.empty() ? nullptr : &k8s.front();
 }
 
-Result<UserPath> LintFacts::path() const {
-  const K8sFacts* api = k8s_that_answers();
-  if (api != nullptr && cluster.serves_from_pods()) return api->path;
-  return path_of(cluster);
-}
-
-K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers) {
+K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers,
+                   const std::string& primary) {
   // A node without a key for the API tells of nothing.
   if (!answers.empty())
     answers.must_have({"ready", "a-minute-ago", "nodes", "pods", "deployments", "claims",
@@ -207,7 +202,8 @@ K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answ
       answers, "persistent-volumes", [&names](const Json& one) { return read_volume(one, names); });
   facts.budgets = read_list<K8sBudget>(answers, "budgets", read_budget);
   facts.outdated_traefik = answers.lines("traefik").and_then(outdated_for_traefik_3);
-  if (cluster.serves_from_pods()) facts.path = path_through_pods(cluster, ApiLists(answers));
+  if (cluster.serves_from_pods())
+    facts.path = path_through_pods(cluster, ApiLists(answers), primary);
   return facts;
 }
 

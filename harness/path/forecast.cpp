@@ -13,8 +13,13 @@
 namespace ernstfall {
 namespace {
 
-bool is_only_control_node(const Cluster& cluster, const std::string& node) {
-  return cluster.serves_from_pods() && nodes_with_api_key(cluster) == Argv{node};
+// One of two members of etcd has no majority.
+bool stops_the_api(const UserPath& path, const Cluster& cluster, const std::string& node) {
+  Argv etcd;
+  for (const auto& [name, member] : path.kubernetes)
+    if (member.has_etcd) etcd.push_back(name);
+  return cluster.serves_from_pods() &&
+         (nodes_with_api_key(cluster) == Argv{node} || (etcd.size() <= 2 && contains(etcd, node)));
 }
 
 Text why_nowhere_else(const Hop& hop) {
@@ -23,27 +28,40 @@ Text why_nowhere_else(const Hop& hop) {
   return {};
 }
 
-HopLoss loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& hop,
-                     const std::string& node) {
+HopLoss usual_loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& hop,
+                           const std::string& node) {
   using Until = HopLoss::Until;
-  if (is_only_control_node(cluster, node)) return {hop, Until::node_back};
+  if (stops_the_api(path, cluster, node)) return {hop, Until::node_back};
   if (!hop.is_only_on(node)) return {hop, Until::not_ready, path.node_grace_ms};
   if (hop.spares.empty()) return {hop, Until::node_back, 0, why_nowhere_else(hop)};
-  const std::vector<OperatorStep> steps = runbook_of(cluster).steps;
-  if (node == path.primary &&
-      ((hop.follows_volume && !hop.stays_ms) || replaces_pods(steps, hop))) {
-    const auto calls = std::ranges::count_if(
-        steps, [](const OperatorStep& step) { return contains(step.run, "kubectl"); });
+  if (node == path.primary && ((hop.follows_volume && !hop.stays_ms) || replaces_pods(path, hop))) {
+    const auto calls = std::ranges::count(path.failover, "kubectl", &RunbookCommand::program);
     return {hop, Until::failover, hop.start_ms + (path.kubectl_ms * static_cast<double>(calls))};
   }
   if (!hop.stays_ms) return {hop, Until::node_back, 0, Msg::loss_never_evicted};
   return {hop, Until::eviction, path.node_grace_ms + *hop.stays_ms + hop.start_ms};
 }
 
+// An obstacle is certain, unless the runbook or the pod's own controller may remove it.
+HopLoss loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& hop,
+                     const std::string& node) {
+  HopLoss usual = usual_loss_of_pods(path, cluster, hop, node);
+  std::vector<Text> parts = hop.unrecognised;
+  if (hop.spares.empty() && hop.is_only_on(node))
+    std::erase_if(parts, [](const Text& part) { return part.id != Msg::unknown_controller; });
+  if (node == path.primary)
+    for (const std::string& command : unknown_commands(path.failover))
+      parts.push_back({Msg::unknown_command, {command}});
+  if (usual.until != HopLoss::Until::node_back)
+    parts.insert(parts.end(), path.unrecognised.begin(), path.unrecognised.end());
+  if (parts.empty() || stops_the_api(path, cluster, node)) return usual;
+  return {hop, HopLoss::Until::unknown, 0, {Msg::name_only, {parts}}};
+}
+
 }  // namespace
 
 std::string_view HopLoss::until_name() const {
-  constexpr std::array<std::string_view, 4> kNames{"not-ready", "failover", "eviction",
+  constexpr std::array<std::string_view, 5> kNames{"not-ready", "failover", "eviction", "unknown",
                                                    "node-back"};
   return kNames.at(static_cast<std::size_t>(until));
 }
@@ -52,6 +70,7 @@ Text HopLoss::how_long() const {
   const FigureValue time{
       format_roughly(std::chrono::milliseconds(static_cast<std::int64_t>(wait_ms)))};
   if (until == Until::not_ready) return {Msg::loss_some_requests, {time}};
+  if (until == Until::unknown) return with_note(Msg::loss_unknown, why);
   if (until == Until::eviction) return {Msg::loss_eviction, {time}};
   if (until == Until::node_back)
     return with_note(hop.is_only_on(hop.nodes.front()) ? Msg::loss_node_back : Msg::loss_partly,
@@ -60,7 +79,7 @@ Text HopLoss::how_long() const {
 }
 
 NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::string& node) {
-  NodeLoss loss{node, {}, contains(path.standbys, node), is_only_control_node(cluster, node)};
+  NodeLoss loss{node, {}, contains(path.standbys, node), stops_the_api(path, cluster, node)};
   for (const Hop& hop : path.hops) {
     // A webhook matters only when the service needs a new pod.
     if (!contains(hop.nodes, node) || (hop.kind == HopKind::admission && node != path.primary))
@@ -73,6 +92,7 @@ NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::
       loss.hops.push_back(
           {hop, hop.spares.empty() ? HopLoss::Until::node_back : HopLoss::Until::failover});
   }
+  if (path.only_on.contains(node)) loss.only_here = path.only_on.at(node);
   std::ranges::stable_sort(loss.hops, std::greater(),
                            [](const HopLoss& one) { return std::pair(one.until, one.wait_ms); });
   return loss;
@@ -87,12 +107,12 @@ std::vector<PathFinding> lone_pods(const UserPath& path, const Cluster& cluster)
       continue;
     const std::string& node = hop.nodes.front();
     const bool is_needed_anyway =
-        entry != nullptr ? entry->is_only_on(node) : is_only_control_node(cluster, node);
+        entry != nullptr ? entry->is_only_on(node) : stops_the_api(path, cluster, node);
     if (!hop.is_only_on(node) ||
         (node != path.primary && (is_needed_anyway || hop.kind == HopKind::admission)))
       continue;
     HopLoss loss = loss_of_pods(path, cluster, hop, node);
-    if (loss.until == HopLoss::Until::failover) {
+    if (loss.until == HopLoss::Until::failover || loss.until == HopLoss::Until::unknown) {
       if (hop.on_volume) continue;
       loss.wait_ms = 0;  // a measured time would make it a new finding every night
     }
@@ -125,6 +145,7 @@ PodFailover forecast_failover(const UserPath& path, const Cluster& cluster) {
     if (failover.slowest.empty()) failover.slowest = loss.hop.title();
     if (loss.until == HopLoss::Until::node_back && failover.blocked.empty())
       failover.blocked = {Msg::loss_of_hop, {inner(loss.hop.title()), inner(loss.how_long())}};
+    if (loss.until == HopLoss::Until::unknown) failover.unknown = loss.why;
     double& longest =
         loss.until == HopLoss::Until::failover ? failover.start_ms : failover.eviction_ms;
     longest = std::max(longest, loss.wait_ms);
@@ -134,15 +155,16 @@ PodFailover forecast_failover(const UserPath& path, const Cluster& cluster) {
 }
 
 Json pod_failover_to_json(const PodFailover& failover) {
-  return put_message(
-      "slowest", failover.slowest,
-      put_message("blocked", failover.blocked,
-                  {{"start_ms", failover.start_ms}, {"eviction_ms", failover.eviction_ms}}));
+  Json fields{{"start_ms", failover.start_ms}, {"eviction_ms", failover.eviction_ms}};
+  fields = put_message("slowest", failover.slowest, fields);
+  fields = put_message("blocked", failover.blocked, fields);
+  return put_message("unknown", failover.unknown, fields);
 }
 
 PodFailover pod_failover_from_json(const Json& fields) {
   return {number_of(fields, "start_ms").value_or(0), number_of(fields, "eviction_ms").value_or(0),
-          message_at(fields, "slowest"), message_at(fields, "blocked")};
+          message_at(fields, "slowest"), message_at(fields, "blocked"),
+          message_at(fields, "unknown")};
 }
 
 }  // namespace ernstfall

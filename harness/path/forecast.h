@@ -7,11 +7,11 @@ namespace ernstfall {
 
 struct HopLoss {
   // What ends it, from best to worst. `not_ready`: other pods serve, and some requests fail meanwhile.
-  enum class Until : std::uint8_t { not_ready, failover, eviction, node_back };
+  enum class Until : std::uint8_t { not_ready, failover, eviction, unknown, node_back };
   Hop hop;
   Until until = Until::node_back;
   double wait_ms = 0;  // after the failover for `failover`, else after the loss
-  Text why = {};       // it cannot run elsewhere
+  Text why = {};       // it cannot run elsewhere, or the time is unknown
 
   std::string_view until_name() const;
   Text how_long() const;
@@ -21,7 +21,8 @@ struct NodeLoss {
   std::string node;
   std::vector<HopLoss> hops = {};  // the slowest first
   bool has_second_copy = false;
-  bool is_only_control = false;
+  bool is_only_control = false;  // the API stops with it
+  Argv only_here = {};
 };
 
 NodeLoss forecast_loss(const UserPath& path, const Cluster& cluster, const std::string& node);
@@ -41,6 +42,7 @@ struct PodFailover {
   double eviction_ms = 0;  // after the loss; 0: no pod waits for one
   Text slowest = {};
   Text blocked = {};  // why it cannot succeed
+  Text unknown = {};  // why its time is not known
 };
 PodFailover forecast_failover(const UserPath& path, const Cluster& cluster);
 Json pod_failover_to_json(const PodFailover& failover);

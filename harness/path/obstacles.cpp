@@ -50,20 +50,27 @@ bool breaks_pod_security(const Json& pod, const std::string& level) {
          });
 }
 
-// A runbook may move a label, but not a node's name.
-std::string cure_for_affinity(const Json& required) {
-  for (const Json& term : json_at(required, {"nodeSelectorTerms"}))
-    for (const Json& expression : json_at(term, {"matchExpressions"}))
-      if (const std::string key = text_of(expression, "key"); key != "kubernetes.io/hostname")
-        return key + "=";
+// The digests under which a node lists an image; none for one that was imported.
+Argv digests_on(const Json& node, const std::string& image) {
+  for (const Json& listed : json_at(node, {"status", "images"})) {
+    Argv names = pluck(texts_of(listed, "names"), full_image_name);
+    if (!contains(names, full_image_name(image))) continue;
+    std::erase_if(names, [](const std::string& name) { return !contains(name, '@'); });
+    return pluck(names, [](const std::string& name) { return split(name, '@').back(); });
+  }
   return {};
 }
 
 class ObstacleSearch {
  public:
-  ObstacleSearch(const ApiLists& api, const OwnedPod& pod, const Json& node,
+  ObstacleSearch(const ApiLists& api, const OwnedPod& pod, const Json& new_pod, const Json& node,
                  const std::vector<const OwnedPod*>& together)
-      : api_(api), owner_(pod.owner), pod_(pod.pod), node_(node), together_(together) {
+      : api_(api),
+        owner_(pod.owner),
+        pod_(new_pod),
+        node_(node),
+        together_(together),
+        present_node_(json_text_at(pod.pod, {"spec", "nodeName"})) {
     for (const Json& other : api.items("pods"))
       if (json_text_at(other, {"spec", "nodeName"}) == object_name(node) &&
           !starts_with_any(json_text_at(other, {"status", "phase"}), {"Succeeded", "Failed"}))
@@ -86,8 +93,8 @@ class ObstacleSearch {
   }
 
  private:
-  void add(const Text& what, std::string cure = {}) {
-    if (!contains(found_, &Obstacle::what, what)) found_.push_back({stage_, what, std::move(cure)});
+  void add(const Text& what) {
+    if (!contains(found_, &Obstacle::what, what)) found_.push_back({stage_, what});
   }
   // Kubernetes itself puts an object into each of these lists, so one without any was not read.
   bool was_listed(const char* section, const std::string& name_space) const {
@@ -119,28 +126,24 @@ class ObstacleSearch {
 
   void check_node() {
     if (kubernetes_condition(node_, "Ready") != "True") return add(Msg::obstacle_not_ready);
-    if (json_at(node_, {"spec", "unschedulable"}) == true) add(Msg::obstacle_cordoned, "uncordon");
+    if (json_at(node_, {"spec", "unschedulable"}) == true) add(Msg::obstacle_cordoned);
     for (const Json& taint : json_at(node_, {"spec", "taints"}))
       if (const std::string key = text_of(taint, "key");
           key != "node.kubernetes.io/unschedulable" &&
           text_of(taint, "effect") != "PreferNoSchedule" && !tolerates(pod_, taint))
-        add({Msg::obstacle_taint, {key}}, "taint");
+        add({Msg::obstacle_taint, {key}});
   }
 
   void check_selectors() {
-    const Argv owner = split(owner_.name, '/');
-    const std::string pinned =
-        json_text_at(api_.item(owner.front() + "s", namespace_, owner.back()),
-                     {"spec", "template", "spec", "nodeName"});
-    if (!pinned.empty()) add({Msg::obstacle_selector, {"nodeName " + pinned}}, "\"nodeName\"");
+    if (const std::string pinned = text_of(spec_, "nodeName");
+        !pinned.empty() && pinned != object_name(node_))
+      add({Msg::obstacle_selector, {"nodeName " + pinned}});
     for (const auto& [key, value] : json_at(spec_, {"nodeSelector"}).items())
       if (json_at(node_, {"metadata", "labels", key.c_str()}) != value)
         add({Msg::obstacle_selector,
-             {fmt::format("nodeSelector {}={}", key, json_text_at(value, {}))}},
-            key == "kubernetes.io/hostname" ? "nodeSelector" : key + "=");
+             {fmt::format("nodeSelector {}={}", key, json_text_at(value, {}))}});
     const Json& required = json_at(spec_, {"affinity", "nodeAffinity", kRequiredAffinity});
-    if (!matches_node(required, node_))
-      add({Msg::obstacle_selector, {"nodeAffinity"}}, cure_for_affinity(required));
+    if (!matches_node(required, node_)) add({Msg::obstacle_selector, {"nodeAffinity"}});
   }
 
   void check_volumes() {
@@ -148,8 +151,7 @@ class ObstacleSearch {
       const Json& bound = api_.bound_volume(volume, namespace_);
       const Json& required = json_at(bound, {"spec", "nodeAffinity", "required"});
       if (!matches_node(required, node_))
-        add({Msg::obstacle_volume, {object_name(bound), text_of(spec_, "nodeName")}},
-            cure_for_affinity(required));
+        add({Msg::obstacle_volume, {object_name(bound), present_node_}});
       const std::string claim = json_text_at(volume, {"persistentVolumeClaim", "claimName"});
       if (json_at(api_.item("claims", namespace_, claim), {"metadata"})
               .contains("deletionTimestamp"))
@@ -223,7 +225,17 @@ class ObstacleSearch {
         add({policy == "Never" ? Msg::obstacle_image : Msg::obstacle_pull, {image}});
       else if (policy == "Always")
         add({Msg::obstacle_always, {image}});
+      else
+        compare_digests(image);
     }
+  }
+
+  void compare_digests(const std::string& image) {
+    stage_ = Obstacle::Stage::pull;
+    const Argv here = digests_on(api_.item("nodes", "", present_node_), image);
+    const Argv there = digests_on(node_, image);
+    if (!here.empty() && !there.empty() && std::ranges::find_first_of(here, there) == here.end())
+      add({Msg::obstacle_other_image, {image}});
   }
 
   const ApiLists& api_;
@@ -231,6 +243,7 @@ class ObstacleSearch {
   const Json& pod_;
   const Json& node_;
   const std::vector<const OwnedPod*>& together_;
+  const std::string present_node_;
   const Json& spec_ = json_at(pod_, {"spec"});
   const std::string namespace_ = object_namespace(pod_);
   std::vector<const Json*> residents_;
@@ -240,9 +253,9 @@ class ObstacleSearch {
 
 }  // namespace
 
-std::vector<Obstacle> obstacles_on(const ApiLists& api, const OwnedPod& pod, const Json& node,
-                                   const std::vector<const OwnedPod*>& together) {
-  return ObstacleSearch(api, pod, node, together).all();
+std::vector<Obstacle> obstacles_on(const ApiLists& api, const OwnedPod& pod, const Json& new_pod,
+                                   const Json& node, const std::vector<const OwnedPod*>& together) {
+  return ObstacleSearch(api, pod, new_pod, node, together).all();
 }
 
 }  // namespace ernstfall

@@ -6,8 +6,8 @@
 
 namespace ernstfall {
 
-// `together` are the pods that have to move with it, itself included.
-std::vector<Obstacle> obstacles_on(const ApiLists& api, const OwnedPod& pod, const Json& node,
-                                   const std::vector<const OwnedPod*>& together);
+// `new_pod` is its successor. `together` are the pods that have to move with it, itself included.
+std::vector<Obstacle> obstacles_on(const ApiLists& api, const OwnedPod& pod, const Json& new_pod,
+                                   const Json& node, const std::vector<const OwnedPod*>& together);
 
 }  // namespace ernstfall

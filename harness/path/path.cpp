@@ -15,9 +15,10 @@ struct HopKindEntry {
   std::string_view name;
   Msg title;
 };
-constexpr std::array<HopKindEntry, 12> kHopKinds{{
+constexpr std::array<HopKindEntry, 13> kHopKinds{{
     {HopKind::name, "name", Msg::hop_name},
     {HopKind::entry, "entry", Msg::hop_entry},
+    {HopKind::tunnel, "tunnel", Msg::hop_tunnel},
     {HopKind::ingress, "ingress", Msg::hop_ingress},
     {HopKind::service, "service", Msg::hop_service},
     {HopKind::pod, "pod", Msg::hop_pod},

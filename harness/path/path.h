@@ -3,13 +3,16 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "harness/cluster/cluster.h"
+#include "harness/core/answers.h"
 #include "harness/core/json_fwd.h"
 #include "harness/lang/text.h"
+#include "harness/path/runbook_commands.h"
 
 namespace ernstfall {
 
@@ -17,6 +20,7 @@ namespace ernstfall {
 enum class HopKind : std::uint8_t {
   name,
   entry,
+  tunnel,
   ingress,
   service,
   pod,
@@ -40,7 +44,6 @@ struct Obstacle {
   };  // a pull only fails without its registry
   Stage stage = Stage::creation;
   Text what;
-  std::string cure = {};  // a runbook that has this word is taken to remove the obstacle
   std::string node = {};
 };
 
@@ -64,8 +67,13 @@ struct Hop {
   std::vector<std::string> schedulable = {};   // other nodes that the scheduler may choose now
   std::vector<std::string> starts_empty = {};  // those where it would start without its volume
   std::vector<Obstacle> obstacles = {};
+  std::vector<Text> unrecognised =
+      {};  // what decides about a new pod, in a way that we do not know
 
   bool has_pods() const { return !workload.name.empty(); }
+  bool moves_with_volume() const {
+    return on_volume && has_pods() && !workload.name.starts_with("daemonset/");
+  }
   bool is_need() const {
     return kind == HopKind::dns || kind == HopKind::dependency || kind == HopKind::admission;
   }
@@ -78,6 +86,8 @@ struct PathNode {
   bool is_cordoned = false;
   bool takes_users = false;  // it passes the web ports on to the ingress controller
   double memory_bytes = 0;
+  std::string labels = {};
+  bool has_etcd = false;
 };
 
 struct UserPath {
@@ -85,9 +95,13 @@ struct UserPath {
   std::string primary;
   std::vector<std::string> standbys;
   std::map<std::string, PathNode> kubernetes;
-  double node_grace_ms = 0;         // until a silent node is NotReady
-  double kubectl_ms = 0;            // one call on the control node
-  std::vector<std::string> unread;  // optional lists that the API refused
+  double node_grace_ms = 0;             // until a silent node is NotReady
+  double kubectl_ms = 0;                // one call on the control node
+  std::vector<std::string> unread;      // optional lists that the API refused
+  std::vector<Text> unrecognised;       // parts of the path whose nodes are not known
+  std::map<std::string, Argv> only_on;  // by node: what runs nowhere else, apart from the hops
+  std::vector<RunbookCommand> failover;
+  std::shared_ptr<const Answers> lists;  // of the API; they hold ConfigMaps, so are never recorded
 
   const Hop* find(HopKind kind) const;
   void add(Hop hop);  // in its place in the order

@@ -1,8 +1,6 @@
 // pod_hops: from the service's pods back to the ingress controller, and on to whatever they need.
 #include "harness/path/pod_hops.h"
 
-#include <array>
-
 #include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/kubernetes/objects.h"
@@ -10,6 +8,7 @@
 #include "harness/lang/messages.h"
 #include "harness/path/obstacles.h"
 #include "harness/path/pod_needs.h"
+#include "harness/path/recognise.h"
 #include "harness/path/runbook_effects.h"
 
 namespace ernstfall {
@@ -26,19 +25,6 @@ double estimated_start_ms(const Json& pod) {
          (kInitContainerMs * static_cast<double>(json_at(pod, {"spec", "initContainers"}).size()));
 }
 
-std::string main_image_of(const Json& pod) {
-  const Json& containers = json_at(pod, {"spec", "containers"});
-  const std::string image = containers.empty() ? "" : text_of(containers.front(), "image");
-  return image.substr(0, image.rfind(':'));
-}
-
-bool is_ingress_controller(const Json& pod) {
-  return std::ranges::any_of(
-      std::array{"traefik", "ingress", "ingress-controller", "ingress-nginx/controller", "/envoy",
-                 "kong"},
-      [image = main_image_of(pod)](const char* name) { return image.ends_with(name); });
-}
-
 bool opens_web_port(const Json& pod) {
   for (const Json* container : all_containers(pod))
     for (const Json& port : json_at(*container, {"ports"}))
@@ -46,18 +32,8 @@ bool opens_web_port(const Json& pod) {
   return false;
 }
 
-bool uses_cluster_dns(const Json& pod) {
-  const std::string policy = json_text_at(pod, {"spec", "dnsPolicy"});
-  return policy == "ClusterFirstWithHostNet" ||
-         (policy != "Default" && policy != "None" && json_at(pod, {"spec", "hostNetwork"}) != true);
-}
-
 bool is_cluster_dns(const Json& pod) {
   return selects({"kube-system", "k8s-app=kube-dns"}, pod);
-}
-
-bool is_same_workload(const Workload& a, const Workload& b) {
-  return a.name == b.name && a.pods.name_space == b.pods.name_space;
 }
 
 class PodPath {
@@ -69,14 +45,19 @@ class PodPath {
     });
   }
 
-  UserPath follow() {
-    path_ = path_of(cluster_, serving_data_node());
+  UserPath follow(const std::string& primary) {
+    path_ = path_of(cluster_, primary);
+    if (path_.primary.empty()) path_ = path_of(cluster_, serving_data_node());
+    path_.failover = parse_commands(runbook_of(cluster_).steps);
     read_nodes();
     for (const OwnedPod& one : pods_)
       if (serves_users(cluster_, one.pod)) add(HopKind::pod, one, true);
     add_way_in();
     // The list grows meanwhile: a login provider has a database of its own.
     for (std::size_t next = 0; next < found_.size();) add_needs_of(next++);
+    // The runbook moves these too, although nothing shows that users need them.
+    for (const OwnedPod& one : pods_)
+      if (is_in_cluster_file(one) && is_on_volume(one)) add(HopKind::dependency, one, false);
     std::vector<const OwnedPod*> with_volume;
     for (const Found& one : found_)
       if (one.hop.on_volume) with_volume.push_back(one.pod);
@@ -84,6 +65,7 @@ class PodPath {
       try_other_nodes(one, one.hop.on_volume ? with_volume : std::vector{one.pod});
       path_.add(one.hop);
     }
+    list_other_pods();
     return path_;
   }
 
@@ -102,27 +84,48 @@ class PodPath {
     return own_name_of(json_text_at(one.pod, {"spec", "nodeName"}));
   }
 
+  bool is_in_cluster_file(const OwnedPod& one) const {
+    return std::ranges::any_of(cluster_.workloads, [&one](const Workload& listed) {
+      return is_same_workload(listed, one.owner);
+    });
+  }
+
   // A workload that the cluster file lists may reach the volume through a bind mount.
   bool is_on_volume(const OwnedPod& one) const {
     if (!cluster_.drbd || cluster_.drbd->mount.empty()) return false;
-    const Node* node = cluster_.find_node(node_of(one));
-    const bool is_listed = node != nullptr && node->has_role("drbd-primary") &&
-                           std::ranges::any_of(cluster_.workloads, [&one](const Workload& listed) {
-                             return is_same_workload(listed, one.owner);
-                           });
+    const bool is_listed = node_of(one) == path_.primary && is_in_cluster_file(one);
     return std::ranges::any_of(one.storage.folders, [&](const std::string& folder) {
       return touches_volume(cluster_, folder) ||
              (is_listed && !starts_with_any(folder, {"/etc", "/usr", "/dev"}));
     });
   }
 
-  // After a failover the cluster file's roles are out of date.
+  // The last resort, if neither DRBD nor the cluster file names a Primary.
   std::string serving_data_node() const {
     for (const OwnedPod& one : pods_)
-      if (serves_users(cluster_, one.pod) && is_on_volume(one) &&
-          kubernetes_condition(one.pod, "Ready") == "True")
-        return node_of(one);
+      if (serves_users(cluster_, one.pod) && is_on_volume(one)) return node_of(one);
     return {};
+  }
+
+  Argv nodes_of(const Workload& owner) const {
+    Argv nodes;
+    for (const OwnedPod& one : pods_)
+      if (is_same_workload(one.owner, owner) && !node_of(one).empty())
+        nodes.push_back(node_of(one));
+    return nodes;
+  }
+
+  bool is_hop(const OwnedPod& one) const {
+    return std::ranges::any_of(found_, [&one](const Found& known) {
+      return is_same_workload(known.hop.workload, one.owner);
+    });
+  }
+
+  void list_other_pods() {
+    for (const OwnedPod& one : pods_)
+      if (!is_hop(one) && Hop{{}, {}, nodes_of(one.owner)}.is_only_on(node_of(one)))
+        add_once(path_.only_on[node_of(one)],
+                 one.owner.pods.name_space + "/" + split(one.owner.name, '/').back());
   }
 
   void read_nodes() {
@@ -131,7 +134,10 @@ class PodPath {
       path_.kubernetes[own_name_of(object_name(node))] = {
           .in_api = object_name(node),
           .is_cordoned = json_at(node, {"spec", "unschedulable"}) == true,
-          .memory_bytes = kubernetes_quantity(json_at(node, {"status", "allocatable", "memory"}))};
+          .memory_bytes = kubernetes_quantity(json_at(node, {"status", "allocatable", "memory"})),
+          .labels = label_selector(json_at(node, {"metadata", "labels"})),
+          .has_etcd =
+              json_at(node, {"metadata", "labels"}).contains("node-role.kubernetes.io/etcd")};
       is_recent =
           is_recent || json_text_at(node, {"status", "nodeInfo", "kubeletVersion"}) >= "v1.32";
     }
@@ -167,9 +173,8 @@ class PodPath {
     Hop hop{kind, split(one.owner.name, '/').back()};
     for (const char* product : {"Traefik", "CoreDNS"})
       if (hop.name == lower_case(product)) hop.name = product;
-    for (const OwnedPod& sibling : pods_)
-      if (is_same_workload(sibling.owner, one.owner) && !node_of(sibling).empty())
-        hop.nodes.push_back(node_of(sibling));
+    hop.nodes = nodes_of(one.owner);
+    hop.unrecognised = unrecognised_in(api_, one);
     hop.is_certain = is_certain;
     hop.on_volume = is_on_volume(one);
     hop.workload = one.owner;
@@ -188,11 +193,9 @@ class PodPath {
 
   // False if the Service has no pod.
   bool add_pods_of(const Json& service, HopKind kind, bool is_certain) {
-    const PodSelection selection{object_namespace(service),
-                                 label_selector(json_at(service, {"spec", "selector"}))};
     bool any = false;
     for (const OwnedPod& one : pods_)
-      if (!selection.selector.empty() && selects(selection, one.pod)) {
+      if (is_behind_service(one.pod, service)) {
         add(kind, one, is_certain);
         any = true;
       }
@@ -202,19 +205,35 @@ class PodPath {
   void add_way_in() {
     if (!cluster_.service || cluster_.service->has_client()) return;
     const std::string& url = cluster_.service->url;
-    const std::vector<Route> routes =
-        cluster_.is_in_docker() ? read_routes(api_, host_of_url(url)) : routes_;
+    const std::vector<Route> routes = read_routes(api_, host_of_url(url));
     const Route* route = route_to(routes, url);
     if (route != nullptr) path_.add({HopKind::service, route->service});
-    const auto is_of_class = [route](const OwnedPod& one) {
-      return route != nullptr && is_ingress_controller(one.pod) &&
-             (one.owner.name + main_image_of(one.pod)).find(route->ingress_class) !=
-                 std::string::npos;
+    for (const OwnedPod& one : pods_) {
+      if (is_controller_for(api_, one, route)) add(HopKind::ingress, one, route != nullptr);
+      if (is_tunnel(one.pod)) add(HopKind::tunnel, one, false);
+    }
+    note_unknown_ways(route);
+  }
+
+  void note_unknown_ways(const Route* route) {
+    const auto has = [this](HopKind kind) {
+      return contains(
+          found_, [](const Found& one) { return one.hop.kind; }, kind);
     };
-    const bool class_tells = std::ranges::any_of(pods_, is_of_class);
-    for (const OwnedPod& one : pods_)
-      if (class_tells ? is_of_class(one) : is_ingress_controller(one.pod))
-        add(HopKind::ingress, one, route != nullptr);
+    const auto note = [this](const Text& what) { add_once(path_.unrecognised, what); };
+    if (route != nullptr && !has(HopKind::ingress))
+      note(with_note(Msg::unknown_ingress, route->ingress_class));
+    for (const Found& one : found_) {
+      if (one.hop.kind != (route != nullptr ? HopKind::ingress : HopKind::pod)) continue;
+      if (!has(HopKind::tunnel))
+        if (const Text way = unknown_way_to(api_, *one.pod); !way.empty()) note(way);
+      // Only something that carries requests has a reason to name the ingress controller.
+      for (const OwnedPod& other : pods_)
+        if (route != nullptr && !is_hop(other) && !other.owner.name.starts_with("daemonset/svclb-"))
+          for (const NeededService& need : needs_of_pod(api_, {}, other.pod).services)
+            if (need.is_certain && is_behind_service(one.pod->pod, *need.service))
+              note({Msg::unknown_tunnel, {other.owner.name}});
+    }
   }
 
   void add_needs_of(std::size_t index) {
@@ -238,27 +257,40 @@ class PodPath {
     if (hop.workload.name.starts_with("daemonset/")) return;
     for (const std::string& standby : path_.standbys)
       if (hop.on_volume && !path_.kubernetes.contains(standby))
-        hop.obstacles.push_back(
-            {Obstacle::Stage::scheduling, Msg::obstacle_no_member, {}, standby});
+        hop.obstacles.push_back({Obstacle::Stage::scheduling, Msg::obstacle_no_member, standby});
     for (const auto& [name, node] : path_.kubernetes) {
       if (contains(hop.nodes, name)) continue;
-      Json with_volume = api_.item("nodes", "", node.in_api);
-      if (hop.follows_volume) with_volume["metadata"]["labels"]["volume"] = "cloud";
-      std::vector<Obstacle> found = obstacles_on(api_, *one.pod, with_volume, together);
-      found.insert(found.end(), one.everywhere.begin(), one.everywhere.end());
-      take_obstacles(hop, name, std::move(found));
+      if (!hop.follows_volume && !contains(obstacles_to(one, name, together, false),
+                                           &Obstacle::stage, Obstacle::Stage::scheduling)) {
+        hop.schedulable.push_back(name);
+        if (hop.on_volume) hop.starts_empty.push_back(name);
+      }
+      if (!hop.on_volume || contains(path_.standbys, name))
+        take_obstacles(
+            hop, name,
+            obstacles_to(one, name, together, hop.on_volume || contains(hop.nodes, path_.primary)));
     }
   }
 
-  void take_obstacles(Hop& hop, const std::string& node, std::vector<Obstacle> found) const {
-    if (!hop.follows_volume && !contains(found, &Obstacle::stage, Obstacle::Stage::scheduling)) {
-      hop.schedulable.push_back(node);
-      if (hop.on_volume) hop.starts_empty.push_back(node);
+  std::vector<Obstacle> obstacles_to(const Found& one, const std::string& name,
+                                     const std::vector<const OwnedPod*>& together,
+                                     bool after_failover) const {
+    Json node = api_.item("nodes", "", path_.in_api(name));
+    Json pod = one.pod->pod;
+    pod["spec"]["nodeName"] = json_at(template_of(api_, one.hop.workload), {"spec", "nodeName"});
+    if (after_failover) {
+      node = node_after_failover(path_, name, node);
+      pod["spec"] = spec_after_failover(path_, one.hop, pod["spec"]);
     }
-    if (hop.on_volume && !contains(path_.standbys, node)) return;
-    std::erase_if(found, [this](const Obstacle& obstacle) {
-      return failover_mentions(cluster_, obstacle.cure);
-    });
+    std::vector<Obstacle> found = obstacles_on(api_, *one.pod, pod, node, together);
+    found.insert(found.end(), one.everywhere.begin(), one.everywhere.end());
+    return found;
+  }
+
+  static void take_obstacles(Hop& hop, const std::string& node, std::vector<Obstacle> found) {
+    for (const Obstacle& obstacle : found)
+      if (obstacle.what.id == Msg::obstacle_other_image)
+        hop.unrecognised.push_back(labelled(node, obstacle.what));
     if (std::ranges::count(found, Obstacle::Stage::pull, &Obstacle::stage) == std::ssize(found))
       hop.spares.push_back(node);
     for (Obstacle& obstacle : found) hop.obstacles.emplace_back(std::move(obstacle)).node = node;
@@ -274,14 +306,16 @@ class PodPath {
 
 }  // namespace
 
-Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api) {
+Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api,
+                                   const std::string& primary) {
   for (const char* section :
        {"nodes", "pods", "services", "ingresses", "deployments", "claims", "persistent-volumes"}) {
     ERNSTFALL_CHECK(api.answers().text(section));
     if (!api.items(section).is_array())
       return fail(Errc::protocol, "the API's list of {} cannot be read", section);
   }
-  UserPath path = PodPath(cluster, api).follow();
+  UserPath path = PodPath(cluster, api).follow(primary);
+  path.lists = std::make_shared<Answers>(api.answers());
   for (const char* section :
        {"statefulsets", "config-maps", "secret-names", "namespaces", "quotas", "service-accounts",
         "priority-classes", "validating-webhooks", "mutating-webhooks"})
@@ -302,8 +336,7 @@ void note_missing_folders(UserPath& path, const Cluster& cluster, const std::str
       if (!contains(missing, folder)) continue;
       std::erase(hop.starts_empty, node);
       if (!is_hidden && !is_replicated(folder) && std::erase(hop.spares, node) > 0)
-        hop.obstacles.push_back(
-            {Obstacle::Stage::start, {Msg::obstacle_folder, {folder}}, {}, node});
+        hop.obstacles.push_back({Obstacle::Stage::start, {Msg::obstacle_folder, {folder}}, node});
     }
   }
 }

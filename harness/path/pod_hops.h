@@ -6,8 +6,9 @@
 
 namespace ernstfall {
 
-// An error if a list that the path rests on could not be read.
-Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api);
+// An error if a list that the path rests on could not be read. `primary` is as for path_of().
+Result<UserPath> path_through_pods(const Cluster& cluster, const ApiLists& api,
+                                   const std::string& primary = {});
 // Takes in which of the pods' required folders a node without the volume lacks.
 void note_missing_folders(UserPath& path, const Cluster& cluster, const std::string& node,
                           const Argv& missing);

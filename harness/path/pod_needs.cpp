@@ -14,6 +14,13 @@ namespace {
 // LDAP, MySQL, NATS, PostgreSQL, Redis, MinIO and MongoDB.
 constexpr std::array<std::int64_t, 7> kBackendPorts{389, 3306, 4222, 5432, 6379, 9000, 27017};
 
+bool names_a_host(const std::string& setting) {
+  return std::ranges::any_of(std::array{"host", "addr", "server", "endpoint"},
+                             [key = lower_case(setting)](const char* word) {
+                               return key.find(word) != std::string::npos;
+                             });
+}
+
 struct NamedHosts {
   std::set<std::string> hosts;
   bool has_url = false;
@@ -41,9 +48,7 @@ struct NamedHosts {
     for (const std::string& line : split(lower_case(value), '\n')) {
       if (trim(line).starts_with('#')) continue;
       const std::string key = lower_case(name) + line.substr(0, line.find_first_of(":="));
-      take(line, std::ranges::any_of(
-                     std::array{"host", "addr", "server", "endpoint"},
-                     [&key](const char* word) { return key.find(word) != std::string::npos; }));
+      take(line, names_a_host(key));
     }
   }
 
@@ -76,6 +81,27 @@ NamedHosts hosts_named_by(const ApiLists& api, const Json& pod) {
   return named;
 }
 
+// From URLs, and from pairs such as DB_HOST and DB_PORT.
+std::vector<Endpoint> endpoints_in_variables(const Json& pod) {
+  std::map<std::string, std::string> variables;
+  for (const Json* container : all_containers(pod))
+    for (const Json& one : json_at(*container, {"env"}))
+      variables[text_of(one, "name")] = text_of(one, "value");
+  std::vector<Endpoint> found;
+  for (const auto& [name, value] : variables) {
+    // A password that looks like an address must not reach a report.
+    if (!names_a_host(name) && value.find("://") == std::string::npos) continue;
+    Endpoint one = endpoint_of(value);
+    if (const auto port = variables.find(replace_all(name, "HOST", "PORT"));
+        port != variables.end())
+      parse_number(port->second, one.port);
+    if (one.port > 0 && contains(one.host, '.') && is_alphanumeric(one.host, ".-") &&
+        !starts_with_any(one.host, {"127.", "0."}))
+      found.push_back(one);
+  }
+  return found;
+}
+
 bool is_backend_beside(const Json& service, const Json& pod) {
   return object_namespace(service) == object_namespace(pod) &&
          !objects_used(pod, "secret", true).empty() &&
@@ -93,6 +119,20 @@ bool reviews_new_pods(const Json& rule) {
 }
 
 }  // namespace
+
+Endpoint endpoint_of(const std::string& url) {
+  const std::map<std::string, std::int64_t> usual_ports{
+      {"http", 80},       {"https", 443},       {"ldap", 389},   {"ldaps", 636},
+      {"postgres", 5432}, {"postgresql", 5432}, {"mysql", 3306}, {"redis", 6379}};
+  const std::size_t slashes = url.find("://");
+  const std::string rest = slashes == std::string::npos ? url : url.substr(slashes + 3);
+  const std::string place = split(split(rest, '@').back(), '/').front();
+  Endpoint one{host_of_url("tcp://" + place)};
+  if (const auto usual = usual_ports.find(url.substr(0, slashes)); usual != usual_ports.end())
+    one.port = usual->second;
+  parse_number(split(place, ':').back(), one.port);
+  return one;
+}
 
 Argv objects_used(const Json& pod, const std::string& kind, bool with_optional) {
   Argv names;
@@ -115,13 +155,17 @@ Argv objects_used(const Json& pod, const std::string& kind, bool with_optional) 
 
 PodNeeds needs_of_pod(const ApiLists& api, const std::vector<Route>& routes, const Json& pod) {
   const NamedHosts named = hosts_named_by(api, pod);
-  PodNeeds needs{{}, named.has_url};
+  PodNeeds needs{{}, named.has_url, endpoints_in_variables(pod)};
   // Other services may share the pod's own host name, under other paths.
   std::set<std::string> public_hosts = named.hosts;
   for (const Route& route : routes)
     if (selects(route.pods, pod) && public_hosts.erase(host_of_url(route.url)) > 0)
       needs.looks_up_names = true;
   for (const Json& service : api.items("services")) {
+    std::erase_if(needs.outside, [&](const Endpoint& one) {
+      return NamedHosts{{one.host}}.names(service, object_namespace(pod)) ||
+             json_at(service, {"spec", "clusterIP"}) == one.host;
+    });
     const PodSelection pods{object_namespace(service),
                             label_selector(json_at(service, {"spec", "selector"}))};
     if (!pods.selector.empty() && selects(pods, pod)) continue;

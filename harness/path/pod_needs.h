@@ -10,9 +10,16 @@ struct NeededService {
   bool is_certain =
       true;  // false: it is only a database beside the pod, whose address may be in a Secret
 };
+struct Endpoint {
+  std::string host;
+  std::int64_t port = 0;  // 0: not known
+};
+Endpoint endpoint_of(const std::string& url);  // also of "host:port"
+
 struct PodNeeds {
   std::vector<NeededService> services;
   bool looks_up_names = false;
+  std::vector<Endpoint> outside = {};  // those in its variables that are no Service
 };
 // From the pod's variables, arguments and ConfigMaps. Secrets are never read.
 PodNeeds needs_of_pod(const ApiLists& api, const std::vector<Route>& routes, const Json& pod);

@@ -18,15 +18,16 @@ constexpr Nanos kAskFoldersMax = std::chrono::seconds(15);
 
 }  // namespace
 
-Result<UserPath> read_path(const NodeSet& nodes, const std::stop_token& stop) {
+Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
+                           const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  Result<UserPath> path = path_of(cluster);
+  Result<UserPath> path = path_of(cluster, primary);
   if (!cluster.service || !cluster.service->pods) return path;
   for (const std::string& control : nodes_with_api_key(cluster)) {
     const Answers answers =
         ask_sections(nodes, control, embedded::api_lists_sh, {cluster.service->pods->name_space},
                      Deadline::after(cluster.scaled(kAskListsMax)), stop);
-    path = path_through_pods(cluster, ApiLists(answers));
+    path = path_through_pods(cluster, ApiLists(answers), primary);
     if (path) break;
   }
   if (path) complete_path(*path, nodes, stop);

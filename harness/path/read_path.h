@@ -6,7 +6,8 @@
 
 namespace ernstfall {
 
-Result<UserPath> read_path(const NodeSet& nodes, const std::stop_token& stop);
+Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
+                           const std::stop_token& stop);
 // Adds what the API does not know: where the service's name leads, and which folders the nodes lack.
 void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& stop);
 

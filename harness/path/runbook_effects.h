@@ -6,9 +6,11 @@
 
 namespace ernstfall {
 
-bool failover_mentions(const Cluster& cluster, const std::string& word);
-// Whether the steps end the hop's pods on a lost node, so that nobody waits for their eviction.
-bool replaces_pods(const std::vector<OperatorStep>& steps, const Hop& hop);
+// The API's objects as the failover's commands would leave them. `name` is the node's own.
+Json node_after_failover(const UserPath& path, const std::string& name, Json node);
+Json spec_after_failover(const UserPath& path, const Hop& hop, Json pod_spec);
+// Whether the failover ends the hop's pods on the Primary, so that nobody waits for their eviction.
+bool replaces_pods(const UserPath& path, const Hop& hop);
 // What a runbook has to know to steer this path's pods between the Primary and `standby`.
 PodSteering steering_for(const UserPath& path, const std::string& standby);
 

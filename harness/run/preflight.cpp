@@ -279,7 +279,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   result.versions = versions_of(result.state);
   result.settings = read_settings(nodes, scenario, result.kubernetes_nodes(),
                                   Deadline::after(cluster.scaled(std::chrono::seconds(20))), stop);
-  if (auto path = read_path(nodes, stop))
+  if (auto path = read_path(nodes, primary_in(result.state), stop))
     result.path = std::move(*path);
   else
     result.path.unread = {to_string(path.error())};

@@ -20,6 +20,7 @@ rules:
   - {nonResourceURLs: [/readyz], verbs: [get]}
   - {apiGroups: [""], resources: [nodes, pods, services, persistentvolumes, persistentvolumeclaims], verbs: [get, list]}
   - {apiGroups: [""], resources: [namespaces, resourcequotas, serviceaccounts], verbs: [list]}
+  - {apiGroups: [networking.k8s.io], resources: [ingressclasses, networkpolicies], verbs: [list]}
   - {apiGroups: [scheduling.k8s.io], resources: [priorityclasses], verbs: [list]}
   - {apiGroups: [admissionregistration.k8s.io], resources: [validatingwebhookconfigurations, mutatingwebhookconfigurations], verbs: [list]}
   - {apiGroups: [apps], resources: [deployments, statefulsets], verbs: [get, list]}

@@ -22,9 +22,11 @@ OrderedJson json_loss(const NodeLoss& loss) {
     return {{"kind", hop_kind_name(one.hop.kind)},
             {"name", one.hop.name},
             {"until", one.until_name()},
+            {"why", or_null(one.why.english())},
             {"wait_ms", one.wait_ms > 0 ? OrderedJson(one.wait_ms) : OrderedJson()}};
   };
-  return {{"node", loss.node}, {"hops", json_list(loss.hops, of_hop)}};
+  return {
+      {"node", loss.node}, {"hops", json_list(loss.hops, of_hop)}, {"only_here", loss.only_here}};
 }
 
 }  // namespace
@@ -61,6 +63,7 @@ std::string render_json(const LintReport& report, const View& /*view*/) {
       {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
       {"nodes", report.nodes},
       {"path", OrderedJson::parse(dump_json(hops_to_json(report.path.hops)))},
+      {"unrecognised", report.path.unrecognised},
       {"losses", json_list(report.losses, json_loss)},
       {"rules", rules}};
   return dump_json(document, 2);

@@ -73,7 +73,7 @@ class PathPicture {
 };
 
 // Hops that are away equally long share a line.
-std::vector<Text> loss_lines(const NodeLoss& loss) {
+std::vector<Text> loss_lines(const NodeLoss& loss, const UserPath& path) {
   std::vector<Text> lines;
   std::vector<Text> titles;
   for (std::size_t i = 0; i < loss.hops.size(); ++i) {
@@ -84,6 +84,13 @@ std::vector<Text> loss_lines(const NodeLoss& loss) {
   }
   if (loss.is_only_control) lines.emplace_back(Msg::loss_control);
   if (loss.has_second_copy) lines.emplace_back(Msg::loss_second_copy);
+  // Nobody knows on which nodes these parts depend.
+  std::vector<Text> unknown = path.unrecognised;
+  for (const Hop& hop : path.hops)
+    for (const Text& part : hop.unrecognised)
+      if (part.id == Msg::unknown_storage) add_once(unknown, part);
+  if (!unknown.empty() && !contains(loss.hops, &HopLoss::until, HopLoss::Until::unknown))
+    lines.push_back({Msg::loss_more_unknown, {unknown}});
   if (lines.empty()) lines.emplace_back(Msg::loss_nothing);
   return lines;
 }
@@ -96,10 +103,16 @@ Section path_section(const LintReport& report, const View& view) {
   table.is_grid = true;
   for (const NodeLoss& loss : report.losses) {
     std::string node = loss.node;
-    for (const Text& line : loss_lines(loss)) table.rows.push_back({std::exchange(node, {}), line});
+    for (const Text& line : loss_lines(loss, report.path))
+      table.rows.push_back({std::exchange(node, {}), line});
   }
   Section section{Msg::path_title,
                   {Picture{{}, PathPicture(report, view.language).svg(), Msg::path_legend}, table}};
+  Items others{Msg::loss_only_here, {}};
+  for (const NodeLoss& loss : report.losses)
+    if (!loss.only_here.empty())
+      others.items.emplace_back(labelled(loss.node, join(loss.only_here, ", ")));
+  if (!others.items.empty()) section.parts.emplace_back(std::move(others));
   if (!report.path.unread.empty())
     section.parts.emplace_back(
         Paragraph{{Msg::path_unread, {join(report.path.unread, ", ")}}, Weight::small});

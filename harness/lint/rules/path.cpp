@@ -31,6 +31,16 @@ void judge_stray_pods(const LintFacts& facts, Look& look) {
       look.found_on({}, {Msg::path_stray_what, {inner(hop.title()), join(hop.schedulable, ", ")}});
 }
 
+void judge_pods_off_primary(const LintFacts& facts, Look& look) {
+  const UserPath* path = path_to_judge(facts, look);
+  if (path == nullptr || facts.drbd.empty()) return;
+  if (facts.primary().empty()) return look.unknown("DRBD does not name one Primary");
+  for (const Hop& hop : path->hops)
+    for (const std::string& node : hop.nodes)
+      if (hop.moves_with_volume() && node != path->primary)
+        look.found_on({}, {Msg::path_off_what, {inner(hop.title()), node, path->primary}});
+}
+
 void judge_failback(const LintFacts& facts, Look& look) {
   const UserPath* path = path_to_judge(facts, look);
   if (path == nullptr || !facts.cluster.runbook) return;
@@ -41,7 +51,13 @@ void judge_failback(const LintFacts& facts, Look& look) {
 }
 
 constexpr std::string_view kPathManual = "docs/how-to/k3s.md";
-constexpr std::array<LintRule, 4> kPathRules{{
+constexpr std::array<LintRule, 5> kPathRules{{
+    {.id = "path.off-primary",
+     .severity = LintSeverity::error,
+     .title = Msg::path_off,
+     .why = Msg::path_off_why,
+     .source = kPathManual,
+     .judge = judge_pods_off_primary},
     {.id = "path.one-node",
      .severity = LintSeverity::warning,
      .title = Msg::path_lone,

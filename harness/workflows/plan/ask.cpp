@@ -7,6 +7,7 @@
 #include "harness/launch/signals.h"
 #include "harness/path/forecast.h"
 #include "harness/path/read_path.h"
+#include "harness/run/state/cluster_state.h"
 #include "harness/workflows/journals.h"
 #include "harness/workflows/plan/plan.h"
 #include "harness/workflows/plan/told.h"
@@ -124,7 +125,8 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
   const std::stop_token stop = stop_on_signals();
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster));
   fmt::print(stderr, "plan: reading the cluster\n");
-  const Result<UserPath> path = read_path(*nodes, stop);
+  const ClusterState replicas = observe_replicas(*nodes, drbd_nodes(cluster, {}), stop);
+  const Result<UserPath> path = read_path(*nodes, primary_in(replicas), stop);
   ERNSTFALL_TRY(const ToldByNodes told,
                 ask_for_variables(subject, *nodes, path.value_or(UserPath()), stop));
   ERNSTFALL_TRY(subject.variables, variables_of(subject.cluster, subject.set, told));

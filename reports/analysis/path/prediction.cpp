@@ -33,6 +33,10 @@ void predict_failover(RehearsalResult& rehearsal, const AssembleInput& input) {
     rehearsal.predicted_by = {Msg::reh_blocked, {inner(pods.blocked)}};
     return;
   }
+  if (!pods.unknown.empty()) {
+    rehearsal.predicted_by = pods.unknown;
+    return;
+  }
   // Timeouts run out while a person is still on the way.
   const bool by_person = !pods.slowest.empty() && !fails_over_by_itself(input, rehearsal.node);
   const double overlap_ms = by_person ? kQuickestReactionMs : 0;

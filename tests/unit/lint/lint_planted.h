@@ -210,6 +210,8 @@ inline const Planted kPlanted[] = {
      "cloud-data: only on prod"},
     {"path.standby", "load", "k8s", R"("values":["prod","mirror"])", R"("values":["prod"])",
      "the service's pod on mirror: its volume cloud-data is bound to prod"},
+    {"path.off-primary", "load", "k8s", R"("nodeName":"prod")", R"("nodeName":"mirror")",
+     "the service's pod is on mirror, but the Primary is prod"},
     {"path.stray-pod", "load", "k8s", R"("serves":"cloud")", "",
      "the service's pod may be put on mirror"},
     {"k8s.no-readiness", "load", "k8s", R"("readinessProbe")", R"("startupProbe")",

@@ -69,7 +69,7 @@ class LintWorld {
         else if (std::string(family) == "drbd")
           facts.drbd.push_back(drbd_facts(node.name, *cluster_.drbd, answers));
         else
-          facts.k8s.push_back(k8s_facts(node.name, cluster_, answers));
+          facts.k8s.push_back(k8s_facts(node.name, cluster_, answers, facts.primary()));
       }
     }
     return facts;

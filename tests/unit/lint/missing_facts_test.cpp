@@ -51,6 +51,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, drbd_resources),
       FACT(hosts, HostFacts, perhaps_astray),
       FACT(hosts, HostFacts, failed_units),
+      FACT(hosts, HostFacts, running_units),
       FACT(hosts, HostFacts, ext4_errors),
       FACT(hosts, HostFacts, ours),
       FACT(hosts, HostFacts, panic),
