@@ -25,3 +25,4 @@ MESSAGE(rec_off_volume, "the service runs off its volume: on {0}, its {1} lies o
 MESSAGE(rec_series_no_failback, "the failback did not bring the service back to {0}", "der Rückweg brachte den Dienst nicht auf {0} zurück")
 MESSAGE(rec_series_moved, "the service has left {0}", "der Dienst hat {0} verlassen")
 MESSAGE(end_client_broke, "it is unknown whether users are served: {0}", "ob Benutzer bedient werden, ist unbekannt: {0}")
+MESSAGE(rec_one_failure, "one request of {0} failed in the baseline ({1})", "eine Anfrage von {0} scheiterte im Vorlauf ({1})")

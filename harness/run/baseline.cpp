@@ -40,6 +40,18 @@ Nanos time_for_writes(const Scenario& fitted) {
   return Nanos(std::llround(kSlotsPerWrite * writes / rate_hz * 1e9));
 }
 
+// Empty unless exactly one request has failed so far, and the next has succeeded.
+Text single_failure(const LiveBoard& board) {
+  std::uint64_t failures = 0;
+  Text what;
+  for (const SourceView& view : board.views()) {
+    if (!view.is_service() || view.bad == 0) continue;
+    failures += view.bad;
+    if (view.good_since) what = {Msg::rec_one_failure, {view.source.name, view.last_failure}};
+  }
+  return failures == 1 ? what : Text();
+}
+
 }  // namespace
 
 // The steady state must hold for the whole baseline; it may take a moment to begin (first
@@ -56,6 +68,7 @@ bool hold_baseline(RunContext& run) {
   outlast_page_cache(run);
   const Nanos slack = run.cluster.scaled(std::chrono::seconds(20));
   const Deadline steady_by = Deadline::after(run.fitted.baseline + slack);
+  const Deadline second_try_by = Deadline::after(2 * (run.fitted.baseline + slack));
   const Deadline written_by =
       Deadline::after(std::max(run.fitted.baseline, time_for_writes(run.fitted)) + slack);
   const std::uint64_t writes_needed = run.scenario.writes_to_service() ? kMinAcknowledgedWrites : 0;
@@ -67,12 +80,17 @@ bool hold_baseline(RunContext& run) {
     trouble = run.board->service_trouble(now, run.fitted.baseline.count());
     const bool enough = now - begun >= run.fitted.baseline.count() &&
                         run.board->acknowledged_writes() >= writes_needed;
-    if ((trouble.empty() ? enough || written_by.expired() : steady_by.expired()) ||
+    const Deadline give_up_at = single_failure(*run.board).empty() ? steady_by : second_try_by;
+    if ((trouble.empty() ? enough || written_by.expired() : give_up_at.expired()) ||
         !sleep_until(Deadline::after(kLookPeriod), run.stop))
       break;
   }
   auto baseline = put_message("why", trouble, {{"ok", trouble.empty()}});
   if (const auto since = run.board->service_good_since()) baseline["since_ns"] = *since;
+  if (const Text failure = single_failure(*run.board); !failure.empty()) {
+    run.progress.note(failure.english());
+    baseline = put_message("note", failure, baseline);
+  }
   run.event(kinds::kBaseline, baseline);
   run.steady_at = run.clock.now();
   if (!trouble.empty() && !run.stopped()) {

@@ -14,10 +14,12 @@
 #include "harness/run/recovery/heal.h"
 #include "harness/run/run_folder.h"
 #include "harness/run/state/cluster_state.h"
+#include "harness/workflows/check_until_fit.h"
 #include "harness/workflows/limits_page.h"
 #include "harness/workflows/night_tell.h"
 #include "harness/workflows/one_run.h"
 #include "harness/workflows/remembered.h"
+#include "reports/analysis/night/findings.h"
 #include "reports/analysis/overview/overview.h"
 #include "reports/analysis/run/to_accept.h"
 #include "reports/analysis/trend/doubt.h"
@@ -94,6 +96,7 @@ class NightInProgress {
     faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);
     ERNSTFALL_CHECK(look_before());
     tell_first();
+    run_check();
     look_at_limits(scenarios);
     for (std::size_t i = 0; i < turns.size(); ++i) {
       const std::size_t ran = night_.runs.size();
@@ -126,6 +129,7 @@ class NightInProgress {
       night_.night_before = before_->night_id;
       night_.night_before_cut = before_->ended_utc.empty();
       night_.told = before_->told;  // a night that is killed forgets nothing
+      carry_findings(night_, *before_);
     }
     fmt::print(stderr, "{}\n", folder_.string());
     ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
@@ -178,6 +182,15 @@ class NightInProgress {
           write_report(folder_.parent_path() / before_->night_id, "night", *before_, language_));
     }
     if (!night_.ended_by) tell_begin(cluster_, night_, language_, stop_);
+  }
+
+  void run_check() {
+    if (night_.ended_by || settings_.on_twin) return;
+    fmt::print(stderr, "-- check\n");
+    warn_on(check_ignored_rules(cluster_));
+    const auto report = check_until_fit(cluster_, {}, {}, stop_, *settings_.world);
+    warn_on(report);
+    if (report && !stop_.stop_requested()) take_findings(night_, *report);
   }
 
   // Before any fault, and never beside another run's: either would pass for the cluster's state.

@@ -13,6 +13,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "{{ $labels.cluster }}: {{ $labels.scenario }} breaks an expectation"
+      - alert: ErnstfallCheckError
+        expr: ernstfall_check_errors > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.cluster }}: ernstfall check finds the error {{ $labels.rule }}"
       - alert: ErnstfallSlower
         expr: ernstfall_night_outcome{outcome="slower"} == 1
         labels: {severity: info}

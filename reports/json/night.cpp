@@ -36,6 +36,16 @@ OrderedJson shortage_json(const NightShortage& one) {
   return {{"node", one.node}, {"resource", one.resource}, {"place", one.place}};
 }
 
+OrderedJson night_finding_json(const NightFinding& one) {
+  OrderedJson json{{"rule", one.rule},
+                   {"node", or_null(one.node)},
+                   {"severity", one.is_error ? "error" : "warning"},
+                   {"new", one.is_new},
+                   {"stale", one.is_stale}};
+  json.update(put_message("what", one.what, {}));
+  return json;
+}
+
 NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
                         const std::string& cluster) {
   NightRun one;
@@ -95,6 +105,9 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"runs", json_list(night.runs, night_run_json)},
       {"doubts", std::move(doubts)},
       {"shortages", json_list(night.shortages, shortage_json)},
+      {"checked", night.was_checked},
+      {"findings", json_list(night.findings, night_finding_json)},
+      {"unknown_rules", night.unknown_rules},
       {"passed_over", std::move(passed_over)},
       {"changes", night.changes},
       {"told", night.told},
@@ -129,6 +142,12 @@ Result<NightReport> parse_night(const std::string& text,
   for (const Json& one : objects_of(json, "shortages"))
     night.shortages.push_back(
         {text_of(one, "node"), text_of(one, "resource"), text_of(one, "place")});
+  night.was_checked = flag_of(json, "checked");
+  for (const Json& one : objects_of(json, "findings"))
+    night.findings.push_back({text_of(one, "rule"), text_of(one, "node"),
+                              text_of(one, "severity") == "error", message_at(one, "what"),
+                              flag_of(one, "new"), flag_of(one, "stale")});
+  night.unknown_rules = texts_of(json, "unknown_rules");
   for (const Json& one : objects_of(json, "passed_over"))
     night.passed_over.push_back({text_of(one, "scenario"),
                                  not_run_named(text_of(one, "reason")).value_or(NotRun::not_begun),

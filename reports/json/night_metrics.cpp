@@ -75,6 +75,19 @@ void add_coverage(MetricsText& out, const std::vector<RunSummary>& past) {
   out.value({}, {}, rehearsal.differing_bytes.value_or(0));
 }
 
+void add_findings(MetricsText& out, const NightReport& night) {
+  if (!night.was_checked && night.findings.empty()) return;
+  for (const bool errors : {true, false}) {
+    std::map<std::string, int> counts;
+    for (const NightFinding& one : night.findings)
+      if (one.is_error == errors) ++counts[one.rule];
+    out.family(errors ? "check_errors" : "check_warnings", "What check has found, by rule.");
+    for (const auto& [rule, count] : counts) out.value("rule", rule, count);
+  }
+  out.family("check_unknown_rules", "How many rules of check lacked their facts.");
+  if (night.was_checked) out.value({}, {}, static_cast<double>(night.unknown_rules.size()));
+}
+
 void add_headroom(MetricsText& out, const std::vector<Limit>& limits) {
   if (limits.empty()) return;
   out.family("limit_used_ratio", "How much of a resource is used; 1 at its limit.");
@@ -120,6 +133,7 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
   out.family("scenario_outage_allowed_seconds", "Users may be cut off for so long.");
   for (const auto& [name, run] : newest)
     if (const auto ms = outage_allowed_ms(*run)) out.value("scenario", name, *ms / 1000);
+  add_findings(out, night);
   add_coverage(out, past);
   add_headroom(out, limits);
   return out.text();

@@ -24,8 +24,8 @@ Items how_to_accept(const NightReport& night) {
   return commands;
 }
 
-Section news_section(const NightReport& night) {
-  const std::vector<Text> news = night_news_texts(night);
+Section news_section(const NightReport& night, const View& view) {
+  const std::vector<Text> news = night_news_texts(night, view.brief());
   Section section{Msg::ni_new, {Items{{}, {news.begin(), news.end()}}}};
   if (news.empty() && !night.runs.empty())
     section.parts.emplace_back(Paragraph{Msg::ni_nothing_new});
@@ -50,9 +50,11 @@ Section ran_section(const NightReport& night) {
   for (const NightRun& one : night.runs) {
     const RunSummary& run = one.run;
     table.rows.push_back({verdict_cell(run), with_notes(run.scenario, {no_answer_text(run)}),
-                          time_text(one.since_utc), run.outage, allowed_text(run.outage_allowed_ms),
-                          one.outage_before ? *one.outage_before : Text(), latency_text(run),
-                          CountValue{run.lost}, DurationValue{run.duration_s * 1000},
+                          time_text(one.since_utc), run.outage,
+                          run.rehearsal ? Text() : allowed_text(run.outage_allowed_ms),
+                          one.outage_before ? *one.outage_before : Text(),
+                          run.rehearsal ? Text() : latency_text(run), CountValue{run.lost},
+                          DurationValue{run.duration_s * 1000},
                           Link{"../" + run.run_id + "/report.html", run.run_id}});
   }
   Section section{Msg::ni_ran, {std::move(table)}};
@@ -109,7 +111,9 @@ Document page_of(const NightReport& night, const View& view) {
   for (const NightRun& run : night.runs)
     head.parts.emplace_back(Paragraph{standing_acceptance(run)});
   for (const Text& line : recorded_lines(night.why)) head.parts.emplace_back(Paragraph{line});
-  page.sections = {std::move(head), news_section(night), ran_section(night),
+  for (const Text& line : night_check_texts(night, view.brief()))
+    head.parts.emplace_back(Paragraph{line});
+  page.sections = {std::move(head), news_section(night, view), ran_section(night),
                    not_run_section(night, view)};
   page.footer = Msg::ni_footer;
   page.wide = true;

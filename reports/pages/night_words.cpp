@@ -1,6 +1,7 @@
 // night_words: a night in sentences.
 #include "reports/pages/night_words.h"
 
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
 #include "harness/limits/limits.h"
@@ -51,7 +52,36 @@ Text doubt_text(const NightDoubt& doubt) {
           {doubt.scenario, CountValue{doubt.runs}}};
 }
 
+// The page has all of them.
+constexpr std::size_t kBriefListMax = 3;
+
+// Errors every night, and warnings while they are new.
+void add_finding_texts(const NightReport& night, bool errors, bool brief,
+                       std::vector<Text>& texts) {
+  Argv shown;
+  Argv others;
+  for (const NightFinding& one : night.findings) {
+    if (one.is_error != errors || one.is_stale || (!errors && !one.is_new)) continue;
+    if (brief && (shown.size() == kBriefListMax || contains(shown, one.rule))) {
+      add_once(others, with_note(one.rule, one.node).english());
+      continue;
+    }
+    shown.push_back(one.rule);
+    texts.push_back({errors ? Msg::ni_check_error : Msg::ni_check_warning,
+                     {inner(with_note(one.rule, one.node)), inner(one.what)}});
+  }
+  if (!others.empty()) texts.push_back({Msg::ni_check_more, {elide(join(others, ", "), 200)}});
+}
+
 }  // namespace
+
+std::vector<Text> night_check_texts(const NightReport& night, bool brief) {
+  std::vector<Text> texts;
+  add_finding_texts(night, true, brief, texts);
+  if (!night.unknown_rules.empty())
+    texts.push_back({Msg::ni_check_unknown, {elide(join(night.unknown_rules, ", "), 120)}});
+  return texts;
+}
 
 Text night_name(const NightReport& night) {
   return {Msg::ni_title, {night.cluster}};
@@ -91,6 +121,9 @@ Text night_headline(const NightReport& night) {
     }
     case NightOutcome::violated:
       if (standby_failed(night)) return Msg::ni_no_standby;
+      if (const Argv rules = rules_with_errors(night);
+          !rules.empty() && scenarios_with(night, RunVerdict::violated).empty())
+        return {Msg::ni_check_errors, {join(rules, ", ")}};
       return sentences(
           some_of(Msg::ni_violated, scenarios_with(night, RunVerdict::violated), night),
           accepted_text(night));
@@ -165,7 +198,7 @@ Text standing_acceptance(const NightRun& run) {
   return run.run.accepted && run.news != NightNews::broke ? broke_text(run.run) : Text();
 }
 
-std::vector<Text> night_news_texts(const NightReport& night) {
+std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
   std::vector<Text> news;
   if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
@@ -181,7 +214,12 @@ std::vector<Text> night_news_texts(const NightReport& night) {
     news.push_back(
         {Msg::lim_night_short, {inner(resource_text(one.resource, one.place)), one.node}});
   for (const NightDoubt& doubt : night.doubts) news.push_back(doubt_text(doubt));
-  for (const SettingChange& change : night.changes) news.push_back(change_text(change));
+  add_finding_texts(night, false, brief, news);
+  const std::size_t shown =
+      brief ? std::min(kBriefListMax, night.changes.size()) : night.changes.size();
+  for (std::size_t i = 0; i < shown; ++i) news.push_back(change_text(night.changes[i]));
+  if (shown < night.changes.size())
+    news.push_back({Msg::ni_more_changes, {CountValue{night.changes.size() - shown}}});
   return news;
 }
 
@@ -208,7 +246,8 @@ std::string night_text(const NightReport& night, Language language) {
     text +=
         say(language, night.why.id == Msg::name_only ? recorded(night.why.english()) : night.why) +
         "\n";
-  for (const Text& news : night_news_texts(night)) text += "* " + say(language, news) + "\n";
+  for (const Text& line : night_check_texts(night, true)) text += say(language, line) + "\n";
+  for (const Text& news : night_news_texts(night, true)) text += "* " + say(language, news) + "\n";
   for (const NightRun& night_run : night.runs) {
     const RunSummary& run = night_run.run;
     const Text line(Msg::notice_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});

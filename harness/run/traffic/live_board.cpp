@@ -12,6 +12,17 @@
 #include "probes/client_engine.h"
 
 namespace ernstfall {
+namespace {
+
+std::string failure_in_words(const Sample& sample) {
+  constexpr int kFirstHttpStatus = 100;
+  const std::string how = sample.code >= kFirstHttpStatus
+                              ? fmt::format("HTTP {}", sample.code)
+                              : std::string(outcome_name(sample.outcome));
+  return sample.detail.empty() ? how : how + ": " + sample.detail;
+}
+
+}  // namespace
 
 Result<SourceId> LiveBoard::define_source(Source source) {
   ERNSTFALL_TRY(const SourceId id, inner_.define_source(source));
@@ -40,6 +51,7 @@ Status LiveBoard::append(const Sample& sample) {
       view.last_ended = std::max(view.last_ended, sample.ended);
       view.last_latency_ns = sample.ended - sample.scheduled;
       view.last_detail = sample.detail;
+      if (!good) view.last_failure = failure_in_words(sample);
       // Answers may come out of order: a late timeout of an old slot does not end a newer good
       // streak.
       auto& mine = good ? view.good_since : view.bad_since;
@@ -153,7 +165,8 @@ Text LiveBoard::service_trouble(TimeNs now, TimeNs stable_ns) const {
                   {view.source.name,
                    inner(view.last_detail.empty() ? "no answer yet" : Text(view.last_detail))});
     if (const TimeNs good_for = view.good_until - view.good_from; good_for < stable_ns)
-      return Text(Msg::rec_good_for, {view.source.name, duration_value(Nanos(good_for))});
+      return with_note({Msg::rec_good_for, {view.source.name, duration_value(Nanos(good_for))}},
+                       view.last_failure);
     // A probe that went silent proves nothing about now.
     if (!is_recent)
       return Text(Msg::rec_not_asked_for,

@@ -30,6 +30,7 @@ struct SourceView {
   TimeNs last_ended = 0;
   TimeNs last_latency_ns = 0;
   std::string last_detail;
+  std::string last_failure;
   bool was_turned_away = false;  // by a rate limit or a ban
   std::string client_defect;     // of the latest request
 

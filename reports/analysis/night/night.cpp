@@ -123,6 +123,9 @@ void judge_night(NightReport& night) {
   if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
   if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
     take(NightOutcome::inconclusive);
+  // An unfit cluster has errors by nature, and keeps its own outcome.
+  if (!was_unfit_for_tests(night) && !rules_with_errors(night).empty())
+    take(NightOutcome::violated);
   if (standby_failed(night)) take(NightOutcome::violated);
 }
 
@@ -154,6 +157,7 @@ std::vector<std::string> bad_news(const NightReport& night) {
   if (could_not_even_rehearse(night))
     news.push_back(std::string(kNightRehearsal) + " not-possible");
   for (const NightShortage& one : night.shortages) news.push_back(one.news());
+  for (const NightFinding& one : night.findings) news.push_back(one.news());
   std::ranges::sort(news);
   return news;
 }

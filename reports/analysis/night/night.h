@@ -76,6 +76,19 @@ struct NightShortage {
 };
 inline constexpr std::string_view kShortageNews = "headroom:";
 
+// An error or a warning of `check`.
+struct NightFinding {
+  std::string rule;
+  std::string node;  // empty: the whole cluster
+  bool is_error = false;
+  Text what;
+  bool is_new = true;
+  bool is_stale = false;  // an earlier night found it, and this one could not look
+
+  std::string news() const;
+};
+inline constexpr std::string_view kFindingNews = "check:";
+
 struct NightReport {
   int schema_version = 1;
   std::string night_id;  // the folder's name
@@ -91,6 +104,9 @@ struct NightReport {
   std::vector<NightDoubt> doubts;
   std::vector<NightShortage> shortages;  // bad news, though they leave `outcome` alone
   std::vector<NightShortage> with_room;  // seen to have enough; not stored
+  bool was_checked = false;
+  std::vector<NightFinding> findings;
+  std::vector<std::string> unknown_rules;
   std::vector<NightPassedOver> passed_over;
   std::vector<SettingChange> changes;  // since the last run before this night
   std::string night_before;            // empty: there is none
@@ -112,6 +128,8 @@ bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>
                     const std::string& now_utc);
 // The night's rehearsal found that the standby could not take over.
 bool standby_failed(const NightReport& night);
+// The rules of `check` that found an error in this night.
+std::vector<std::string> rules_with_errors(const NightReport& night);
 // Nothing ran because nothing was due.
 bool is_night_off(const NightReport& night);
 // Sets `outcome` by what ran and what ended it.

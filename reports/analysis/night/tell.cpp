@@ -64,8 +64,9 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   if (!event) return false;
   const bool changed = before != nullptr && bad_news(*before) != bad_news(night);
   if (wants(NightEvent::changed) && changed) return true;
-  if (!wants(*event)) return false;
-  if (who.repeat || *event == NightEvent::good) return true;
+  if (wants(*event) && (who.repeat || *event == NightEvent::good)) return true;
+  // A new warning leaves the night good, but is for those who want bad news.
+  if (!wants(*event == NightEvent::good ? NightEvent::bad : *event)) return false;
   const std::vector<std::string> known = known_before(name, before);
   const std::vector<std::string> news = bad_news(night);
   return std::ranges::any_of(news,

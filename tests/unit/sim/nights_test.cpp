@@ -107,6 +107,38 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
   });
 }
 
+TEST(SimulatedNights, AnErrorOfCheckMakesTheNightBadAndAWarningIsToldOnce) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    NotifyConfig owner;
+    owner.on = {NotifyConfig::Event::bad};
+    NightReport before;
+    const auto night_with = [&](const std::string& facts) {
+      nights.model.own_script = [facts](const Machine&, const std::string& order, const Argv&) {
+        return order == "host" ? std::optional(ExecResult{0, "", facts + "\n== end\n", ""})
+                               : std::nullopt;
+      };
+      NightReport night = nights.night({"kill-service"}).value();
+      const bool told = is_told(owner, "owner", night, &before);
+      night.told["owner"] = known_after("owner", night, &before, told);
+      before = parse_night(render_json(night), {}).value();
+      return std::string(night_outcome_name(night.outcome)) + (told ? ", told" : "");
+    };
+    night_with("");
+    EXPECT_EQ(night_with("== failed-units\nbackup.service"), "good, told");
+    EXPECT_THAT(night_text(before, Language::english), ::testing::HasSubstr("backup.service"));
+    EXPECT_EQ(night_with("!! failed-units no answer"), "good");
+    EXPECT_EQ(night_with("== failed-units\nbackup.service"), "good");
+    EXPECT_EQ(night_with("== ext4-errors\nsda1 3"), "violated, told");
+    EXPECT_EQ(night_with("== ext4-errors\nsda1 4"), "violated");
+    EXPECT_THAT(
+        render_night_metrics(before, {}, {}),
+        ::testing::HasSubstr(R"(check_errors{cluster="home",rule="host.file-system-errors"})"));
+    nights.cluster.ignored.push_back({"host.file-system-errors", "", "", "known", "2099-01-01"});
+    EXPECT_EQ(night_with("== ext4-errors\nsda1 4"), "good");
+  });
+}
+
 TEST(SimulatedNights, ASickOrUnreachableClusterIsNotTested) {
   in_simulated_time(1, [] {
     Nights nights({});

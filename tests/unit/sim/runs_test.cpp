@@ -36,6 +36,23 @@ TEST(SimulatedRun, AnOutageIsMeasuredWithinTwoProbePeriods) {
   });
 }
 
+TEST(SimulatedRun, OneFailedRequestRepeatsTheBaselineAndMoreAreNamed) {
+  for (const int failures : {1, 2})
+    in_simulated_time(1, [failures] {
+      Simulation simulation;
+      int left = 0;
+      simulation.at("baseline", 60s, [&] { left = failures; });
+      simulation.model.in_front = [&left](const Write&) {
+        return left-- > 0 ? std::optional(mocks::HttpServer::Answer{502}) : std::nullopt;
+      };
+      Scenario scenario = simulation.scenario("kill-service");
+      scenario.baseline = 70s;
+      scenario.loads.clear();
+      const std::string aborted = simulation.run(scenario).value().aborted.english();
+      EXPECT_THAT(aborted, ::testing::MatchesRegex(failures == 1 ? "" : ".*502.*"));
+    });
+}
+
 // No other probe would make the folder again.
 TEST(SimulatedRun, APowerCutThatTakesTheRunsOwnFolderDoesNotLengthenTheOutage) {
   for (const std::string probe : {"webdav.write", "webdav.read", "tus.upload"})
