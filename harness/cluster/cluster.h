@@ -257,6 +257,7 @@ struct ClusterGuards {
   std::vector<std::string> harness_needs = {};  // nodes without which it cannot undo a fault
   std::optional<Nanos> outage_max = {};         // of a fault that awaits a failover
   bool cross_kubelet_limits = false;
+  bool test_pod = true;
 };
 
 struct NightsConfig {

@@ -144,6 +144,7 @@ struct FaultPlan {
   std::vector<Observation> undone;
   std::vector<Action> disarm;  // of the dead-man, once undone is proven
   std::vector<Observation> disarmed;
+  bool is_in_history = true;  // false: it only serves another fault, and reports do not count it
 };
 
 // The first claim of `a` that conflicts with one of `b` on the same node; nullptr: no conflict.

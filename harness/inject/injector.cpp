@@ -14,6 +14,7 @@ namespace ernstfall {
 using nlohmann::json;
 
 void Injector::event(std::string_view kind, const FaultPlan& plan, int id, const json& more) {
+  if (!plan.is_in_history) return;
   json text{{"fault", plan.fault}, {"node", plan.node}, {"index", id}};
   text.update(more);
   // The journal is what undo depends on; a history that cannot take an event (full disk) must not

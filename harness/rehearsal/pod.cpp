@@ -67,10 +67,16 @@ Result<Argv> running_configs(const NodeCall& primary, const std::string& node,
 
 }  // namespace
 
-Text why_too_many_containers(const Cluster& cluster) {
-  if (!cluster.service || !cluster.service->containers) return {};
-  const Argv& names = cluster.service->containers->names;
-  return names.size() > 1 ? Text(Msg::reh_several_containers, {join(names, ", ")}) : Text();
+Text differing_image(const NodeCall& primary, const NodeCall& standby,
+                     const std::vector<ConfinedContainer>& containers) {
+  for (const ConfinedContainer& container : containers) {
+    const Argv call{"image_identity", container.image};
+    const Argv here = primary(embedded::pod_sh, call).value_or(Argv());
+    const Argv there = standby(embedded::pod_sh, call).value_or(Argv());
+    if (!here.empty() && !there.empty() && here != there)
+      return {Msg::reh_other_image, {words_of(container.image).back()}};
+  }
+  return {};
 }
 
 json writable_image_volume() {
@@ -114,6 +120,11 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
     kernel["namespaces"].push_back({{"type", type}});
   for (json mount : json_at(real, {"mounts"})) {
     if (json_text_at(mount, {"destination"}).ends_with("kubernetes.io/serviceaccount")) continue;
+    // A database keeps much there, and none of it outlasts the pod.
+    if (json_at(mount, {"destination"}) == "/dev/shm")
+      mount.update({{"type", "tmpfs"},
+                    {"source", "shm"},
+                    {"options", Argv{"nosuid", "nodev", "mode=1777"}}});
     if (is_volume_of_image(mount)) {
       // A new container finds the image's own files there, and may write.
       if (json_at(real, {"root", "readonly"}) != true) continue;
@@ -130,12 +141,14 @@ Result<ConfinedContainer> confine_container(const std::string& config, const std
 }
 
 Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
-                                                const Cluster& cluster, const std::string& mark) {
+                                                const Cluster& cluster, const std::string& mark,
+                                                std::size_t first_number) {
   ERNSTFALL_TRY(const Argv configs,
                 running_configs(primary, node, cluster.service.value_or(ServiceConfig())));
   std::vector<ConfinedContainer> containers;
   for (const std::string& config : configs) {
-    ERNSTFALL_TRY(ConfinedContainer container, confine_container(config, mark, containers.size()));
+    ERNSTFALL_TRY(ConfinedContainer container,
+                  confine_container(config, mark, first_number + containers.size()));
     Argv call{"describe_sources", cluster.drbd->mount};
     call.insert(call.end(), container.sources.begin(), container.sources.end());
     ERNSTFALL_TRY(container.sources, primary(embedded::pod_sh, call));

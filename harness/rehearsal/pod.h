@@ -26,10 +26,12 @@ std::size_t other_claims(const std::vector<ConfinedContainer>& containers);
 // Pure. `mark` is the fault's. Errc::unsupported for a container that could reach DRBD.
 Result<ConfinedContainer> confine_container(const std::string& config, const std::string& mark,
                                             std::size_t number);
-// Empty unless Docker or Podman runs the service in more than one.
-Text why_too_many_containers(const Cluster& cluster);
 // Also reads a container of Docker or Podman. With `sources` as prepare_container() in pod.sh takes them.
 Result<std::vector<ConfinedContainer>> read_pod(const NodeCall& primary, const std::string& node,
-                                                const Cluster& cluster, const std::string& mark);
+                                                const Cluster& cluster, const std::string& mark,
+                                                std::size_t first_number = 0);
+// Names an image of these containers that differs between the nodes; empty if none is known to.
+Text differing_image(const NodeCall& primary, const NodeCall& standby,
+                     const std::vector<ConfinedContainer>& containers);
 
 }  // namespace ernstfall

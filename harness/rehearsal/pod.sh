@@ -55,6 +55,18 @@ has_image() { # NAME
   images=$(sh "$keep/ctr" images list --quiet) || no "containerd does not answer"
   say "$images" | grep -qxF "$1"
 }
+# Prints nothing for an image that is not here. It needs no copy, so the Primary can be asked too.
+image_identity() { # NAME, or "ENGINE NAME"
+  case $1 in *' '*)
+    inspect "${1% *}" image "${1#* }" '{{.Id}}'
+    return ;;
+  esac
+  keep=$(mktemp -d) || exit
+  trap 'rm -r "$keep"' EXIT
+  find_runtime
+  digest_of "$1"
+}
+digest_of() { sh "$keep/ctr" images list | awk -v name="$1" '$1 == name {print $3}'; }
 # Once for all containers that use it. One that a trial has fetched is known by its digest, in a namespace of our own.
 mount_image() { # NAME, or "ENGINE NAME": sets $image
   case $1 in *' '*)
@@ -79,7 +91,10 @@ place_source() { # SOURCE LINK
     files* | claim*)
       mkdir "$2.files"
       say "$found" | base64 -d | tar -C "$2.files" --numeric-owner -xm || no "the pod's files cannot be unpacked"
-      found=$(find "$2.files" -mindepth 1 -maxdepth 1) ;;
+      found=$(find "$2.files" -mindepth 1 -maxdepth 1)
+      if [ -e "$room/hosts" ] && [ -f "$found" ] && [ ! -L "$found" ]; then
+        case ${found##*/} in etc-hosts | hosts) cat "$room/hosts" >>"$found" ;; esac
+      fi ;;
     volume*)
       top=$(readlink -m "$room/volumes/${found%%/*}") found=$(readlink -m "$room/volumes/$found")
       case $top:$found/ in "$room"/*:"$top"/*) ;; *) no "a link leads out of the $1" ;; esac

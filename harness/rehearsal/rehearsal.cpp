@@ -59,13 +59,27 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
       deadline_(run.within(step_.hold)) {
   if (run.cluster.service)
     secrets_.push_back(read_secret(run.cluster.service->password).value_or(""));
-  if (why_too_many_containers(run.cluster).empty() &&
-      (run.cluster.serves_from_pods() || run.cluster.serves_from_containers()) &&
+  if ((run.cluster.serves_from_pods() || run.cluster.serves_from_containers()) &&
       param("service").number != 0)
-    containers_ = read_pod(on(primary_), primary_, run.cluster, "ernstfall-" + token_);
-  if (containers_)
-    for (const ConfinedContainer& container : *containers_)
-      secrets_.insert(secrets_.end(), container.secrets.begin(), container.secrets.end());
+    containers_ = read_containers();
+}
+
+Result<std::vector<ConfinedContainer>> Rehearsal::read_containers() {
+  const std::string mark = "ernstfall-" + token_;
+  if (auto& service = cluster_.service; service && service->containers) {
+    const TrialRequest asked = trial_.value_or(TrialRequest());
+    ERNSTFALL_TRY(service->containers,
+                  with_target_first(on(primary_), *service->containers,
+                                    asked.target.empty() ? asked.image : asked.target));
+  }
+  ERNSTFALL_TRY(auto own, read_pod(on(primary_), primary_, cluster_, mark));
+  ERNSTFALL_TRY(companions_, read_companions(on(primary_), run_.plan.path, cluster_, mark));
+  all_containers_ = own;
+  for (const Companion& one : companions_)
+    std::ranges::copy(one.containers, std::back_inserter(all_containers_));
+  for (const ConfinedContainer& container : all_containers_)
+    std::ranges::copy(container.secrets, std::back_inserter(secrets_));
+  return own;
 }
 
 // What stands in the way of any rehearsal is left to the run, whose report explains it.
@@ -202,6 +216,7 @@ void Rehearsal::take_steps() {
     record("files", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
   else
     record("files", searched.and_then([&] { return files.judge(copied_at); }));
+  try_way();
   record("fsck", on_copy(embedded::copy_sh, {"check_file_system", type}).map([](const Argv& by) {
     return Text(Msg::reh_clean, {join(by, " ")});
   }));
@@ -216,6 +231,20 @@ Status Rehearsal::search_storage(OwedFiles& files) const {
       files.found(hashes);
     }
   return {};
+}
+
+Result<Nanos> Rehearsal::start_others() const {
+  return start_companions(
+      [this](std::string_view script, const Argv& call) { return on_copy(script, call); },
+      companions_, run_.cluster.drbd->mount, run_.cluster.scaled(param("start_max").duration()));
+}
+
+// It was started with the Primary's command and variables, which another image may not share.
+Result<Text> Rehearsal::with_image_compared(Result<Text> started) const {
+  const Text differs = differing_image(on(primary_), on(standby_), all_containers_);
+  if (differs.empty()) return started;
+  if (started) return fail_with(Errc::unsupported, clauses(differs, *started));
+  return fail_with(started.error().code, clauses(differs, message_of(started.error())));
 }
 
 Status Rehearsal::prepare_service() const {
@@ -243,7 +272,7 @@ Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const OwedFile
 
 trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {
   const Argv with_key = nodes_with_api_key(run_.cluster);
-  return {.cluster = run_.cluster,
+  return {.cluster = cluster_,
           .request = request,
           .copy = std::move(copy),
           .primary = on(primary_),
@@ -267,6 +296,7 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
       request, [this](std::string_view script, const Argv& call) { return on_copy(script, call); });
   ERNSTFALL_TRY(site.served, served_files(run_));
   site.start = [&] { return start_prepared(site.served, files); };
+  ERNSTFALL_CHECK(start_others());
   trial::try_upgrade(site);
   return {};
 }
@@ -283,25 +313,28 @@ bool Rehearsal::start_service(const OwedFiles& files) {
     record("service", fail_with(Errc::unsupported, Msg::reh_no_web_service), {{"wanted", false}});
     return false;
   }
-  const Text obstacle = run_.cluster.further_resources().empty()
-                            ? why_too_many_containers(run_.cluster)
-                            : only_first_resource(run_.cluster);
-  if (!obstacle.empty()) {
-    record("service", fail_with(Errc::unsupported, obstacle), {{"wanted", false}});
+  if (!run_.cluster.further_resources().empty()) {
+    record("service", fail_with(Errc::unsupported, only_first_resource(run_.cluster)),
+           {{"wanted", false}});
     return false;
   }
   nlohmann::json numbers;
   const auto up = [&]() -> Result<Text> {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
     ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+    ERNSTFALL_TRY(const Nanos before, start_others());
     ERNSTFALL_CHECK(prepare_service());
-    ERNSTFALL_TRY(const Nanos took, as_duration(start_prepared(served, files)));
+    ERNSTFALL_TRY(Nanos took, as_duration(start_prepared(served, files)));
+    took += before;
+    const std::string others = join(pluck(companions_, &Companion::name), ", ");
     numbers["took_ns"] = took.count();
-    const std::size_t claims = other_claims(*containers_);
-    return with_note({Msg::reh_service_up, {duration_value(took)}},
-                     claims > 0 ? Text(Msg::reh_other_claims, {CountValue{claims}}) : Text());
+    const std::size_t claims = other_claims(all_containers_);
+    return with_note(
+        {Msg::reh_service_up, {duration_value(took)}},
+        clauses(others.empty() ? Text() : Text(Msg::reh_with_companions, {others}),
+                claims > 0 ? Text(Msg::reh_other_claims, {CountValue{claims}}) : Text()));
   }();
-  record("service", up, numbers);
+  record("service", with_image_compared(up), numbers);
   return up.has_value();
 }
 

@@ -2,6 +2,7 @@
 // it. Each step is recorded; probes/checks/rehearsal.h judges them.
 #pragma once
 
+#include "harness/rehearsal/companions.h"
 #include "harness/rehearsal/owed_files.h"
 #include "harness/rehearsal/pod.h"
 #include "harness/rehearsal/trial/trial.h"
@@ -32,7 +33,11 @@ class Rehearsal final : public CopyExamination {
   void record(std::string_view step, const Result<Text>& result, nlohmann::json numbers = {});
   Result<std::int64_t> unreplicated_bytes(const std::stop_token& stop) const;
   void take_steps();
+  void try_way();  // in way_phase.cpp
   Status search_storage(OwedFiles& files) const;
+  Result<std::vector<ConfinedContainer>> read_containers();
+  Result<Nanos> start_others() const;
+  Result<Text> with_image_compared(Result<Text> started) const;
   Status prepare_service() const;
   Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
   trial::Site trial_site(const TrialRequest& request, NodeCall copy);
@@ -49,6 +54,9 @@ class Rehearsal final : public CopyExamination {
   std::stop_token stop_;
   Deadline deadline_;
   Result<std::vector<ConfinedContainer>> containers_;
+  Cluster cluster_ = run_.cluster;  // with the container that answers users first
+  std::vector<Companion> companions_;
+  std::vector<ConfinedContainer> all_containers_;  // theirs too
   Argv secrets_;
   Result<Argv> volume_;  // describe_volume() in replicas.sh
   Result<Argv> flushed_;

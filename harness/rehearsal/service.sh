@@ -15,6 +15,11 @@ read_clock() { # sets $now_ms
   now_ms=$((${now_ms%.*} * 1000 + 1${now_ms#*.} * 10 - 1000))
 }
 
+copy_sectors() { # read and written so far
+  sync -f "$room/copy"
+  awk '{print $3, $7}' "/sys/dev/block/$(dm_number "$mark")/stat"
+}
+
 overlay() { # LOWER TARGET
   local layer
   layer=$(mktemp -d "$room/layer.XXXXXX") && mkdir -p "$layer/upper" "$layer/work" "$2" &&
@@ -87,6 +92,8 @@ EOF
 }
 find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
   for place in $(listeners "$1"); do
+    # A database would log each of our requests.
+    case ${place##*:} in 3306 | 5432 | 6379) [ "$1" != 0 ] || continue ;; esac
     for scheme in http https; do
       status=$(fetch $scheme "$place" "$2" "$3" "$4")
       case $status in 000 | 3?? | 400) continue ;; esac
@@ -96,10 +103,23 @@ find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
     done
   done
 }
+# Sets $failing to the name and last words of a companion that keeps ending.
+find_failing_companion() {
+  failing=''
+  [ -e "$room/companions" ] || return 0
+  while read -r unit title _; do
+    [ "$(systemctl show --value -p NRestarts "$unit")" -ge 2 ] || continue
+    failing="$title keeps ending: $(log=$room/log-$title last_words)"
+  done <"$room/companions"
+}
 # In a real failover it would have reached them, so its failure proves nothing.
 unless_it_called_others() { # defect|no WHY
-  touch "$room/harmless-calls"
-  others=$(grep -vxFf "$room/harmless-calls" "$room/calls" | head -n 3 | paste -sd ' ')
+  touch "$room/harmless-calls" "$room/hosts"
+  find_failing_companion
+  set -- "$1" "${failing:+$failing; }$2"
+  others=$(grep -vxFf "$room/harmless-calls" "$room/calls" |
+    awk -F '[ :]' 'FILENAME != "-" {ours[$1]; next} !($1 in ours)' "$room/hosts" - |
+    head -n 3 | paste -sd ' ')
   [ -z "$others" ] || no "it called other machines, which the private network does not have ($others): $2"
   "$@"
 }

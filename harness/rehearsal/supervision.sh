@@ -3,13 +3,40 @@
 # The probes are run whenever a step looks at the service, and trial/kubelet_probes.cpp judges their answers.
 # shellcheck disable=SC2154 # of service.sh, which sources this
 
-# Each prints what is wrong, if anything.
-probe_http() { # SECONDS CURL-CONFIGURATION
-  status=$(printf '%s\n' "$2" silent globoff insecure 'noproxy = *' 'user-agent = "kube-probe"' |
-    inside curl -q --config - --max-time $(($1 * time_scale)) --output /dev/null --write-out '%{http_code}')
-  case $status in 2?? | 3??) ;; 000 | '') say "no answer within $1 s" ;; *) say "HTTP $status, expected 200 to 399" ;; esac
+# The kubelet probes the pod's own address, where a listener on loopback does not answer.
+note_pod_address() { # ADDRESS
+  say "$1" >"$room/pod-address"
+  say "$1 this-pod" >>"$room/hosts"
 }
-probe_tcp() { listeners "$1" | grep -q . || say "nothing listens on port $1"; } # PORT
+probed_host() { # HOST, if the probe names one
+  { say "$1" | grep . || cat "$room/pod-address"; } | sed 's/.*:.*/[&]/'
+}
+
+# Each prints what is wrong, if anything.
+probe_http() { # SECONDS SCHEME HOST PORT PATH CURL-CONFIGURATION
+  local host url status
+  host=$(probed_host "$3")
+  url=$2://$host:$4/${5#/}
+  for _ in 1 2 3 4 5 6 7 8 9 10; do
+    status=$(printf '%s\n' "url = $(say "$url" | sed 's/ /%20/g')" "$6" silent globoff insecure \
+      'noproxy = *' 'user-agent = "kube-probe"' 'write-out = "%{http_code} %{redirect_url}"' |
+      inside curl -q --config - --max-time $(($1 * time_scale)) --output /dev/null)
+    url=${status#* } status=${status%% *}
+    # The kubelet follows a redirect only on the same host.
+    case ${url#*://} in "$host"[:/]*) continue ;; esac
+    case $status in
+      2?? | 3??) ;;
+      000 | '') say "no answer at the pod's address within $1 s" ;;
+      *) say "HTTP $status, expected 200 to 399" ;;
+    esac
+    return
+  done
+  say "more than ten redirects"
+}
+probe_tcp() { # HOST PORT
+  inside perl -MIO::Socket::IP -e 'exit !IO::Socket::IP->new(shift)' "$(probed_host "$1"):$2" ||
+    say "nothing listens on port $2 of the pod's address"
+}
 probe_exec() { # SECONDS CONTAINER-NUMBER COMMAND...
   seconds=$1 container=$prefix$2
   shift 2

@@ -30,6 +30,9 @@ Price price_with_failover(Scenario scenario, const Cluster& cluster, const Prefl
   }
   for (const PlannedStep& planned : plan.faults)
     for (const std::string& note : planned.price_notes) add_once(notes, note);
+  if (is_rehearsal(scenario) && !is_upgrade_trial(scenario) && cluster.serves_from_pods() &&
+      cluster.guards.test_pod)
+    notes.emplace_back("the standby gets a test pod, which starts nothing but may pull an image");
   Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
   if (price.is_rehearsal && std::ranges::all_of(plan.faults, &PlannedStep::keeps_replicating))
     price.one_copy_max = Nanos();

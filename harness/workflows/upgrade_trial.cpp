@@ -6,7 +6,6 @@
 #include "harness/faults/fault.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
-#include "harness/rehearsal/pod.h"
 #include "harness/rehearsal/trial/manifest.h"
 #include "harness/workflows/awake.h"
 #include "harness/workflows/run_and_print.h"
@@ -19,8 +18,6 @@ constexpr Nanos kLongestMigration = std::chrono::hours(12);
 
 Status check_new_container(const Cluster& cluster, const UpgradeOptions& upgrade) {
   if (!cluster.serves_from_containers()) return {};
-  if (const Text why = why_too_many_containers(cluster); !why.empty())
-    return fail(Errc::usage, "{}", why.english());
   if (upgrade.image.empty() || !upgrade.command.empty() || !upgrade.manifest_file.empty())
     return fail(Errc::usage,
                 "the service runs as a container; expected its new version in --image");

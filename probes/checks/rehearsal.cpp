@@ -2,6 +2,7 @@
 #include "probes/checks/rehearsal.h"
 
 #include "harness/core/json.h"
+#include "harness/core/lists.h"
 #include "harness/faults/fault.h"
 #include "harness/history/kinds.h"
 #include "harness/lang/rehearsal_steps.h"
@@ -21,7 +22,7 @@ struct StepKind {
   Msg advice = {};
 };
 constexpr int kBlocksLevel = 3;
-constexpr std::array<StepKind, 8> kSteps{{
+constexpr std::array<StepKind, 11> kSteps{{
     {"generation", 1, false, Msg::reh_bad_generation, Msg::reh_fix_replica},
     {"verify", 2, false},
     {"blocks", kBlocksLevel, false, Msg::reh_bad_blocks, Msg::reh_fix_blocks},
@@ -29,6 +30,9 @@ constexpr std::array<StepKind, 8> kSteps{{
     {"mount", 4, true, Msg::reh_bad_mount, Msg::reh_fix_mount},
     {"files", 4, true, Msg::reh_bad_files, Msg::reh_fix_replica},
     {"service", 0, true, Msg::reh_bad_service, Msg::reh_fix_service},
+    {"pod", 0, true, Msg::reh_bad_pod, Msg::reh_fix_pod},
+    {"way", 0, true, Msg::reh_bad_way, Msg::reh_fix_way},
+    {"path", 0, true, Msg::reh_bad_path, Msg::reh_fix_path},
     {"fsck", 4, true, Msg::reh_bad_fsck, Msg::reh_fix_fsck},
 }};
 
@@ -36,8 +40,9 @@ int evidence_level(const std::vector<RehearsalResult::Step>& steps) {
   int reached = 0;
   for (int level = 1; level <= kSteps.back().level; ++level) {
     Verdict verdict = Verdict::pass;
-    for (std::size_t i = 0; i < kSteps.size(); ++i)
-      if (kSteps[i].level == level) verdict = merge(verdict, steps[i].verdict);
+    for (const RehearsalResult::Step& step : steps)
+      if (find_by(kSteps, &StepKind::name, step.name)->level == level)
+        verdict = merge(verdict, step.verdict);
     // A copy that mounts says nothing about files that nobody has read.
     if (verdict == Verdict::fail || (verdict != Verdict::pass && level == kBlocksLevel)) break;
     if (verdict == Verdict::pass) reached = level;
@@ -88,6 +93,30 @@ std::optional<double> pause_ms(const DrbdTimeline& drbd, const FaultFacts& fault
   return std::nullopt;
 }
 
+void sort_by_proof(RehearsalResult& result, const json& steps) {
+  for (const RehearsalResult::Step& step : result.steps) {
+    if (step.verdict == Verdict::unknown)
+      result.not_covered.push_back(step.title);
+    else if (contains(Argv{"generation", "verify", "path"}, step.name))
+      result.only_read.push_back(step.title);
+    else
+      result.tried.push_back(with_note(
+          step.title, step.name == "way" && step.verdict == Verdict::pass ? step.what : Text()));
+  }
+  if (!steps.contains("way")) result.not_covered.push_back(rehearsal_step_title("way"));
+  for (const json& fields : steps)
+    if (fields.contains("left_out")) result.not_covered.push_back(message_at(fields, "left_out"));
+  result.not_covered.emplace_back(Msg::reh_never_covered);
+}
+
+Text baseline_note(const History& history) {
+  Text note;
+  for (const Event& event : history.events)
+    if (event.kind == kinds::kBaseline)
+      note = message_at(json::parse(event.text, nullptr, false), "note");
+  return note;
+}
+
 RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
   const json steps = rehearsal_steps(history, fault);
   RehearsalResult result;
@@ -97,6 +126,8 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
   Text open;
   for (const StepKind& kind : kSteps) {
     const json& fields = json_at(steps, {kind.name});
+    // Units and older runs lack these steps. A run that ended before them also lacks the last one.
+    if (fields.is_null() && contains(Argv{"pod", "way", "path"}, kind.name)) continue;
     auto& step = result.steps.emplace_back(rehearsal_step(kind.name, fields));
     if (step.verdict == Verdict::fail) step.advice = kind.advice;
     const bool required = kind.required && json_at(fields, {"wanted"}) != false;
@@ -105,6 +136,7 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
       open = fields.is_null() && facts.aborted ? *facts.aborted : labelled(step.title, step.what);
   }
   result.evidence_level = evidence_level(result.steps);
+  sort_by_proof(result, steps);
   const UtcValue when{format_utc(std::chrono::system_clock::time_point(
       Nanos(history.header.wall_base_unix_ns + fault.intended_at.value_or(0))))};
   if (!defects.empty()) {
@@ -117,6 +149,9 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
     for (const char* name : {"mount", "service", "files"})
       if (json_at(steps, {name, "verdict"}) == "pass")
         proven.push_back(message_at(steps[name], "what"));
+    if (json_at(steps, {"way", "verdict"}) == "pass") proven.emplace_back(Msg::reh_reachable);
+    if (json_at(steps, {"pod", "wanted"}) == false)
+      proven.push_back(message_at(steps["pod"], "what"));
     result.verdict = Verdict::pass;
     result.summary = {result.service_up_ms ? Msg::reh_could : Msg::reh_data_only,
                       {fault.node, when, proven}};
@@ -124,6 +159,7 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
     result.summary = clauses(
         result.summary, blocks.is_null() ? Text(Msg::reh_blocks_none) : message_at(blocks, "what"));
   }
+  result.summary = clauses(result.summary, baseline_note(history));
   return result;
 }
 

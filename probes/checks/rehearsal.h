@@ -37,6 +37,9 @@ struct RehearsalResult {
   Verdict verdict = Verdict::unknown;
   Text summary;
   std::vector<Step> steps;  // all of them, reached or not
+  std::vector<Text> tried;
+  std::vector<Text> only_read;
+  std::vector<Text> not_covered;
   // The highest of E1 to E4 that passed, below any that failed. E4 needs E3.
   int evidence_level = 0;
   std::optional<DiskCoverage> coverage;

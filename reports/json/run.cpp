@@ -347,6 +347,9 @@ OrderedJson rehearsal_json(const RehearsalResult& rehearsal) {
           {"resync_bytes", or_null(rehearsal.resync_bytes)},
           {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
           {"coverage", coverage_json(rehearsal.coverage)},
+          {"tried", rehearsal.tried},
+          {"only_read", rehearsal.only_read},
+          {"not_covered", rehearsal.not_covered},
           {"steps", copy_steps_json(rehearsal.steps)}};
 }
 

@@ -55,7 +55,13 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
   Conclusions steps = steps_on_copy(rehearsal.steps);
   if (view.one_screen)
     std::erase_if(steps.conclusions, [](const Conclusion& one) { return one.tone == Tone::good; });
-  return {{Msg::reh_title, {rehearsal.node}}, {std::move(cards), std::move(steps)}};
+  Items lists;
+  for (const auto& [title, list] : {std::pair{Msg::reh_tried, &rehearsal.tried},
+                                    {Msg::reh_only_read, &rehearsal.only_read},
+                                    {Msg::reh_not_covered, &rehearsal.not_covered}})
+    if (!list->empty()) lists.items.emplace_back(labelled(title, {Msg::name_only, {*list}}));
+  return {{Msg::reh_title, {rehearsal.node}},
+          {std::move(cards), std::move(lists), std::move(steps)}};
 }
 
 Section trial_section(const TrialResult& trial) {

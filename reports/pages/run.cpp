@@ -313,7 +313,6 @@ Text verdict_meaning(const RunReport& report) {
 void finish_screen(Document& page, const RunReport& report) {
   page.finding.also = {};
   page.finding.meaning = report.is_rehearsal() ? report.why : verdict_meaning(report);
-  if (report.is_rehearsal()) page.sections.push_back({{}, {Paragraph{Msg::reh_limits}}});
 }
 
 }  // namespace

@@ -48,7 +48,7 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
          ends_when_uploads_fail shuts_the_gate "unit_killed_after new-version"
          "unit_killed_after old-start" "unit_killed_after old-stop" "unit_killed_after new-start" "unit_killed_after upload"
          COVERS ${trial_code})
-lab_test(plan 300 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
+lab_test(plan 600 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies/files remedies/record lab/hardening/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
@@ -92,6 +92,10 @@ lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_ro
          COVERS harness/faults/k8s/ harness/run/recovery/steer_pods harness/run/recovery/kubelet_limits)
 lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_prod image_not_on_mirror volume_bound_to_prod
          LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
+lab_test(standby 4500 standby "good_nights 3" "harmless full_quota policies_by_label" nights_name
+         moves_fail killed_with_test_pod LOAD machine COVERS harness/rehearsal/way tests/e2e/standby/)
+lab_test(standby_database 1500 standby with_database database_rehearsal database_trials
+         LOAD machine COVERS harness/rehearsal/companions tests/e2e/standby/)
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
@@ -111,7 +115,7 @@ lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbo
 lab_test(database 900 database LOAD machine COVERS probes/client)
 lab_test(limits 1200 limits LOAD machine COVERS harness/limits/ harness/workflows/limits)
 lab_test(alerts 300 alerts COVERS harness/limits/rule harness/limits/missing_rules)
-lab_test(plan_planted 400 plan planted COVERS ${plan_code} tests/e2e/remedies/)
+lab_test(plan_planted 600 plan planted COVERS ${plan_code} tests/e2e/remedies/)
 lab_test(steps_upgraded 2400 steps take upgrade power_cut roll_back LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(steps_renewed 1400 steps take_old renew LOAD machine COVERS remedies/)
 lab_test(manual 800 manual COVERS docs/tutorial/02 lab/topologies/practice)

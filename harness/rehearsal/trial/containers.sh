@@ -12,7 +12,6 @@ describe_claim() { # MOUNT POD-UID VOLUME
   describe_sources "$1" "$folder"
 }
 
-digest_of() { sh "$keep/ctr" images list | awk -v name="$1" '$1 == name {print $3}'; }
 # From 85 % on the kubelet deletes unused images, and on a standby those are the ones that a failover needs.
 has_disk_room() {
   for folder in "$kubernetes_data/agent/containerd" /var/lib/containerd /var/lib; do [ ! -d "$folder" ] || break; done

@@ -3,6 +3,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/lang/stored.h"
+#include "harness/rehearsal/trial/pod_settings.h"
 
 namespace ernstfall::trial {
 namespace {
@@ -37,13 +38,22 @@ std::string port_of(const json& handler, const json& container) {
   return port.is_string() ? port.get<std::string>() : dump_json(port);
 }
 
+// Empty: the pod's own address.
+std::string host_in(const json& handler) {
+  return json_text_at(handler, {"host"});
+}
+
+// The kubelet expands only the variables whose values stand in the specification.
+Argv with_fixed_variables(const Argv& words, const json& container) {
+  Settings variables;
+  for (const json& one : json_at(container, {"env"}))
+    variables[text_of(one, "name")] = text_of(one, "value");
+  return pluck(words, [&](const std::string& word) { return with_variables(word, variables); });
+}
+
 // Its headers may be secret, so they go to curl as configuration, whose strings are escaped as in JSON.
-std::string curl_settings(const json& get, const json& container) {
-  const std::string path = json_text_at(get, {"path"});
-  const std::string url =
-      fmt::format("{}://127.0.0.1:{}{}{}", json_at(get, {"scheme"}) == "HTTPS" ? "https" : "http",
-                  port_of(get, container), path.starts_with('/') ? "" : "/", path);
-  std::string settings = "url = " + dump_json(json(url));
+std::string curl_settings(const json& get) {
+  std::string settings;
   for (const json& header : json_at(get, {"httpHeaders"}))
     settings +=
         "\nheader = " +
@@ -57,10 +67,16 @@ Argv command_of(const json& container, const char* kind, std::size_t number) {
   const std::string timeout_s =
       std::to_string(seconds_at(probe, "timeoutSeconds", 1) / std::chrono::seconds(1));
   if (const json& get = json_at(probe, {"httpGet"}); get.is_object())
-    return {"probe_http", timeout_s, curl_settings(get, container)};
+    return {"probe_http",
+            timeout_s,
+            json_at(get, {"scheme"}) == "HTTPS" ? "https" : "http",
+            host_in(get),
+            port_of(get, container),
+            text_of(get, "path"),
+            curl_settings(get)};
   if (const json& socket = json_at(probe, {"tcpSocket"}); socket.is_object())
-    return {"probe_tcp", port_of(socket, container)};
-  Argv words = texts_of(json_at(probe, {"exec"}), "command");
+    return {"probe_tcp", host_in(socket), port_of(socket, container)};
+  Argv words = with_fixed_variables(texts_of(json_at(probe, {"exec"}), "command"), container);
   if (!words.empty())
     words.insert(words.begin(), {"probe_exec", timeout_s, std::to_string(number)});
   return words;
@@ -110,6 +126,15 @@ std::string probe_commands(const json& container, std::size_t number) {
       add_once(lines, fmt::format("look_at {} {}", name_of(container, kind, number),
                                   shell_quote(command)));
   return join(lines, "\n");
+}
+
+Argv await_startup_call(const json& container, std::size_t number) {
+  if (command_of(container, kStartup, number).empty()) return {};
+  const json& probe = json_at(container, {kStartup});
+  const Nanos allowed =
+      delay_of(probe) + patience_of(probe) + seconds_at(probe, "periodSeconds", 10);
+  return {"await_sidecar", std::to_string(allowed / std::chrono::seconds(1)),
+          name_of(container, kStartup, number)};
 }
 
 Status judge_probes(const json& container, std::size_t number, const ProbedStart& start) {

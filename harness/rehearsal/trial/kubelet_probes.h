@@ -11,6 +11,9 @@ namespace ernstfall::trial {
 // Lines of shell for look_at_probes() in supervision.sh. `number` is the container's, as for confine_container().
 std::string probe_commands(const nlohmann::json& container, std::size_t number);
 
+// The call of await_sidecar() in versions.sh; empty if it has no startup probe that can be run.
+Argv await_startup_call(const nlohmann::json& container, std::size_t number);
+
 struct ProbedStart {
   Argv said;        // by supervision.sh, among other lines
   Nanos serving{};  // stands in for a probe that could not be run, such as one over gRPC

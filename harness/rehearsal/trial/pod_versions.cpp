@@ -66,6 +66,9 @@ class PodVersions final : public Versions {
 
   Result<Text> fetch() override {
     ERNSTFALL_CHECK(read_forms());
+    const std::string address = json_text_at(old_.object, {"status", "podIP"});
+    if (!address.empty())
+      ERNSTFALL_CHECK(site_.copy(embedded::trial_versions_sh, {"note_pod_address", address}));
     ERNSTFALL_CHECK(fetch_images(old_));
     ERNSTFALL_CHECK(fetch_images(new_));
     const std::string& pinned = new_.image().pinned;
@@ -98,8 +101,10 @@ class PodVersions final : public Versions {
     for (const json& spec : json_at(pod_.object, {"spec", "initContainers"})) {
       const bool is_sidecar = json_at(spec, {"restartPolicy"}) == "Always";
       ERNSTFALL_CHECK(add(spec, is_sidecar));
-      if (is_sidecar) continue;
-      const auto time = run_to_end();
+      const Argv await = await_startup_call(spec, containers_);
+      if (is_sidecar && await.empty()) continue;
+      const auto time =
+          is_sidecar ? as_duration(site_.copy(embedded::trial_versions_sh, await)) : run_to_end();
       if (!time)
         return fail_with(time.error().code, labelled(name_in(spec), message_of(time.error())));
       before += *time;

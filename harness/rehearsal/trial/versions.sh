@@ -79,6 +79,21 @@ run_last_unit() { # SECONDS
   case $(systemctl show -p Result -p ExecMainStatus "$job") in *oom-kill* | *Status=137*) keeps_memory_limit; no "it ran out of memory" ;; esac
   judge_ending "$1"
 }
+# Starts the unit that was written last, and waits for its startup probe. Prints the milliseconds.
+await_sidecar() { # SECONDS PROBE-NAME
+  read_clock
+  began=$now_ms
+  begin_probing
+  xargs systemctl start <"$room/units" || no "systemd does not take the unit"
+  until look_at_probes && grep -qx pass "$room/probe-$2"; do
+    is_running
+    sleep 0.5
+    read_clock
+    [ $((now_ms - began)) -lt $(($1 * 1000)) ] ||
+      unless_it_called_others defect "its startupProbe fails: $(cat "$room/probe-$2")"
+  done
+  say $((now_ms - began))
+}
 # With the user, environment and files of the target. What it prints is in $log.
 run_command() { # SECONDS TEXT
   read -r target <"$room/target"
@@ -98,10 +113,9 @@ run_command() { # SECONDS TEXT
 quiet_seconds=10
 # Adds a 1 to $seen if the copy was read or written in the next second, or else a 0. $busy counts the last ones.
 watch_a_second() {
-  sectors() { sync -f "$room/copy"; awk '{print $3, $7}' "/sys/dev/block/$(dm_number "$mark")/stat"; }
-  before=${now:-$(sectors)}
+  before=${now:-$(copy_sectors)}
   sleep "$time_scale"
-  now=$(sectors)
+  now=$(copy_sectors)
   [ -n "$now" ] || no "the kernel does not count the copy's writes"
   if [ "$now" = "$before" ]; then seen=${seen}0; else seen=${seen}1; fi
   busy=$(printf %s "$seen" | tail -c $quiet_seconds | tr -d 0 | wc -c)

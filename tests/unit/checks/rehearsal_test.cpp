@@ -15,8 +15,8 @@ using ::testing::HasSubstr;
 // Every step passes, except `odd`. Without a verdict it was never recorded.
 RehearsalResult rehearsed(const std::string& odd, const std::string& verdict, bool wanted = true) {
   mocks::HistoryBuilder out;
-  for (const char* step :
-       {"generation", "verify", "blocks", "copy", "mount", "service", "files", "fsck"}) {
+  for (const char* step : {"generation", "verify", "blocks", "copy", "mount", "service", "files",
+                           "path", "pod", "way", "fsck"}) {
     nlohmann::json fields{{"node", "mirror"}, {"step", step}, {"what", step}};
     fields.update(step == odd ? nlohmann::json{{"verdict", verdict}, {"wanted", wanted}}
                               : nlohmann::json{{"verdict", "pass"}, {"took_ns", 2'000'000}});
@@ -45,6 +45,17 @@ TEST(RehearsalVerdict, AnyDefectFailsItAndEndsTheEvidence) {
     EXPECT_EQ(rehearsed(step, "fail").verdict, Verdict::fail) << step;
     EXPECT_EQ(rehearsed(step, "fail").evidence_level, level) << step;
   }
+}
+
+TEST(RehearsalVerdict, TheWayToTheStandbyCountsUnlessItIsSwitchedOff) {
+  for (const char* step : {"path", "pod", "way"}) {
+    EXPECT_EQ(rehearsed(step, "fail").verdict, Verdict::fail) << step;
+    EXPECT_EQ(rehearsed(step, "unknown").verdict, Verdict::unknown) << step;
+  }
+  const RehearsalResult without = rehearsed("pod", "unknown", false);
+  EXPECT_EQ(without.verdict, Verdict::pass);
+  EXPECT_EQ(without.not_covered.at(0), "test pod");
+  EXPECT_EQ(without.only_read.back(), "user's path");
 }
 
 TEST(RehearsalVerdict, ClaimsNoMoreThanWasRead) {

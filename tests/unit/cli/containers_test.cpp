@@ -30,16 +30,6 @@ TEST_F(Containers, AServiceInDockerWithoutWebdavFitsTheShippedFaults) {
                 testing::ContainsRegex(name + std::string(" [^\n]*the host's")));
 }
 
-TEST_F(Containers, ATrialOfSeveralIsRefusedWithTheirNames) {
-  const auto file = write("home.yaml",
-                          "cluster: home\nnodes: {a: {address: a, ssh: {transport: local}}}\n"
-                          "service: {url: 'http://localhost/', containers: {names: [web, db]}}\n");
-  const ProcessResult said =
-      run({"try-upgrade", "--cluster", file, "--image", "web:2", "--dry-run"});
-  EXPECT_EQ(said.exit_code, 64);
-  EXPECT_THAT(said.err, testing::HasSubstr("several containers (web, db)"));
-}
-
 TEST_F(Containers, APassedRunOnK3dGetsNoClass) {
   ASSERT_NO_FATAL_FAILURE(unpack("tests/golden/k3d/runs.tar.xz"));
   const std::string folder = elsewhere_.path() / "drain";

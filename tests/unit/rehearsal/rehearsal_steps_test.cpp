@@ -6,6 +6,7 @@
 #include "harness/core/json.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/load/ledger.h"
+#include "harness/rehearsal/companions.h"
 #include "harness/rehearsal/owed_files.h"
 #include "harness/rehearsal/pod.h"
 #include "harness/rehearsal/replicas.h"
@@ -97,6 +98,19 @@ TEST(ConfinedPod, KeepsItsUserAndNothingOfTheRealNode) {
   EXPECT_THAT(container->config, HasSubstr(R"("uid":1000)"));
   EXPECT_THAT(container->sources, ElementsAre("/real/volume"));
   EXPECT_THAT(container->secrets, ElementsAre("a=b"));
+}
+
+TEST(SeveralContainers, TheTrialsTargetIsKnownByItsNameOrImage) {
+  const NodeCall docker = [](std::string_view, const Argv& call) {
+    return Argv{R"([{"Config": {"Image": "lab/)" + call.back() + R"(:1"}}])"};
+  };
+  const auto first_for = [&docker](const char* wanted) {
+    const auto ordered = with_target_first(docker, {"docker", {"db", "web"}}, wanted);
+    return ordered ? ordered->names.front() : ordered.error().what;
+  };
+  EXPECT_EQ(first_for("web"), "web");
+  EXPECT_EQ(first_for("lab/web:2"), "web");
+  EXPECT_THAT(first_for("lab/other:2"), HasSubstr("db, web"));
 }
 
 TEST(ConfinedPod, ExpectsNoFolderOnTheStandbyForAVolumeOfItsImage) {

@@ -68,7 +68,7 @@ TEST(KubeletProbes, AReadinessProbeMayBeLateButMustPass) {
   const char* ready =
       "{ports: [{name: web, containerPort: 81}], readinessProbe: {httpGet: {port: web, path: "
       "gone}}}";
-  EXPECT_THAT(probe_commands(parsed(ready), 7), HasSubstr("http://127.0.0.1:81/gone"));
+  EXPECT_THAT(probe_commands(parsed(ready), 7), HasSubstr("http '' 81 gone"));
   EXPECT_EQ(objection(ready, {"readinessProbe 0 no", "readinessProbe 900000 pass"}), "");
   EXPECT_THAT(objection(ready, {"readinessProbe 0 no", "readinessProbe 900 HTTP 404"}),
               HasSubstr("never passes: HTTP 404"));
@@ -79,6 +79,7 @@ std::string on_standby(const testing_support::FakeRoot& node, const std::string&
   return node.said("harness/rehearsal/supervision.sh", R"sh(
     room=$(mktemp -d) time_scale=20 mark=ernstfall-abc now_ms=0
     keep=$room
+    echo 127.0.0.1 >"$room/pod-address"
     trap 'rm -r "$room"' EXIT
     say() { printf '%s\n' "$*"; }
     no() { say "unknown: $*"; exit; }
@@ -105,6 +106,31 @@ TEST(Supervision, AsksAsTheProbeSaysAndNotesOnlyChanges) {
               R"( >"$room/probes"; begin_probing; for _ in 1 2 3 4; do look_at_probes; done; say_probes)"),
       "probe 7-livenessProbe 1000 HTTP 503, expected 200 to 399\nprobe 7-livenessProbe 2000 "
       "pass\n");
+}
+
+TEST(Supervision, ProbesThePodsAddressAndFollowsRedirectsThere) {
+  const mocks::HttpServer service([](const mocks::HttpServer::Received& request) {
+    if (request.target == "/error") return mocks::HttpServer::Answer{500};
+    const char* next = request.target == "/near" ? "/error" : "http://localhost:1/";
+    return mocks::HttpServer::Answer{.status = 302, .headers = {fmt::format("Location: {}", next)}};
+  });
+  const auto probed = [&service](const char* address, const char* path) {
+    return on_standby(
+        {}, fmt::format("note_pod_address {0}; probe_http 1 http '' {1} {2} ''; probe_tcp '' {1}",
+                        address, service.port(), path));
+  };
+  EXPECT_EQ(probed("127.0.0.1", "/far"), "");
+  EXPECT_THAT(probed("127.0.0.1", "/near"), HasSubstr("HTTP 500"));
+  EXPECT_THAT(probed("127.0.0.2", "/far"),
+              AllOf(HasSubstr("no answer"), HasSubstr("nothing listens")));
+}
+
+TEST(KubeletProbes, ASidecarIsAwaitedAndItsCommandGetsItsVariables) {
+  const json sidecar = parsed(R"yaml({env: [{name: WHO, value: cloud}],
+    startupProbe: {failureThreshold: 6, exec: {command: [pg_isready, -U, "$(WHO)"]}}})yaml");
+  EXPECT_THAT(probe_commands(sidecar, 7), HasSubstr("pg_isready -U cloud"));
+  EXPECT_EQ(await_startup_call(sidecar, 7), (Argv{"await_sidecar", "60", "7-startupProbe"}));
+  EXPECT_THAT(await_startup_call(parsed(kLive), 7), IsEmpty());
 }
 
 TEST(Supervision, OnlyAKillAtOurContainersOwnLimitIsADefect) {
