@@ -27,6 +27,7 @@ ernstfall_test(docker_nodes default 80 COMMAND tests/cli/docker_nodes_test.sh ${
 ernstfall_test(flush_proxy default 15 COMMAND tests/cli/flush_proxy_test.sh)
 ernstfall_test(free_volume default 5 COMMAND tests/cli/free_volume_test.sh)
 ernstfall_test(pod_volumes default 5 COMMAND tests/cli/pod_volumes_test.sh)
+ernstfall_test(connections default 35 COMMAND tests/cli/connections_test.sh)
 ernstfall_test(step_services fast 1 COMMAND tests/cli/step_services_test.sh)
 ernstfall_test(lab_kernel default 20 COMMAND tests/cli/lab_kernel_test.sh)
 ernstfall_test(lab_tests_fail default 30 COMMAND tests/cli/lab_tests_fail_test.sh)

@@ -15,7 +15,7 @@ class Forecasts : public StockCluster {
     return forecast_loss(path(), cluster_, "prod").hops.at(0).how_long().english();
   }
   std::string with_runbook(const std::string& line) {
-    cluster_.runbook = Runbook{{{"step", "load", {"sh", "-ec", line}}}};
+    cluster_.runbook.emplace().steps.emplace_back().run = {"sh", "-ec", line};
     return without_prod();
   }
 };
