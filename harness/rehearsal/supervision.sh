@@ -9,7 +9,9 @@ note_pod_address() { # ADDRESS
   say "$1 this-pod" >>"$room/hosts"
 }
 probed_host() { # HOST, if the probe names one
-  { say "$1" | grep . || cat "$room/pod-address"; } | sed 's/.*:.*/[&]/'
+  local address="${1:-127.0.0.2}"
+  [ -n "$1" ] || [ ! -e "$room/pod-address" ] || read -r address <"$room/pod-address"
+  case $address in *:*) say "[$address]" ;; *) say "$address" ;; esac
 }
 
 # Each prints what is wrong, if anything.
