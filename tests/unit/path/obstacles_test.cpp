@@ -93,6 +93,15 @@ TEST_F(StockCluster, WhatIsToleratedOptionalOrUndoneByTheRunbookIsNoObstacle) {
   EXPECT_THAT(findings(), IsEmpty());
 }
 
+TEST_F(StockCluster, AMissingConfigMapOrSecretMattersOnlyOnceItsVolumeIsMounted) {
+  for (const char* volume : {R"({"name": "a", "configMap": {"name": "old"}})",
+                             R"({"name": "b", "secret": {"secretName": "old"}})"})
+    change("pods", "cloud")["spec"]["volumes"].push_back(Json::parse(volume));
+  EXPECT_THAT(findings(), IsEmpty());
+  change_container(R"({"volumeMounts": [{"name": "a"}, {"name": "b"}]})");
+  EXPECT_THAT(findings(), ElementsAre(HasSubstr("ConfigMap old"), HasSubstr("Secret old")));
+}
+
 TEST_F(StockCluster, AMissingFolderIsAnObstacleUnlessItComesWithTheVolume) {
   change("pods", "cloud")["spec"]["volumes"].push_back(
       Json::parse(R"({"hostPath": {"path": "/opt/theme", "type": "Directory"}})"));
