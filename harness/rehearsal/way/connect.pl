@@ -46,7 +46,8 @@ sub knock {
   return if open_socket($address, $port, 'tcp');
   die "$!\n" unless $!{ECONNREFUSED};
   while (defined recv($raw, my $packet, 128, MSG_DONTWAIT)) {
-    my ($from_port, $flags) = unpack('n x11 C', substr($packet, $is_v6 ? 0 : ord($packet) % 16 * 4));
+    my $segment = substr($packet, $is_v6 ? 0 : ord($packet) % 16 * 4);
+    my ($from_port, $flags) = unpack('n x11 C', $segment);
     return if $from_port == $port && $flags & 4;
   }
   die "a firewall rejects it\n";
