@@ -6,6 +6,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/kubernetes/objects.h"
+#include "harness/kubernetes/pod_owners.h"
 #include "harness/kubernetes/selectors.h"
 
 namespace ernstfall {
@@ -175,13 +176,11 @@ PodNeeds needs_of_pod(const ApiLists& api, const std::vector<Route>& routes, con
       return NamedHosts{{one.host}}.names(service, object_namespace(pod)) ||
              json_at(service, {"spec", "clusterIP"}) == one.host;
     });
-    const PodSelection pods{object_namespace(service),
-                            label_selector(json_at(service, {"spec", "selector"}))};
-    if (!pods.selector.empty() && selects(pods, pod)) continue;
+    if (is_behind_service(pod, service)) continue;
     const bool by_name = named.names(service, object_namespace(pod)) ||
                          std::ranges::any_of(routes, [&](const Route& route) {
                            return route.service == object_name(service) &&
-                                  route.pods.name_space == pods.name_space &&
+                                  route.pods.name_space == object_namespace(service) &&
                                   public_hosts.contains(host_of_url(route.url));
                          });
     const bool is_certain =

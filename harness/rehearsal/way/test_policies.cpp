@@ -12,8 +12,7 @@ Json for_test_pod(Json holder, const TestPod& pod) {
 }
 
 bool means_real_pod(const Json& holder, const TestPod& pod) {
-  return holder.contains("podSelector") && !pod.is_elsewhere() &&
-         matches_labels(holder["podSelector"], pod.real);
+  return holder.contains("podSelector") && matches_labels(holder["podSelector"], pod.real);
 }
 
 void add_test_peers(Json& rule, const std::vector<TestPod>& pods) {

@@ -190,10 +190,10 @@ class PodTrial {
   Result<Text> connect() {
     std::vector<Connection> connections = pod_connections(site_.cluster, api_, site_.path, pods_);
     // A pod in its node's network need not declare its port.
-    if (!contains(connections, &Connection::carries_users, true)) {
+    if (!contains(connections, &Connection::carries_users, true) &&
+        json_at(pods_.front().real, {"spec", "hostNetwork"}) == true) {
       ERNSTFALL_TRY(const auto direct, ways_to_node(site_));
-      if (json_at(pods_.front().real, {"spec", "hostNetwork"}) == true)
-        connections.insert(connections.begin(), direct.begin(), direct.end());
+      connections.insert(connections.begin(), direct.begin(), direct.end());
     }
     std::map<std::string, Argv> ports;
     for (const Connection& one : connections)
