@@ -83,14 +83,16 @@ find_watchdog() { # UNIT: the one that will feed it
   die "there is no watchdog"
 }
 
-put_failback() { # COMMAND: moves the volume from this node to the Primary
-  [ "$node" = "$standby" ] || { printf '#!/bin/sh\necho "run fail-back on %s" >&2\nexit 64\n' "$standby" | put /usr/local/sbin/fail-back 755; return; }
+other_copy() { if [ "$node" = "$standby" ]; then echo "$primary"; else echo "$standby"; fi; }
+put_failback() { # COMMAND: moves the volume from this node to the other one
   put /usr/local/sbin/fail-back 755 <<END
 #!/bin/sh
-# fail-back: moves the service back to $primary. Users are cut off for that time, so choose when.
+# fail-back: moves the service back to $(other_copy). Users are cut off meanwhile, so choose when.
 set -e
-drbdadm role $resource | grep -q '^Primary' || { echo "$standby is not Primary: nothing to do"; exit; }
-[ "\$(drbdadm dstate $resource | grep -o UpToDate | wc -l)" -ge 2 ] || { echo "$primary does not have all data yet" >&2; exit 1; }
+[ "\${1:-$primary}" = "$(other_copy)" ] || { echo "run fail-back on $(other_copy)" >&2; exit 64; }
+drbdadm role $resource | grep -q '^Primary' || { echo "$node is not Primary: nothing to do"; exit; }
+[ "\$(drbdadm dstate $resource | grep -o UpToDate | wc -l)" -ge 2 ] ||
+  { echo "$(other_copy) does not have all data yet" >&2; exit 1; }
 $1
 END
 }

@@ -48,7 +48,7 @@ ExecStartPre=/usr/local/sbin/wait-for-quorum $resource
 TimeoutStartSec=infinity
 END
   put /usr/local/sbin/move-primary 755 <move-primary
-  put_failback "/usr/local/sbin/move-primary $resource $(host_name_of "$primary")"
+  put_failback "/usr/local/sbin/move-primary $resource $(host_name_of "$(other_copy)")"
   put /etc/systemd/system/pod-volumes.service <<END
 [Unit]
 Description=When stopped, keeps pods from starting without $volume

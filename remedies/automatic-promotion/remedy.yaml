@@ -39,6 +39,6 @@ cluster_file:
     steps:
       - {name: wait for Pacemaker, on: "{standby}", run: [mountpoint, -q, "{volume}"], attempts: 120}
     restore:
-      - {name: fail back, on: "{standby}", run: [/usr/local/sbin/fail-back], timeout: 4min}
+      - {name: fail back, on: "{standby}", run: [/usr/local/sbin/fail-back, "{primary}"], timeout: 4min}
       - {name: wait for the volume, on: "{primary}", run: [mountpoint, -q, "{volume}"], attempts: 120}
     restore_after_takeover: true
