@@ -51,6 +51,7 @@ void ApiLists::add_storage(const nlohmann::json& pod_spec, const std::string& na
       const std::string path = json_text_at(*source, {kind, "path"});
       if (path.empty()) continue;
       add_once(storage.folders, path);
+      if (bound.is_null() && !is_mounted_in(pod_spec, volume)) continue;
       const std::string type = json_text_at(*source, {kind, "type"});
       if (source->contains("local") || (!type.empty() && !type.ends_with("OrCreate")))
         add_once(storage.required, path);

@@ -96,6 +96,14 @@ std::vector<const json*> all_containers(const json& pod) {
   return all;
 }
 
+bool is_mounted_in(const json& pod_spec, const json& volume) {
+  for (const char* list : {"initContainers", "containers"})
+    for (const json& container : json_at(pod_spec, {list}))
+      for (const json& mount : json_at(container, {"volumeMounts"}))
+        if (text_of(mount, "name") == text_of(volume, "name")) return true;
+  return false;
+}
+
 Nanos until_ready(const Json& container, Nanos serving) {
   constexpr std::int64_t kUsualProbeSeconds = 10;
   for (const char* name : {"startupProbe", "readinessProbe"}) {

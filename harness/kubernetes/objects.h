@@ -25,6 +25,8 @@ std::optional<double> stays_for(const nlohmann::json& pod);
 bool follows_volume_label(const nlohmann::json& pod);
 bool uses_cluster_dns(const nlohmann::json& pod);
 std::vector<const nlohmann::json*> all_containers(const nlohmann::json& pod);
+// The kubelet skips a volume that no container mounts, even if its source does not exist.
+bool is_mounted_in(const nlohmann::json& pod_spec, const nlohmann::json& volume);
 // When, on average, the probes notice a container that serves this long after its start.
 Nanos until_ready(const nlohmann::json& container, Nanos serving);
 

@@ -55,7 +55,8 @@ HopLoss loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& ho
   if (usual.until != HopLoss::Until::node_back)
     parts.insert(parts.end(), path.unrecognised.begin(), path.unrecognised.end());
   if (parts.empty() || stops_the_api(path, cluster, node)) return usual;
-  return {hop, HopLoss::Until::unknown, 0, {Msg::name_only, {parts}}};
+  return {hop, HopLoss::Until::unknown, 0, {Msg::name_only, {parts}},
+ hop.spares.empty() ? usual.why : Text()};
 }
 
 }  // namespace
@@ -146,6 +147,7 @@ PodFailover forecast_failover(const UserPath& path, const Cluster& cluster) {
     if (loss.until == HopLoss::Until::node_back && failover.blocked.empty())
       failover.blocked = {Msg::loss_of_hop, {inner(loss.hop.title()), inner(loss.how_long())}};
     if (loss.until == HopLoss::Until::unknown) failover.unknown = loss.why;
+    if (!loss.obstacle.empty()) failover.perhaps_blocked = clauses(loss.obstacle, loss.why);
     double& longest =
         loss.until == HopLoss::Until::failover ? failover.start_ms : failover.eviction_ms;
     longest = std::max(longest, loss.wait_ms);

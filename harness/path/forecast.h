@@ -12,6 +12,7 @@ struct HopLoss {
   Until until = Until::node_back;
   double wait_ms = 0;  // after the failover for `failover`, else after the loss
   Text why = {};       // it cannot run elsewhere, or the time is unknown
+  Text obstacle = {};  // of an unknown time: what stays in the way, unless that part removes it
 
   std::string_view until_name() const;
   Text how_long() const;
@@ -43,6 +44,7 @@ struct PodFailover {
   Text slowest = {};
   Text blocked = {};  // why it cannot succeed
   Text unknown = {};  // why its time is not known
+  Text perhaps_blocked = {};  // not stored
 };
 PodFailover forecast_failover(const UserPath& path, const Cluster& cluster);
 Json pod_failover_to_json(const PodFailover& failover);

@@ -111,14 +111,6 @@ bool is_backend_beside(const Json& service, const Json& pod) {
          });
 }
 
-// The kubelet skips any other volume, and OpenCloud's chart has one whose ConfigMap does not exist.
-bool is_mounted_in(const Json& pod, const Json& volume) {
-  for (const Json* container : all_containers(pod))
-    for (const Json& mount : json_at(*container, {"volumeMounts"}))
-      if (text_of(mount, "name") == text_of(volume, "name")) return true;
-  return false;
-}
-
 bool reviews_new_pods(const Json& rule) {
   const auto covers = [&rule](const char* list, const char* word) {
     const Argv words = texts_of(rule, list);
@@ -151,7 +143,7 @@ Argv objects_used(const Json& pod, const std::string& kind, bool with_optional) 
       add_once(names, text_of(reference, reference.contains("secretName") ? "secretName" : "name"));
   };
   for (const Json& volume : json_at(pod, {"spec", "volumes"})) {
-    if (!with_optional && !is_mounted_in(pod, volume)) continue;
+    if (!with_optional && !is_mounted_in(json_at(pod, {"spec"}), volume)) continue;
     take(volume, kind);
     for (const Json& source : json_at(volume, {"projected", "sources"})) take(source, kind);
   }

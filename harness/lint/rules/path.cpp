@@ -44,6 +44,10 @@ void judge_pods_off_primary(const LintFacts& facts, Look& look) {
 void judge_failback(const LintFacts& facts, Look& look) {
   const UserPath* path = path_to_judge(facts, look);
   if (path == nullptr || !facts.cluster.runbook) return;
+  const Argv unknown = unknown_commands(parse_commands(facts.cluster.runbook->restore));
+  const auto may_stray = [](const Hop& hop) { return hop.on_volume && !hop.schedulable.empty(); };
+  if (!unknown.empty() && std::ranges::any_of(path->hops, may_stray))
+    return look.unknown(Text(Msg::unknown_command, {unknown.front()}).english());
   if (const auto defect = failback_defect(*path, facts.cluster, *facts.cluster.runbook))
     look.found_on({}, defect->what,
                   "ernstfall run kill-prod-attended --dry-run --cluster " +

@@ -225,6 +225,8 @@ void read_way(const Site& site) {
   const PodFailover failover = forecast_failover(path, site.cluster);
   if (!failover.blocked.empty())
     return site.record("path", fail_with(Errc::corrupt, failover.blocked), {});
+  if (!failover.perhaps_blocked.empty())
+    return site.record("path", fail_with(Errc::unsupported, failover.perhaps_blocked), {});
   site.record("path", Text(Msg::way_read),
               failover.unknown.empty() ? Json() : leaving_out({failover.unknown}));
 }
