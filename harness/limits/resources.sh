@@ -2,6 +2,7 @@
 # resources: today's use of this node, and the limits that are settings. Only reads.
 # $1 the disk below DRBD, on a node with a copy; $2 the service's units; then the volumes' mount points
 . ../lint/sections.sh
+. ../path/engines.sh
 . ../lint/thin_pools.sh
 . ../faults/kubelet.sh
 
@@ -53,6 +54,13 @@ capped_services() { # UNITS MOUNT...: those units, and the containers that have 
   for task in /var/run/k3s/containerd/*.v2.task/k8s.io/* /var/run/containerd/*.v2.task/k8s.io/*; do
     pid=$(cat "$task/init.pid" 2>/dev/null) && grep -qsF "$devices" "/proc/$pid/mountinfo" || continue
     capped_memory "$(sed -n 's/^0:://p' "/proc/$pid/cgroup")" "$(sed -nE 's/.*"io.kubernetes.cri.container-name": *"([^"]*)".*/\1/p' "$task/config.json")"
+  done
+  for engine in docker podman; do
+    has_engine $engine || continue
+    inspect_all $engine '{{.State.Pid}} {{.Name}}' | while read -r pid container; do
+      grep -qsF "$devices" "/proc/$pid/mountinfo" || continue
+      capped_memory "$(sed -n 's/^0:://p' "/proc/$pid/cgroup")" "${container#/}"
+    done
   done
 }
 
