@@ -24,7 +24,7 @@ const SurveyedNode* surveyed_with_role(const std::vector<SurveyedNode>& nodes,
 Argv compose_on(const SurveyedNode& node, const NodeContainer& one) {
   Argv command =
       words_of(std::string(trim(node.answers.text(one.engine + "-compose").value_or(""))));
-  if (command.empty() || one.compose_options.empty()) return {};
+  if (command.empty() || one.compose_options.empty() || one.compose_folder.empty()) return {};
   command.insert(command.begin(), {"env", "--chdir=" + one.compose_folder});
   command.insert(command.end(), one.compose_options.begin(), one.compose_options.end());
   return command;

@@ -10,16 +10,32 @@
 namespace ernstfall {
 namespace {
 
-Argv compose_options_in(const Json& labels) {
+Argv compose_options_in(const Json& labels, const std::string& engine) {
+  namespace fs = std::filesystem;
   const std::string project = text_of(labels, "com.docker.compose.project");
   if (project.empty()) return {};
-  const std::filesystem::path folder = text_of(labels, "com.docker.compose.project.working_dir");
+  const fs::path folder = text_of(labels, "com.docker.compose.project.working_dir");
+  const Argv files = split(text_of(labels, "com.docker.compose.project.config_files"), ',');
+  const fs::path beside_first = fs::path(files.front()).lexically_normal().parent_path();
+  // A relative path stands as it was typed, while the folder is that of the first file.
+  const bool is_in_folder =
+      beside_first.is_relative() &&
+      (engine == "podman" || folder.string().ends_with("/" + beside_first.string()));
+  const auto whole = [&](const fs::path& file) {
+    const bool is_shifted = is_in_folder && file.is_relative();
+    return (folder /
+            (is_shifted ? file.lexically_normal().lexically_proximate(beside_first) : file))
+        .lexically_normal();
+  };
   Argv options{"--project-name", project};
-  for (const auto& [option, label] :
-       {std::pair{"--file", "com.docker.compose.project.config_files"},
-        {"--env-file", "com.docker.compose.project.environment_file"}})
-    for (const std::string& file : split(text_of(labels, label), ','))
-      if (!file.empty()) options.insert(options.end(), {option, folder / file});
+  // Compose looks for `./data` beside the first file. podman-compose has no other way.
+  if (engine == "docker" && whole(files.front()).parent_path() != folder)
+    options.insert(options.end(), {"--project-directory", folder});
+  for (const std::string& file : files)
+    if (!file.empty()) options.insert(options.end(), {"--file", whole(file)});
+  for (const std::string& file :
+       split(text_of(labels, "com.docker.compose.project.environment_file"), ','))
+    if (!file.empty()) options.insert(options.end(), {"--env-file", folder / file});
   return options;
 }
 
@@ -37,8 +53,11 @@ NodeContainer container_in(const Json& said, const std::string& engine, const An
       one.places.push_back(line.substr(0, end));
   one.boot_conditions = words_of(join(answers.lines(engine + "-boot").value_or(Argv()), " "));
   const Json& labels = json_at(said, {"Config", "Labels"});
-  one.compose_options = compose_options_in(labels);
+  one.compose_options = compose_options_in(labels, engine);
   one.compose_folder = text_of(labels, "com.docker.compose.project.working_dir");
+  // Portainer's folder exists only in its own container, so Compose cannot be called on the node.
+  if (contains(answers.lines(engine + "-lost-folders").value_or(Argv()), one.compose_folder))
+    one.compose_folder.clear();
   one.compose_service = text_of(labels, "com.docker.compose.service");
   if (one.compose_options.empty()) one.unit = text_of(labels, "PODMAN_SYSTEMD_UNIT");
   return one;

@@ -24,6 +24,10 @@ source_places() { # ENGINE
   done
   true
 }
+lost_compose_folders() { # ENGINE
+  inspect_all "$1" '{{index .Config.Labels "com.docker.compose.project.working_dir"}}' |
+    grep '^/' | sort -u | while read -r folder; do [ -d "$folder" ] || echo "$folder"; done
+}
 compose_command() { # ENGINE
   if ask_engine "$1" compose version 2>/dev/null | grep -qi compose; then echo "$1 compose"
   elif command -v "$1-compose" >/dev/null; then echo "$1-compose"; fi
@@ -49,6 +53,7 @@ tell_containers() {
     tell $engine-containers list_containers $engine
     tell $engine-places source_places $engine
     tell $engine-compose compose_command $engine
+    tell $engine-lost-folders lost_compose_folders $engine
     tell $engine-boot boot_conditions $engine
   done
 }
