@@ -44,6 +44,24 @@ bool handed_over(const DrbdConfig& config, const DrbdNodeTimeline& later, TimeNs
   return false;
 }
 
+// A cut-off Primary may notice last. Until then its writes wait for the standby that it believes to
+// be connected, and from then on it has no quorum.
+bool waited_for_successor(const DrbdConfig& config, const DrbdNodeTimeline& old,
+                          const std::string& successor, TimeNs begin, TimeNs end) {
+  constexpr TimeNs kOneReport = kNsPerSecond / 20;  // the lines of one change of state
+  const RoleSegment* next = find_by(old.segments, &RoleSegment::begin, end);
+  if (next == nullptr || !next->primary_without_quorum()) return false;
+  bool waits = false;
+  for (const DrbdObservation& now : old.stream) {
+    if (now.at >= end - kOneReport || (now.at > begin && !waits)) break;
+    waits = std::ranges::any_of(now.state.connections, [&](const auto& link) {
+      return peer_node(config, old.node, link.first) == successor &&
+             link.second.connection == "Connected" && link.second.peer_role == "Secondary";
+    });
+  }
+  return waits;
+}
+
 // A node that sees itself and a connected peer as Primary.
 void find_admitted(const CheckContext& context, const DrbdTimeline& timeline, CheckResult& result) {
   for (const DrbdNodeTimeline& node : timeline.nodes)
@@ -76,8 +94,10 @@ void compare(const CheckContext& context, const DrbdNodeTimeline& a, const DrbdN
       if (end < begin || (end == begin && !at_one_moment)) continue;
       const bool proven = end - begin > kArrivalUncertainty || (at_one_moment && well_inside);
       const bool left_is_later = left.begin >= right.begin;
-      if (!proven && handed_over(*context.cluster.drbd, left_is_later ? a : b, begin,
-                                 left_is_later ? b.node : a.node))
+      const auto [later, earlier] = left_is_later ? std::pair(&a, &b) : std::pair(&b, &a);
+      const DrbdConfig& config = context.cluster.drbd.value();
+      if ((!proven && handed_over(config, *later, begin, earlier->node)) ||
+          waited_for_successor(config, *earlier, later->node, begin, end))
         continue;
       const Verdict verdict = proven ? Verdict::fail : Verdict::unknown;
       if (verdict > result.verdict || result.message.empty())

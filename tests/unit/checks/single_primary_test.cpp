@@ -50,6 +50,20 @@ TEST(SinglePrimary, APrimaryWithoutQuorumIsNotAWriter) {
   }
 }
 
+TEST(SinglePrimary, APrimaryThatStillWaitsForItsStandbyIsNotAWriter) {
+  const auto verdict_with = [](double noticed_s, const std::string& quorum) {
+    HistoryBuilder out = healthy();
+    out.drbd_connection("mirror", 30, "Connecting", "Unknown");
+    out.drbd_role("mirror", 31, "Primary");
+    out.drbd_connection("prod", noticed_s, "Connecting", "Unknown");
+    out.drbd_change("prod", 35.001, "device name:r0 volume:0 minor:0 quorum:" + quorum);
+    return judge_drbd("single-primary", out.finish()).verdict;
+  };
+  EXPECT_EQ(verdict_with(35, "no"), Verdict::pass);
+  EXPECT_EQ(verdict_with(33, "no"), Verdict::fail);
+  EXPECT_EQ(verdict_with(35, "yes"), Verdict::fail);
+}
+
 TEST(SinglePrimary, ANodeThatSaysItsResourceIsDownIsNoPrimary) {
   const auto down_until = [](int until_s) {
     HistoryBuilder out = healthy(20);
