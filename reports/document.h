@@ -144,8 +144,14 @@ struct Picture {
   Text caption;
 };
 
-using Part =
-    std::variant<Paragraph, Items, Table, Cards, Bars, Facts, Conclusions, Drawing, Picture>;
+// Lines to paste into a shell in one piece.
+struct Commands {
+  Text title;
+  std::vector<std::string> lines;
+};
+
+using Part = std::variant<Paragraph, Items, Table, Cards, Bars, Facts, Conclusions, Drawing,
+                          Picture, Commands>;
 
 struct Finding {
   Tone tone = Tone::none;  // none: there is no finding

@@ -55,6 +55,7 @@ void add_gate(CLI::App& app, Context& context) {
   const auto [command, options] = add_command<GateSettings>(
       app, context, "gate", gate_on_cluster, "decide whether an upgrade may start or continue");
   add_run_options(*command, *options, "compare the existing runs and run nothing");
+  add_primary_option(*command, options->consent);
   add_scenarios_option(*command, options->scenarios);
   command->add_option("--scenario", options->wanted,
                       "names or files (default: those tagged nightly)");

@@ -10,6 +10,7 @@ void add_limits(CLI::App& app, Context& context) {
       app, context, "limits", show_limits,
       "show each resource's headroom, and judge your alerts (read-only)");
   add_run_options(*command, *options, "with --measure: only list what is missing, and its price");
+  add_primary_option(*command, options->consent);
   CLI::Option* measure =
       command->add_flag("--measure", options->measure,
                         "run the searches that are missing, on a twin; the same command resumes");

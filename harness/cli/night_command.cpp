@@ -11,6 +11,7 @@ void add_night(CLI::App& app, Context& context) {
       app, context, "night", night_on_cluster,
       "rehearse, run the scenarios that are due and report what changed");
   add_run_options(*command, *options, "print what would run and what it would cost");
+  add_primary_option(*command, options->consent);
   add_scenarios_option(*command, options->scenarios);
   add_parsed(*command, "--budget", options->budget.time, parse_duration,
              "time per night, such as 60min: rotates through all scenarios, least recently tested "

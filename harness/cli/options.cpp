@@ -35,6 +35,13 @@ void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run
   add_consent_options(command, request.consent);
 }
 
+void add_primary_option(CLI::App& command, Consent& consent) {
+  command
+      .add_option("--primary", consent.primary,
+                  "after a failover: agree that faults take this node for the Primary")
+      ->type_name("NODE");
+}
+
 void add_scenarios_option(CLI::App& command, std::string& folder) {
   command.add_option("--scenarios", folder,
                      "folder of scenarios (default: home/scenarios next to home.yaml, else "

@@ -47,6 +47,7 @@ void add_json_option(CLI::App& command, bool& json);
 void add_verbose_option(CLI::App& command, Output& output);
 void add_output_options(CLI::App& command, Output& output);  // --lang, --json, --format
 // The cluster, consent, --runs, --dead-man and --dry-run, which means something else each time.
+void add_primary_option(CLI::App& command, Consent& consent);
 void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run_help);
 void add_scenarios_option(CLI::App& command, std::string& folder);
 

@@ -11,6 +11,7 @@ void add_run(CLI::App& app, Context& context) {
   command->add_option("scenarios", options->files,
                       "names (see `ernstfall list scenarios`) or files");
   add_run_options(*command, *options, "read the nodes and print every command, but change nothing");
+  add_primary_option(*command, options->consent);
   command->add_option("--seed", options->seed,
                       "seed for load, targets and soaks (default: random)");
   command->add_option("--repeat", options->repeat,

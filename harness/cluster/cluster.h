@@ -67,8 +67,9 @@ struct Node {
   std::map<std::string, std::string> labels;
   SshAccess ssh;
   PowerConfig power;
-  bool is_protected = false;  // never the target of a fault
-  std::string place = {};     // "file:line:col"; empty when it comes from no file
+  bool is_protected = false;         // never the target of a fault
+  std::string place = {};            // "file:line:col"; empty when it comes from no file
+  std::string kubernetes_name = {};  // empty: `name`
 
   bool has_role(std::string_view role) const;
   bool has_copy() const { return has_role("drbd-primary") || has_role("drbd-secondary"); }
@@ -274,6 +275,8 @@ struct Cluster {
   ClusterGuards guards;
   bool destruction_confirmed = false;  // by the user who started this run; never in a file
   std::vector<Node> nodes;             // in file order
+  // The file's Primary, while another node has its role: see with_primary(). Never in a file.
+  std::string moved_from;
   std::optional<DrbdConfig> drbd;
   std::optional<ServiceConfig> service;
   std::vector<Workload> workloads;  // the service's own comes first

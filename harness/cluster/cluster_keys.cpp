@@ -50,7 +50,7 @@ void nights_keys(Keys& keys, NightsConfig& nights) {
 // meant the port in ssh_config.
 void keep_meaning(Keys& keys, SshAccess& ssh) {
   if (ssh.transport != Transport::openssh) return;
-  if (keys.reading() && !keys.given("user")) ssh.user = "root";
+  if (keys.reading() && !keys.given("user") && ssh.user.empty()) ssh.user = "root";
   if (keys.reading() && ssh.port == 22) ssh.port = 0;
   if (keys.writing() && ssh.user.empty()) keys.write("user", "");
 }
@@ -81,7 +81,48 @@ void ssh_keys(Keys& keys, SshAccess& ssh) {
   keep_meaning(keys, ssh);
 }
 
-void node_keys(Keys& keys, Node& node) {
+// A control that does not tell the nodes apart would cut the wrong machine's power.
+bool can_be_shared(const PowerConfig& power) {
+  using Kind = PowerConfig::Kind;
+  if (power.kind != Kind::command)
+    return power.kind == Kind::none || power.kind == Kind::lab || power.kind == Kind::docker;
+  return std::ranges::all_of(
+      std::array{power.on, power.off, power.status},
+      [](const Argv& command) { return matches_glob("*{node}*", join(command, " ")); });
+}
+
+// A file that Ernstfall stores has these settings under each node.
+Node shared_node_keys(Keys& keys) {
+  Node shared;
+  if (keys.writing()) return shared;
+  const auto ssh = [](Keys& inner, SshAccess& access) {
+    ssh_keys(inner, access);
+    inner.refuse("host", "host: expected it under one node");
+  };
+  const auto visit = [&ssh](Keys& inner, Node& node) {
+    inner.mapping("ssh", node.ssh, ssh, {"a node's own `ssh` overrides single keys", "see below"});
+    power_key(inner, node);
+    if (!can_be_shared(node.power))
+      inner.refuse("power",
+                   "power: this would switch the same machine for every node; expected "
+                   "{node} in each command, or `power` under each node");
+  };
+  keys.mapping("all_nodes", shared, visit,
+               "`ssh` and `power` of every node that does not set them; in power commands, "
+               "`{node}` stands for its name");
+  return shared;
+}
+
+void take_shared_settings(Keys& keys, Node& node, const Node& shared) {
+  node.ssh = shared.ssh;
+  node.ssh.host = node.address;
+  if (keys.given("power")) return;
+  node.power = shared.power;
+  for (Argv* command : {&node.power.on, &node.power.off, &node.power.status})
+    for (std::string& word : *command) word = replace_all(word, "{node}", node.name);
+}
+
+void node_keys(Keys& keys, Node& node, const Node& shared) {
   // Network faults write these into rules, so they are numbers and not names.
   const auto ip_problem = [&node](std::string_view key, const std::string& text) {
     if (!is_ip_address(text))
@@ -105,7 +146,9 @@ void node_keys(Keys& keys, Node& node) {
   keys.texts("labels", node.labels, yaml::free_text(), yaml::free_text(),
              "name -> text, for people and for `label:NAME=TEXT` in scenarios");
   keys.boolean("protected", node.is_protected, "never the target of a fault");
-  if (keys.reading()) node.ssh.host = node.address;
+  keys.text("kubernetes_name", node.kubernetes_name,
+            {"what `{primary}` and `{standby}` become in a runbook's `kubectl`", "its name"});
+  if (keys.reading()) take_shared_settings(keys, node, shared);
   keys.mapping("ssh", node.ssh, ssh_keys, {"how to reach it", "see below"});
   power_key(keys, node);
   if (node.power.kind == PowerConfig::Kind::docker && !node.is_in_docker())
@@ -175,7 +218,9 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
   keys.number("time_scale", cluster.time_scale, 1, 1000,
               "multiplies deadlines and an upgrade trial's waits, but not expectations");
   keys.mapping("nights", cluster.nights, nights_keys, {"what `ernstfall night` runs", "see below"});
-  keys.named("nodes", cluster.nodes, "node", node_keys, required("name -> node, at least one"));
+  const Node shared = shared_node_keys(keys);
+  const auto node = [&shared](Keys& inner, Node& value) { node_keys(inner, value, shared); };
+  keys.named("nodes", cluster.nodes, "node", node, required("name -> node, at least one"));
   keys.refuse_empty("nodes", "the cluster has no nodes");
   const auto guards = [&](Keys& inner, ClusterGuards& value) { guard_keys(inner, value, cluster); };
   keys.mapping("guards", cluster.guards, guards, {"limits on what a run may do", "see below"});

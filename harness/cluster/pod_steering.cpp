@@ -43,6 +43,7 @@ class KubectlSteps {
               10);
     set_cordon(nodes, false);
   }
+  OperatorStep& last() { return steps_.back(); }
   const std::vector<OperatorStep>& all() const { return steps_; }
 
  private:
@@ -56,7 +57,9 @@ std::vector<OperatorStep> move_pods_to_standby(const Cluster& cluster, const std
                                                const PodSteering& steering) {
   KubectlSteps steps(control);
   steps.set_cordon({steering.primary}, true);
-  if (steering.standby_is_cordoned) steps.set_cordon({steering.standby}, false);
+  // An earlier failover has left the former Primary cordoned.
+  steps.set_cordon({steering.standby}, false);
+  steps.last().only_after_move = !steering.standby_is_cordoned;
   for (const Workload& helper : steering.helpers) steps.replace_pod(helper, steering.primary);
   steps.set_cordon(steering.other_nodes, true);
   for (const Workload& workload : workloads_of(cluster)) {

@@ -123,7 +123,7 @@ void power_key(Keys& keys, Node& node) {
     if (!is_known) return inner.skip_unknown();
     keys_of_kind(inner, power);
   };
-  keys.enter("power", about, visit, "power of node " + node.name);
+  keys.enter("power", about, visit, node.name.empty() ? "" : "power of node " + node.name);
 }
 
 std::vector<std::string> power_kind_names() {

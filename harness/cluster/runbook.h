@@ -16,9 +16,12 @@ struct OperatorStep {
   std::string on;    // node name or role:ROLE
   Argv run;
   Nanos timeout = std::chrono::seconds(60);
-  int attempts = 1;        // a careful operator tries again; one second apart
-  std::string place = {};  // "file:line:col" of its `on`; empty when it comes from no file
+  int attempts = 1;              // a careful operator tries again; one second apart
+  std::string place = {};        // "file:line:col" of its `on`; empty when it comes from no file
+  bool only_after_move = false;  // left out, until with_primary() turns the roles around
 };
+
+bool calls_kubectl(const OperatorStep& step);
 
 struct Runbook {
   std::vector<OperatorStep> steps;    // recover the service

@@ -1,5 +1,6 @@
 // runbook_key: the steps of a runbook, in a cluster file and in a scenario.
 #include "harness/cluster/cluster_keys.h"
+#include "harness/cluster/command_line.h"
 #include "harness/cluster/pods_runbook.h"
 
 namespace ernstfall {
@@ -24,13 +25,23 @@ void target_key(Keys& keys, std::string& on, std::string& place, const char* wha
 void runbook_step_keys(Keys& keys, OperatorStep& step) {
   keys.text("name", step.name, required("name shown in reports"));
   target_key(keys, step.on, step.place, "an operator step", required("node, or `role:ROLE`"));
-  keys.words("run", step.run, yaml::free_text(),
-             required("command and its arguments, run without a shell; `\"{service}\"` expands to "
-                      "the cluster file's `service.units`"));
+  if (!keys.given("run") || !keys.yaml("run").IsScalar())
+    keys.words("run", step.run, yaml::free_text(),
+               required("a command as you would type it, or a list of its words; no shell runs it. "
+                        "`{service}` expands to the cluster file's `service.units`"));
+  else if (const auto words = parse_command_line(keys.yaml("run").Scalar()))
+    step.run = *words;
+  else
+    keys.refuse("run", "run: " + words.error().what);
+  keys.schema("run", {{"type", OrderedJson::array({"string", "array"})}, {"minLength", 1}});
   if (!step.run.empty() && step.run.front().empty())
     keys.refuse("run", "run: the name of the command is empty");
   keys.duration("timeout", step.timeout, std::chrono::milliseconds(1), "per attempt");
   keys.integer("attempts", step.attempts, 1, 1000, "one second apart");
+  if (!keys.writing() || step.only_after_move)
+    keys.boolean(
+        "only_after_move", step.only_after_move,
+        "in a cluster file's `steps`: taken only while another node than the file's is Primary");
 }
 
 void runbook_keys(Keys& keys, Runbook& runbook, const About& steps) {
@@ -51,6 +62,10 @@ void restore_after_takeover_key(Keys& keys, Runbook& runbook) {
         "Primary ends with `restore`. `heal` may take those steps although nothing has moved");
   if (runbook.restore_after_takeover && runbook.restore.empty())
     keys.refuse(kKey, "restore_after_takeover: expected \"restore\" steps beside it");
+}
+
+bool calls_kubectl(const OperatorStep& step) {
+  return matches_glob("*kubectl *", join(step.run, " "));
 }
 
 std::string systemd_escaped(std::string_view text) {

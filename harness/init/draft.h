@@ -56,8 +56,8 @@ void draft_volume_users(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // without a Primary and a standby.
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft);
 // The same in the words of what manages the resource. Nothing if nothing does.
-std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& primary,
-                                       const Node& standby, Draft& draft);
+std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& standby,
+                                       Draft& draft);
 // Whether a unit runs containers, sessions or cluster resources, of which the service is only one.
 bool only_hosts(const std::string& unit);
 // Adds a restart of the service to the runbook, or a note on why a run must not restart it.

@@ -78,18 +78,19 @@ class RunbookDraft {
     steps_ = &runbook.steps;
     serve_on(standby_);
     PodSteering steering = steering_for(draft_.path, standby_.name);
-    steering.primary = draft_.primary_in_kubernetes;
-    const bool steers = !steering.primary.empty() && !cluster_.workloads.empty();
+    steering.primary = role(primary_);
+    steering.standby = role(standby_);
+    const bool steers = !draft_.primary_in_kubernetes.empty() && !cluster_.workloads.empty();
     if (steers) add(move_pods_to_standby(cluster_, control(), steering));
-    point_to(standby_, false);
+    point_to(standby_);
     steps_ = &runbook.restore;
     if (steers) add(open_primary(control(), steering));
     leave(standby_);
-    add("forget failed starts", primary_.name, {"systemctl", "reset-failed"}, 20, 3);
+    add("forget failed starts", role(primary_), {"systemctl", "reset-failed"}, 20, 3);
     serve_on(primary_);
     add(steers ? start_workloads_on_primary(cluster_, control(), steering)
                : start_workloads(cluster_, control()));
-    point_to(primary_, true);
+    point_to(primary_);
     return runbook;
   }
   bool finds_way_in() const { return !backends_.empty(); }
@@ -105,10 +106,26 @@ class RunbookDraft {
   void add(const std::vector<OperatorStep>& steps) {
     steps_->insert(steps_->end(), steps.begin(), steps.end());
   }
-  std::string control() const { return nodes_with_api_key(cluster_).front(); }
+  std::string role(const Node& node) const {
+    return &node == &primary_ ? "{primary}" : "{standby}";
+  }
+  std::string control() const {
+    const std::string first = nodes_with_api_key(cluster_).front();
+    return cluster_.find_node(first)->has_role("control") ? "{control}" : first;
+  }
+  // Where the nodes need different commands, such as for Compose, a step keeps its node's name.
+  void add_for_containers(decltype(start_containers)& steps_on, const Node& node) {
+    const bool is_alike = pluck(steps_on(draft_, surveyed(primary_)), &OperatorStep::run) ==
+                          pluck(steps_on(draft_, surveyed(standby_)), &OperatorStep::run);
+    for (OperatorStep& step : steps_on(draft_, surveyed(node))) {
+      if (is_alike) step.on = role(node);
+      step.name = replace_all(step.name, " on " + node.name, " on " + step.on);
+      steps_->push_back(step);
+    }
+  }
   void other_units(const std::string& verb, const Node& node) {
     for (const std::string& unit : draft_.other_units)
-      add(fmt::format("{} {} on {}", verb, unit, node.name), node.name, {"systemctl", verb, unit},
+      add(fmt::format("{} {} on {}", verb, unit, role(node)), role(node), {"systemctl", verb, unit},
           120, 3);
   }
   bool has_units() const { return cluster_.service && !cluster_.service->units.empty(); }
@@ -117,41 +134,42 @@ class RunbookDraft {
   }
 
   void serve_on(const Node& node) {
-    add(stop_early_containers(draft_, surveyed(node)));
+    add_for_containers(stop_early_containers, node);
     for (const Volume& volume : volumes_) {
       // DRBD refuses while it does not know yet that the peer is gone: hence several attempts.
-      add("promote " + node.name + of(volume), node.name, {"drbdadm", "primary", volume.resource},
+      add("promote " + role(node) + of(volume), role(node), {"drbdadm", "primary", volume.resource},
           20, 15);
-      const std::string name = "mount on " + node.name + of(volume);
+      const std::string name = "mount on " + role(node) + of(volume);
       if (!volume.unit.empty())
-        add(name, node.name, {"systemctl", "start", volume.unit}, 30, 3);
+        add(name, role(node), {"systemctl", "start", volume.unit}, 30, 3);
       else if (!volume.device.empty())
-        add(name, node.name, {"mount", volume.device, volume.mount}, 30, 3);
+        add(name, role(node), {"mount", volume.device, volume.mount}, 30, 3);
     }
     other_units("start", node);
-    add(start_containers(draft_, surveyed(node)));
+    add_for_containers(start_containers, node);
     if (has_units())
-      add("start the service on " + node.name, node.name, {"systemctl", "start", "{service}"}, 60,
+      add("start the service on " + role(node), role(node), {"systemctl", "start", "{service}"}, 60,
           5);
   }
 
   void leave(const Node& node) {
     add(stop_workloads(cluster_, control()));
     if (has_units())
-      add("stop the service on " + node.name, node.name, {"systemctl", "stop", "{service}"}, 30, 3);
-    add(stop_containers(draft_, surveyed(node)));
+      add("stop the service on " + role(node), role(node), {"systemctl", "stop", "{service}"}, 30,
+          3);
+    add_for_containers(stop_containers, node);
     other_units("stop", node);
     // Backwards, as one volume may be mounted within another.
     for (auto volume = volumes_.rbegin(); volume != volumes_.rend(); ++volume) {
-      const std::string name = "unmount on " + node.name + of(*volume);
+      const std::string name = "unmount on " + role(node) + of(*volume);
       if (!volume->unit.empty())
-        add(name, node.name, {"systemctl", "stop", volume->unit}, 30, 3);
+        add(name, role(node), {"systemctl", "stop", volume->unit}, 30, 3);
       else if (!volume->device.empty())
-        add(name, node.name, {"umount", volume->mount}, 30, 3);
+        add(name, role(node), {"umount", volume->mount}, 30, 3);
       // They stay active without the mount, and would promote nothing the next time.
       for (const std::string& unit : volume->started_by_mount)
-        add("stop " + unit, node.name, {"systemctl", "stop", unit}, 30, 3);
-      add("demote " + node.name + of(*volume), node.name,
+        add("stop " + unit, role(node), {"systemctl", "stop", unit}, 30, 3);
+      add("demote " + role(node) + of(*volume), role(node),
           {"drbdadm", "secondary", volume->resource}, 20, 10);
     }
   }
@@ -160,14 +178,17 @@ class RunbookDraft {
     return volumes_.size() > 1 ? " (" + volume.resource + ")" : "";
   }
 
-  void point_to(const Node& node, bool back) {
+  // The script first marks either address with the role, and then puts that node's address there.
+  void point_to(const Node& node) {
     for (const Backend& backend : backends_) {
-      std::string from = back ? backend.standby : backend.primary;
-      for (std::size_t dot = 0; (dot = from.find('.', dot)) != std::string::npos; dot += 3)
-        from.replace(dot, 1, "[.]");
-      add("send users to " + node.name, backend.node,
-          {"sed", "-i", fmt::format("s/{}/{}/g", from, back ? backend.primary : backend.standby),
-           backend.file},
+      std::string script =
+          fmt::format("s/\\b({})\\b/@{}@/g",
+                      replace_all(backend.primary + "|" + backend.standby, ".", "[.]"), role(node));
+      for (const Node& one : cluster_.nodes)
+        if (one.has_copy())
+          script += fmt::format("; s/@{}@/{}/g", one.name,
+                                &one == &primary_ ? backend.primary : one.address);
+      add("send users to " + role(node), backend.node, {"sed", "-i", "-E", script, backend.file},
           20, 3);
       if (!backend.unit.empty())
         add("restart " + backend.unit, backend.node, {"systemctl", "restart", backend.unit}, 20, 3);
@@ -183,6 +204,26 @@ class RunbookDraft {
   std::vector<Volume> volumes_;
   std::vector<OperatorStep>* steps_ = nullptr;
 };
+
+void name_nodes_in_kubernetes(Draft& draft) {
+  if (!draft.cluster.serves_from_pods() && draft.cluster.workloads.empty()) return;
+  for (Node& node : draft.cluster.nodes) {
+    const bool runs_pod = node.has_role("drbd-primary") && !draft.primary_in_kubernetes.empty();
+    const std::string name = runs_pod ? draft.primary_in_kubernetes : draft.path.in_api(node.name);
+    if (node.has_copy() && name != node.name) node.kubernetes_name = name;
+  }
+}
+
+void note_other_holders(const SurveyedNode& primary, Draft& draft) {
+  Argv holders;
+  for (const std::string& line : primary.answers.lines("other-holders").value_or(Argv()))
+    for (const std::string& place : draft.volume_places)
+      if (line.starts_with(place + " ")) add_once(holders, line.substr(place.size() + 1));
+  if (!holders.empty())
+    draft.notes["runbook.restore"] = fmt::format(
+        "INCOMPLETE: on {}, the volume is also held by {}. Add steps that stop and start that",
+        primary.name, on_one_line(join(holders, ", ")));
+}
 
 // Empty if nothing speaks against it. Deleting a pod is how Kubernetes wants it restarted.
 std::string why_no_restart(const std::vector<SurveyedNode>& nodes, const ServiceConfig& service) {
@@ -227,7 +268,9 @@ std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Dra
   const auto standby = with_role("drbd-secondary");
   if (!cluster.drbd || primary == cluster.nodes.end() || standby == cluster.nodes.end())
     return std::nullopt;
-  if (auto managed = managed_runbook(nodes, *primary, *standby, draft)) return managed;
+  name_nodes_in_kubernetes(draft);
+  note_other_holders(*find_by(nodes, &SurveyedNode::name, primary->name), draft);
+  if (auto managed = managed_runbook(nodes, *standby, draft)) return managed;
   RunbookDraft runbook(draft, nodes, *primary, *standby);
   std::vector<std::string> unseen;
   if (!runbook.finds_mount()) unseen.emplace_back("where the volume is mounted");

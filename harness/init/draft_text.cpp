@@ -1,6 +1,8 @@
 // draft_text: the file that an owner goes on with.
 #include <nlohmann/json.hpp>
 
+#include "harness/cluster/command_line.h"
+#include "harness/core/lists.h"
 #include "harness/core/units.h"
 #include "harness/init/draft.h"
 
@@ -59,7 +61,8 @@ std::string yaml_list(const std::vector<std::string>& items) {
   return "[" + join(quoted, ", ") + "]";
 }
 
-std::string ssh_text(const Node& node) {
+// "user: root" ...
+Argv ssh_settings(const Node& node) {
   const SshAccess& ssh = node.ssh;
   std::vector<std::string> keys;
   const auto add = [&keys](const char* key, const std::string& value) {
@@ -74,21 +77,42 @@ std::string ssh_text(const Node& node) {
   add("user", ssh.user);
   add("identity", ssh.identity_file);
   add("known_hosts", ssh.known_hosts_file);
-  return "{" + join(keys, ", ") + "}";
+  return keys;
 }
 
-std::string node_text(const Node& node) {
+// All nodes get the same control from `init`, and its commands end with the node and the order.
+std::string shared_power_text(PowerConfig power) {
+  if (power.kind == PowerConfig::Kind::docker) return "  power: {kind: docker}\n";
+  if (power.kind != PowerConfig::Kind::command) return {};
+  for (Argv* command : {&power.on, &power.off, &power.status}) command->end()[-2] = "{node}";
+  return fmt::format(
+      "  power:\n    kind: command\n    \"on\": {}\n    \"off\": {}\n    status: {}\n",
+      yaml_list(power.on), yaml_list(power.off), yaml_list(power.status));
+}
+
+std::string node_text(const Node& node, const Argv& shared_ssh) {
   std::string text =
       fmt::format("  {}:\n    address: {}\n", yaml_text(node.name), yaml_text(node.address));
   if (!node.more_addresses.empty())
     text += "    addresses: " + yaml_list(node.more_addresses) + "\n";
   if (!node.roles.empty()) text += "    roles: " + yaml_list(node.roles) + "\n";
-  text += "    ssh: " + ssh_text(node) + "\n";
-  if (node.power.kind == PowerConfig::Kind::docker) text += "    power: {kind: docker}\n";
-  if (node.power.kind == PowerConfig::Kind::command)
-    text += fmt::format("    power: {{kind: command, \"on\": {}, \"off\": {}, status: {}}}\n",
-                        yaml_list(node.power.on), yaml_list(node.power.off),
-                        yaml_list(node.power.status));
+  if (!node.kubernetes_name.empty())
+    text += "    kubernetes_name: " + yaml_text(node.kubernetes_name) + "\n";
+  Argv ssh = ssh_settings(node);
+  std::erase_if(ssh, [&](const std::string& setting) { return contains(shared_ssh, setting); });
+  return ssh.empty() ? text : text + "    ssh: {" + join(ssh, ", ") + "}\n";
+}
+
+std::string nodes_text(const std::vector<Node>& nodes) {
+  Argv ssh = nodes.size() > 1 ? ssh_settings(nodes.front()) : Argv();
+  for (const Node& node : nodes)
+    std::erase_if(ssh, [own = ssh_settings(node)](const std::string& setting) {
+      return setting.starts_with("host:") || !contains(own, setting);
+    });
+  const std::string shared = (ssh.empty() ? "" : "  ssh: {" + join(ssh, ", ") + "}\n") +
+                             shared_power_text(nodes.front().power);
+  std::string text = shared.empty() ? "nodes:\n" : "all_nodes:\n" + shared + "\nnodes:\n";
+  for (const Node& node : nodes) text += node_text(node, ssh);
   return text;
 }
 
@@ -96,9 +120,10 @@ std::string steps_text(const char* key, const std::vector<OperatorStep>& steps,
                        const std::string& note = {}) {
   std::string text = fmt::format("  {}:{}\n", key, note);
   for (const OperatorStep& step : steps)
-    text += fmt::format("    - {{name: {}, on: {}, run: {}, timeout: {}, attempts: {}}}\n",
-                        yaml_text(step.name), yaml_text(step.on), yaml_list(step.run),
-                        duration_literal(step.timeout), step.attempts);
+    text += fmt::format("    - {{name: {}, on: {}, run: {}, timeout: {}, attempts: {}{}}}\n",
+                        yaml_text(step.name), yaml_text(step.on), yaml_text(as_typed(step.run)),
+                        duration_literal(step.timeout), step.attempts,
+                        step.only_after_move ? ", only_after_move: true" : "");
   return text;
 }
 
@@ -112,9 +137,9 @@ class DraftWriter {
         "# Written by `ernstfall init` on {}, from what the nodes said. Look it over: it is yours "
         "now.\n"
         "# All keys: docs/reference/cluster-file.md, or `ernstfall schema cluster --markdown`\n"
-        "cluster: {}\n{}\nnodes:\n",
+        "cluster: {}\n{}\n",
         today, yaml_text(cluster.name), time_scale());
-    for (const Node& node : cluster.nodes) text += node_text(node);
+    text += nodes_text(cluster.nodes);
     return text + drbd() + service() + workloads() + runbook() + repair() + prometheus() +
            (cluster.nodes.front().power.kind == PowerConfig::Kind::none ? kNoPower : "") +
            (cluster.drbd ? kOnlyRehearsals : "") + kDraftEnd;
@@ -216,7 +241,7 @@ class DraftWriter {
            "the "
            "nodes have.\n# Look it over before you run an attended scenario.\nrunbook:" +
            note("runbook") + "\n" + steps_text("steps", runbook->steps) +
-           steps_text("restore", runbook->restore);
+           steps_text("restore", runbook->restore, note("runbook.restore"));
   }
 
   std::string repair() const {

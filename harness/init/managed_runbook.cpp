@@ -15,12 +15,12 @@ Runbook with_reactor(const SurveyedNode& standby, const Cluster& cluster) {
       if (resource != view.drbd->resource) continue;
       runbook.steps.push_back(
           {"have drbd-reactor start " + resource,
-           standby.name,
+           "{standby}",
            {"systemctl", "start", "drbd-services@" + systemd_escaped(resource) + ".target"},
            minutes(1),
            15});
       runbook.restore.push_back({"evict " + resource,
-                                 standby.name,
+                                 "{standby}",
                                  {"drbd-reactorctl", "evict", configuration},
                                  minutes(2)});
     }
@@ -61,8 +61,8 @@ Runbook with_kubelet(const std::string& control, const std::string& primary,
 
 }  // namespace
 
-std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& primary,
-                                       const Node& standby, Draft& draft) {
+std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, const Node& standby,
+                                       Draft& draft) {
   const Cluster& cluster = draft.cluster;
   const SurveyedNode& surveyed = *find_by(nodes, &SurveyedNode::name, standby.name);
   const auto managed_by = [&draft](const std::string& manager, Runbook runbook) {
@@ -70,13 +70,12 @@ std::optional<Runbook> managed_runbook(const std::vector<SurveyedNode>& nodes, c
     return runbook;
   };
   if (cluster.drbd->mount.empty() && cluster.serves_from_pods())
-    return managed_by("Kubernetes", with_kubelet("{control}", lower_case(primary.name),
-                                                 lower_case(standby.name)));
+    return managed_by("Kubernetes", with_kubelet("{control}", "{primary}", "{standby}"));
   if (Runbook runbook = with_reactor(surveyed, cluster);
       contains(surveyed.managers, "drbd-reactor") && !runbook.steps.empty())
     return managed_by("drbd-reactor", std::move(runbook));
   if (contains(surveyed.managers, "pacemaker"))
-    return managed_by("Pacemaker", with_pacemaker(standby.name));
+    return managed_by("Pacemaker", with_pacemaker("{standby}"));
   return std::nullopt;
 }
 

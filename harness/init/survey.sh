@@ -5,6 +5,7 @@
 . ../kubernetes/lists.sh
 . ../lint/any_drbd.sh
 . ../path/engines.sh
+. ./holders.sh
 
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived
 # adds it. A second address of a network may move to another node: it is said to be in none.
@@ -40,7 +41,7 @@ devices_below() {
 volume_users() {
   volumes | while read -r source place; do
     {
-      find /proc/[0-9]*/cwd /proc/[0-9]*/fd -maxdepth 1 \( -lname "$place" -o -lname "$place/*" \) | cut -d / -f 3 | sort -u |
+      with_open_files "$place" |
         while read -r pid; do grep -o '/[^/]*[.]service' "/proc/$pid/cgroup" | sed -n '1s|/||p'; done
       ! grep -qsE "^${place}[/[:space:]]" /var/lib/nfs/etab || echo nfs-server.service
       ! grep -qsiE "^[[:space:]]*path[[:space:]]*=[[:space:]]*$place(/|[[:space:]]*\$)" /etc/samba/smb.conf || printf '%s\n' smbd.service smb.service
@@ -49,6 +50,10 @@ volume_users() {
       case $(systemctl show -p TriggeredBy,Transient "$unit") in *.timer* | *Transient=yes*) ;; *) echo "$place $unit" ;; esac
     done
   done
+  true
+}
+other_holders() {
+  volumes | while read -r source place; do unmanaged_holders "$source" "$place"; done
   true
 }
 # "cloud r0": drbd-reactor's configurations, each with a resource that it promotes.
@@ -100,6 +105,7 @@ if command -v drbdadm >/dev/null; then
   tell volumes volumes
   tell devices-below devices_below
   tell promoters promoters
+  tell other-holders other_holders
   tell_containers
   ! command -v systemctl >/dev/null || { tell mounts mounts; tell needs needs; tell volume-users volume_users; }
 fi

@@ -3,6 +3,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
+#include "harness/kubernetes/objects.h"
 
 namespace ernstfall {
 namespace {

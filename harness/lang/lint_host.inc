@@ -57,3 +57,9 @@ MESSAGE(lint_fstab_why, "On a Secondary it cannot be mounted, and the node ends 
 MESSAGE(lint_barriers, "a file system does not flush the disk's cache", "ein Dateisystem leert den Cache der Platte nicht")
 MESSAGE(lint_barriers_why, "A power cut loses acknowledged writes and may corrupt the file system.",
         "Ein Stromausfall kostet bestätigte Schreibvorgänge und kann das Dateisystem beschädigen.")
+MESSAGE(lint_passphrase, "an encrypted disk asks for a passphrase at boot", "eine verschlüsselte Platte fragt beim Start nach einer Passphrase")
+MESSAGE(lint_passphrase_why, "After a restart, the node or its data stays away until somebody types it.", "Nach einem Neustart fehlen der Knoten oder seine Daten, bis jemand sie eingibt.")
+MESSAGE(lint_not_enabled, "a unit that the cluster needs is not enabled", "eine Unit, die der Cluster braucht, ist nicht aktiviert")
+MESSAGE(lint_not_enabled_why, "It was started by hand, and will be missing after the next restart.", "Sie wurde von Hand gestartet und fehlt nach dem nächsten Neustart.")
+MESSAGE(lint_manual_start, "the service does not start at boot", "der Dienst startet nicht beim Hochfahren")
+MESSAGE(lint_manual_start_why, "That is usual with a manual failover, but after a restart users wait for a person.", "Das ist bei manuellem Failover üblich, aber nach einem Neustart warten die Nutzer auf einen Menschen.")

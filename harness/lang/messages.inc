@@ -22,6 +22,7 @@
 #include "harness/lang/lint_report.inc"
 #include "harness/lang/lint_service.inc"
 #include "harness/lang/path.inc"
+#include "harness/lang/situation.inc"
 #include "harness/lang/night.inc"
 #include "harness/lang/accept.inc"
 #include "harness/lang/gate.inc"

@@ -31,6 +31,7 @@ struct Consent {
   // --i-know-what-i-do=CLUSTER: faults that may destroy its data. The name has to be typed, so that
   // a command line copied from elsewhere does not do it.
   std::string destroy;
+  std::string primary = {};  // --primary NODE: faults may follow the roles after a move
 };
 // Errc::refused for a cluster that is not disposable, without --yes.
 Status check_consent(const Cluster& cluster, const Consent& consent);

@@ -14,6 +14,12 @@ adjust() { said=$($sudo drbdadm --dry-run adjust "$1") && printf '%s\n' "$said" 
 events2() { $sudo drbdsetup events2 --now --statistics "$1"; }
 boot_service() { systemctl is-enabled drbd.service || true; } # it is who waits for the peer
 version() { grep '^version:' /proc/drbd; }
+# The newest first. DRBD 8.4 logs by device, not by resource.
+role_log() {
+  minor=$(events2 "$1" | sed -n 's/.* minor:\([0-9]*\).*/\1/p' | head -n 1)
+  timeout 5 journalctl -k -r -q -o short-unix --no-pager |
+    grep -E "(drbd $1[ :/]|block drbd$minor:).*((role|peer|pdsk)\(|Split-Brain)" | head -n 200
+}
 
 tell version version
 tell events2 events2 "$1"
@@ -25,4 +31,5 @@ tell modules next_kernel
 tell astray files_astray yes
 tell boot-service boot_service
 tell managers managers
+tell log role_log "$1"
 whole

@@ -49,6 +49,21 @@ Result<std::vector<KernelFacts>> parse_kernels(const std::vector<std::string>& l
   return kernels;
 }
 
+DrbdLog parse_drbd_log(const Argv& newest_first) {
+  DrbdLog log;
+  bool has_rejoined = false;
+  for (const std::string& line : newest_first) {
+    const auto has = [&line](const char* words) { return line.find(words) != std::string::npos; };
+    const auto at_s = parse_number<std::int64_t>(line.substr(0, line.find('.')));
+    if (!log.promoted_s && has("role( Secondary -> Primary )")) log.promoted_s = at_s;
+    if (!log.lost_primary_s && has("peer( Primary -> Unknown )")) log.lost_primary_s = at_s;
+    if (!log.lost_copy_s && has("pdsk( UpToDate -> ")) log.lost_copy_s = at_s;
+    has_rejoined = has_rejoined || matches_glob("*pdsk( *UpToDate*", line);
+    if (!has_rejoined && has("Split-Brain")) log.has_split_brain = true;
+  }
+  return log;
+}
+
 }  // namespace
 
 bool DrbdFacts::is_managed_by(std::string_view manager) const {
@@ -76,6 +91,7 @@ DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers an
     facts.managers.emplace_back("linstor");
   facts.not_applied = answers.lines("adjust").map(only_options);
   facts.kernels = answers.lines("modules").and_then(parse_kernels);
+  facts.log = parse_drbd_log(answers.lines("log").value_or(Argv()));
   facts.astray = answers.lines("astray");
   facts.signature = answers.lines("signature");
   facts.boot_service = read_answer(answers, "boot-service",

@@ -103,6 +103,9 @@ struct HostFacts {
   Result<std::vector<StepFinding>> steps;
   Result<std::vector<std::string>> off_volume;  // mounts of the service that are not on DRBD
   Result<std::vector<NodeContainer>> containers;
+  Result<std::vector<std::string>> locked_disks;      // that ask for a passphrase
+  Result<std::vector<std::string>> disabled_units;    // that the cluster needs
+  Result<std::vector<std::string>> disabled_service;  // its units and mounts
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
   bool has_flush_proxy() const;                                     // of the step durable-uploads
@@ -113,6 +116,14 @@ struct HostFacts {
 struct KernelFacts {
   std::string release;
   std::string drbd;  // version of its module; empty: it has none
+};
+
+// When the kernel last logged each of these, in seconds since 1970.
+struct DrbdLog {
+  std::optional<std::int64_t> promoted_s;
+  std::optional<std::int64_t> lost_primary_s;
+  std::optional<std::int64_t> lost_copy_s;  // the sight of a peer's current disk
+  bool has_split_brain = false;             // since it last saw such a disk
 };
 
 struct DrbdFacts {
@@ -130,6 +141,7 @@ struct DrbdFacts {
   Result<std::vector<std::string>> signature;    // of its module; see secure_boot.sh
   Result<std::vector<std::string>> astray;  // files where the volume belongs and is not mounted
   Result<std::string> boot_service;         // "enabled", "disabled" ...
+  DrbdLog log;                              // empty for a user who may not read the journal
 
   bool is_managed_by(std::string_view manager) const;
 };
@@ -143,6 +155,7 @@ struct LintFacts {
   std::vector<K8sFacts> k8s;            // of the nodes that were asked for its API
   std::optional<ServiceFacts> service;
   UpgradeTarget target;
+  Argv switched_off;  // silent nodes, by the word of their power control
 
   // Where a node has mounted what lies on DRBD.
   std::set<std::string> replicated_places() const;

@@ -14,6 +14,8 @@ namespace ernstfall {
 // Anything missing at the deadline is unknown.
 LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_token& stop,
                        const UpgradeTarget& target = {});
+// Only those of the machines and of DRBD, which decide about their next boot.
+LintFacts gather_node_facts(const NodeSet& nodes, const std::stop_token& stop);
 
 // Gathers, for seconds, and judges. "May this cluster be touched now?", for a night or an upgrade:
 //   check_cluster_now(nodes, {.for_upgrade = true}, stop).verdict() == passed

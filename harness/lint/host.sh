@@ -3,6 +3,7 @@
 # On a member of DRBD, $1 has the service's units, and the further arguments are its volumes.
 . ./sections.sh
 . ./any_drbd.sh
+. ./boot.sh
 . ./ha.sh
 . ./thin_pools.sh
 . ../kubernetes/kubernetes.sh
@@ -122,6 +123,11 @@ tell reboot-required reboot_required
 ! command -v apt-config >/dev/null || tell automatic-reboot automatic_reboot
 ! command -v smartctl >/dev/null || tell dying-disks dying_disks
 tell_thin_pools
+tell locked-disks locked_disks
+if command -v systemctl >/dev/null; then
+  tell disabled-units disabled_units
+  [ $# -lt 2 ] || tell disabled-service disabled_service "$@"
+fi
 [ $# -lt 2 ] || tell off-volume off_volumes "$@"
 set --
 find_kubernetes

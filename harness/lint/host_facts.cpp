@@ -212,6 +212,9 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.route_keeper = word("route-keeper");
   host.node_dns = word("node-dns");
   host.containers = read_containers(answers);
+  host.locked_disks = answers.lines("locked-disks");
+  host.disabled_units = answers.lines("disabled-units");
+  host.disabled_service = answers.lines("disabled-service");
   host.old_steps = answers.lines("old-steps");
   host.steps = step_findings(answers);
   host.off_volume = answers.lines("off-volume");

@@ -44,6 +44,17 @@ struct Asking {
   }
 };
 
+bool is_forbidden(const Restarts& restarts, Forbids forbids, const std::string& node,
+                  const Cluster& cluster) {
+  if (forbids == Forbids::restart_of_any_member)
+    return std::ranges::any_of(restarts.nodes,
+                               [&cluster](const auto& name) { return cluster.runs_drbd(name); });
+  return contains(restarts.nodes, node) &&
+         (forbids == Forbids::restart ||
+          (forbids == Forbids::unattended_restart && !restarts.is_attended) ||
+          (forbids == Forbids::restart_without_peer && restarts.peer_is_away));
+}
+
 }  // namespace
 
 void Look::settle() {
@@ -92,9 +103,9 @@ void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts)
 std::vector<const LintRule*> lint_rules() {
   std::vector<const LintRule*> all;
   for (const auto table :
-       {host_rules(), host_recovery_rules(), drbd_state_rules(), drbd_option_rules(),
-        drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(), k8s_service_rules(),
-        path_rules(), service_rules(), upgrade_lint_rules()})
+       {host_rules(), host_recovery_rules(), host_boot_rules(), drbd_state_rules(),
+        drbd_option_rules(), drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(),
+        k8s_service_rules(), path_rules(), service_rules(), upgrade_lint_rules()})
     for (const LintRule& rule : table) all.push_back(&rule);
   return all;
 }
@@ -156,11 +167,25 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
     report.outcomes.emplace_back(*rule, std::move(look), facts);
   }
   if (choice.for_upgrade || !choice.rules.empty()) return report;
+  report.situation = situation_of(facts);
   report.path = facts.path().value_or(UserPath());
   for (const Node& node : facts.cluster.nodes)
     if (!report.path.hops.empty())
       report.losses.push_back(forecast_loss(report.path, facts.cluster, node.name));
   return report;
+}
+
+Argv findings_against(const Restarts& restarts, const LintFacts& facts) {
+  LintChoice choice;
+  for (const LintRule* rule : lint_rules())
+    if (rule->forbids != Forbids::nothing) choice.rules.emplace_back(rule->id);
+  Argv lines;
+  for (const LintOutcome& outcome : lint(facts, choice).outcomes)
+    for (const LintPlace& place : outcome.found)
+      if (is_forbidden(restarts, outcome.rule->forbids, place.node, facts.cluster))
+        lines.push_back(fmt::format("{} on {}: {}", outcome.rule->id, place.node,
+                                    with_note(outcome.rule->title, place.what).english()));
+  return lines;
 }
 
 std::size_t LintReport::count(LintOutcome::State state) const {

@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "harness/lint/rule.h"
+#include "harness/lint/situation.h"
 #include "harness/path/forecast.h"
 
 namespace ernstfall {
@@ -42,6 +43,7 @@ struct LintChoice {
   std::vector<std::string> rules;  // by id; empty: all
   bool for_upgrade = false;        // only those that say whether the cluster may be touched now
   UpgradeTarget target = {};
+  bool hurries = false;  // a person waits: if a node is dead, slow answers stay unknown
 };
 
 struct LintReport {
@@ -52,6 +54,7 @@ struct LintReport {
   std::vector<LintOutcome> outcomes;  // in the order of the catalogue
   UserPath path;                      // empty if only some rules were asked for
   std::vector<NodeLoss> losses;
+  Situation situation;
 
   // How many are in this state, of this severity or of any.
   std::size_t count(LintOutcome::State state) const;
@@ -67,5 +70,13 @@ std::string_view lint_severity_name(LintSeverity severity);
 std::string_view lint_state_name(LintOutcome::State state);
 
 LintReport lint(const LintFacts& facts, const LintChoice& choice);
+
+struct Restarts {
+  std::vector<std::string> nodes = {};
+  bool is_attended = false;
+  bool peer_is_away = false;
+};
+// The findings that forbid them, a line each.
+std::vector<std::string> findings_against(const Restarts& restarts, const LintFacts& facts);
 
 }  // namespace ernstfall

@@ -43,6 +43,15 @@ enum class LintCost {
   disk_errors_pass,  // or when a disk failed
 };
 
+// The faults that a finding forbids, because its node would not come back whole.
+enum class Forbids : std::uint8_t {
+  nothing,
+  restart,
+  unattended_restart,    // a runbook starts the service by itself
+  restart_without_peer,  // while another fault holds a member of DRBD
+  restart_of_any_member,
+};
+
 // Where it was found, what exactly, and the command to paste there; empty: there is none.
 struct LintPlace {
   std::string node;  // empty: the whole cluster
@@ -104,6 +113,7 @@ struct LintRule {
   std::string_view id;  // "FAMILY.NAME"
   LintSeverity severity;
   bool blocks_upgrade = false;  // must be fixed before changing the cluster
+  Forbids forbids = Forbids::nothing;
   Msg title;
   Msg why;
   std::string_view source;
@@ -121,6 +131,7 @@ const LintRule* find_lint_rule(std::string_view id);  // nullptr: there is none
 // The tables.
 std::span<const LintRule> host_rules();
 std::span<const LintRule> host_recovery_rules();
+std::span<const LintRule> host_boot_rules();
 std::span<const LintRule> drbd_state_rules();
 std::span<const LintRule> drbd_option_rules();
 std::span<const LintRule> drbd_version_rules();

@@ -126,7 +126,8 @@ std::string RunbookCommand::title() const {
 
 std::vector<RunbookCommand> parse_commands(const std::vector<OperatorStep>& steps) {
   std::vector<RunbookCommand> commands;
-  for (const OperatorStep& step : steps) runbook_commands::add_commands(step.run, commands);
+  for (const OperatorStep& step : steps)
+    if (!step.only_after_move) runbook_commands::add_commands(step.run, commands);
   return commands;
 }
 

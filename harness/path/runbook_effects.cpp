@@ -1,6 +1,7 @@
 // runbook_effects: a command counts only for the node, the pods and the key that it names.
 #include "harness/path/runbook_effects.h"
 
+#include "harness/cluster/command_line.h"
 #include "harness/core/json.h"
 #include "harness/core/lists.h"
 #include "harness/core/units.h"
@@ -80,7 +81,8 @@ std::string lines_to_add(const char* where, const std::vector<OperatorStep>& ste
   for (const OperatorStep& step : steps)
     text += fmt::format("    - {{name: {}, on: {}, run: {}, timeout: {}, attempts: {}}}\n",
                         dump_json(Json(step.name)), dump_json(Json(step.on)),
-                        dump_json(Json(step.run)), duration_literal(step.timeout), step.attempts);
+                        dump_json(Json(as_typed(step.run))), duration_literal(step.timeout),
+                        step.attempts);
   return text;
 }
 

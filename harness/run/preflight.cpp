@@ -10,6 +10,7 @@
 #include "harness/run/guards/bad_moment.h"
 #include "harness/run/guards/guards.h"
 #include "harness/run/guards/in_progress.h"
+#include "harness/run/guards/runbook_reach.h"
 #include "harness/run/guards/stray_pods.h"
 #include "harness/run/recovery/runbook_steps.h"
 #include "harness/run/run_folder.h"
@@ -104,8 +105,8 @@ Status check_primary(const ClusterState& state, const Scenario& scenario, const 
   for (const auto& [name, node] : state.nodes)
     if (node.drbd && node.drbd->role == "Primary" && name != scenario.primary)
       return fail_at(Errc::unreachable, cluster.source.string(),
-                     "the DRBD Primary is {} now, not {}: change their roles in this file, or "
-                     "switch back; until then {} would hit the wrong node",
+                     "the DRBD Primary is {} now, not {}: with these roles, {} would hit the wrong "
+                     "node. `ernstfall check` prints how to move back",
                      name, scenario.primary, scenario.name);
   return {};
 }
@@ -296,6 +297,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   for (const FaultStep& step : scenario.faults)
     ERNSTFALL_CHECK(plan_steps(nodes, step, result, stop));
   ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
+  ERNSTFALL_CHECK(fit_runbook_to_faults(nodes, scenario, result, stop));
   if (scenario.may_disturb()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
   if (!result.faults.empty())
     ERNSTFALL_CHECK(check_no_package_manager(nodes, result.faults.front(), stop));

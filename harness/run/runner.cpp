@@ -101,9 +101,12 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
   auto plan = preflight_at_good_moment(*nodes, resolved, options, progress, stop);
+  const Status allowed =
+      plan && options.last_guard ? options.last_guard(*nodes, resolved, *plan, stop) : Status();
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());
+  ERNSTFALL_CHECK(allowed);
   for (const PlannedStep& planned : plan->faults)
     if (rehearses(planned.step) && !options.rehearser)
       return fail(Errc::internal, "this run was started without a rehearser");

@@ -29,6 +29,9 @@ inline constexpr Nanos kDeadManDefault = std::chrono::seconds(60);
 inline constexpr Nanos kDeadManMin = std::chrono::seconds(20);  // four heartbeats on a slow node
 inline constexpr Nanos kDeadManMax = std::chrono::minutes(10);
 
+class NodeSet;
+struct PreflightResult;
+
 struct RunOptions {
   const World* world = &real_world();
   std::uint64_t seed = 0;
@@ -45,6 +48,10 @@ struct RunOptions {
   EarlierRuns earlier = {};               // for the price
   // Called as soon as the run knows that users are not served and it cannot help it.
   std::function<void(const Text& why, const std::filesystem::path& run_folder)> on_emergency = {};
+  // A guard from a higher layer, asked after the preflight's own.
+  std::function<Status(const NodeSet&, const Scenario&, const PreflightResult&,
+                       const std::stop_token&)>
+      last_guard = {};
 };
 
 struct RunOutcome {

@@ -3,6 +3,7 @@
 #include <array>
 
 #include "harness/cluster/pods_runbook.h"
+#include "harness/cluster/roles.h"
 #include "harness/core/lists.h"
 #include "harness/scenario/fit_to_docker.h"
 #include "harness/scenario/scenario.h"
@@ -22,8 +23,7 @@ struct Word {
 
 // Cluster files older than placeholders may have no roles: shipped scenarios named nodes then.
 Found node_for(const Cluster& cluster, std::string_view role, std::string_view earlier_name) {
-  for (const Node& node : cluster.nodes)
-    if (node.has_role(role)) return node.name;
+  if (std::string name = node_with_role(cluster, role); !name.empty()) return name;
   if (cluster.find_node(earlier_name) != nullptr) return std::string(earlier_name);
   return std::nullopt;
 }
@@ -172,7 +172,9 @@ class Fitting {
   }
 
   void steps(std::vector<OperatorStep>& steps) {
+    std::erase_if(steps, std::mem_fn(&OperatorStep::only_after_move));
     for (OperatorStep& step : steps) {
+      if (calls_kubectl(step)) kubernetes_names(step);
       text(step.name, step.place);
       text(step.on, step.place);
       units(step);
@@ -211,6 +213,14 @@ class Fitting {
                                    word, cluster_.name, needs);
     if (std::find(lines_.begin(), lines_.end(), line) == lines_.end())
       lines_.push_back(std::move(line));
+  }
+
+  void kubernetes_names(OperatorStep& step) const {
+    for (const auto& [word, name] :
+         {std::pair("{primary}", primary(cluster_)), {"{standby}", standby(cluster_)}})
+      if (const Node* node = cluster_.find_node(name.value_or(""));
+          node != nullptr && !node->kubernetes_name.empty())
+        for (std::string& part : step.run) part = replace_all(part, word, node->kubernetes_name);
   }
 
   void units(OperatorStep& step) {
@@ -363,14 +373,8 @@ Result<Scenario> fit_scenario(Scenario scenario, const Cluster& cluster) {
 Result<std::vector<OperatorStep>> fit_steps(std::vector<OperatorStep> steps, Cluster cluster,
                                             const std::string& primary_now) {
   Node* usual = find_by(cluster.nodes, &Node::name, primary(cluster).value_or(""));
-  Node* now = find_by(cluster.nodes, &Node::name, primary_now);
-  if (usual != nullptr && now != nullptr && usual != now) {
-    std::erase(usual->roles, "drbd-primary");
-    std::erase(now->roles, "drbd-secondary");
-    usual->roles.emplace_back("drbd-secondary");
-    now->roles.emplace_back("drbd-primary");
-    if (usual->has_role("service")) now->roles.emplace_back("service");
-  }
+  if (usual != nullptr) add_once(usual->roles, "drbd-primary");
+  cluster = with_primary(cluster, primary_now);
   Fitting fitting(cluster.source, cluster);
   fitting.steps(steps);
   ERNSTFALL_CHECK(fitting.status());

@@ -9,6 +9,7 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/run/state/cluster_state.h"
+#include "harness/workflows/awake.h"
 #include "harness/workflows/journals.h"
 #include "harness/workflows/none_fits.h"
 #include "harness/workflows/remembered.h"
@@ -129,6 +130,7 @@ Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const std::vector<RunSummary> all_runs, runs_so_far(suite, cluster));
   const std::vector<RunSummary> past = assessable(all_runs);
   const std::stop_token stop = suite.dry_run ? std::stop_token() : stop_on_signals();
+  const auto awake = suite.dry_run ? nullptr : stay_awake();
   const Versions today = versions_today(suite, cluster, past, stop);
   const Proofs proofs(past, today);
   std::vector<const PlannedScenario*> to_run;

@@ -31,8 +31,9 @@ Result<ExitCode> check_and_print(const CheckRequest& arguments) {
   ERNSTFALL_TRY(const UpgradeTarget target, parse_upgrade_target(arguments.to));
   ERNSTFALL_TRY(const Cluster cluster, open_cluster(arguments.cluster));
   ERNSTFALL_CHECK(check_ignored_rules(cluster));
-  const LintChoice choice{arguments.rules, arguments.purpose == "upgrade" || !arguments.to.empty(),
-                          target};
+  const LintChoice choice{
+      arguments.rules, arguments.purpose == "upgrade" || !arguments.to.empty(), target,
+      arguments.rules.empty() && arguments.purpose != "upgrade" && arguments.to.empty()};
   ERNSTFALL_TRY(
       LintReport report,
       check_until_fit(cluster, choice, arguments.wait.value_or(Nanos()), stop_on_signals()));

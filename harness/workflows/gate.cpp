@@ -3,6 +3,7 @@
 #include "harness/core/lists.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
+#include "harness/run/guards/expected_targets.h"
 #include "harness/workflows/awake.h"
 #include "harness/workflows/gate_run.h"
 #include "harness/workflows/none_fits.h"
@@ -47,11 +48,29 @@ Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const
   return all;
 }
 
+// After a move, the gate goes on with the scenarios that hit the same machines as before.
+Status leave_out_turned(std::vector<Scenario>& scenarios, const Cluster& cluster,
+                        const GateSettings& settings) {
+  Status refusal;
+  Argv names;
+  std::erase_if(scenarios, [&](const Scenario& scenario) {
+    const Status expected = check_expected_targets(scenario, cluster, settings.consent.primary);
+    if (expected) return false;
+    refusal = expected;
+    names.push_back(scenario.name);
+    return true;
+  });
+  if (refusal || scenarios.empty() || !settings.wanted.empty()) return refusal;
+  fmt::print(stderr, "!  without {}: {}\n", join(names, ", "), refusal.error().what);
+  return {};
+}
+
 }  // namespace
 
 Result<ExitCode> gate_on_cluster(const GateSettings& settings) {
-  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(settings.cluster), settings));
+  ERNSTFALL_TRY(const Cluster cluster, open_as_it_stands(settings));
   ERNSTFALL_TRY(std::vector<Scenario> scenarios, gate_scenarios(settings, cluster));
+  ERNSTFALL_CHECK(leave_out_turned(scenarios, cluster, settings));
   if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
   const std::stop_token stop = stop_on_signals();
   const auto awake = stay_awake();

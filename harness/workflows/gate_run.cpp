@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/cluster/roles.h"
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
 #include "harness/lang/messages.h"
@@ -95,7 +96,8 @@ class Gate {
  private:
   Status plan() {
     ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
-    report_.plan = plan_gate(scenarios_, past.runs, versions_);
+    report_.plan =
+        plan_gate(scenarios_, past.runs, versions_, node_with_role(cluster_, "drbd-primary"));
     return {};
   }
   std::size_t runs_of(const std::string& name) const {

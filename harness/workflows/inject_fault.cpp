@@ -10,6 +10,7 @@
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
 #include "harness/run/runner.h"
+#include "harness/workflows/awake.h"
 #include "probes/checks/run_facts.h"
 
 namespace ernstfall {
@@ -100,6 +101,7 @@ Result<ExitCode> inject_fault(const InjectRequest& options) {
   ERNSTFALL_TRY(const Scenario scenario, scenario_of(options));
   ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
   if (!options.dry_run) ERNSTFALL_CHECK(check_consent(cluster, options.consent));
+  const auto awake = options.dry_run ? nullptr : stay_awake();
   RunOptions run = options.options(cluster, scenario);
   run.seed = 0;
   const auto progress = make_console_progress();

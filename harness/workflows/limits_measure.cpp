@@ -11,6 +11,7 @@
 #include "harness/suite/whole_price.h"
 #include "harness/twin/plan_topology.h"
 #include "harness/twin/twin.h"
+#include "harness/workflows/awake.h"
 #include "harness/workflows/limits_page.h"
 #include "harness/workflows/run_and_print.h"
 #include "harness/workflows/suite_run.h"
@@ -189,6 +190,7 @@ Result<ExitCode> show_limits(const LimitsRequest& request) {
   if (request.measure && uses_twin(request) && !request.dry_run)
     return measure_limits_on_twin(request);
   ERNSTFALL_TRY(Cluster cluster, open_cluster(request.cluster));
+  ERNSTFALL_TRY(cluster, with_roles_now(cluster, request));
   const std::stop_token stop = stop_on_signals();
   if (!request.measure) return print_limits(cluster, request, stop);
   ERNSTFALL_TRY(cluster, vetted(cluster, request));
@@ -200,6 +202,7 @@ Result<ExitCode> show_limits(const LimitsRequest& request) {
   ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
                 load_scenarios_for(subject, request.scenarios));
   if (request.dry_run) return print_agenda(cluster, scenarios, request, stop);
+  const auto awake = stay_awake();
   ERNSTFALL_TRY(const ExitCode measured, measure_limits(cluster, scenarios, request, stop));
   if (measured != ExitCode::dirty) ERNSTFALL_CHECK(print_limits(cluster, request, stop));
   return measured;

@@ -40,9 +40,9 @@ Result<ExitCode> night_on_cluster(NightSettings settings) {
   if (settings.scenarios.empty()) settings.scenarios = scenarios_beside(settings.cluster.file);
   if (settings.on_twin && settings.cluster.file.empty())
     return fail(Errc::usage, "--on-twin needs --cluster FILE");
-  ERNSTFALL_TRY(const Cluster cluster, vetted(settings.on_twin ? open_twin(settings.cluster.file)
-                                                               : open_cluster(settings.cluster),
-                                              settings));
+  ERNSTFALL_TRY(const Cluster cluster, settings.on_twin
+                                           ? vetted(open_twin(settings.cluster.file), settings)
+                                           : open_as_it_stands(settings));
   ERNSTFALL_CHECK(check_accepted_scenarios(cluster, settings.scenarios));
   ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios_for(cluster, settings.scenarios));
   if (!scenarios_given) ERNSTFALL_CHECK(follow_cluster_file(cluster, settings, scenarios));

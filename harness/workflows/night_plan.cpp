@@ -5,6 +5,7 @@
 #include "harness/core/clock.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
+#include "harness/run/guards/expected_targets.h"
 #include "harness/workflows/night_run.h"
 #include "harness/workflows/remembered.h"
 #include "reports/analysis/cost/price_list.h"
@@ -48,6 +49,8 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
     auto why =
         why_not_now(turn, settings.budget, spent,
                     open ? std::optional(*open - spent.time - rehearsal.time) : std::nullopt);
+    if (!check_expected_targets(*turn.scenario, cluster, settings.consent.primary))
+      why = NotRun::not_possible;
     if (!due && !turn.rehearses()) why = NotRun::not_due;
     fmt::print("{:<34} {:<12} last verdict: {}\n    takes {}{}; {}\n", turn.scenario->name,
                why ? not_run_name(*why) : "runs",

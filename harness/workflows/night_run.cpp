@@ -5,11 +5,13 @@
 
 #include <algorithm>
 
+#include "harness/cluster/roles.h"
 #include "harness/core/files.h"
 #include "harness/inject/journal.h"
 #include "harness/lang/messages.h"
 #include "harness/lang/stored.h"
 #include "harness/launch/catalogue.h"
+#include "harness/run/guards/expected_targets.h"
 #include "harness/run/guards/guards.h"
 #include "harness/run/recovery/heal.h"
 #include "harness/run/run_folder.h"
@@ -25,6 +27,7 @@
 #include "reports/analysis/trend/doubt.h"
 #include "reports/analysis/trend/trend.h"
 #include "reports/json/night.h"
+#include "reports/pages/emergency.h"
 #include "reports/render.h"
 
 namespace ernstfall {
@@ -107,6 +110,7 @@ class NightInProgress {
     }
     settle_doubts(turns, known.nights);
     close(before);
+    warn_on(renew_emergency_page());
     if (!settings_.metrics.empty())
       warn_on(write_night_metrics(settings_.metrics, night_, past_, limits_));
     tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
@@ -190,7 +194,19 @@ class NightInProgress {
     warn_on(check_ignored_rules(cluster_));
     const auto report = check_until_fit(cluster_, {}, {}, stop_, *settings_.world);
     warn_on(report);
-    if (report && !stop_.stop_requested()) take_findings(night_, *report);
+    if (!report || stop_.stop_requested()) return;
+    take_findings(night_, *report);
+    note_move(night_, report->situation, cluster_);
+    check_ = *report;
+  }
+
+  // In an outage the page of the last good night is the one that is needed.
+  Status renew_emergency_page() const {
+    if (check_.situation.primary.empty() || check_.situation.is_outage) return {};
+    const Document page = emergency_page(cluster_, check_, past_, now_utc());
+    const std::string stem = fs::path(settings_.runs) / emergency_page_stem(cluster_);
+    ERNSTFALL_CHECK(write_file_atomic(stem + ".txt", write_console(page, false, language_)));
+    return write_file_atomic(stem + ".html", write_html(page, language_));
   }
 
   // Before any fault, and never beside another run's: either would pass for the cluster's state.
@@ -220,6 +236,12 @@ class NightInProgress {
     // Even a fault that users never noticed before may rely on the standby.
     if (!turn.rehearses() && (!faults_due_ || standby_failed(night_))) {
       night_.passed_over.push_back({name, faults_due_ ? NotRun::no_standby : NotRun::not_due, {}});
+      return {};
+    }
+    if (const Status expected =
+            check_expected_targets(*turn.scenario, cluster_, settings_.consent.primary);
+        !expected) {
+      night_.passed_over.push_back({name, NotRun::not_possible, expected.error().what});
       return {};
     }
     ERNSTFALL_TRY(const std::optional<Nanos> open, open_for(cluster_));
@@ -345,6 +367,7 @@ class NightInProgress {
   Language language_ = settings_.output.language;
   fs::path folder_;
   NightReport night_;
+  LintReport check_;
   std::optional<NightReport> before_;
   std::vector<RunSummary> past_;  // those of this night, too
   std::vector<Limit> limits_;

@@ -3,11 +3,17 @@
 
 #include <algorithm>
 
+#include "harness/cluster/roles.h"
+#include "harness/config/yaml_decoder.h"
 #include "harness/core/files.h"
+#include "harness/core/json.h"
 #include "harness/launch/catalogue.h"
 #include "harness/launch/console_progress.h"
+#include "harness/run/guards/expected_targets.h"
+#include "harness/run/run_folder.h"
 #include "harness/workflows/check_until_fit.h"
 #include "harness/workflows/night_tell.h"
+#include "harness/workflows/restart_guard.h"
 #include "reports/analysis/cost/price_list.h"
 
 namespace ernstfall {
@@ -34,7 +40,34 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     tell_emergency(on, folder, why, language);
   };
+  made.last_guard = [named = consent.primary](const NodeSet& nodes, const Scenario& fitted,
+                                              const PreflightResult& plan,
+                                              const std::stop_token& stop) -> Status {
+    ERNSTFALL_CHECK(check_expected_targets(fitted, nodes.cluster(), named));
+    return check_restarts(nodes, fitted, plan, stop);
+  };
   return made;
+}
+
+Result<Cluster> with_roles_now(const Cluster& cluster, const RunRequest& request) {
+  const std::string& named = request.consent.primary;
+  if (!named.empty() && !cluster.runs_drbd(named))
+    return fail(Errc::usage, "--primary {}: expected a node of `drbd.nodes`{}", named,
+                yaml::suggestion(named, cluster.drbd.value_or(DrbdConfig()).nodes));
+  // A run that has moved the service itself still owes the way back.
+  if (!cluster.drbd || !find_unhealed_run(request.runs, cluster.name).empty()) return cluster;
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
+  const std::string primary = primary_in(observe_replicas(*nodes, drbd_nodes(cluster, {}), {}));
+  if (!named.empty() && !primary.empty() && named != primary)
+    return fail(Errc::unreachable, "--primary {}, but the DRBD Primary is {}", named, primary);
+  return with_primary(cluster, primary);
+}
+
+Result<Cluster> open_as_it_stands(const RunRequest& request) {
+  ERNSTFALL_TRY(Cluster cluster, vetted(open_cluster(request.cluster), request));
+  // Without consent the command is about to end, and needs no node.
+  if (!request.dry_run && !check_consent(cluster, request.consent)) return cluster;
+  return with_roles_now(cluster, request);
 }
 
 Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request) {

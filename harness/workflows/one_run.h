@@ -33,6 +33,10 @@ struct RunRequest {
 
 // Checks the cluster file, and records in it which destructive faults the user has allowed.
 Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request);
+// The cluster with the roles that DRBD reports; with those of its file unless there is one Primary.
+Result<Cluster> with_roles_now(const Cluster& cluster, const RunRequest& request);
+// Opens the request's cluster, and does both.
+Result<Cluster> open_as_it_stands(const RunRequest& request);
 // The commands that a run would send. Only reads the nodes.
 Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
                               const RunRequest& request, const std::stop_token& stop);

@@ -1,10 +1,13 @@
 // run_scenarios: checks all files before the first run, and ends after a dirty one.
 #include "harness/workflows/run_scenarios.h"
 
+#include "harness/cluster/roles.h"
 #include "harness/core/text.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/launch/signals.h"
+#include "harness/run/guards/expected_targets.h"
 #include "harness/suite/suite.h"
+#include "harness/workflows/awake.h"
 #include "harness/workflows/run_and_print.h"
 #include "harness/workflows/suite_run.h"
 
@@ -38,6 +41,7 @@ Result<ExitCode> resume_named_suite(const ScenariosRequest& options) {
   ERNSTFALL_TRY(const Scenario scenario, scenario_of_suite(folder));
   ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
   ERNSTFALL_CHECK(check_consent(cluster, options.consent));
+  const auto awake = stay_awake();
   return resume_suite(folder, cluster, options, stop_on_signals());
 }
 
@@ -55,12 +59,18 @@ Result<ExitCode> run_scenarios(const ScenariosRequest& options) {
     ERNSTFALL_CHECK(take_repeat(options, scenario));
     scenarios.push_back(std::move(scenario));
   }
-  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(options.cluster), options));
-  for (Scenario& scenario : scenarios) {
-    ERNSTFALL_TRY(scenario, scenario_for(scenario, cluster));
-  }
+  ERNSTFALL_TRY(Cluster cluster, vetted(open_cluster(options.cluster), options));
+  for (const Scenario& scenario : scenarios)
+    ERNSTFALL_CHECK(scenario_for(scenario, with_primary(cluster, options.consent.primary)));
   if (!options.dry_run) ERNSTFALL_CHECK(check_consent(cluster, options.consent));
+  ERNSTFALL_TRY(cluster, with_roles_now(cluster, options));
+  for (Scenario& scenario : scenarios) {
+    ERNSTFALL_TRY(scenario, fit_scenario(scenario, cluster));
+    ERNSTFALL_CHECK(check_expected_targets(scenario, cluster, options.consent.primary));
+    ERNSTFALL_CHECK(check_scenario(scenario, &cluster));
+  }
   const std::stop_token stop = stop_on_signals();
+  const auto awake = options.dry_run ? nullptr : stay_awake();
   ExitCode worst = ExitCode::pass;
   for (const Scenario& scenario : scenarios) {
     ERNSTFALL_TRY(const ExitCode code, run_and_print(cluster, scenario, options, stop));

@@ -110,7 +110,7 @@ Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& up
 }
 
 Result<ExitCode> try_upgrade_on_cluster(const TrialSettings& settings) {
-  ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(settings.cluster), settings));
+  ERNSTFALL_TRY(const Cluster cluster, open_as_it_stands(settings));
   ERNSTFALL_TRY(const PlannedTrial planned, plan_trial(cluster, settings.upgrade, settings));
   if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
   const std::stop_token stop = stop_on_signals();

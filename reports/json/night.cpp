@@ -105,6 +105,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"runs", json_list(night.runs, night_run_json)},
       {"doubts", std::move(doubts)},
       {"shortages", json_list(night.shortages, shortage_json)},
+      {"primary", or_null(night.primary)},
       {"checked", night.was_checked},
       {"findings", json_list(night.findings, night_finding_json)},
       {"unknown_rules", night.unknown_rules},
@@ -113,6 +114,7 @@ std::string render_json(const NightReport& night, const View& /*view*/) {
       {"told", night.told},
       {"not_told", night.not_told}};
   if (night.why.id != Msg::name_only) root.update(put_message("why", night.why, {}));
+  if (!night.move.empty()) root.update(put_message("move", night.move, {}));
   return dump_json(root, 2);
 }
 
@@ -142,6 +144,8 @@ Result<NightReport> parse_night(const std::string& text,
   for (const Json& one : objects_of(json, "shortages"))
     night.shortages.push_back(
         {text_of(one, "node"), text_of(one, "resource"), text_of(one, "place")});
+  night.primary = text_of(json, "primary");
+  night.move = message_at(json, "move");
   night.was_checked = flag_of(json, "checked");
   for (const Json& one : objects_of(json, "findings"))
     night.findings.push_back({text_of(one, "rule"), text_of(one, "node"),

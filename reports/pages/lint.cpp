@@ -6,6 +6,7 @@
 
 #include "harness/lang/messages.h"
 #include "reports/pages/run_words.h"
+#include "reports/pages/situation.h"
 #include "reports/pages/user_path.h"
 
 namespace ernstfall {
@@ -126,6 +127,10 @@ Conclusions rules_in(const LintReport& report, LintState state, Tone tone, Msg w
   return all;
 }
 
+bool is_urgent(const Situation& situation) {
+  return situation.is_outage && situation.users_served == false && !situation.procedures.empty();
+}
+
 }  // namespace
 
 Document page_of(const LintReport& report, const View& view) {
@@ -137,7 +142,17 @@ Document page_of(const LintReport& report, const View& view) {
   const auto add = [&page](const Text& title, const Part& part) {
     page.sections.push_back({title, {part}});
   };
-  page.sections.push_back(path_section(report, view));
+  add_situation(report.situation, page);
+  // The commands of single findings know nothing of the outage, and would push the answer away.
+  if (is_urgent(report.situation) && view.brief() && !view.all) {
+    Argv found;
+    for (const LintOutcome& one : report.outcomes)
+      if (one.state == LintState::found) found.emplace_back(one.rule->id);
+    add({}, Paragraph{{Msg::now_findings, {join(found, ", ")}}});
+    return page;
+  }
+  // The forecast assumes a whole cluster.
+  if (!report.situation.is_outage) page.sections.push_back(path_section(report, view));
   add(Msg::lint_errors, found_rules(report, LintSeverity::error, Tone::bad, Msg::lint_error, view));
   add(Msg::lint_warnings,
       found_rules(report, LintSeverity::warning, Tone::between, Msg::lint_warning, view));
@@ -152,7 +167,7 @@ Document page_of(const LintReport& report, const View& view) {
   if (view.brief())
     add({}, Paragraph{lint_sum(report)});
   else
-    page.finding.meaning = lint_sum(report);
+    page.finding.meaning = sentences(page.finding.meaning, lint_sum(report));
   return page;
 }
 

@@ -200,6 +200,7 @@ Text standing_acceptance(const NightRun& run) {
 
 std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
   std::vector<Text> news;
+  if (!night.move.empty()) news.push_back(night.move);
   if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
   for (const NightRun& run : night.runs) {

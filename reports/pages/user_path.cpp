@@ -97,8 +97,7 @@ std::vector<Text> loss_lines(const NodeLoss& loss, const UserPath& path) {
 
 }  // namespace
 
-Section path_section(const LintReport& report, const View& view) {
-  if (report.losses.empty()) return {};
+Table loss_table(const LintReport& report) {
   Table table{Msg::loss_title, {{Msg::loss_node}, {Msg::loss_takes}}};
   table.is_grid = true;
   for (const NodeLoss& loss : report.losses) {
@@ -106,8 +105,14 @@ Section path_section(const LintReport& report, const View& view) {
     for (const Text& line : loss_lines(loss, report.path))
       table.rows.push_back({std::exchange(node, {}), line});
   }
+  return table;
+}
+
+Section path_section(const LintReport& report, const View& view) {
+  if (report.losses.empty()) return {};
   Section section{Msg::path_title,
-                  {Picture{{}, PathPicture(report, view.language).svg(), Msg::path_legend}, table}};
+                  {Picture{{}, PathPicture(report, view.language).svg(), Msg::path_legend},
+                   loss_table(report)}};
   Items others{Msg::loss_only_here, {}};
   for (const NodeLoss& loss : report.losses)
     if (!loss.only_here.empty())

@@ -6,6 +6,7 @@
 
 namespace ernstfall {
 
+Table loss_table(const LintReport& report);
 Section path_section(const LintReport& report, const View& view);
 
 }  // namespace ernstfall

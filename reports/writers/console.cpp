@@ -86,6 +86,10 @@ class DocumentConsole {
     return titled(list.title, text);
   }
 
+  std::string operator()(const Commands& commands) const {
+    return "  " + word(commands.title) + ":\n    " + join(commands.lines, "\n    ") + "\n";
+  }
+
   std::string operator()(const Table& table) const {
     if (table.folded) return {};
     if (table.is_grid) return titled(table.title, grid(table));

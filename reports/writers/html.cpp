@@ -76,6 +76,10 @@ class DocumentHtml {
     return heading(list.title) + fmt::format("<{0}>{1}</{0}>", tag, items);
   }
 
+  std::string operator()(const Commands& commands) const {
+    return heading(commands.title) + html_tag("pre", "", escape_html(join(commands.lines, "\n")));
+  }
+
   std::string operator()(const Table& table) const {
     if (table.rows.empty()) return {};
     const std::string html = table_of(table);

@@ -46,6 +46,11 @@ class DocumentMarkdown {
     return text;
   }
 
+  std::string operator()(const Commands& commands) const {
+    return heading(commands.title) +
+           replace_all("\n" + join(commands.lines, "\n"), "\n", "\n    ") + "\n";
+  }
+
   std::string operator()(const Table& table) const {
     if (table.rows.empty() || table.folded) return {};
     return heading(table.title) + (*this)(Paragraph{table.caption}) + rows(table);

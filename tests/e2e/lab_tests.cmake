@@ -99,6 +99,11 @@ lab_test(standby_database 1500 standby with_database database_rehearsal database
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
+lab_test(outage 600 outage bad_boots foreign_holder power_cut prod_returns day_after
+         turned_power_cut failback split_brain behind cut_off
+         COVERS harness/lint/situation harness/lint/promotion harness/scenario/directions)
+lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
+         "trial --image lab/cloud:2" failback behind cut_off LOAD machine)
 lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses take every_kind_of_volume conditions_are_watched
          "reload_firewall prod mirror load dash" "reinstall_libc prod mirror load dash" "restart_units prod mirror load dash"
          power_cut LOAD machine COVERS remedies/ tests/e2e/owner_k3s/)

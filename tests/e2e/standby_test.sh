@@ -10,6 +10,7 @@ set -uo pipefail
 . "$top/tests/e2e/standby/obstacles.sh"
 . "$top/tests/e2e/standby/database.sh"
 need_kubernetes
+first_on_the_processors
 unset ERNSTFALL_OPENCLOUD
 topology=$work/topology.yaml look_max=400
 sed 's/96MiB/192MiB/; /^  dash:/d; $a packages: [ipset, postgresql]' \

@@ -84,8 +84,8 @@ refuses() { # SCENARIO TEXT
 }
 refusals() {
   cp "$cluster" "$work/steered.yaml"
-  sed -i '/cordon, mirror/d' "$cluster"
-  refuses kill-prod-attended '"cordon","mirror"'
+  sed -i '/cordon {standby}/d' "$cluster"
+  refuses kill-prod-attended 'kubectl cordon mirror'
   cp "$work/steered.yaml" "$cluster"
   plant mirror 'chattr -i /srv/cloud && mkdir /srv/cloud/config /srv/cloud/files'
   refuses drain-service-node 'start on an empty folder'

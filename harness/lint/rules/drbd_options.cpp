@@ -262,6 +262,7 @@ const LintRule kDrbdOptionRules[] = {
          }},
     {.id = "drbd.boot-wait",
      .severity = LintSeverity::warning,
+     .forbids = Forbids::restart_without_peer,
      .title = Msg::lint_boot_wait,
      .why = Msg::lint_boot_wait_why,
      .source = "drbd.conf(5): wfc-timeout",

@@ -111,6 +111,7 @@ const LintRule kHostRecoveryRules[] = {
          }},
     {.id = "host.fstab-drbd",
      .severity = LintSeverity::warning,
+     .forbids = Forbids::restart,
      .title = Msg::lint_fstab,
      .why = Msg::lint_fstab_why,
      .source = "systemd.mount(5): nofail, noauto",

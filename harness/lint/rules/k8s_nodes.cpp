@@ -86,11 +86,16 @@ const LintRule kK8sRules[] = {
      .why = Msg::lint_k8s_cordoned_why,
      .source = "https://kubernetes.io/docs/concepts/nodes/node/#manual-node-administration",
      .judge =
-         [](const K8sFacts& k8s, Look& look) {
-           const auto* nodes = look.need(k8s.nodes);
+         [](const LintFacts& facts, Look& look) {
+           const K8sFacts* k8s = facts.k8s_that_answers();
+           if (k8s == nullptr) return;
+           look.at(k8s->node);
+           const auto* nodes = look.need(k8s->nodes);
            if (nodes == nullptr) return;
+           // A failover leaves the former Primary cordoned on purpose; path.standby judges that.
            for (const K8sNode& node : *nodes)
-             if (node.cordoned) look.found(node.name, kubectl_node("uncordon", node));
+             if (node.cordoned && node.name != facts.cluster.moved_from)
+               look.found(node.name, kubectl_node("uncordon", node));
          }},
     {.id = "k8s.out-of-service",
      .severity = LintSeverity::error,

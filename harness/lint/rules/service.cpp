@@ -127,6 +127,7 @@ const LintRule kServiceRules[] = {
      .judge = judge_durable_uploads},
     {.id = "service.restart-policy",
      .severity = LintSeverity::warning,
+     .forbids = Forbids::unattended_restart,
      .title = Msg::lint_restart_policy,
      .why = Msg::lint_restart_policy_why,
      .source = "docs/how-to/containers.md",

@@ -182,6 +182,7 @@ const LintRule kRules[] = {
     {.id = "upgrade.secure-boot",
      .severity = LintSeverity::error,
      .blocks_upgrade = true,
+     .forbids = Forbids::restart,
      .title = Msg::lint_upgrade_signature,
      .why = Msg::lint_upgrade_signature_why,
      .source = "https://github.com/LINBIT/drbd/issues/98",

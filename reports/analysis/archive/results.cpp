@@ -201,6 +201,21 @@ Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_fol
   return past;
 }
 
+std::string primary_of_run(const RunSummary& run) {
+  const std::string prefix = "cluster: nodes.";
+  const Environment& values = run.settings->values;
+  for (auto at = values.lower_bound(prefix); at != values.end() && at->first.starts_with(prefix);
+       ++at)
+    if (at->second == "drbd-primary")
+      return at->first.substr(prefix.size(), at->first.rfind(".roles.") - prefix.size());
+  return {};
+}
+
+bool had_primary(const RunSummary& run, const std::string& primary) {
+  const std::string own = primary_of_run(run);
+  return own.empty() || primary.empty() || own == primary;
+}
+
 const RunSummary* newest_proof(const std::vector<RunSummary>& runs, const std::string& scenario) {
   const auto newest = std::find_if(runs.rbegin(), runs.rend(), [&scenario](const RunSummary& run) {
     return run.counts && run.scenario == scenario;

@@ -43,6 +43,11 @@ Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_fol
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal);
 std::optional<PastRehearsal> past_rehearsal_from(const nlohmann::json& json);
 
+// By the cluster file that the run has stored; empty if that has no roles.
+std::string primary_of_run(const RunSummary& run);
+// A run or a cluster without roles fits either direction.
+bool had_primary(const RunSummary& run, const std::string& primary);
+
 // The newest that counts; nullptr: there is none.
 const RunSummary* newest_proof(const std::vector<RunSummary>& runs, const std::string& scenario);
 

@@ -53,7 +53,7 @@ std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {
 }
 
 GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
-                   const Versions& today) {
+                   const Versions& today, const std::string& primary) {
   GatePlan plan;
   const auto wanted = [&scenarios](const RunSummary& run) {
     return can_be_compared(run) && contains(scenarios, &Scenario::name, run.scenario);
@@ -63,11 +63,14 @@ GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<Run
   });
   const Versions versions = before == past.rend() ? Versions() : versions_of_run(*before);
   plan.changes = versions_that_differ(versions, today);
+  // Runs in the other direction show that there was an upgrade, but are no base for a comparison.
+  std::vector<RunSummary> alike = past;
+  std::erase_if(alike, [&primary](const RunSummary& run) { return !had_primary(run, primary); });
   for (const Scenario& scenario : scenarios)
     plan.scenarios.push_back({scenario.name,
-                              plan.upgraded() ? runs_before_upgrade(scenario, past, versions)
+                              plan.upgraded() ? runs_before_upgrade(scenario, alike, versions)
                                               : std::vector<std::string>(),
-                              newest_folders(Proofs(past, today).of(scenario), today)});
+                              newest_folders(Proofs(alike, today).of(scenario), today)});
   return plan;
 }
 

@@ -33,7 +33,7 @@ struct GatePlan {
 
 // Pure. `past`: the runs of this cluster, the oldest first.
 GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
-                   const Versions& today);
+                   const Versions& today, const std::string& primary = {});
 
 // shut: not now, or worse than before. unknown is never taken for open.
 enum class GateOutcome { open, shut, unknown };

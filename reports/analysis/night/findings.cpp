@@ -1,6 +1,7 @@
 // findings: one stays known until its rule has looked again and no longer finds it.
 #include "reports/analysis/night/findings.h"
 
+#include "harness/cluster/roles.h"
 #include "harness/core/hash.h"
 #include "harness/core/lists.h"
 
@@ -17,6 +18,7 @@ std::string NightFinding::news() const {
 }
 
 void carry_findings(NightReport& night, const NightReport& before) {
+  night.primary = before.primary;
   night.findings = before.findings;
   for (NightFinding& one : night.findings) {
     one.is_new = false;
@@ -42,6 +44,15 @@ void take_findings(NightReport& night, const LintReport& report) {
     if (contains(night.unknown_rules, one.rule) &&
         !contains(night.findings, &NightFinding::news, one.news()))
       night.findings.push_back(one);
+}
+
+void note_move(NightReport& night, const Situation& now, const Cluster& cluster) {
+  if (now.primary.empty()) return;
+  const std::string before = night.primary.empty() ? preferred_primary(cluster) : night.primary;
+  night.primary = now.primary;
+  if (before.empty() || before == now.primary) return;
+  const Text way_back(Msg::now_how_back, {now.moved_from, emergency_page_stem(cluster) + ".html"});
+  night.move = sentences(now.move(), now.moved_from.empty() ? Text() : way_back);
 }
 
 std::vector<std::string> rules_with_errors(const NightReport& night) {

@@ -9,5 +9,6 @@ namespace ernstfall {
 // A night that cannot look must not make old findings news again.
 void carry_findings(NightReport& night, const NightReport& before);
 void take_findings(NightReport& night, const LintReport& report);
+void note_move(NightReport& night, const Situation& now, const Cluster& cluster);
 
 }  // namespace ernstfall

@@ -56,7 +56,10 @@ std::string_view night_outcome_name(NightOutcome outcome) {
   return named(kNightOutcomes, outcome).name;
 }
 
-NightRun night_run(RunSummary run, const std::vector<RunSummary>& past) {
+NightRun night_run(RunSummary run, std::vector<RunSummary> past) {
+  std::erase_if(past, [primary = primary_of_run(run)](const RunSummary& old) {
+    return !had_primary(old, primary);
+  });
   NightRun result;
   const RunSummary* before = newest_proof(past, run.scenario);
   result.news = news_of(run, before);
@@ -158,6 +161,7 @@ std::vector<std::string> bad_news(const NightReport& night) {
     news.push_back(std::string(kNightRehearsal) + " not-possible");
   for (const NightShortage& one : night.shortages) news.push_back(one.news());
   for (const NightFinding& one : night.findings) news.push_back(one.news());
+  if (!night.move.empty()) news.push_back("primary:" + night.primary);
   std::ranges::sort(news);
   return news;
 }

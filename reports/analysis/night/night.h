@@ -104,6 +104,8 @@ struct NightReport {
   std::vector<NightDoubt> doubts;
   std::vector<NightShortage> shortages;  // bad news, though they leave `outcome` alone
   std::vector<NightShortage> with_room;  // seen to have enough; not stored
+  std::string primary;                   // as last seen, perhaps by an earlier night
+  Text move;                             // only in the first night that sees another Primary
   bool was_checked = false;
   std::vector<NightFinding> findings;
   std::vector<std::string> unknown_rules;
@@ -120,7 +122,7 @@ struct NightReport {
 inline constexpr const char* kNightFile = "night.json";
 
 // `past`: the runs before this one, the oldest first.
-NightRun night_run(RunSummary run, const std::vector<RunSummary>& past);
+NightRun night_run(RunSummary run, std::vector<RunSummary> past);
 std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
                                          const std::vector<RunSummary>& past);
 // Whether a night that begins now may run more than the rehearsal.

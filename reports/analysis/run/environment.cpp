@@ -190,6 +190,18 @@ Environment scenario_environment(const Scenario& scenario) {
   return environment;
 }
 
+bool has_same_runbook(const Environment& environment, const Cluster& cluster) {
+  Environment today;
+  if (!add_yaml(dump_cluster(cluster), cluster.source, "cluster: ", today)) return false;
+  const auto commands_in = [](Environment values) {
+    std::erase_if(values, [](const auto& entry) {
+      return !matches_glob("cluster: runbook.*.run.*", entry.first);
+    });
+    return values;
+  };
+  return commands_in(environment) == commands_in(today);
+}
+
 Environment scenario_part(const Environment& environment) {
   // ';' is the character after ':'.
   return {environment.lower_bound("scenario:"), environment.lower_bound("scenario;")};

@@ -67,4 +67,7 @@ struct SettingChange {
 // Changed versions and node options. A value that only one side recorded is not a change.
 std::vector<SettingChange> setting_changes(const RunSettings& before, const RunSettings& now);
 
+// Whether a run has recorded the commands that the cluster's runbook has today.
+bool has_same_runbook(const Environment& environment, const Cluster& cluster);
+
 }  // namespace ernstfall

@@ -127,7 +127,10 @@ std::vector<RunSummary> runs_of_newest_test(const std::vector<RunSummary>& runs,
     if (run.scenario == scenario) same.push_back(run);
   if (same.empty()) return same;
   const std::string test = same.back().settings->test;
-  std::erase_if(same, [&test](const RunSummary& run) { return run.settings->test != test; });
+  const std::string primary = primary_of_run(same.back());
+  std::erase_if(same, [&](const RunSummary& run) {
+    return run.settings->test != test || !had_primary(run, primary);
+  });
   return same;
 }
 
@@ -208,7 +211,8 @@ TrendReport trend_of(const std::string& cluster, const std::vector<RunSummary>& 
   trend.gaps = gaps_between(nights, now_utc);
   trend.thresholds = newest_thresholds(thresholds);
   for (auto run = runs.rbegin(); run != runs.rend(); ++run)
-    if (run->rehearsal) trend.rehearsals.push_back(*run);
+    if (run->rehearsal && had_primary(*run, primary_of_run(runs.back())))
+      trend.rehearsals.push_back(*run);
   trend.failovers = failovers_of(runs);
   trend.months = months_of(runs);
   return trend;

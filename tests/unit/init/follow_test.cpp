@@ -97,7 +97,8 @@ TEST(Follow, ACsiVolumeIsLeftToTheKubelet) {
               {.url = kCloud})
           .value();
   EXPECT_EQ(cluster.drbd->resource + cluster.drbd->mount, "index");
-  EXPECT_THAT(commands(cluster.runbook->steps), ElementsAre(HasSubstr("kubectl taint node one")));
+  EXPECT_THAT(commands(cluster.runbook->steps),
+              ElementsAre(HasSubstr("kubectl taint node {primary}")));
 }
 
 TEST(Follow, WhatIsAmbiguousIsListedWithItsOption) {
@@ -163,6 +164,24 @@ TEST(Follow, AComposeProjectMovesWithTheVolumeBehindItsNamedVolume) {
                           "mount /dev/drbd1 /srv/mail", compose + "up --detach cloud proxy"));
   EXPECT_EQ(commands(runbook.restore).at(0), compose + "stop cloud proxy");
   EXPECT_THAT(commands(runbook.repair), ElementsAre("docker restart home-cloud-1"));
+}
+
+TEST(Follow, ComposeIsCalledWhereItsProjectReallyIs) {
+  const auto start = [](const std::string& engine, const char* file, const char* lost = "") {
+    const std::string labels =
+        fmt::format(R"("{0}": "home", "{0}.working_dir": "/opt/cloud", "{0}.config_files": "{1}")",
+                    "com.docker.compose.project", file);
+    const Cluster cluster = with_containers(
+        fmt::format("== {0}-compose\n{0}-compose\n== {0}-lost-folders\n{1}\n== {0}-containers\n",
+                    engine, lost) +
+        container("cloud", "/srv/mail", labels));
+    return commands(cluster.runbook.value_or(Runbook()).steps).back();
+  };
+  EXPECT_THAT(start("docker", "/etc/a.yml"),
+              HasSubstr("--project-directory /opt/cloud --file /etc/a.yml"));
+  EXPECT_THAT(start("podman", "cloud/a.yml,b.yml"),
+              HasSubstr("home --file /opt/cloud/a.yml --file /opt/b.yml"));
+  EXPECT_EQ(start("docker", "a.yml", "/opt/cloud"), "docker start cloud");
 }
 
 TEST(Follow, AContainerOfSystemdIsLeftToIt) {
@@ -245,21 +264,23 @@ TEST(Follow, EveryPodOnTheVolumeToItsOwnerAndItsManager) {
   EXPECT_THAT(pluck(cluster.workloads, &Workload::name),
               ElementsAre("deployment/my-web", "statefulset/db", "cronjob/scan"));
   EXPECT_EQ(join(pluck(cluster.runbook->restore, &OperatorStep::name), ", "),
-            "wait until one.lan is Ready, allow pods on one.lan, "
+            "wait until {primary} is Ready, allow pods on {primary}, "
             "suspend application/cd/home, suspend helmrelease/flux/pg, end "
             "cronjob/scan, wait for the last job of cronjob/scan, "
             "end deployment/my-web, wait for the end of deployment/my-web, end statefulset/db, "
             "wait for the end of statefulset/db, "
-            "unmount on two, demote two, forget failed starts, promote one, mount on one, "
-            "keep pods off two, start "
+            "unmount on {standby}, demote {standby}, forget failed starts, "
+            "promote {primary}, mount on {primary}, "
+            "keep pods off {standby}, start "
             "cronjob/scan, start statefulset/db, "
             "start deployment/my-web, resume application/cd/home, resume helmrelease/flux/pg, "
             "wait for a node for the pod of deployment/my-web, "
-            "wait for a node for the pod of statefulset/db, allow pods on two");
+            "wait for a node for the pod of statefulset/db, allow pods on {standby}");
   EXPECT_THAT(commands(cluster.runbook->repair),
               Contains("kubectl scale deployment/my-web --namespace a --replicas=2"));
   EXPECT_THAT(commands(cluster.runbook->steps),
-              Contains(HasSubstr("app=db --field-selector=spec.nodeName=one.lan --force")));
+              Contains(HasSubstr("app=db --field-selector=spec.nodeName={primary} --force")));
+  EXPECT_EQ(cluster.nodes.front().kubernetes_name, "one.lan");
   EXPECT_THAT(draft_cluster(nodes, {}).value().notes.at("workloads"),
               AllOf(HasSubstr("daemonset/backup in c holds the volume"), Not(HasSubstr("exporter")),
                     Not(HasSubstr("ended"))));

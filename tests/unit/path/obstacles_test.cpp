@@ -104,7 +104,10 @@ TEST_F(StockCluster, AMissingConfigMapOrSecretMattersOnlyOnceItsVolumeIsMounted)
 
 TEST_F(StockCluster, AMissingFolderIsAnObstacleUnlessItComesWithTheVolume) {
   change("pods", "cloud")["spec"]["volumes"].push_back(
-      Json::parse(R"({"hostPath": {"path": "/opt/theme", "type": "Directory"}})"));
+      Json::parse(R"({"name": "theme", "hostPath": {"path": "/opt/theme", "type": "Directory"}})"));
+  EXPECT_THAT(path().find(HopKind::pod)->required_folders,
+              testing::Not(testing::Contains("/opt/theme")));
+  change("pods", "cloud")["spec"]["containers"][0]["volumeMounts"].push_back({{"name", "theme"}});
   UserPath now = path();
   EXPECT_THAT(now.find(HopKind::pod)->starts_empty, ElementsAre("mirror"));
   note_missing_folders(now, cluster_, "mirror", {"/srv/cloud/files"});

@@ -50,6 +50,14 @@ TEST_F(Forecasts, AnUnknownCommandIsNamed) {
   EXPECT_THAT(with_runbook("kubectl delete pod $POD"), HasSubstr("`kubectl delete`"));
 }
 
+TEST_F(Forecasts, AnUnknownCommandDoesNotHideAnObstacle) {
+  with_runbook("/root/fail-over");
+  EXPECT_EQ(forecast_failover(path(), cluster_).perhaps_blocked, "");
+  change("nodes", "mirror", R"({"spec": {"unschedulable": true}})");
+  EXPECT_THAT(forecast_failover(path(), cluster_).perhaps_blocked.english(),
+              AllOf(HasSubstr("cordoned"), HasSubstr("fail-over")));
+}
+
 TEST_F(Forecasts, AnUnknownPartIsNamed) {
   const auto before = lists_;
   for (const auto& [section, name, patch, said] : std::vector<std::array<const char*, 4>>{

@@ -304,6 +304,7 @@ bool beyond_a_schema(const std::string& name) {
                                              "topology-libvirt-for-others",
                                              "topology-address-twice",
                                              "topology-overlay",
+                                             "scenario-step-run-needs-a-shell",
                                              "topology-libvirt-no-bridge",
                                              "topology-service-two-ways",
                                              "topology-drbd-diskless-of-8",

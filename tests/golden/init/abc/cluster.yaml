@@ -2,22 +2,24 @@
 # All keys: docs/reference/cluster-file.md, or `ernstfall schema cluster --markdown`
 cluster: abc
 
+all_nodes:
+  ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
+  power:
+    kind: command
+    "on": [./power, "{node}", "on"]
+    "off": [./power, "{node}", "off"]
+    status: [./power, "{node}", status]
+
 nodes:
   atlas:
     address: 10.77.0.21
     roles: [drbd-primary, service]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
-    power: {kind: command, "on": [./power, atlas, "on"], "off": [./power, atlas, "off"], status: [./power, atlas, status]}
   borg:
     address: 10.77.0.22
     roles: [drbd-secondary]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
-    power: {kind: command, "on": [./power, borg, "on"], "off": [./power, borg, "off"], status: [./power, borg, status]}
   curie:
     address: 10.77.0.23
     roles: [ingress]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
-    power: {kind: command, "on": [./power, curie, "on"], "off": [./power, curie, "off"], status: [./power, curie, status]}
 
 drbd: {resource: r0, nodes: [atlas, borg], mount: /srv/cloud, disk: /dev/mapper/data}
 # To predict how long a resync takes, add the slowest line between these nodes to `drbd`, such as
@@ -34,24 +36,24 @@ service:
 # Look it over before you run an attended scenario.
 runbook:
   steps:
-    - {name: "promote borg", on: borg, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
-    - {name: "mount on borg", on: borg, run: [systemctl, start, srv-cloud.mount], timeout: 30s, attempts: 3}
-    - {name: "start the service on borg", on: borg, run: [systemctl, start, "{service}"], timeout: 60s, attempts: 5}
-    - {name: "send users to borg", on: curie, run: [sed, "-i", "s/10[.]77[.]0[.]21/10.77.0.22/g", /etc/haproxy/active], timeout: 20s, attempts: 3}
-    - {name: "restart haproxy.service", on: curie, run: [systemctl, restart, haproxy.service], timeout: 20s, attempts: 3}
+    - {name: "promote {standby}", on: "{standby}", run: "drbdadm primary r0", timeout: 20s, attempts: 15}
+    - {name: "mount on {standby}", on: "{standby}", run: "systemctl start srv-cloud.mount", timeout: 30s, attempts: 3}
+    - {name: "start the service on {standby}", on: "{standby}", run: "systemctl start {service}", timeout: 60s, attempts: 5}
+    - {name: "send users to {standby}", on: curie, run: "sed -i -E 's/\\b(10[.]77[.]0[.]21|10[.]77[.]0[.]22)\\b/@{standby}@/g; s/@atlas@/10.77.0.21/g; s/@borg@/10.77.0.22/g' /etc/haproxy/active", timeout: 20s, attempts: 3}
+    - {name: "restart haproxy.service", on: curie, run: "systemctl restart haproxy.service", timeout: 20s, attempts: 3}
   restore:
-    - {name: "stop the service on borg", on: borg, run: [systemctl, stop, "{service}"], timeout: 30s, attempts: 3}
-    - {name: "unmount on borg", on: borg, run: [systemctl, stop, srv-cloud.mount], timeout: 30s, attempts: 3}
-    - {name: "stop cloud-primary.service", on: borg, run: [systemctl, stop, cloud-primary.service], timeout: 30s, attempts: 3}
-    - {name: "demote borg", on: borg, run: [drbdadm, secondary, r0], timeout: 20s, attempts: 10}
-    - {name: "forget failed starts", on: atlas, run: [systemctl, reset-failed], timeout: 20s, attempts: 3}
-    - {name: "promote atlas", on: atlas, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
-    - {name: "mount on atlas", on: atlas, run: [systemctl, start, srv-cloud.mount], timeout: 30s, attempts: 3}
-    - {name: "start the service on atlas", on: atlas, run: [systemctl, start, "{service}"], timeout: 60s, attempts: 5}
-    - {name: "send users to atlas", on: curie, run: [sed, "-i", "s/10[.]77[.]0[.]22/10.77.0.21/g", /etc/haproxy/active], timeout: 20s, attempts: 3}
-    - {name: "restart haproxy.service", on: curie, run: [systemctl, restart, haproxy.service], timeout: 20s, attempts: 3}
+    - {name: "stop the service on {standby}", on: "{standby}", run: "systemctl stop {service}", timeout: 30s, attempts: 3}
+    - {name: "unmount on {standby}", on: "{standby}", run: "systemctl stop srv-cloud.mount", timeout: 30s, attempts: 3}
+    - {name: "stop cloud-primary.service", on: "{standby}", run: "systemctl stop cloud-primary.service", timeout: 30s, attempts: 3}
+    - {name: "demote {standby}", on: "{standby}", run: "drbdadm secondary r0", timeout: 20s, attempts: 10}
+    - {name: "forget failed starts", on: "{primary}", run: "systemctl reset-failed", timeout: 20s, attempts: 3}
+    - {name: "promote {primary}", on: "{primary}", run: "drbdadm primary r0", timeout: 20s, attempts: 15}
+    - {name: "mount on {primary}", on: "{primary}", run: "systemctl start srv-cloud.mount", timeout: 30s, attempts: 3}
+    - {name: "start the service on {primary}", on: "{primary}", run: "systemctl start {service}", timeout: 60s, attempts: 5}
+    - {name: "send users to {primary}", on: curie, run: "sed -i -E 's/\\b(10[.]77[.]0[.]21|10[.]77[.]0[.]22)\\b/@{primary}@/g; s/@atlas@/10.77.0.21/g; s/@borg@/10.77.0.22/g' /etc/haproxy/active", timeout: 20s, attempts: 3}
+    - {name: "restart haproxy.service", on: curie, run: "systemctl restart haproxy.service", timeout: 20s, attempts: 3}
   repair:  # proposed: a run restarts the service if users are not served after its undo
-    - {name: "restart the service", on: "{service-node}", run: [systemctl, restart, "{service}"], timeout: 120s, attempts: 1}
+    - {name: "restart the service", on: "{service-node}", run: "systemctl restart {service}", timeout: 120s, attempts: 1}
 
 # Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
 nights: {faults: never}

@@ -2,23 +2,22 @@
 # All keys: docs/reference/cluster-file.md, or `ernstfall schema cluster --markdown`
 cluster: home
 
+all_nodes:
+  ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
+
 nodes:
   prod:
     address: 10.77.0.11
     roles: [drbd-primary, service]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
   mirror:
     address: 10.77.0.12
     roles: [drbd-secondary]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
   load:
     address: 10.77.0.13
     roles: [ingress]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
   dash:
     address: 10.77.0.14
     roles: [monitoring]
-    ssh: {user: root, identity: /home/me/.ssh/id_ed25519}
 
 drbd: {resource: r0, nodes: [prod, mirror], mount: /srv/cloud, disk: /dev/mapper/data}
 # To predict how long a resync takes, add the slowest line between these nodes to `drbd`, such as
@@ -34,11 +33,11 @@ drbd: {resource: r0, nodes: [prod, mirror], mount: /srv/cloud, disk: /dev/mapper
 # Look it over before you run an attended scenario.
 runbook:  # not seen, so add it: where the volume is mounted, and how users are sent to mirror, and how to start and stop the service that uses the volume
   steps:
-    - {name: "promote mirror", on: mirror, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
+    - {name: "promote {standby}", on: "{standby}", run: "drbdadm primary r0", timeout: 20s, attempts: 15}
   restore:
-    - {name: "demote mirror", on: mirror, run: [drbdadm, secondary, r0], timeout: 20s, attempts: 10}
-    - {name: "forget failed starts", on: prod, run: [systemctl, reset-failed], timeout: 20s, attempts: 3}
-    - {name: "promote prod", on: prod, run: [drbdadm, primary, r0], timeout: 20s, attempts: 15}
+    - {name: "demote {standby}", on: "{standby}", run: "drbdadm secondary r0", timeout: 20s, attempts: 10}
+    - {name: "forget failed starts", on: "{primary}", run: "systemctl reset-failed", timeout: 20s, attempts: 3}
+    - {name: "promote {primary}", on: "{primary}", run: "drbdadm primary r0", timeout: 20s, attempts: 15}
 
 prometheus: {url: "http://10.77.0.14:9090"}
 

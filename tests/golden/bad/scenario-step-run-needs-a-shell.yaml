@@ -6,4 +6,4 @@ probes:
 operator:
   reaction: 15s
   steps:
-    - {name: promote, on: mirror, run: drbdadm primary r0}
+    - {name: promote, on: mirror, run: drbdadm primary r0 && mount -a}

@@ -1,0 +1,14 @@
+// command_line: a command as a person types it, and its words.
+#pragma once
+
+#include "harness/core/result.h"
+#include "harness/core/text.h"
+
+namespace ernstfall {
+
+// Quotes and backslashes work as in a shell. Errc::usage for whatever a shell would compute.
+Result<Argv> parse_command_line(std::string_view line);
+// Like shell_quote(), but leaves `--replicas=0` and `{standby}` without quotes.
+std::string as_typed(const Argv& command);
+
+}  // namespace ernstfall

@@ -1,0 +1,164 @@
+#!/usr/bin/env bash
+# outage_test: outages that Ernstfall did not cause, ended by pasting what it prints.
+# usage: outage_test PROGRAM [--topology FILE] [--lab NAME --output FOLDER] CASE...
+#   in this order:  power_cut (or taken_over)  prod_returns  day_after  "trial OPTION..."
+#                   turned_power_cut  failback
+#   on their own:   cut_off  behind  split_brain  bad_boots  foreign_holder
+set -uo pipefail
+. "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
+. "$top/tests/e2e/as_owner.sh"
+[[ $topology != *k3s* ]] || need_kubernetes
+unset ERNSTFALL_OPENCLOUD
+bring_lab_up
+output=${output:-$work} look_max=400
+cluster=$output/cluster.yaml runs=$output/runs said=$work/said
+
+write_cluster_file() {
+  check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" \
+    --user einstein --password-file "$files/password"
+}
+power() { "$program" lab power --lab "$lab" "$@" >>"$work/node.log" 2>&1; } # NODE on|off
+upload() { # NAME
+  "$program" lab exec --lab "$lab" -- "$top/tests/e2e/owner_k3s/client" "$files" einstein \
+    10.77.0.13 write put "$1" >/dev/null 2>&1
+}
+is_served() { timeout_s=8 upload "at-$EPOCHSECONDS"; }
+is_redundant() { on_node mirror 'drbdadm dstate r0 | grep UpToDate/UpToDate'; }
+is_whole() {
+  check "both copies are current" eventually 300 is_redundant
+  check "users are served" eventually 240 is_served
+}
+await_loss() {
+  check "mirror loses prod" eventually 60 not_seen mirror 'drbdadm status r0 | grep role:Primary'
+}
+
+has_said() { tr -s '\n ' ' ' <"$said" | grep -qE -- "$1"; }
+answers() { # STATUS-PATTERN PATTERN COMMAND...
+  ernstfall "${@:3}" --cluster "$cluster" --runs "$runs" >"$said" 2>&1
+  local status=$?
+  cp "$said" "$output/$3-$EPOCHSECONDS.txt"
+  [[ $status =~ ^$1$ ]] && has_said "$2" && return
+  say "exit $status"
+  tail -n 70 "$said" >&3
+  return 1
+}
+check_says() { # PATTERN
+  local began=$SECONDS
+  check "check says: $1" answers 1 "$1" check || return
+  say "it took $((SECONDS - began)) s"
+}
+
+# Each block goes to its node as it stands.
+paste_commands() { # FILE TITLE
+  local block
+  rm -f "$work"/block-*
+  awk -v title="$2" -v to="$work/block" '
+    /^[^ ]/ && blocks {exit}
+    index($0, title) {found = 1}
+    found && /^  on [a-z]+:$/ {file = sprintf("%s-%02d-%s", to, ++blocks, $2); next}
+    blocks && /^    / {print >file}' "$1"
+  for block in "$work"/block-*; do
+    plant "$(basename "${block##*-}" :)" "$(cat "$block")"
+  done
+}
+
+power_cut() {
+  power prod off
+  await_loss
+  # Only a quorum proves that the standby has missed nothing.
+  if on_node mirror 'drbdsetup show r0 | grep -w majority'; then
+    check_says 'SAFE TO PROMOTE mirror Users are not served' || return
+  else
+    check_says 'PROMOTE mirror YET Users are not served.*no data from prod since 2' || return
+  fi
+  paste_commands "$said" 'to move the service to mirror'
+  check "users are served again" eventually 240 is_served
+}
+taken_over() {
+  power prod off
+  check "users are served again" eventually 240 is_served
+}
+has_no_error() { answers '[012]' 'errors: 0' check 3>/dev/null; }
+prod_returns() {
+  check_says 'NO FAILOVER NEEDED Users are served.*mirror has been Primary since 2'
+  power prod on
+  is_whole
+  check "check has no error left" eventually 180 has_no_error || tail -n 70 "$said" >&3
+}
+
+day_after() {
+  check "a night is good, and tells the move" \
+    answers 0 'GOOD.*mirror has been Primary since 2.*move back to prod' night --yes
+  check "limits knows where the volume is" answers '[01]' /srv/cloud limits
+  check "kill-prod is refused" answers 69 'Primary is mirror now' run kill-prod --yes
+}
+trial() { check "a trial is conclusive" answers 0 'GO AHEAD' try-upgrade --yes "$@"; }
+turned_power_cut() {
+  check "the runbook works the other way round" \
+    answers '[01]' 'mirror loses power' run kill-prod-attended --primary mirror --yes
+  check "prod took over" json_has "$runs/latest/result.json" '.rto.way_back != null' .why
+  check "and mirror has the volume again" on_node mirror 'mountpoint /srv/cloud'
+}
+failback() {
+  paste_commands "$runs/emergency-$lab.txt" 'To move back from mirror to prod'
+  check "prod has the volume" on_node prod 'mountpoint /srv/cloud'
+  is_whole
+}
+
+cut_off() {
+  plant prod 'ip route add blackhole 10.77.0.12/30'
+  await_loss
+  check_says 'DO NOT PROMOTE mirror Users are not served. prod is still Primary'
+  look_max=5 on_node prod 'ip route add blackhole 10.77.0.1'
+  check_says 'DO NOT PROMOTE mirror YET Users are not served. prod may still run'
+  power prod off
+  power prod on
+  is_whole
+}
+behind() {
+  plant mirror 'ip route add blackhole 10.77.0.11'
+  await_loss
+  check "prod takes an upload alone" eventually 60 is_served
+  power prod off
+  plant mirror 'ip route del blackhole 10.77.0.11'
+  check_says 'DO NOT PROMOTE mirror.*mirror (is|may be) behind'
+  power prod on
+  is_whole
+}
+split_brain() {
+  plant mirror 'drbdadm disconnect r0 && drbdadm primary r0 && mount /dev/drbd0 /srv/cloud &&
+    sleep 1 && echo new >/srv/cloud/only-on-mirror && sync'
+  plant prod 'echo new >/srv/cloud/only-on-prod && sync'
+  check_says 'SPLIT BRAIN.*prod: last written: only-on-prod.*mirror: last written: only-on-mirror'
+  plant mirror 'umount /srv/cloud'
+  paste_commands "$said" 'To keep prod'
+  is_whole
+}
+
+forbids_power_cut() { # RULE PLANT MEND
+  plant prod "$2"
+  check "$1 forbids a power cut" answers 64 "guard restart.*$1 on prod" run kill-prod --dry-run
+  plant prod "$3"
+}
+bad_boots() {
+  forbids_power_cut drbd.next-kernel 'echo new >/boot/vmlinuz-9.9.9' 'rm /boot/vmlinuz-9.9.9'
+  forbids_power_cut host.fstab-drbd 'echo /dev/drbd0 /mnt ext4 defaults 0 2 >>/etc/fstab' \
+    'sed -i /drbd0/d /etc/fstab'
+  forbids_power_cut host.passphrase 'echo data /dev/sdb none luks >/etc/crypttab' 'rm /etc/crypttab'
+  forbids_power_cut host.not-enabled 'systemctl disable ssh' 'systemctl enable ssh'
+  forbids_power_cut host.manual-start 'systemctl disable apache2' 'systemctl enable apache2'
+  check "and nothing does once they are mended" answers 0 node.power-off run kill-prod --dry-run
+}
+
+foreign_holder() {
+  check "the runbook is complete" test "$(grep -c INCOMPLETE "$cluster")" = 0
+  plant prod 'systemd-run --unit holder --slice user --uid nobody -p BindPaths=/srv/cloud:/mnt \
+    --service-type exec sleep 600'
+  write_cluster_file
+  check "init names another user's container" grep 'INCOMPLETE.*sleep (user nobody' "$cluster"
+  plant prod 'systemctl stop holder'
+}
+
+[ -e "$cluster" ] || write_cluster_file || exit 1
+for case in "$@"; do $case || break; done
+finish
