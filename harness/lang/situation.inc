@@ -61,3 +61,4 @@ MESSAGE(now_findings, "`check --all` explains these findings: {0}.", "`check --a
 MESSAGE(sos_could, "the standby could have taken over.", "Der Standby hätte übernehmen können.")
 MESSAGE(sos_could_not, "the standby could NOT have taken over.", "Der Standby hätte NICHT übernehmen können.")
 MESSAGE(sos_could_unknown, "the result is unknown.", "Das Ergebnis ist unbekannt.")
+MESSAGE(sos_automatic, "The cluster fails over by itself, so do not promote by hand. This ends when it has done so.", "Der Cluster schaltet selbst um; stufen Sie nicht von Hand hoch. Dies endet, sobald er es getan hat.")

@@ -55,9 +55,11 @@ Document emergency_page(const Cluster& cluster, const LintReport& check,
   const auto add = [&page](const Procedure& procedure, const Text& proof) {
     page.sections.emplace_back(procedure_section(procedure)).parts.emplace_back(Paragraph{proof});
   };
-  add(failover_procedure(cluster, {primary}, standby),
-      sentences(last_proof(cluster, runs, primary, &RunSummary::takeover_ms),
-                last_rehearsal(runs, primary)));
+  Procedure failover = failover_procedure(cluster, {primary}, standby);
+  if (!failover.steps.empty() && cluster.runbook && cluster.runbook->restore_after_takeover)
+    failover.note = Msg::sos_automatic;
+  add(failover, sentences(last_proof(cluster, runs, primary, &RunSummary::takeover_ms),
+                          last_rehearsal(runs, primary)));
   add(failback_procedure(cluster, primary == home ? standby : primary),
       last_proof(cluster, runs, home, &RunSummary::way_back_ms));
   return page;

@@ -51,7 +51,11 @@ Finding promotion_finding(const Situation& situation) {
 }  // namespace
 
 std::string printable_command(const OperatorStep& step) {
-  return without_secrets(as_typed(step.run));
+  constexpr int kPollingAttempts = 10;
+  const std::string line = without_secrets(as_typed(step.run));
+  // Only a wait repeats itself: a promotion that DRBD refuses must not slip through later.
+  const bool polls = step.attempts >= kPollingAttempts && step.name.starts_with("wait ");
+  return polls ? "until " + line + "; do sleep 1; done" : line;
 }
 
 // A pasted block has to end at its first failure: a service must not start after a failed mount.

@@ -23,7 +23,7 @@ upload() { # NAME
     10.77.0.13 write put "$1" >/dev/null 2>&1
 }
 is_served() { timeout_s=8 upload "at-$EPOCHSECONDS"; }
-is_redundant() { on_node mirror 'drbdadm dstate r0 | grep UpToDate/UpToDate'; }
+is_redundant() { on_node mirror 'drbdadm dstate r0 | xargs | grep "^UpToDate.*UpToDate"'; }
 is_whole() {
   check "both copies are current" eventually 300 is_redundant
   check "users are served" eventually 240 is_served
