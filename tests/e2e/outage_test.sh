@@ -12,6 +12,7 @@ unset ERNSTFALL_OPENCLOUD
 bring_lab_up
 output=${output:-$work} look_max=400
 cluster=$output/cluster.yaml runs=$output/runs said=$work/said
+mkdir -p "$runs"
 
 write_cluster_file() {
   check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" \
