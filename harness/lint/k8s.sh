@@ -11,11 +11,14 @@ if ! has_key; then
   done
   whole
 fi
-ready() { api /readyz 2>&1 | tail -n 1; }
+ready() { api /readyz 2>&1 | tail -n 1 | sed 's/\[+\][^ ]* ok\\n//g'; }
 
-tell ready ready
+readiness=$(ready)
 tell a-minute-ago date -u -d "@$(($(date +%s) - 60))" +%Y-%m-%dT%H:%M:%SZ
 tell_cluster
 [ "${1:-}" != traefik ] || tell traefik traefik_objects
 [ -z "${2:-}" ] || tell_namespace "$2"
+# The datastore has two seconds to answer, which a small node misses while our scripts all start.
+case $readiness in *'readyz check failed'*) readiness=$(ready) ;; esac
+tell ready printf %s "$readiness"
 whole

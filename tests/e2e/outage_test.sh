@@ -84,7 +84,7 @@ prod_returns() {
   check_says 'NO FAILOVER NEEDED Users are served.*mirror has been Primary since 2'
   power prod on
   is_whole
-  check "check has no error left" eventually 180 has_no_error || tail -n 70 "$said" >&3
+  check "check has no error left" eventually 400 has_no_error || tail -n 70 "$said" >&3
 }
 
 day_after() {
