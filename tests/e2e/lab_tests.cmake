@@ -50,6 +50,7 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
          COVERS ${trial_code})
 lab_test(plan 600 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies/files remedies/record lab/hardening/)
+lab_test(keepalived 300 keepalived COVERS remedies/second-ingress/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
 # Its time includes building the package, which ./test does first.
@@ -99,8 +100,8 @@ lab_test(standby_database 1500 standby with_database database_rehearsal database
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
-lab_test(outage 600 outage bad_boots foreign_holder power_cut prod_returns day_after
-         turned_power_cut failback split_brain behind cut_off
+lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
+         turned_power_cut second_night failback split_brain behind cut_off
          COVERS harness/lint/situation harness/lint/promotion harness/scenario/directions)
 lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
          "trial --image lab/cloud:2" failback behind cut_off LOAD machine)

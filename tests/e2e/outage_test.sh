@@ -2,7 +2,7 @@
 # outage_test: outages that Ernstfall did not cause, ended by pasting what it prints.
 # usage: outage_test PROGRAM [--topology FILE] [--lab NAME --output FOLDER] CASE...
 #   in this order:  power_cut (or taken_over)  prod_returns  day_after  "trial OPTION..."
-#                   turned_power_cut  failback
+#                   turned_power_cut  second_night  failback
 #   on their own:   cut_off  behind  split_brain  bad_boots  foreign_holder
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
@@ -55,7 +55,7 @@ paste_commands() { # FILE TITLE
   rm -f "$work"/block-*
   awk -v title="$2" -v to="$work/block" '
     /^[^ ]/ && blocks {exit}
-    index($0, title) {found = 1}
+    $0 ~ title {found = 1}
     found && /^  on [a-z]+:$/ {file = sprintf("%s-%02d-%s", to, ++blocks, $2); next}
     blocks && /^    / {print >file}' "$1"
   for block in "$work"/block-*; do
@@ -100,8 +100,15 @@ turned_power_cut() {
   check "prod took over" json_has "$runs/latest/result.json" '.rto.way_back != null' .why
   check "and mirror has the volume again" on_node mirror 'mountpoint /srv/cloud'
 }
+second_night() {
+  check "the next night is good" answers 0 'Nacht' night --yes --lang de
+  check "and does not tell the move again" test "$(grep -c umgezogen "$said")" = 0
+  check "its page has the proof" grep 'Zuletzt bewiesen' "$runs/emergency-$lab.txt"
+  plant prod 'systemctl reset-failed'
+  check "gate leaves turned faults out" answers 2 'without .*kill-prod' gate --dry-run
+}
 failback() {
-  paste_commands "$runs/emergency-$lab.txt" 'To move back from mirror to prod'
+  paste_commands "$runs/emergency-$lab.txt" '^(To move back from|Um von) mirror'
   check "prod has the volume" on_node prod 'mountpoint /srv/cloud'
   is_whole
 }
