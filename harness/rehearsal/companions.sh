@@ -10,11 +10,14 @@ name_companion() { # MOUNT ADDRESS NAMES PORTS
     [ "${pair%:*}" = "${pair#*:}" ] || translate_port "$2" "${pair%:*}" "${pair#*:}"
   done
 }
+# A node may have only what kube-proxy uses, and K3s brings its own iptables.
 translate_port() { # ADDRESS USUAL OWN
   inside nft "add table ip services
     add chain ip services out { type nat hook output priority -100; }
-    add rule ip services out ip daddr $1 tcp dport $2 dnat to $1:$3" ||
-    no "nft cannot lead port $2 to port $3 here, as the Service does"
+    add rule ip services out ip daddr $1 tcp dport $2 dnat to $1:$3" 2>/dev/null ||
+    inside env "PATH=$PATH:$kubernetes_data/data/current/bin/aux" \
+      iptables -w -t nat -A OUTPUT -d "$1" -p tcp --dport "$2" -j DNAT --to-destination "$1:$3" ||
+    no "neither nft nor iptables can lead port $2 to port $3 here, as the Service does"
 }
 
 add_companion() { # NAME PORTS, then as for prepare_container
