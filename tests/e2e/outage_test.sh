@@ -56,7 +56,7 @@ paste_commands() { # FILE TITLE
   awk -v title="$2" -v to="$work/block" '
     /^[^ ]/ && blocks {exit}
     $0 ~ title {found = 1}
-    found && /^  on [a-z]+:$/ {file = sprintf("%s-%02d-%s", to, ++blocks, $2); next}
+    found && /^  (on|auf) [a-z]+:$/ {file = sprintf("%s-%02d-%s", to, ++blocks, $2); next}
     blocks && /^    / {print >file}' "$1"
   for block in "$work"/block-*; do
     plant "$(basename "${block##*-}" :)" "$(cat "$block")"
