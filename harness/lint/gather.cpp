@@ -15,6 +15,7 @@ namespace {
 
 // Scaled. For a node that is busy: one that is away is given up after its connect_timeout.
 constexpr Nanos kAskMax = std::chrono::seconds(30);
+constexpr Nanos kAskBeforeRunMax = std::chrono::minutes(2);
 constexpr Nanos kVerifyStepsMax = std::chrono::seconds(90);
 constexpr Nanos kAskServiceMax = std::chrono::seconds(10);
 // Not scaled. In an outage, only DRBD's answers are worth a longer wait.
@@ -166,7 +167,8 @@ LintFacts gather_facts(const NodeSet& nodes, Deadline deadline, const std::stop_
 }
 
 LintFacts gather_node_facts(const NodeSet& nodes, const std::stop_token& stop) {
-  return Gathering(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop).of_nodes();
+  return Gathering(nodes, Deadline::after(nodes.cluster().scaled(kAskBeforeRunMax)), stop)
+      .of_nodes();
 }
 
 LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
