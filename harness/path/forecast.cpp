@@ -55,8 +55,11 @@ HopLoss loss_of_pods(const UserPath& path, const Cluster& cluster, const Hop& ho
   if (usual.until != HopLoss::Until::node_back)
     parts.insert(parts.end(), path.unrecognised.begin(), path.unrecognised.end());
   if (parts.empty() || stops_the_api(path, cluster, node)) return usual;
-  return {hop, HopLoss::Until::unknown, 0, {Msg::name_only, {parts}},
- hop.spares.empty() ? usual.why : Text()};
+  return {hop,
+          HopLoss::Until::unknown,
+          0,
+          {Msg::name_only, {parts}},
+          hop.spares.empty() ? usual.why : Text()};
 }
 
 }  // namespace

@@ -42,8 +42,8 @@ struct PodFailover {
   double start_ms = 0;     // after the volume is mounted
   double eviction_ms = 0;  // after the loss; 0: no pod waits for one
   Text slowest = {};
-  Text blocked = {};  // why it cannot succeed
-  Text unknown = {};  // why its time is not known
+  Text blocked = {};          // why it cannot succeed
+  Text unknown = {};          // why its time is not known
   Text perhaps_blocked = {};  // not stored
 };
 PodFailover forecast_failover(const UserPath& path, const Cluster& cluster);
