@@ -1,4 +1,4 @@
-// answers: what a script said about a node, section by section (harness/lint/sections.sh).
+// answers: what a script said about a node, section by section (harness/node_scripts/sections.sh).
 #pragma once
 
 #include <map>

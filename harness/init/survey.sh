@@ -1,10 +1,10 @@
 #!/bin/sh
 # survey: what a cluster file says of a node. Only reads.
-. ../lint/sections.sh
-. ../drbd/secret.sh
-. ../kubernetes/lists.sh
-. ../lint/any_drbd.sh
-. ../path/engines.sh
+. ../node_scripts/sections.sh
+. ../node_scripts/secret.sh
+. ../node_scripts/lists.sh
+. ../node_scripts/any_drbd.sh
+. ../node_scripts/engines.sh
 . ./holders.sh
 
 # "192.0.2.11/24": on any interface. Left out is what changes by itself, and IPv6 that nothing new begins with, as keepalived

@@ -1,6 +1,6 @@
 #!/bin/sh
 # reboot_lock: what kured's DaemonSet says, on a node with a key for the API, and what is written there.
-. ../faults/k8s/client.sh
+. ../node_scripts/client.sh
 
 # $1 look | nodes | write; of write $2 namespace, $3 name, $4 a JSON merge patch. Exit 4: no key is here.
 main() {

@@ -1,10 +1,10 @@
 #!/bin/sh
 # resources: today's use of this node, and the limits that are settings. Only reads.
 # $1 the disk below DRBD, on a node with a copy; $2 the service's units; then the volumes' mount points
-. ../lint/sections.sh
-. ../path/engines.sh
-. ../lint/thin_pools.sh
-. ../faults/kubelet.sh
+. ../node_scripts/sections.sh
+. ../node_scripts/engines.sh
+. ../node_scripts/thin_pools.sh
+. ../node_scripts/kubelet.sh
 
 of_file_system() { timeout $((5 * time_scale)) stat -f -c "$2" "$1"; } # MOUNT FORMAT
 

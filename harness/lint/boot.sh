@@ -1,7 +1,7 @@
 #!/bin/sh
 # boot: what a node's next boot would leave to a person.
-. ./any_drbd.sh
-. ../path/engines.sh
+. ../node_scripts/any_drbd.sh
+. ../node_scripts/engines.sh
 
 # A key file, a script, a TPM or Clevis unlocks a disk without a person.
 locked_disks() {

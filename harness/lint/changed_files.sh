@@ -1,6 +1,6 @@
 #!/bin/sh
 # changed_files: the newest files on the volume $1 that have changed since the time $2.
-. ./sections.sh
+. ../node_scripts/sections.sh
 
 newest() {
   mountpoint -q "$1" || return 1

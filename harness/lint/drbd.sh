@@ -1,10 +1,10 @@
 #!/bin/sh
 # drbd: what `check` wants to know of the resource $1 on a node that runs it.
-. ./sections.sh
-. ./any_drbd.sh
+. ../node_scripts/sections.sh
+. ../node_scripts/any_drbd.sh
 . ./kernels.sh
 . ./secure_boot.sh
-. ../drbd/secret.sh
+. ../node_scripts/secret.sh
 
 options() { said=$($sudo drbdsetup show --show-defaults "$1") && printf '%s\n' "$said" | without_secret; }
 # With --dry-run also what the resource has from `common`.

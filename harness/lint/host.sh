@@ -1,14 +1,14 @@
 #!/bin/sh
 # host: what `check` wants to know of any node.
 # On a member of DRBD, $1 has the service's units, and the further arguments are its volumes.
-. ./sections.sh
-. ./any_drbd.sh
+. ../node_scripts/sections.sh
+. ../node_scripts/any_drbd.sh
 . ./boot.sh
 . ./ha.sh
-. ./thin_pools.sh
-. ../kubernetes/kubernetes.sh
-. ../path/engines.sh
-. ../path/off_volume.sh
+. ../node_scripts/thin_pools.sh
+. ../node_scripts/kubernetes.sh
+. ../node_scripts/engines.sh
+. ../node_scripts/off_volume.sh
 
 ext4_errors() {
   for errors in /sys/fs/ext4/*/errors_count; do

@@ -1,7 +1,7 @@
 #!/bin/sh
 # k8s: what the API of Kubernetes says, on a node that has a key for it. With "traefik" as $1, also about that.
 # $2 is the namespace of the service, if pods run it.
-. ../kubernetes/lists.sh
+. ../node_scripts/lists.sh
 . ./traefik.sh
 
 if ! has_key; then

@@ -1,6 +1,6 @@
 #!/bin/sh
 # verify_steps: has each step of `plan` compare its files and test its conditions. They only read.
-. ./sections.sh
+. ../node_scripts/sections.sh
 
 # One whole command, so that sudo can allow exactly this one.
 verify_steps() {

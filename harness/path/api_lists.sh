@@ -1,6 +1,6 @@
 #!/bin/sh
 # api_lists: the lists for the path to a service in namespace $1.
-. ../kubernetes/lists.sh
+. ../node_scripts/lists.sh
 
 has_key || whole
 tell_cluster

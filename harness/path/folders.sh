@@ -1,6 +1,6 @@
 #!/bin/sh
 # folders: which of the paths in its arguments this node lacks. One that this user may not look at is not among them.
-. ../lint/sections.sh
+. ../node_scripts/sections.sh
 
 echo '== missing'
 for path in "$@"; do

@@ -2,7 +2,7 @@
 # pod: reads the service's containers where they run, and sets them up again on the standby. Kubernetes never hears of them,
 # so it sends no user there, and the dead-man needs no API to remove them.
 . ./engine.sh
-. ../faults/k8s/containers.sh
+. ../node_scripts/containers.sh
 
 # What the runtime was given for each container, one JSON object a line. It holds the pod's secrets.
 container_configs() { # NODE NAMESPACE SELECTOR

@@ -1,6 +1,6 @@
 #!/bin/sh
 # hardening: whether a node has needrestart, and a firewall that denies by default.
-. ../lint/sections.sh
+. ../node_scripts/sections.sh
 
 # An input chain denies by its policy, or by a rule without any condition.
 denies_by_default() {

@@ -24,7 +24,7 @@ lab_test(own_cluster 120 own_cluster)
 
 set(tier release)
 lab_test(owner 320 owner LOAD machine
-         COVERS harness/kubernetes/ harness/faults/k8s/ harness/rehearsal/pod harness/run/preflight harness/run/state/state
+         COVERS harness/node_scripts/ harness/kubernetes/ harness/faults/k8s/ harness/rehearsal/pod harness/run/preflight harness/run/state/state
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
          COVERS harness/path/ harness/cluster/pod_steering harness/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
@@ -33,7 +33,7 @@ lab_test(steps 1500 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_whil
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
          COVERS harness/run/recovery/ harness/run/guards/ harness/run/settle)
 lab_test(every_fault 530 faults COVERS harness/faults/ tests/e2e/faults.tsv)
-lab_test(check_every_rule 320 check COVERS harness/lint/ tests/e2e/lint.tsv)
+lab_test(check_every_rule 320 check COVERS harness/lint/ harness/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
          COVERS probes/schedule probes/probe_runner harness/run/traffic/ reports/analysis/recovery/)
 lab_test(takeover 210 lab test_synchronous_replica test_lagging_replica

@@ -1,7 +1,7 @@
 #!/bin/sh
 # fill: one file takes the space of a file system.
 . ./mount.sh
-. ../kubelet.sh
+. ../../node_scripts/kubelet.sh
 
 # $1 mount; $2 hundredths of a percent that shall be used, or "leave"; $3 bytes that shall be left;
 # $4 "spare": levels count from the kubelet's limit

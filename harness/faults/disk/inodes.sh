@@ -1,7 +1,7 @@
 #!/bin/sh
 # inodes: empty files use up the inodes of a file system.
 . ./mount.sh
-. ../kubelet.sh
+. ../../node_scripts/kubelet.sh
 
 # $1 mount; $2 inodes that shall be left
 ready() {

@@ -32,7 +32,6 @@ mount_ready() {
 mount_writable() {
   case ",$options," in *,ro,*) no "$mount is mounted read-only" ;; esac
 }
-block_size() { stat -f -c %S "$mount"; }
 space_free() { stat -f -c '%a %S' "$mount" | awk '{printf "%.0f", $1 * $2}'; } # what df calls available
 space_used() { stat -f -c '%b %f %S' "$mount" | awk '{printf "%.0f", ($1 - $2) * $3}'; }
 inodes_free() { stat -f -c %d "$mount"; }

@@ -2,7 +2,7 @@
 # rehearse: makes a writable copy of a standby's data, and takes it away with all that harness/rehearsal started on it.
 # $2 the disk below DRBD, $3 bytes for changes.
 . ./disk_copy.sh
-. ../packages.sh
+. ../../node_scripts/packages.sh
 
 no_upgrade() {
   local busy

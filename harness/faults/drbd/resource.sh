@@ -1,7 +1,7 @@
 #!/bin/sh
 # resource: what the faults of DRBD share. $1 of each is the resource.
 . ../node.sh
-. ../../drbd/secret.sh
+. ../../node_scripts/secret.sh
 
 res=$1
 events() { drbdsetup events2 --now "$res" 2>/dev/null; }

@@ -2,7 +2,7 @@
 # kubectl: which kubectl with which key.
 # shellcheck disable=SC2046 # lists are split into words
 . ../node.sh
-. ./client.sh
+. ../../node_scripts/client.sh
 
 kube_ready() { # the tools, the key and an API that answers
   kubernetes_client >/dev/null || no "neither kubectl nor k3s is installed here (package kubernetes-client, or K3s)"

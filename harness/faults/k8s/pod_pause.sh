@@ -1,7 +1,7 @@
 #!/bin/sh
 # pod_pause: freezes the containers of pods. The pod's own group stays thawed, so that a restarted container runs.
 . ../freezer.sh
-. ./containers.sh
+. ../../node_scripts/containers.sh
 
 # $1 the node's name in the cluster file $2 namespace $3 selector
 node_name=$1 ns=$2 selector=$3

@@ -1,7 +1,7 @@
 #!/bin/sh
 # memory: a process takes memory until a level is reached.
 . ./hog.sh
-. ../kubelet.sh
+. ../../node_scripts/kubelet.sh
 
 # $1 percent of MemTotal that shall not be available; $2 "spare": of what lies below the kubelet's limit
 know_level() {

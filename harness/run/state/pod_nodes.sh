@@ -1,7 +1,7 @@
 #!/bin/sh
 # pod_nodes: on a control node: name and address of the node of each pod of namespace $1 with labels $2 that is Ready and was
 # not told to end.
-. ../../faults/k8s/client.sh
+. ../../node_scripts/client.sh
 
 [ -r "$kubeconfig" ] || { echo "no key for the API is here" >&2; exit 1; }
 all=$(kube 15 get pods -n "$1" -l "$2" --no-headers -o custom-columns='NODE:.spec.nodeName,ADDRESS:.status.hostIP,READY:.status.conditions[?(@.type=="Ready")].status,LEAVING:.metadata.deletionTimestamp') || exit 1

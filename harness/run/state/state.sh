@@ -2,10 +2,10 @@
 # state: a node's state, section by section. $1 replicas, writes, health, fingerprint or proof (cluster_state.h); $2 the
 # resource of DRBD, empty where the node runs none; $3 seconds for a write. It starts as few programs as it can, and leaves
 # sorting and choosing to us: it runs beside the service, also on a node that is slow or recovering.
-. ../../faults/volume.sh
+. ../../node_scripts/volume.sh
 . ../../faults/docker/boot_id.sh
-. ../../drbd/secret.sh
-. ../../drbd/present.sh
+. ../../node_scripts/secret.sh
+. ../../node_scripts/present.sh
 
 # The service goes first: to look at a slow node must not be what slows it. Not last: where a processor never rests, the
 # last get a hundredth of it, and we no answer.
@@ -80,7 +80,7 @@ case $depth in
   replicas) replica; exit 0 ;;
   writes) refused_writes "$seconds"; exit 0 ;;
 esac
-. ../../faults/k8s/client.sh
+. ../../node_scripts/client.sh
 there() { for path in "$@"; do [ ! -e "$path" ] && [ ! -L "$path" ] || echo "$path"; done; }
 echo '== kernel'; read -r release </proc/sys/kernel/osrelease; echo "$release"
 echo '== drbd-version'

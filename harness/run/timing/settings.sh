@@ -1,7 +1,7 @@
 #!/bin/sh
 # settings: what K3s and systemd are told about restarts and deadlines.
 
-. ../../kubernetes/kubernetes.sh
+. ../../node_scripts/kubernetes.sh
 
 # $1: yes where K3s runs; then units.
 export LC_ALL=C

@@ -2,7 +2,7 @@
 # api: every change of Kubernetes' `nodes`, `pods` or warning `events` ($1), a line of JSON each, as the API server tells it. All that there are
 # come first.
 # shellcheck disable=SC2046 # lists are split into words
-. ../../faults/k8s/client.sh
+. ../../node_scripts/client.sh
 
 renice -n 10 -p $$ >/dev/null 2>&1
 [ -r "$kubeconfig" ] || { echo "no key for the API is here" >&2; exit 1; }

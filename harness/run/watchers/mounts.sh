@@ -1,7 +1,7 @@
 #!/bin/sh
 # mounts once|follow pod|unit|docker|podman NAMES VOLUME...: what off_volume says about the
 # service, and "=" after each whole look. Which pods are the service's is not known here.
-. ../../path/off_volume.sh
+. ../../node_scripts/off_volume.sh
 . ./ticks.sh
 
 how=$1 kind=$2 names=$3

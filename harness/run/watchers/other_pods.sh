@@ -1,6 +1,6 @@
 #!/bin/sh
 # other_pods NAMESPACE SELECTOR: the UIDs of all pods but these.
-. ../../faults/k8s/client.sh
+. ../../node_scripts/client.sh
 
 uids() { kube 10 get pods "$@" -o 'jsonpath={.items[*].metadata.uid}' </dev/null; }
 own_before=$(uids -n "$1" -l "$2") || exit

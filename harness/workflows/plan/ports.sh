@@ -1,6 +1,6 @@
 #!/bin/sh
 # ports: the TCP ports on which a node may answer, by a listener or by address translation.
-. ../../lint/sections.sh
+. ../../node_scripts/sections.sh
 
 # A connection would disturb DRBD, which listens without a process, and count against SSH's limits.
 listeners() {

@@ -8,7 +8,7 @@ namespace {
 std::string kubelet_limits_with(const std::vector<std::pair<std::string, std::string>>& files) {
   testing_support::FakeRoot node;
   for (const auto& [path, text] : files) node.write(path, text);
-  return node.said("harness/faults/kubelet.sh",
+  return node.said("harness/node_scripts/kubelet.sh",
                    "printf '%s ' $(kubelet_limit space 100000000000; kubelet_limit inodes 1000; "
                    "kubelet_limit memory 1000000000)");
 }

@@ -6,7 +6,9 @@ namespace {
 
 TEST(PackageManager, IsNamedButNotTheHelperThatAlwaysRuns) {
   testing_support::FakeRoot node;
-  const auto at_work = [&] { return node.said("harness/faults/packages.sh", "package_manager"); };
+  const auto at_work = [&] {
+    return node.said("harness/node_scripts/packages.sh", "package_manager");
+  };
   node.write("/proc/7/comm", "unattended-upgr\n");
   node.write("/proc/7/cmdline", "python3 unattended-upgrade-shutdown --wait-for-signal");
   node.write("/proc/8/comm", "apt-cacher-ng\n");

@@ -4,7 +4,6 @@
 #include <filesystem>
 #include <fstream>
 
-#include "embedded/faults.h"
 #include "harness/process/process.h"
 
 namespace ernstfall {
@@ -17,7 +16,7 @@ TEST(RefusedWrite, LeavesTheFolderAsItWas) {
   const auto long_ago = std::filesystem::last_write_time(folder) - std::chrono::hours(24);
   std::filesystem::last_write_time(folder, long_ago);
   ProcessSpec spec;
-  spec.argv = {"sh", "-c", std::string(embedded::volume_sh) + "refused_write \"$1\" 10", "sh",
+  spec.argv = {"sh", "-c", ". harness/node_scripts/volume.sh; refused_write \"$1\" 10", "sh",
                folder};
   const auto said = run_process_ok(spec, Deadline::after(std::chrono::seconds(30)), {});
   ASSERT_TRUE(said) << to_string(said.error());

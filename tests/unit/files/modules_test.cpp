@@ -80,6 +80,33 @@ TEST(Modules, NameWhatTheyInclude) {
     EXPECT_EQ(modules.named[name], modules.included[name]) << folder / "CMakeLists.txt";
 }
 
+// The shared scripts are open to all, and so are those that the steps of a plan install.
+std::vector<std::string> sourced_against_layers(Modules& modules, const fs::path& script,
+                                                const std::string& text) {
+  const std::string own = modules.of(script.parent_path());
+  std::vector<std::string> wrong;
+  for (const std::string& rest : all_between(text, "\n. .", '\n')) {
+    const fs::path sourced = (script.parent_path() / ("." + rest)).lexically_normal();
+    const std::string other = modules.of(sourced.parent_path());
+    if (other != own && other != "harness/node_scripts" && other != "remedies" &&
+        !modules.named[own].contains(other))
+      wrong.push_back(sourced);
+  }
+  return wrong;
+}
+
+TEST(Modules, ScriptsSourceOnlyWhatLiesBelowThem) {
+  Modules modules = read_modules();
+  for (const char* planted : {"harness/path/new.sh", "harness/node_scripts/new.sh"})
+    EXPECT_THAT(sourced_against_layers(modules, planted, "#!/bin/sh\n. ../lint/host.sh\n"),
+                testing::ElementsAre("harness/lint/host.sh"));
+  for (const fs::path file : fs::recursive_directory_iterator("harness")) {
+    if (file.extension() != ".sh") continue;
+    EXPECT_THAT(sourced_against_layers(modules, file, read_file(file).value()), testing::IsEmpty())
+        << file;
+  }
+}
+
 TEST(Modules, TheCommandLineActsOnlyThroughWorkflows) {
   EXPECT_THAT(read_modules().included.at("cli"),
               testing::Each(testing::Not(testing::AnyOf("remote", "process", "http", "inject",

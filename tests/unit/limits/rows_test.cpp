@@ -97,7 +97,7 @@ TEST(LimitRows, AKubeletEvictsLaterThanItDeletesImages) {
   node.write("/var/lib/rancher/k3s/agent/any", "");
   EXPECT_EQ(
       node.said(
-          "harness/faults/kubelet.sh",
+          "harness/node_scripts/kubelet.sh",
           "remember_kubelet_settings; kubelet_limit eviction-space 1000; kubelet_limit space 1000"),
       "50\n150\n");
 }

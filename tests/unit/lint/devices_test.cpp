@@ -21,7 +21,7 @@ class Devices : public ::testing::Test {
     root.link("/dev/mapper/" + as, "../" + name);
   }
   std::string said(const std::string& command) {
-    return root.said("harness/lint/devices.sh", command);
+    return root.said("harness/node_scripts/devices.sh", command);
   }
 
   testing_support::FakeRoot root;

@@ -11,7 +11,7 @@ namespace {
 using testing_support::FakeRoot;
 
 std::string places(const FakeRoot& root) {
-  return root.said("harness/kubernetes/kubernetes.sh",
+  return root.said("harness/node_scripts/kubernetes.sh",
                    "find_kubernetes; echo \"$kubernetes $kubernetes_data $kubeconfig "
                    "$kubernetes_snapshots $kubernetes_server\"");
 }
@@ -64,7 +64,7 @@ TEST(KubernetesPlaces, AreReadFromAnyConfigurationFile) {
              "data-dir: /opt/ten\netcd-snapshot-dir: /srv/backup/\nkubelet-arg+: v=3\n"
              "kube-controller-manager-arg: profiling=false\n");
   EXPECT_EQ(places(root), "rke2 /opt/two /etc/rancher/rke2/rke2.yaml /srv/backup \n");
-  const std::string settings = root.said("harness/kubernetes/kubernetes.sh",
+  const std::string settings = root.said("harness/node_scripts/kubernetes.sh",
                                          "find_kubernetes; echo \"$kubernetes_settings\" | sort");
   EXPECT_EQ(settings,
             "data-dir=/opt/two\netcd-snapshot-dir=/srv/backup/\n"
@@ -118,9 +118,9 @@ TEST(KubernetesPlaces, FollowTheOrderOfK3s) {
                                                   "-d=", "-data-dir ", "--data-dir \\\n  "}) +
                                               quoted(by_argument)) +
                    any_of({"", " --disable traefik", " \\\n --debug"}) + "\n");
-    EXPECT_EQ(
-        root.said("harness/kubernetes/kubernetes.sh", "find_kubernetes; echo \"$kubernetes_data\""),
-        expected + "\n")
+    EXPECT_EQ(root.said("harness/node_scripts/kubernetes.sh",
+                        "find_kubernetes; echo \"$kubernetes_data\""),
+              expected + "\n")
         << "round " << round;
   }
 }

@@ -1,6 +1,6 @@
 #!/bin/sh
 # engines: the containers of Docker and Podman, for containers.h. Only some fields are asked for, because others hold secrets.
-. ../lint/sections.sh
+. ./sections.sh
 
 ask_engine() { timeout $((10 * time_scale)) $sudo "$@"; }
 inspect_all() { # ENGINE FORMAT

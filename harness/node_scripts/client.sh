@@ -1,7 +1,7 @@
 #!/bin/sh
 # client: kubectl, with the key that lies on a control node for root.
 # shellcheck disable=SC2046 # lists are split into words
-. ../../kubernetes/kubernetes.sh
+. ./kubernetes.sh
 
 find_kubernetes
 # kubectl's cache goes when it is done. Without one it asks what the API has again for each kind of object, and then waits

@@ -1,6 +1,6 @@
 #!/bin/sh
 # kubelet: how little may be left on this node before its kubelet evicts pods or deletes images. Only reads.
-. ../kubernetes/kubernetes.sh
+. ./kubernetes.sh
 
 # Its arguments, one a line, and its configuration files. Fails where no kubelet is set up.
 read_kubelet_settings() (

@@ -1,7 +1,7 @@
 #!/bin/sh
 # k8s_api: asks the API of Kubernetes on a node that has a key for it: then there is the file $key.
 # shellcheck disable=SC2154,SC2086 # sections.sh sets $sudo: no word, or two
-. ../kubernetes/kubernetes.sh
+. ./kubernetes.sh
 
 find_kubernetes
 # Of a user who is not root an own one, of an account that may only read: then sudo need not allow kubectl.

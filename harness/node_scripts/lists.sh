@@ -1,7 +1,7 @@
 #!/bin/sh
 # lists: the API's lists from which the user's path is followed. Only reads.
-. ../lint/sections.sh
-. ../lint/k8s_api.sh
+. ./sections.sh
+. ./k8s_api.sh
 
 # Most clusters have few of these kinds, and each kubectl costs a small node seconds.
 if_installed() { # GROUP/VERSION/KIND

@@ -84,7 +84,7 @@ on_drbd() {
   done
   return 1
 }
-. ../drbd/present.sh
+. ./present.sh
 
 # "yes /dev/drbd0", "no /dev/sda2": each source of a mount and of fstab, once, of a ZFS its pool. Those that it cannot tell of
 # are left out.
