@@ -14,9 +14,9 @@ plant_objects() { # YAML, without apostrophes
   plant_until load "echo '{apiVersion: v1, kind: List, items: [$1]}' | sed '1i ---' >/tmp/planted &&
     kubectl create -f /tmp/planted" 'kubectl delete -f /tmp/planted'
 }
-drop_on_mirror() { # MATCH
+drop_on_mirror() { # MATCH [HOOK]
   plant_until mirror "nft 'add table ip planted
-    add chain ip planted in { type filter hook prerouting priority -300; }
+    add chain ip planted in { type filter hook ${2:-prerouting} priority -300; }
     add rule ip planted in $1 drop'" 'nft delete table ip planted'
 }
 
@@ -32,9 +32,10 @@ plant_small_mtu() {
   cause='to cloud:9200: .*MTU'
   drop_on_mirror "$pod_packets meta length gt 1280"
 }
+# The sysctl would be no obstacle, because the pod network switches it on for each new pod.
 plant_no_forwarding() {
   cause='Traefik \(load\) to cloud:9200'
-  plant_until mirror 'sysctl net.ipv4.ip_forward=0' 'sysctl net.ipv4.ip_forward=1'
+  drop_on_mirror 'ip daddr 10.42.0.0/16' forward
 }
 
 policy='apiVersion: networking.k8s.io/v1, kind: NetworkPolicy'
