@@ -51,6 +51,14 @@ Cards::Card outage_card(const RunReport& report, const View& view) {
     card.line = with_note(card.value, assumed);
     card.note = clauses(card.note, assumed);
   }
+  if (rto.outage().has_bound() && rto.exceeds(report.rto_allowed_ms) &&
+      rto.ended_by_test_ms <= report.rto_allowed_ms) {
+    // Only the whole outage breaks the limit, so that figure must stand beside it.
+    card.value = OutageValue{rto.lower_ms, rto.upper_ms, rto.outage_observed};
+    card.note = {Msg::card_undone_after, {DurationValue{*rto.ended_by_test_ms}}};
+    card.line = view.one_screen ? card.value : with_note(card.value, card.note);
+    return card;
+  }
   show_bound(rto.outage(), view, card);
   return card;
 }
