@@ -1,6 +1,7 @@
 // draft_containers: each container is started by what made it: Compose, systemd, or its engine.
 #include "harness/init/draft_containers.h"
 
+#include "harness/cluster/roles.h"
 #include "harness/core/lists.h"
 
 namespace ernstfall {
@@ -15,9 +16,7 @@ bool holds_volume(const NodeContainer& one, const Draft& draft) {
 
 const SurveyedNode* surveyed_with_role(const std::vector<SurveyedNode>& nodes,
                                        const Cluster& cluster, const char* role) {
-  for (const Node& node : cluster.nodes)
-    if (node.has_role(role)) return find_by(nodes, &SurveyedNode::name, node.name);
-  return nullptr;
+  return find_by(nodes, &SurveyedNode::name, node_with_role(cluster, role));
 }
 
 // Empty if the node has no Compose, or the container is not of one.

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "harness/cluster/roles.h"
 #include "harness/config/yaml_decoder.h"
 #include "harness/core/lists.h"
 
@@ -28,9 +29,8 @@ bool is_one_of(const Node& node, const Variables& known, const std::vector<std::
 }
 
 Value with_role(const Cluster& cluster, std::string_view role) {
-  for (const Node& node : cluster.nodes)
-    if (node.has_role(role)) return node.name;
-  return std::nullopt;
+  const std::string name = node_with_role(cluster, role);
+  return name.empty() ? Value() : name;
 }
 
 // Prefers a node that has the role.
