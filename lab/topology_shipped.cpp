@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "harness/cluster/cluster_keys.h"
+#include "harness/core/files.h"
 #include "harness/core/installed.h"
+#include "harness/core/lists.h"
 #include "harness/core/text.h"
 
 namespace ernstfall {
@@ -13,18 +15,26 @@ std::filesystem::path shipped_topologies() {
   return data_folder() / "lab/topologies";
 }
 
+std::vector<ShippedTopology> list_shipped_topologies() {
+  std::vector<ShippedTopology> all;
+  std::error_code ec;
+  for (const auto& entry : std::filesystem::directory_iterator(shipped_topologies(), ec)) {
+    if (entry.path().extension() != ".yaml") continue;
+    const std::string text = read_file(entry.path()).value_or("");
+    all.push_back(
+        {entry.path().stem(), text.starts_with("# ") ? text.substr(2, text.find('\n') - 2) : ""});
+  }
+  std::ranges::sort(all, {}, &ShippedTopology::name);
+  return all;
+}
+
 Result<std::filesystem::path> named_topology(const std::filesystem::path& named) {
   std::error_code ec;
   if (named.has_parent_path() || named.has_extension() ||
       std::filesystem::is_regular_file(named, ec))
     return named;
-  std::vector<std::string> names;
-  const std::filesystem::path shipped = shipped_topologies();
-  for (const auto& entry : std::filesystem::directory_iterator(shipped, ec))
-    if (entry.path().extension() == ".yaml") names.push_back(entry.path().stem().string());
-  if (std::find(names.begin(), names.end(), named) != names.end())
-    return shipped / (named.string() + ".yaml");
-  std::sort(names.begin(), names.end());
+  const auto names = pluck(list_shipped_topologies(), &ShippedTopology::name);
+  if (contains(names, named.string())) return shipped_topologies() / (named.string() + ".yaml");
   return fail(Errc::usage, "there is no topology \"{}\"{}; expected a file, or one of {}",
               elide(named.string(), 80), yaml::suggestion(named.string(), names),
               join(names, ", "));

@@ -9,6 +9,12 @@ namespace ernstfall {
 
 std::filesystem::path shipped_topologies();
 
+struct ShippedTopology {
+  std::string name;
+  std::string summary;  // the comment in the file's first line
+};
+std::vector<ShippedTopology> list_shipped_topologies();
+
 // Both skip what the topology already lists, so that its image stays the same.
 void add_kubernetes_packages(Topology& lab);
 void add_opencloud_overlays(Topology& lab);

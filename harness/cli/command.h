@@ -61,5 +61,6 @@ void add_history(CLI::App& app,
 void add_keeper(CLI::App& app, Context& context);  // keeper_command.cpp: the local dead-man
 
 void add_command_help(CLI::App& app, Context& context);  // after all commands
+void add_help_examples(CLI::App& app);
 
 }  // namespace ernstfall::cli

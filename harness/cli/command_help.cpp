@@ -71,6 +71,7 @@ void add_command_help(CLI::App& app, Context& /*context*/) {
                       ? ",\n3 dirty: something may still be broken on a node"
                       : "") +
                  ".\nErrors: 64 wrong arguments or file, 69 unreachable or unfit, 70 internal.");
+  add_help_examples(app);
 }
 
 }  // namespace ernstfall::cli

@@ -10,6 +10,7 @@ void add_heal(CLI::App& app, Context& context) {
       "undo what a run left behind, from its journal; or, with --cluster, without one");
   command->add_option("run", options->run, "run folder")->capture_default_str();
   add_cluster_options(*command, options->cluster);
+  command->get_option("--cluster")->description("cluster file");
   command
       ->add_option("--runs", options->runs,
                    "with --cluster: folder of runs whose faults are marked undone once the cluster "

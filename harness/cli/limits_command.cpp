@@ -8,7 +8,7 @@ namespace ernstfall::cli {
 void add_limits(CLI::App& app, Context& context) {
   const auto [command, options] = add_command<LimitsRequest>(
       app, context, "limits", show_limits,
-      "show each resource's headroom, and judge your alerts (read-only)");
+      "show each resource's headroom, and judge your alerts (only --measure injects faults)");
   add_run_options(*command, *options, "with --measure: only list what is missing, and its price");
   add_primary_option(*command, options->consent);
   CLI::Option* measure =

@@ -13,6 +13,7 @@
 #include "harness/faults/fault.h"
 #include "harness/launch/cluster_option.h"
 #include "harness/lint/lint.h"
+#include "lab/topology_shipped.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/assessment.h"
 #include "reports/render.h"
@@ -112,7 +113,17 @@ void list_lint(bool json) {
   if (json) fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"lint", all}}.dump(2));
 }
 
-void list(const ListOptions& options, Context& context) {
+void list_topologies(bool json) {
+  OrderedJson all = OrderedJson::array();
+  for (const ShippedTopology& one : list_shipped_topologies()) {
+    all.push_back({{"name", one.name}, {"summary", one.summary}});
+    if (!json) fmt::print("{:<16} {}\n", one.name, one.summary);
+  }
+  if (json)
+    fmt::print("{}\n", dump_json(OrderedJson{{"schema_version", 1}, {"topologies", all}}, 2));
+}
+
+void list(ListOptions options, Context& context) {
   if (options.markdown) {
     if (options.what == "faults") return fmt::print("{}", render_faults_page());
     if (options.what == "rules") return fmt::print("{}", render_rubric_page());
@@ -122,7 +133,9 @@ void list(const ListOptions& options, Context& context) {
   }
   if (options.what == "lint") return list_lint(options.json);
   if (options.what == "rules") return list_rules(options.json);
+  if (options.what == "topologies") return list_topologies(options.json);
   if (options.what == "scenarios") {
+    default_to_environment(options.cluster);
     const bool for_one = !options.cluster.file.empty() || !options.cluster.lab.empty();
     const Status listed = for_one ? list_scenarios_for(options.cluster, options.runs, options.json)
                                   : list_scenarios(options.json, context);
@@ -143,14 +156,15 @@ void list(const ListOptions& options, Context& context) {
 
 void add_list(CLI::App& app, Context& context) {
   auto options = std::make_shared<ListOptions>();
-  CLI::App* command =
-      app.add_subcommand("list", "list scenarios, faults, probes, checks, loads or rules");
+  CLI::App* command = app.add_subcommand(
+      "list", "list scenarios, topologies, faults, probes, checks, loads or rules");
   command
       ->add_option("what", options->what,
-                   "scenarios, faults, probes, checks, loads, rules (of `assess`) or lint (what "
-                   "`check` looks for)")
+                   "checks judge one run, rules give a cluster its class in `assess`, and lint is "
+                   "what `check` looks for")
       ->required()
-      ->check(CLI::IsMember({"scenarios", "faults", "probes", "checks", "loads", "rules", "lint"}));
+      ->check(CLI::IsMember(
+          {"scenarios", "topologies", "faults", "probes", "checks", "loads", "rules", "lint"}));
   add_cluster_options(*command, options->cluster);
   command->add_option("--runs", options->runs, "past runs, used to estimate each scenario's cost")
       ->capture_default_str();

@@ -5,6 +5,13 @@
 
 namespace ernstfall::cli {
 
+bool takes_default_cluster(const CLI::App& command) {
+  const std::string& name = command.get_name();
+  if (name == "assess") return command.count("run") == 0;
+  if (name == "run") return command.count("--resume") == 0;
+  return name != "heal" && name != "validate" && name != "record";
+}
+
 void add_language_option(CLI::App& command, Language& language) {
   add_parsed(command, "--lang", language, parse_language, "language: en or de")->default_str("en");
 }

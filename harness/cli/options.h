@@ -11,6 +11,9 @@
 
 namespace ernstfall::cli {
 
+// False where a cluster would change what the command does: `assess RUNS` only reads, for example.
+bool takes_default_cluster(const CLI::App& command);
+
 // Adds a subcommand that calls `run` with its parsed options. `run` returns an exit code, or a
 // Status if it has no verdict.
 template <typename Options, typename Run>
@@ -18,7 +21,9 @@ std::pair<CLI::App*, Options*> add_command(CLI::App& app, Context& context, cons
                                            Run run, const char* summary) {
   const auto options = std::make_shared<Options>();
   CLI::App* command = app.add_subcommand(name, summary);
-  command->callback([options, run, &context] {
+  command->callback([=, &context] {
+    if constexpr (requires { options->cluster.lab; })
+      if (takes_default_cluster(*command)) default_to_environment(options->cluster);
     auto result = run(*options);
     if (!result) return report_error(context, result.error());
     if constexpr (!std::is_same_v<decltype(result), Status>) context.exit_code = *result;
@@ -46,8 +51,8 @@ void add_language_option(CLI::App& command, Language& language);
 void add_json_option(CLI::App& command, bool& json);
 void add_verbose_option(CLI::App& command, Output& output);
 void add_output_options(CLI::App& command, Output& output);  // --lang, --json, --format
-// The cluster, consent, --runs, --dead-man and --dry-run, which means something else each time.
 void add_primary_option(CLI::App& command, Consent& consent);
+// The cluster, consent, --runs, --dead-man and --dry-run, which means something else each time.
 void add_run_options(CLI::App& command, RunRequest& request, const char* dry_run_help);
 void add_scenarios_option(CLI::App& command, std::string& folder);
 

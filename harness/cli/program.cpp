@@ -29,6 +29,7 @@ node), 64 usage, 69 cluster or lab unreachable or not fit, 70 internal error, ov
 signal, after healing.
 
 Examples:
+  ernstfall help run
   ernstfall lab up
   ernstfall run kill-prod --lab homelab
   ernstfall run kill-prod --cluster my-cluster.yaml --dry-run
@@ -53,17 +54,18 @@ int run(int argc, char** argv, std::initializer_list<AddCommand> commands) {
   app.set_version_flag("--version", "ernstfall " ERNSTFALL_VERSION);
   Context context;
   for (const AddCommand add : commands) add(app, context);
-  std::vector<std::string> names;
+  std::vector<std::string> names{"help"};
   for (const CLI::App* command : app.get_subcommands({})) names.push_back(command->get_name());
   remember_how_called(argv[0], names);
   app.footer(as_usable_here(kFooter));
   app.add_option_function<std::string>(
-      "--trace",
-      [](const std::string& file) {
-        if (const auto opened = start_trace(file); !opened)
-          throw CLI::ValidationError("--trace", to_string(opened.error()));
-      },
-      "append every command that reaches a node to this file, with its duration");
+         "--trace",
+         [](const std::string& file) {
+           if (const auto opened = start_trace(file); !opened)
+             throw CLI::ValidationError("--trace", to_string(opened.error()));
+         },
+         "append every command that reaches a node to this file, with its duration")
+      ->type_name("FILE");
   for (CLI::App* command : app.get_subcommands({})) command->fallthrough();
   // Only where what follows is a command for somebody else; everywhere else "--" is CLI11's.
   const auto dashes = passes_a_command_on(argc, argv)
@@ -91,7 +93,16 @@ int run_program(int argc, char** argv, std::initializer_list<AddCommand> command
   try {
     guard_output();
     look_for_system_programs();
-    return run(argc, argv, commands);
+    // `help lab up` means `lab up --help`.
+    std::vector<char*> words(argv, argv + argc);
+    std::string help_flag = "--help";
+    if (argc > 1 && std::string_view(argv[1]) == "help") {
+      words[1] = help_flag.data();
+      std::rotate(words.begin() + 1, words.begin() + 2,
+                  std::find_if(words.begin() + 2, words.end(),
+                               [](const char* word) { return *word == '-'; }));
+    }
+    return run(argc, words.data(), commands);
   } catch (const std::exception& error) {  // what is not caught elsewhere
     fmt::print(stderr, "ernstfall: internal error: {}\n", error.what());
     return static_cast<int>(ExitCode::internal);
@@ -99,7 +110,8 @@ int run_program(int argc, char** argv, std::initializer_list<AddCommand> command
 }
 
 void add_cluster_options(CLI::App& command, ClusterOption& option) {
-  auto* file = command.add_option("--cluster", option.file, "cluster file");
+  auto* file =
+      command.add_option("--cluster", option.file, "cluster file (default: $ERNSTFALL_CLUSTER)");
   command.add_option("--lab", option.lab, "a running lab, by name (default: homelab)")
       ->excludes(file);
 }

@@ -18,6 +18,11 @@ void add_report(CLI::App& app, Context& context) {
   command
       ->add_option("--format", options->output.format, "print this format instead of writing files")
       ->check(CLI::IsMember({"console", "json", "md", "html", "junit"}));
+  command
+      ->add_flag_callback(
+          "--json", [request = options] { request->output.format = "json"; },
+          "the same as --format json")
+      ->excludes("--format");
   add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   command->add_option("--output", options->folder,

@@ -274,6 +274,7 @@ struct Cluster {
   double time_scale = 1.0;       // deadlines (never expectations) are multiplied by this
   ClusterGuards guards;
   bool destruction_confirmed = false;  // by the user who started this run; never in a file
+  bool from_environment = false;       // only $ERNSTFALL_CLUSTER named its file
   std::vector<Node> nodes;             // in file order
   // The file's Primary, while another node has its role: see with_primary(). Never in a file.
   std::string moved_from;

@@ -251,6 +251,10 @@ std::string kind_of(const YAML::Node& document) {
                                                                   {"probes", "scenario"},
                                                                   {"scenario", "scenario"},
                                                                   {"lab", "topology"},
+                                                                  {"network", "topology"},
+                                                                  {"machines", "topology"},
+                                                                  {"overlay", "topology"},
+                                                                  {"packages", "topology"},
                                                                   {"nodes", "cluster"}})
     if (document[key].IsDefined()) return kind;
   return {};
@@ -263,6 +267,9 @@ Status check_kind(const YAML::Node& document, std::string_view what,
                   const std::filesystem::path& path) {
   const std::string kind = kind_of(document);
   if (kind.empty() || what.find(kind) != what.npos) return {};
+  // Cluster files and topologies both have nodes.
+  if (kind == "cluster" && !document["cluster"].IsDefined() && what.ends_with("topology"))
+    return {};
   // One key of another kind beside its own is a slip of the pen.
   for (const auto& [expected, own] :
        {std::pair("cluster", "cluster"), {"scenario", "title"}, {"topology", "lab"}})

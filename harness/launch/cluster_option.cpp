@@ -1,6 +1,8 @@
 // cluster_option: loads the cluster that a subcommand works on.
 #include "harness/launch/cluster_option.h"
 
+#include <cstdlib>
+
 #include "harness/core/files.h"
 #include "harness/core/units.h"
 #include "harness/launch/signals.h"
@@ -14,12 +16,22 @@ Status enter_namespace_of(const Cluster& cluster) {
   return {};
 }
 
+void default_to_environment(ClusterOption& option) {
+  const char* file = std::getenv("ERNSTFALL_CLUSTER");
+  if (!option.file.empty() || !option.lab.empty() || file == nullptr || *file == '\0') return;
+  option.file = file;
+  option.from_environment = true;
+  fmt::print(stderr, "using {} from ERNSTFALL_CLUSTER\n", file);
+}
+
 Result<Cluster> read_cluster(const ClusterOption& option) {
   std::filesystem::path path = option.file;
   if (path.empty()) {
     ERNSTFALL_TRY(path, lab_cluster_file(option.lab.empty() ? "homelab" : option.lab));
   }
-  return load_cluster(path);
+  ERNSTFALL_TRY(Cluster cluster, load_cluster(path));
+  cluster.from_environment = option.from_environment;
+  return cluster;
 }
 
 Result<Cluster> open_cluster(const ClusterOption& option) {
@@ -49,6 +61,10 @@ RunOptions run_options(const std::filesystem::path& runs_root, Nanos dead_man,
 }
 
 Status check_consent(const Cluster& cluster, const Consent& consent) {
+  if (cluster.from_environment && !consent.yes)
+    return fail_at(Errc::refused, cluster.source.string(),
+                   "only ERNSTFALL_CLUSTER names this cluster; if you mean it, look at --dry-run "
+                   "first, then say --yes");
   if (cluster.disposable || consent.yes) return {};
   return fail_at(Errc::refused, cluster.source.string(),
                  "this cluster is not marked disposable; look at --dry-run first, then say --yes");

@@ -17,7 +17,11 @@ namespace ernstfall {
 struct ClusterOption {
   std::string file;
   std::string lab;
+  bool from_environment = false;
 };
+
+// Takes the file from $ERNSTFALL_CLUSTER if the option names nothing, and says so on stderr.
+void default_to_environment(ClusterOption& option);
 
 Result<Cluster> read_cluster(const ClusterOption& option);
 // Loads the cluster, and enters the lab's network namespace when its nodes are lab machines. Call
@@ -33,7 +37,7 @@ struct Consent {
   std::string destroy;
   std::string primary = {};  // --primary NODE: faults may follow the roles after a move
 };
-// Errc::refused for a cluster that is not disposable, without --yes.
+// Errc::refused for a cluster that is not disposable or not named by an option, without --yes.
 Status check_consent(const Cluster& cluster, const Consent& consent);
 // Notes in `cluster` what was typed. Errc::refused when it was another cluster's name.
 Status confirm_destruction(Cluster& cluster, const Consent& consent);

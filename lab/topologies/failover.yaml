@@ -1,5 +1,7 @@
+# A pair that takes over by itself, with Pacemaker and fencing.
+#
 # A pair that takes over by itself: no ingress, a floating address, a management controller per node with data,
-# and a witness. What runs on the nodes is in the folder `failover`; docs/explanation/failover.md says why.
+# and a witness. What runs on the nodes is in the folder `failover`; docs/reference/labs.md says why.
 lab: failover
 network: 10.77.0.0/24
 drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 96MiB}

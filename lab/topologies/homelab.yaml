@@ -1,4 +1,4 @@
-# The owner's cluster, scaled down: four machines, a DRBD pair, an ingress and a monitor.
+# Start here: a DRBD pair, an ingress and a monitor.
 lab: homelab
 network: 10.77.0.0/24
 drbd: {resource: r0, primary: prod, secondary: mirror, protocol: C, size: 96MiB}

@@ -1,3 +1,5 @@
+# K3s in Docker, without DRBD.
+#
 # K3s in Docker: load, prod and mirror, with a small WebDAV service behind Traefik. Needs Docker and k3d, and has no DRBD.
 lab: k3d
 k3d:

@@ -1,3 +1,5 @@
+# Like k3s, with real OpenCloud; deprecated for k3d.
+#
 # Like `k3s`, but the pod runs the real OpenCloud; see the `k3s-opencloud` folder.
 # Needs root, K3s and OpenCloud: ERNSTFALL_K3S=/path/to/k3s ERNSTFALL_OPENCLOUD=/path/to/opencloud
 lab: k3s-opencloud

@@ -1,3 +1,5 @@
+# K3s in containers, without DRBD; deprecated for k3d.
+#
 # K3s with its control plane on load. The service is a pod that moves to mirror when prod fails.
 # The nodes are containers, so prod and mirror share a folder instead of using DRBD.
 # The nodes' files are in the `k3s` folder. Needs root and K3s: ERNSTFALL_K3S=/path/to/k3s

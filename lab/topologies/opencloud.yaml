@@ -1,3 +1,5 @@
+# Like homelab, with real OpenCloud.
+#
 # homelab with the real OpenCloud in place of a web server, its files and settings on DRBD. Debian does not have it:
 # ERNSTFALL_OPENCLOUD=/path/to/opencloud. How it is started is in the folder `opencloud`.
 lab: opencloud

@@ -1,3 +1,5 @@
+# Like owner, with the standby behind a home line.
+#
 # The cluster `owner` with mirror behind a home line. Its nodes can install what the steps of `ernstfall plan` need.
 lab: owner-home-line
 network: 10.77.0.0/24

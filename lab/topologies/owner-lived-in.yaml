@@ -1,3 +1,5 @@
+# Like owner, with a volume of real size and neighbours.
+#
 # The cluster `owner` as it is in use: a volume of real size, mirror behind a home line, default timings, and neighbours.
 # A crash of prod resyncs 4.8 GiB over that line. To send only the blocks that differ:
 #   sed 's/net: {}/net: {csums-alg: sha1}, disk: {c-fill-target: 1M}/; s/^lab: .*/lab: owner-checksums/' lab/topologies/owner-lived-in.yaml > checksums.yaml

@@ -1,3 +1,5 @@
+# Like owner, with a promoter; deprecated for owner-k3s.
+#
 # The cluster `owner`, taking over by itself although mirror cannot be fenced: DRBD 9's quorum keeps a lost Primary from writing,
 # and a promoter (owner/root/usr/local/sbin/promoter) moves the volume. Needs ERNSTFALL_DRBD9, as `quorum` does.
 lab: owner-takeover

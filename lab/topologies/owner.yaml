@@ -1,3 +1,5 @@
+# Kubernetes, with a pod that follows its DRBD volume.
+#
 # The owner's whole cluster: Kubernetes with its control plane on load, real DRBD on prod and mirror, and the service in a pod
 # on the DRBD volume. The pod follows the volume: promote mirror and mount it there to move the pod.
 # The nodes' files are in the `k3s` and `owner` folders. Set ERNSTFALL_DRBD9 for DRBD 9 with load as tiebreaker, and

@@ -1,4 +1,4 @@
-# Three nodes with names of their own, to practise on as if they were a real cluster.
+# Three nodes, to practise on as on a real cluster.
 lab: practice
 network: 10.77.0.0/24
 drbd: {resource: r0, primary: atlas, secondary: borg, protocol: C, size: 96MiB}

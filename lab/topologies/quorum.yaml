@@ -1,6 +1,8 @@
+# Like homelab, with DRBD 9 and a quorum.
+#
 # homelab with DRBD 9 and a quorum: load has no data, and its vote breaks the tie between prod and mirror.
 # Debian has no DRBD 9: ERNSTFALL_DRBD9 names a folder with drbd.ko and drbd_transport_tcp.ko, built for the kernel that
-# `ernstfall lab kernel` names. docs/explanation/failover.md says what was seen on it.
+# `ernstfall lab kernel` names. docs/reference/labs.md says what was seen on it.
 # A Primary without quorum gives its writers errors. To have them wait instead:
 #   sed 's/io-error/suspend-io/; s/^lab: .*/lab: quorum-suspend/' lab/topologies/quorum.yaml > suspend.yaml
 lab: quorum

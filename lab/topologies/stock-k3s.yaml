@@ -1,3 +1,5 @@
+# K3s as it comes, with a pod on real DRBD.
+#
 # The owner's cluster on K3s as it comes: a pod network, Service addresses, ServiceLB, and one pod each of Traefik and CoreDNS.
 # The service is behind an Ingress, with two claims on real DRBD. Nothing helps a failover, and the scheduler prefers the larger mirror.
 # Set ERNSTFALL_K3S for the real K3s instead of Kubernetes' own programs.

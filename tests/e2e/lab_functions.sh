@@ -3,6 +3,7 @@
 # the script's own.
 program=$(readlink -f "$1")
 shift
+unset ERNSTFALL_CLUSTER
 lab=$(basename "$0" _test.sh | tr _ -)-$$
 keep_lab= topology= output=
 top=$(cd "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)

@@ -26,7 +26,8 @@ class Program : public ::testing::Test {
     spec.argv.insert(spec.argv.end(), arguments.begin(), arguments.end());
     spec.working_folder = folder_.path().string();
     spec.extra_env = {{"HOME", folder_.path().string()},
-                      {"XDG_CACHE_HOME", (folder_.path() / "cache").string()}};
+                      {"XDG_CACHE_HOME", (folder_.path() / "cache").string()},
+                      {"ERNSTFALL_CLUSTER", default_cluster_}};
     spec.max_output_bytes = 16U << 20U;
     auto result = run_process(spec, Deadline::after(std::chrono::seconds(60)), {});
     EXPECT_TRUE(result) << to_string(result.error());
@@ -51,6 +52,7 @@ class Program : public ::testing::Test {
     return path;
   }
 
+  std::string default_cluster_;
   TempFolder folder_;
   TempFolder elsewhere_;
 };
