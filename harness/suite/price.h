@@ -1,5 +1,5 @@
 // price: what a run will cost the users of this cluster, from its settings and earlier runs. Pure.
-// The method is in docs/explanation/price.md.
+// The method is in docs/reference/price.md.
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

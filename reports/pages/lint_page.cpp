@@ -21,7 +21,7 @@ std::string forbidden_faults() {
   std::string text =
       "\n## Faults that a finding forbids\n\nA run refuses these, unless the finding is ignored. "
       "Where SBD or drbd-reactor may reset a node, a cut link or a hang counts as a restart. The "
-      "other rules forbid nothing, but [a run's own guards](../explanation/safety.md) refuse an "
+      "other rules forbid nothing, but [a run's own guards](guards.md) refuse an "
       "unhealthy cluster.\n\n| rule | forbids |\n|---|---|\n";
   for (const LintRule* rule : lint_rules())
     if (rule->forbids != Forbids::nothing)

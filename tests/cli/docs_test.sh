@@ -58,6 +58,7 @@ read_help() { # SUBCOMMAND...
 
 check_arguments() { # WORD...: what follows the program's name
   local command=ernstfall word previous=
+  [ "${1:-}" != help ] || shift
   for word; do
     case $word in
       -- | '|' | '>' | '&&' | ';' | [\'\"]*) break ;; # the rest is for another program
@@ -145,7 +146,7 @@ grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/pa
 [ "$(check_version 0.0.0 | wc -l)" -eq 3 ]
 
 {
-  for page in ./*.md tests/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
+  for page in ./*.md {tests,tests/sim,probes,harness/node_scripts}/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
   check_named_pages "$program" harness probes reports lab scenarios packaging quickstart
   check_every_command_is_listed docs/reference/cli.md
   check_version "$(sed -nE 's/^project\(ernstfall VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)"

@@ -107,7 +107,7 @@ const LintRule kK8sServiceRules[] = {
      .severity = LintSeverity::warning,
      .title = Msg::lint_k8s_blind,
      .why = Msg::lint_k8s_blind_why,
-     .source = "docs/explanation/failover.md",
+     .source = "docs/explanation/findings.md",
      .judge =
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))

@@ -1,7 +1,7 @@
 // footprint: which changes on the nodes a run may have caused. Pure.
 //
 // Those make it dirty; all others are somebody else's and become notes. In doubt a change is ours.
-// The rules are listed in docs/explanation/safety.md.
+// The rules are listed in docs/reference/guards.md.
 #pragma once
 
 #include <map>

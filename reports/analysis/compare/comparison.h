@@ -1,5 +1,5 @@
 // comparison: are the runs of a candidate worse than those of a baseline? The rules are in
-// docs/explanation/comparison.md, the formulas in statistics.h.
+// docs/reference/comparison.md, the formulas in statistics.h.
 //
 //   read_runs -> compare_runs -> render() (reports/render.h)
 //

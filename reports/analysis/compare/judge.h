@@ -1,5 +1,5 @@
 // judge: whether one measure of a comparison is worse, not worse, or not known. The rules are in
-// docs/explanation/comparison.md.
+// docs/reference/comparison.md.
 #pragma once
 
 #include <vector>

@@ -1,5 +1,5 @@
 // thresholds: does the candidate break at a milder level than the base? Two suites of
-// kind threshold; the rules are in docs/explanation/comparison.md.
+// kind threshold; the rules are in docs/reference/comparison.md.
 //
 // The true limit of a side lies between the last level that held and the first that failed, so the
 // shift has bounds and no estimate:

@@ -4,7 +4,7 @@
 // standardised Mann-Whitney statistic; the strongest is compared to a limit (Ross, Tasoulis and
 // Adams, Technometrics 2011). It goes by ranks alone: a service that is slow one night in twenty
 // raises no more false alarms than a steady one. The values themselves locate the change. How many
-// alarms it raises, and after how many nights it finds a change: docs/explanation/trend.md,
+// alarms it raises, and after how many nights it finds a change: docs/reference/comparison.md,
 // measured by bench_trend.
 #pragma once
 
