@@ -9,16 +9,28 @@ bring_lab_up
 at_exit() { [ -z "$output" ] || cp -r "$work"/{home.yaml,home/runs,*.log} "$output"; }
 
 send() { "$program" lab ssh "$1" --lab "$lab" -- install -D /dev/stdin "$3" <"$top/tests/e2e/containers/$2"; } # NODE FILE PATH
+# Images that each node made for itself would have different digests, which a rehearsal rejects.
+copy_images_to_mirror() {
+  local save=("$engine" save)
+  [ "$engine" = docker ] || save+=(--multi-image-archive)
+  "$program" lab ssh prod --lab "$lab" -- "${save[@]}" docker.io/lab/{cloud:{1,2,broken},store:1} |
+    "$program" lab ssh mirror --lab "$lab" -- "$engine" load --quiet >/dev/null
+}
 replace_apache() { # NODE
-  send "$1" make-images /root/make-images
-  plant "$1" "/root/make-images $engine && systemctl disable --now apache2"
+  if [ "$1" = prod ]; then
+    send prod make-images /root/make-images
+    plant prod "/root/make-images $engine"
+  else
+    check "mirror gets the images" copy_images_to_mirror
+  fi
+  plant "$1" 'systemctl disable --now apache2'
 }
 write_cluster_file() {
   plant prod 'systemctl add-wants multi-user.target cloud-primary.service srv-cloud.mount && sync'
   plant mirror sync
   check "the container serves" eventually 60 on_node prod 'curl -f http://localhost:9200/status.php' || exit 1
   check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" --user einstein --password-file "$files/password" || exit 1
-  check "finds the container" grep "containers: {engine: $engine, names: \[[a-z_]*cloud" "$cluster"
+  check "finds the container" grep "containers: {engine: $engine, names: \[.*cloud" "$cluster"
 }
 
 with_compose() {
@@ -31,6 +43,7 @@ with_compose() {
   done
   plant prod 'cd /opt/home && docker-compose up --detach'
   write_cluster_file
+  check "and its backend" grep 'names: .*home_store_1' "$cluster"
   check "check warns of the restart policy" grep -q 'home_cloud_1: restart=always' "$work/init.log"
 }
 
@@ -65,7 +78,7 @@ pulled_version() {
   local image=localhost:5000/cloud:2
   plant mirror "sed -i '/^auth:/,+3d' /etc/docker/registry/config.yml && systemctl restart docker-registry && docker tag lab/cloud:2 $image"
   check "only a registry has the new version" eventually 60 on_node mirror "docker push $image && docker rmi $image lab/cloud:2"
-  check "it may go ahead" has_verdict pass try-upgrade --image $image
+  check "it may go ahead" has_verdict pass try-upgrade --image $image --container home_cloud_1
   check "and is removed afterwards" not_seen mirror "docker image inspect $image"
 }
 broken_version() {

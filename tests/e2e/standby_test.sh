@@ -92,19 +92,19 @@ move_volume() { # FROM TO
 }
 stays_down() { ! eventually "$1" is_served; } # SECONDS
 
-# Each obstacle gets twice the time that the same start takes without it.
+# Each obstacle gets twice the time of the start just before it, and at least 30 s.
 moves_fail() {
-  local name began took_s
+  local name began wait_s
   [ $# -gt 0 ] || set -- "${obstacles[@]}"
   move_volume prod mirror
-  began=$SECONDS
   for name; do
+    began=$SECONDS
     check "mirror serves without an obstacle" eventually 180 is_served || break
-    took_s=${took_s:-$((SECONDS - began))}
+    wait_s=$((SECONDS - began > 15 ? 2 * (SECONDS - began) : 30))
     stop_pod
     "plant_$name"
     start_pod
-    check "and not with $name, for $((2 * took_s)) s" stays_down $((2 * took_s))
+    check "and not with $name, for $wait_s s" stays_down $wait_s
     stop_pod
     remove_planted
     start_pod
