@@ -10,6 +10,7 @@ refuse() { printf '%s\n' "${0##*/}: $*; see $0 --help" >&2; exit 64; }
 PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 
 . .ci/packages.sh
+. .ci/archive.sh
 
 # Its output is dropped, because `ernstfall lab up` repeats whatever failed, and prints every warning again.
 prepare_lab_meanwhile() { lab/prepare >/dev/null 2>&1 & }

@@ -1,5 +1,9 @@
 # dependencies: libraries by their Debian packages; `packages.txt` at the top names each one.
 find_package(Threads REQUIRED)
+if(ERNSTFALL_PORTABLE)
+  include(${CMAKE_SOURCE_DIR}/packaging/portable/dependencies.cmake)
+  return()
+endif()
 find_package(fmt 9 REQUIRED)                   # libfmt-dev
 find_package(nlohmann_json 3.11 REQUIRED)      # nlohmann-json3-dev
 find_package(tl-expected 1.0 REQUIRED)         # libexpected-dev

@@ -28,13 +28,15 @@ install(CODE "
   execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
     ${CMAKE_CURRENT_SOURCE_DIR}/installed-docs ${CMAKE_SOURCE_DIR}/docs ${made}/docs \"\${prefix}/${data}\")
   execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
-    ${CMAKE_CURRENT_SOURCE_DIR}/manual-pages $<TARGET_FILE:ernstfall> ${made}/man1)
-  execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
     ${CMAKE_CURRENT_SOURCE_DIR}/debian/changelog ${CMAKE_SOURCE_DIR}/CHANGELOG.md ${PROJECT_VERSION}
     \"${ERNSTFALL_PACKAGER}\" ${made}/docs/changelog.gz)")
 install(FILES ${made}/ernstfall-night@.service DESTINATION lib/systemd/system)
 install(DIRECTORY ${made}/docs/ DESTINATION ${CMAKE_INSTALL_DOCDIR})
-install(DIRECTORY ${made}/man1 DESTINATION ${CMAKE_INSTALL_MANDIR})
+if(NOT CMAKE_CROSSCOMPILING)
+  install(CODE "execute_process(COMMAND_ERROR_IS_FATAL ANY COMMAND
+    ${CMAKE_CURRENT_SOURCE_DIR}/manual-pages $<TARGET_FILE:ernstfall> ${made}/man1)")
+  install(DIRECTORY ${made}/man1 DESTINATION ${CMAKE_INSTALL_MANDIR})
+endif()
 # This link lets the program and the topologies refer to a page as docs/PAGE.
 file(MAKE_DIRECTORY ${made}/link)
 file(CREATE_LINK ../doc/ernstfall ${made}/link/docs SYMBOLIC)

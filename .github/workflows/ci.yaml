@@ -1,4 +1,4 @@
-# Tests every change, and attaches the packages of a tag to a draft release. The work is done by scripts that also run locally.
+# Tests every change, and attaches the packages and archives of a tag to a draft release. The work is done by scripts that also run locally.
 name: CI
 
 on:
@@ -66,8 +66,23 @@ jobs:
           name: package-${{ matrix.debian }}
           path: ernstfall_*.deb
 
+  archive:
+    if: github.ref_type == 'tag'
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    container: debian:12
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - run: ./quickstart --archive
+      - uses: actions/upload-artifact@v4
+        with:
+          name: package-archives
+          path: build/ernstfall-linux-*.tar.gz
+
   release:
-    needs: [test, package]
+    needs: [test, package, archive]
     runs-on: ubuntu-24.04
     permissions:
       contents: write
@@ -76,11 +91,11 @@ jobs:
         with:
           pattern: package-*
           merge-multiple: true
-      - name: Attach the packages to a draft release
+      - name: Attach the packages and archives to a draft release
         env:
           GH_TOKEN: ${{ github.token }}
           GH_REPO: ${{ github.repository }}
         run: |
-          sha256sum ernstfall_*.deb >SHA256SUMS
+          sha256sum ernstfall_*.deb ernstfall-linux-*.tar.gz >SHA256SUMS
           gh release create "$GITHUB_REF_NAME" --draft --verify-tag --title "Ernstfall ${GITHUB_REF_NAME#v}" --notes "" \
-            ernstfall_*.deb SHA256SUMS
+            ernstfall_*.deb ernstfall-linux-*.tar.gz SHA256SUMS

@@ -12,6 +12,7 @@
 #include "harness/core/files.h"
 #include "harness/core/text.h"
 #include "harness/core/units.h"
+#include "harness/http/system_ca.h"
 
 namespace ernstfall {
 namespace {
@@ -112,7 +113,9 @@ void HttpExchange::set_connection() {
   // every CA again for each connection.
   set(CURLOPT_CAPATH, static_cast<char*>(nullptr));
   if (request_.want_certificate) set(CURLOPT_CERTINFO, 1L);
-  if (!request_.ca_file.empty()) set(CURLOPT_CAINFO, request_.ca_file.c_str());
+  static const std::string kSystemCa = system_ca_file();
+  const std::string ca_file = request_.ca_file.empty() ? kSystemCa : std::string(request_.ca_file);
+  if (!ca_file.empty()) set(CURLOPT_CAINFO, ca_file.c_str());
   if (!request_.pinned_key.empty()) {
     // libcurl compares the key whether or not it verifies the rest, which such a certificate (of a
     // management controller, signed by itself, for another name) would not pass.

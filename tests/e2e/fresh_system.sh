@@ -13,7 +13,9 @@ enter_fresh_system() {
   local root=$1
   shift
   release=${release:-$(. /etc/os-release && echo "$VERSION_CODENAME")}
-  "$top/lab/debian-archive" "$release" "$release-updates" "$release-security" >"$work/sources.list"
+  local suites=("$release")
+  [ "$release" = unstable ] || suites+=("$release-updates" "$release-security")
+  "$top/lab/debian-archive" "${suites[@]}" >"$work/sources.list"
   "$top/lab/debian-archive" --settings >"$work/apt.conf"
   mmdebstrap --quiet --variant=apt --aptopt="$work/apt.conf" --include="$(printf 'mount,passwd,%s' "$(IFS=,; echo "$*")")" "$release" "$root" \
     "$work/sources.list" || return 1

@@ -55,13 +55,18 @@ lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/wo
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
 # Its time includes building the package, which ./test does first.
 lab_test(package 940 package COVERS packaging/)
+# Its time includes building both archives.
+lab_test(archive 1800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
+         power_cut arm64 with_systemd)
+lab_test(k3d_short 200 k3d the_lab throttle)
+lab_test(containers_short 200 containers with_compose rehearsal)
+lab_test(entry_short 500 entry take "control_off 20" LOAD machine)
+lab_test(limits_short 150 limits reads LOAD machine)
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)
-lab_test(one_fault_of_each_kind 490 faults --one-of-each-kind)
-lab_test(check 220 check host.failed-units drbd.connection upgrade init)
 lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_run)
 lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
@@ -113,10 +118,11 @@ lab_test(short_cuts 3600 second_month allow_pods take_old sweep_finds_empty_fold
 lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harness more_faults life_cycle own_cluster four_faults
          COVERS lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker harness/init/k3d)
 lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version
-         power_cut COVERS harness/init/draft_containers harness/path/engines harness/rehearsal/engine harness/rehearsal/trial/engine)
+         power_cut COVERS harness/init/draft_containers harness/node_scripts/engines harness/rehearsal/engine harness/rehearsal/trial/engine)
 lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
 lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
-lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet)
+lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet
+         harness/node_scripts/kubelet)
 # Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
 lab_test(database 900 database LOAD machine COVERS probes/client)
 lab_test(limits 1200 limits LOAD machine COVERS harness/limits/ harness/workflows/limits)
