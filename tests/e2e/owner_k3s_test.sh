@@ -65,7 +65,9 @@ from_mount_options() {
 
 proxy_is_watched() {
   check "check is content" eventually 60 ha_findings_are
-  plant prod 'systemctl stop flush-rules && nft "delete table ip flush_proxy; delete table inet flush_proxy" && ss -K sport = 19200'
+  # The restart ends the connections that Traefik keeps, which would go on through the proxy.
+  plant prod 'systemctl restart flush-proxy && systemctl stop flush-rules &&
+    nft "delete table ip flush_proxy; delete table inet flush_proxy"'
   check "it finds users who get past the proxy" eventually 120 ha_findings_are ha.stopped ha.flush-proxy
   plant prod 'systemctl start flush-rules && nft delete table ip flush_proxy'
   check "rules that are deleted come back, even right after the start" eventually 30 has_flush_proxy
