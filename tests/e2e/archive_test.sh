@@ -60,7 +60,8 @@ bare_system() { # SUITE
     says certificate "$unpacked init $nodes $service --output untrusted.yaml"
   # This is Fedora's place, which Debian's libraries would not know.
   install -D "$files/ca.pem" "$root/etc/pki/ca-trust/extracted/pem/tls-ca-bundle.pem"
-  check "init" says 'errors: 0' "$unpacked init $nodes $service --output home.yaml --power ./power"
+  check "init" says 'errors: 0' "$unpacked init $nodes $service --output home.yaml --power ./power" ||
+    exit 1
   check "with the system's names and CAs" test -z "$(grep -E '^ *(ca|resolve):' "$home/home.yaml")"
 }
 
