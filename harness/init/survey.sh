@@ -69,7 +69,8 @@ needs() {
 }
 # "srv-cloud.mount promote.service": the mount units that there are, each with the services that it starts.
 mounts() {
-  systemctl list-unit-files --type=mount --no-legend --plain | while read -r unit rest; do
+  # With --type in place of the pattern, systemd would first work out the state of every unit.
+  systemctl list-unit-files --no-legend --plain '*.mount' | while read -r unit rest; do
     echo "$unit $(systemctl show -p Requires --value "$unit" | tr ' ' '\n' | grep '[.]service$' | tr '\n' ' ')"
   done
 }
