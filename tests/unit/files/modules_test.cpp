@@ -100,7 +100,8 @@ TEST(Modules, ScriptsSourceOnlyWhatLiesBelowThem) {
   for (const char* planted : {"harness/path/new.sh", "harness/node_scripts/new.sh"})
     EXPECT_THAT(sourced_against_layers(modules, planted, "#!/bin/sh\n. ../lint/host.sh\n"),
                 testing::ElementsAre("harness/lint/host.sh"));
-  for (const fs::path file : fs::recursive_directory_iterator("harness")) {
+  for (const auto& entry : fs::recursive_directory_iterator("harness")) {
+    const fs::path& file = entry.path();
     if (file.extension() != ".sh") continue;
     EXPECT_THAT(sourced_against_layers(modules, file, read_file(file).value()), testing::IsEmpty())
         << file;
