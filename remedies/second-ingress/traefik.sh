@@ -7,6 +7,7 @@
 
 own_config=$manifests/traefik-second-ingress.yaml
 names_address=--providers.kubernetesingress.ingressendpoint.ip=$service_address
+address_pattern="--providers.kubernetesingress.ingressendpoint.(publishedservice=[^\"]*|ip=$service_address)"
 is_traefik=app.kubernetes.io/name=traefik
 
 find_member() { # NODE ADDRESS: its line of list_nodes
@@ -176,8 +177,12 @@ with_host_ports() { # prints the container's ports that the Service has, as a pa
 }
 with_argument() { # NEW: prints Traefik's arguments, with this one for the address in each Ingress
   arguments=$(field_of "$workload" '{.spec.template.spec.containers[0].args}')
-  printf '%s\n' "${arguments:-[]}" |
-    sed -E "s#--providers.kubernetesingress.ingressendpoint.(publishedservice=[^\"]*|ip=$service_address)#$1#I"
+  printf '%s\n' "${arguments:-[]}" | sed -E "s#$address_pattern#$1#I"
+}
+# The owner's argument may name another Service than Traefik's own.
+keep_address_argument() {
+  [ ! -e "$kept/address-argument" ] || return 0
+  with_argument '&' | sed -nE "s#.*($address_pattern).*#\\1#Ip" >"$kept/address-argument"
 }
 patch_objects() {
   pod=/spec/template/spec
@@ -189,6 +194,7 @@ patch_objects() {
   tolerations=$(field_of "$workload" '{.spec.template.spec.tolerations}' |
     sed -E 's/^\[//; s/\]$//; s#\{[^}]*node.kubernetes.io/(unreachable|not-ready)[^}]*\},?##g; s/,$//')
   ports=$(with_host_ports)
+  keep_address_argument
   arguments=$(with_argument "$names_address")
   ! is_renewal || keep_rollback arguments "$workload" $pod/containers/0/args
   api --namespace "$home" patch "$workload" --type json --patch '['"${replicas:+{\"op\": \"add\", \"path\": \"$replicas\", \"value\": 2\},}"'
@@ -232,11 +238,13 @@ undo() {
     in_system delete --ignore-not-found helmchartconfigs.helm.cattle.io/traefik addons.k3s.cattle.io/traefik-second-ingress
   elif [ -s "$kept/workload" ]; then
     find_traefik
-    arguments=$(with_argument "--providers.kubernetesingress.ingressendpoint.publishedservice=$home/${service#*/}")
+    original=--providers.kubernetesingress.ingressendpoint.publishedservice=$home/${service#*/}
+    [ ! -s "$kept/address-argument" ] || original=$(cat "$kept/address-argument")
+    arguments=$(with_argument "$original")
     api --namespace "$home" patch "$workload" --type json --patch "$(sed 's/]$/,/' "$kept/workload")"'
       {"op": "add", "path": "/spec/template/spec/containers/0/args", "value": '"$arguments"'}]'
     [ ! -s "$kept/service" ] || api --namespace "$home" patch "$service" --type json --patch-file "$kept/service"
     within 420 api --namespace "$home" rollout status "$workload" --timeout=15s >/dev/null
-    rm -f "$kept/arguments" "$kept/workload" "$kept/service"
+    rm -f "$kept/address-argument" "$kept/arguments" "$kept/workload" "$kept/service"
   fi
 }
