@@ -88,8 +88,10 @@ echo '== drbd-version'
 echo '== failed-units'
 if [ "$depth" = health ]; then active=; else active=active; echo '== units'; fi
 echo '== unit-list'
+# The unit of a night that runs on this node is no leftover, whether it is running or has failed.
 systemctl list-units --all --plain --no-legend --no-pager 2>/dev/null |
-  awk -v active="$active" '$3 == "failed" || $1 ~ /^ernstfall-/ && $1 !~ /^ernstfall-night@/ || ($3 == active || active != "" && $3 == "activating") && $1 ~ /\.(service|mount)$/ {print $1, $2, $3, $4}'
+  grep -v '^ernstfall-night@' |
+  awk -v active="$active" '$3 == "failed" || $1 ~ /^ernstfall-/ || ($3 == active || active != "" && $3 == "activating") && $1 ~ /\.(service|mount)$/ {print $1, $2, $3, $4}'
 echo '== marks'
 # A fault's mark is eight hex digits. The runs and the timer of nights that begin on this node are nobody's leftovers.
 mark=$(printf '[0-9a-f]%.0s' 1 2 3 4 5 6 7 8)
