@@ -2,9 +2,9 @@
 #include "lab/programs.h"
 
 #include <algorithm>
-#include <cstdlib>
 #include <string>
 
+#include "harness/core/environment.h"
 #include "lab/bmc.h"
 #include "lab/store.h"
 
@@ -79,17 +79,13 @@ Status check_lent_ids(const std::string& user, const std::string& subuid,
 namespace {
 
 fs::path named_program(const ForeignProgram& program, const fs::path& named) {
-  const char* said = std::getenv(std::string(program.variable).c_str());
-  return named.empty() && said != nullptr ? fs::path(said) : named;
+  return named.empty() ? fs::path(environment_value(std::string(program.variable))) : named;
 }
 
 }  // namespace
 
 GivenPrograms programs_in_environment() {
-  const auto named = [](const char* variable) {
-    const char* value = std::getenv(variable);
-    return value != nullptr && *value != '\0';
-  };
+  const auto named = [](const char* variable) { return !environment_value(variable).empty(); };
   return {named("ERNSTFALL_DRBD9"), named("ERNSTFALL_OPENCLOUD")};
 }
 

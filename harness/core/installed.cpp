@@ -7,6 +7,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "harness/core/environment.h"
 #include "harness/core/files.h"
 #include "harness/core/lists.h"
 #include "harness/core/text.h"
@@ -61,8 +62,7 @@ std::string page_path(std::string_view page) {
 }  // namespace
 
 fs::path data_folder() {
-  if (const char* data = std::getenv("ERNSTFALL_DATA"); data != nullptr && *data != '\0')
-    return data;
+  if (std::string data = environment_value("ERNSTFALL_DATA"); !data.empty()) return data;
   std::error_code ec;
   const fs::path installed = own_program().parent_path().parent_path() / "share/ernstfall";
   return fs::is_directory(installed, ec) ? installed : fs::path(source_folder());

@@ -1,14 +1,14 @@
 // system_ca: looks at run time, because libcurl knows only the system that built it.
 #include "harness/http/system_ca.h"
 
-#include <cstdlib>
 #include <filesystem>
+
+#include "harness/core/environment.h"
 
 namespace ernstfall {
 
 std::string system_ca_file() {
-  if (const char* named = std::getenv("SSL_CERT_FILE"); named != nullptr && *named != '\0')
-    return named;
+  if (std::string named = environment_value("SSL_CERT_FILE"); !named.empty()) return named;
   std::error_code ec;
   for (const char* bundle : {
            "/etc/ssl/certs/ca-certificates.crt",                 // Debian, Ubuntu, Arch

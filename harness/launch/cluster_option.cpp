@@ -1,8 +1,7 @@
 // cluster_option: loads the cluster that a subcommand works on.
 #include "harness/launch/cluster_option.h"
 
-#include <cstdlib>
-
+#include "harness/core/environment.h"
 #include "harness/core/files.h"
 #include "harness/core/units.h"
 #include "harness/launch/signals.h"
@@ -17,8 +16,8 @@ Status enter_namespace_of(const Cluster& cluster) {
 }
 
 void default_to_environment(ClusterOption& option) {
-  const char* file = std::getenv("ERNSTFALL_CLUSTER");
-  if (!option.file.empty() || !option.lab.empty() || file == nullptr || *file == '\0') return;
+  const std::string file = environment_value("ERNSTFALL_CLUSTER");
+  if (!option.file.empty() || !option.lab.empty() || file.empty()) return;
   option.file = file;
   option.from_environment = true;
   fmt::print(stderr, "using {} from ERNSTFALL_CLUSTER\n", file);

@@ -6,6 +6,8 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "harness/core/environment.h"
+
 namespace ernstfall {
 
 bool smart_terminal(int fd) {
@@ -14,8 +16,7 @@ bool smart_terminal(int fd) {
 }
 
 bool colour_wanted() {
-  const char* no_color = std::getenv("NO_COLOR");
-  return no_color == nullptr || *no_color == '\0';
+  return environment_value("NO_COLOR").empty();
 }
 
 bool colour_on_stdout() {
