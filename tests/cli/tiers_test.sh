@@ -97,3 +97,17 @@ did_not_say earlier
 behave three 'echo again >>code/a.cpp'
 runs three 1 --resume
 said 'three does not count'
+
+# After a mend, a longer test is repeated only if it has not passed, or covers the change.
+behave three true
+export ERNSTFALL_AFTER_MEND=yes
+runs "one three two" 0 --resume
+echo mended >>code/b.cpp
+runs "one two" 0 --resume
+said '^failed earlier: three'
+said '^3 passed'
+runs "" 0 --resume
+rm code/a_new.cpp
+runs "one three two" 0 --resume
+echo '# mended' >>act
+runs "one three two" 0 --resume
