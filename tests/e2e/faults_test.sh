@@ -1,15 +1,12 @@
 #!/usr/bin/env bash
 # faults_test: every fault of faults.tsv on a real lab: applied, confirmed, seen by an independent command,
 # undone, nothing left; some of them in one run, one after the other.
-# usage: faults_test PROGRAM [--lab NAME] [--faults FILE] [--one-of-each-kind | FAULT...]
+# usage: faults_test PROGRAM [--lab NAME] [--faults FILE] [FAULT...]
 #   --lab     a lab that is up, and is left up
 #   --faults  another table than faults.tsv
-#   --one-of-each-kind  only the table's first part
 #   FAULT     only these faults of the table
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
-first_part=
-if [ "${1:-}" = --one-of-each-kind ]; then first_part=yes; shift; fi
 only=" $* "
 
 # Some lines of faults.tsv in one run. While a fault holds, its observer has to see it; before and after, not to see it.
@@ -116,7 +113,6 @@ hold=60 # at most: it ends when the observer has seen it, however slow the machi
 try_all() {
   local fault node with observer command chosen=() i=0
   while IFS=$'\t' read -r fault node with observer command <&4; do
-    case $fault in '# ---- The others'*) [ -z "$first_part" ] || break ;; esac
     case $fault in '' | '#'*) continue ;; esac
     [ "$only" = "  " ] || [[ $only == *" $fault "* ]] || continue
     faults[i]=$fault nodes[i]=$node parameters[i]=$with observers[i]=$observer commands[i]=$command

@@ -68,6 +68,7 @@ lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)
 lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_run)
+lab_test(unstable_build 1300 unstable_build LOAD machine)
 lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
 lab_test(lived_in_lab 110 lived_in_lab LOAD machine COVERS lab/life/ lab/lines/ lab/topology_life)
