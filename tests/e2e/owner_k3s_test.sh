@@ -3,7 +3,7 @@
 # usage: owner_k3s_test PROGRAM [--lab NAME --output FOLDER] CASE...     FOLDER keeps the cluster file, the plan and the runs
 #   "take REMEDY..."  "roll_back REMEDY..."  take_all  from_mount_options
 #   "upload_times LABEL [video]"  "flush_is_cheap LABEL LABEL"  with_and_without_flush
-#   "cuts COUNT lose_nothing|lose_some"  proxy_is_watched
+#   "cuts COUNT lose_nothing|lose_some"  proxy_is_watched  "good_nights COUNT"
 #   "as_it_is FAULT..."  "by_itself FAULT..."     with the faults of scenario_of()
 # It runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD, ERNSTFALL_DRBD9 and ERNSTFALL_DRBD_REACTOR name, and stand-ins otherwise.
 set -uo pipefail
@@ -11,6 +11,7 @@ set -uo pipefail
 . "$top/tests/e2e/taking_steps.sh"
 . "$top/tests/e2e/owner_k3s/uploads.sh"
 . "$top/tests/e2e/owner_k3s/small_machine.sh"
+. "$top/tests/e2e/standby/nights.sh"
 need_kubernetes
 case " $* " in
   *" by_itself "*) [ -n "${ERNSTFALL_DRBD_REACTOR:-}" ] || { say "skipped: set ERNSTFALL_DRBD9 and ERNSTFALL_DRBD_REACTOR"; exit 77; } ;;
@@ -19,8 +20,9 @@ first_on_the_processors
 topology=owner-k3s
 bring_lab_up
 output=${output:-$work}
-cluster=$output/cluster.yaml steps=$output/plan/files result=$output/runs/latest/result.json
-[ -e "$cluster" ] || cp "$files/cluster.yaml" "$cluster"
+cluster=$output/cluster.yaml steps=$output/plan/files runs=$output/runs
+result=$runs/latest/result.json
+[ -e "$cluster" ] || sed '$a nights: {faults: never}' "$files/cluster.yaml" >"$cluster"
 address=10.78.0.10 plan_options=()
 # Apache has no TUS.
 export WAYS='put move'

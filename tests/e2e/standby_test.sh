@@ -7,6 +7,7 @@
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/as_owner.sh"
+. "$top/tests/e2e/standby/nights.sh"
 . "$top/tests/e2e/standby/obstacles.sh"
 . "$top/tests/e2e/standby/database.sh"
 need_kubernetes
@@ -41,24 +42,6 @@ prepare_lab() {
   check "users are served" eventually 120 is_served && write_cluster_file
 }
 
-answers() { # STATUS PATTERN COMMAND...: on its first screen
-  local log=$output/$3-$EPOCHSECONDS
-  ernstfall "${@:3}" --cluster "$cluster" --runs "$runs" --yes >"$log.txt" 2>"$log.log"
-  [ $? = "$1" ] && head -n 24 "$log.txt" | tr -s '\n ' ' ' | grep -qE -- "$2" && return
-  tail -n 40 "$log.log" "$log.txt" >&3
-  return 1
-}
-nothing_is_left() {
-  on_node load 'kubectl get pods,netpol,priorityclass -A >/tmp/all && ! grep ernstfall /tmp/all' &&
-    not_seen mirror 'pgrep -f "listen[.]pl"'
-}
-night_says() { # STATUS PATTERN
-  check "the night says: $2" answers "$1" "$2" night || return
-  check "users notice nothing" json_has "$result" '.rto.outage_observed == false' .rto
-  check "and nothing is left" nothing_is_left
-}
-
-good_nights() { for _ in $(seq "$1"); do night_says 0 'GOOD.*reached from the ingress'; done; }
 harmless() {
   local name
   for name; do

@@ -11,7 +11,7 @@ in_clone() { inside bash -lc "set -eo pipefail; cd /ernstfall; . .ci/setup.sh; $
 
 check "a bare Debian unstable" enter_fresh_system "$root" ca-certificates || exit 1
 git clone --quiet "file://$top" "$root/ernstfall"
-check "it has the packages" in_clone 'install_packages build' || exit 1
+check "it has the packages" in_clone 'install_packages build >apt.log 2>&1' || exit 1
 say "$(inside g++ --version | head -n 1)"
 check "the source builds without a warning" in_clone \
   'configure quick -DCMAKE_CXX_COMPILER=g++ -DERNSTFALL_WERROR=ON; build quick ernstfall' || exit 1
