@@ -106,6 +106,7 @@ lab_test(standby_database 1500 standby with_database database_rehearsal database
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
+lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
          turned_power_cut second_night failback split_brain behind cut_off
          COVERS harness/lint/situation harness/lint/promotion harness/scenario/directions)

@@ -3,7 +3,7 @@
 # usage: owner_k3s_test PROGRAM [--lab NAME --output FOLDER] CASE...     FOLDER keeps the cluster file, the plan and the runs
 #   "take REMEDY..."  "roll_back REMEDY..."  take_all  from_mount_options
 #   "upload_times LABEL [video]"  "flush_is_cheap LABEL LABEL"  with_and_without_flush
-#   "cuts COUNT lose_nothing|lose_some"  proxy_is_watched  "good_nights COUNT"
+#   "cuts COUNT lose_nothing|lose_some"  proxy_is_watched  "nights COUNT"
 #   "as_it_is FAULT..."  "by_itself FAULT..."     with the faults of scenario_of()
 # It runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD, ERNSTFALL_DRBD9 and ERNSTFALL_DRBD_REACTOR name, and stand-ins otherwise.
 set -uo pipefail
@@ -29,10 +29,24 @@ export WAYS='put move'
 user=einstein
 ! on_node prod 'test -x /usr/local/bin/opencloud' || user=admin WAYS='put tus move'
 
-# Real nodes share no processor. Here a node that boots would take half of that of the node which stands in for it.
-for stand_in in $("$program" lab status --lab "$lab" --json | jq '.nodes[] | select(.name == "mirror" or .name == "dash") | .pid'); do
-  echo -10 2>/dev/null >"/proc/$stand_in/autogroup"
-done
+# Real nodes share no processor. Here two do, so the one that serves users gets most of it.
+favour() { # NODE...
+  local name pid niceness
+  "$program" lab status --lab "$lab" --json | jq -r '.nodes[] | "\(.name) \(.pid)"' |
+    while read -r name pid; do
+      niceness=-5
+      [[ " $* " != *" $name "* ]] || niceness=-10
+      echo $niceness 2>/dev/null >"/proc/$pid/autogroup"
+    done
+}
+favour mirror dash
+
+nights() { # COUNT
+  leave_search_out || return
+  favour prod load
+  good_nights "$1"
+  favour mirror dash
+}
 
 has_promoter() { on_node mirror 'systemctl is-enabled drbd-reactor'; }
 entry_address() { if grep -qF $address "$cluster"; then echo $address; else echo 10.77.0.13; fi; }
