@@ -24,15 +24,18 @@ missing_packages() { # lines of packages.txt on its standard input
 }
 
 install_packages() { # SECTION...
-  local wanted missing as=() began=$SECONDS
+  local wanted missing planned as=() began=$SECONDS
   wanted=$(wanted_packages "$@")
   if ! command -v apt-get >/dev/null; then
     say "neither Debian nor Ubuntu: install your equivalents of these packages: $(paste -sd, <<<"$wanted" | sed 's/,/, /g')"
     return
   fi
   missing=$(missing_packages <<<"$wanted" | paste -sd, | sed 's/,/, /g')
+  [ -n "$missing" ] || return 0
   # A missing name may be provided by another package, which only apt knows.
-  [ -n "$missing" ] && { ! apt-get satisfy -qq -s "$missing" >/dev/null 2>&1 || apt-get satisfy -qq -s "$missing" | grep -q '^Inst'; } || return 0
+  if planned=$(apt-get satisfy -qq -s "$missing" 2>&1); then
+    grep -q '^Inst' <<<"$planned" || return 0
+  fi
   [ "$(id -u)" -eq 0 ] || { command -v sudo >/dev/null || die "packages are missing; as root: apt satisfy \"$missing\""; as=(sudo); }
   say "installing: $missing"
   "${as[@]}" apt-get update -qq >&2 || die "apt-get update failed"
