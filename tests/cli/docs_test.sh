@@ -51,6 +51,7 @@ declare -A flags_of subcommands_of
 read_help() { # SUBCOMMAND...
   local command="ernstfall${*:+ $*}" help name
   help=$("$program" "$@" --help)
+  sed -n '/^Example:/{n;s/.*/`&`/p}' <<<"$help" >>"$work/examples.md"
   flags_of[$command]=$(matches -oE '^ {1,8}(-[a-z], *)?--[^ ]+' <<<"$help" | matches -oE -- '--[a-z0-9-]+' | tr '\n' ' ')
   subcommands_of[$command]=$(sed -n '/^\(Subcommands\|Commands .*\):$/I,/^$/s/^  \([a-z][a-z-]*\).*/\1/p' <<<"$help")
   for name in ${subcommands_of[$command]}; do read_help "$@" "$name"; done
@@ -148,6 +149,8 @@ grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/pa
 {
   for page in ./*.md {tests,tests/sim,probes,harness/node_scripts}/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
   check_named_pages "$program" harness probes reports lab scenarios packaging quickstart
+  grep -q 'lab power' "$work/examples.md" || echo "--help: its examples were not found"
+  check_commands "$work/examples.md" | sed 's/^/--help: /'
   check_every_command_is_listed docs/reference/cli.md
   check_version "$(sed -nE 's/^project\(ernstfall VERSION ([0-9.]+).*/\1/p' CMakeLists.txt)"
 } | tee "$work/problems" >&2

@@ -59,7 +59,7 @@ lab_test(package 940 package COVERS packaging/)
 lab_test(archive 1800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
          power_cut arm64 with_systemd)
 lab_test(k3d_short 200 k3d the_lab throttle)
-lab_test(containers_short 200 containers with_compose rehearsal)
+lab_test(containers_short 300 containers with_compose rehearsal pulled_version)
 lab_test(entry_short 500 entry take "control_off 20" LOAD machine)
 lab_test(limits_short 150 limits reads LOAD machine)
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
