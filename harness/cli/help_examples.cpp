@@ -46,7 +46,7 @@ constexpr auto kHelpExamples = std::to_array<HelpExample>({
     {"lab kernel", "--topology quorum"},
     {"lab down", "--lab practice --purge"},
     {"lab status", "--lab practice"},
-    {"lab list", "--json"},
+    {"lab list", ""},
     {"lab snapshot", "--lab practice"},
     {"lab reset", "--lab practice"},
     {"lab ssh", "prod -- drbdadm status"},
