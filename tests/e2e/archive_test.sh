@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # archive_test: the archives of `./quickstart --archive`, on systems with nothing but an SSH client.
 # usage: archive_test PROGRAM [--lab NAME] CASE...
-#   "bare_system SUITE", and after it: night  power_cut  arm64;  or: with_systemd
+#   "bare_system SUITE", and after it: night  power_cut  arm64  night_memory;  or: with_systemd
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/fresh_system.sh"
@@ -69,6 +69,26 @@ night() { check "a night" says '^GOOD' "$unpacked night --cluster home.yaml --ye
 power_cut() {
   check "a power cut" says '^VIOLATED' "$unpacked run kill-prod --cluster home.yaml --yes" &&
     check "finds the loss" json_has "$home/runs/latest/result.json" '.rpo.lost > 0' .why
+}
+
+# The sum covers the keeper and any ssh too, and counts shared pages once for each process.
+night_memory() {
+  local user night now_kib peak_kib=0
+  user=$(stat -c %u "$home")
+  sed -i 's/faults: *"\?never"\?/faults: nightly/' "$home/home.yaml"
+  mkdir "$home/scenarios"
+  cp "$top"/scenarios/{rehearsal,kill-prod,throttle-home-link}.yaml "$home/scenarios/"
+  says '^VIOLATED +kill-prod' "$unpacked night --cluster home.yaml --yes" &
+  night=$!
+  while kill -0 $night 2>/dev/null; do
+    now_kib=$(ps -u "$user" -o rss= | awk '{ sum += $1 } END { print sum + 0 }')
+    [ "$now_kib" -le "$peak_kib" ] || peak_kib=$now_kib
+    sleep 0.2
+  done
+  check "a night with faults" wait $night
+  say "$(grep -- '^-- ' "$work/said" | paste -sd ' ')"
+  check "needs $((peak_kib / 1024)) MiB, at most a tenth of 2 GB" \
+    test "$peak_kib" -gt 0 -a "$peak_kib" -lt 195000
 }
 
 arm64() {

@@ -143,3 +143,4 @@ foreach(case capacity "space video" "space photo" "memory video" "memory photo" 
 endforeach()
 lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real LOAD machine)
+lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine)
