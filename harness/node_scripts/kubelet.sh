@@ -60,3 +60,10 @@ tell_kubelet_limit() { # LEFT LIMIT UNIT
     echo "price leaves $1 $3; below $2 the kubelet would evict pods or delete images"
   fi
 }
+
+# For `confirm`, which it ends: below its limit, a kubelet may free a little before anybody looks.
+confirm_below_kubelet_limit() { # FREE LIMIT UNIT
+  [ "$1" -lt "$2" ] || return 1
+  echo "$1 $3 are free again, but the kubelet wants $2"
+  exit 0
+}

@@ -63,7 +63,9 @@ confirm() {
   know_level "$@"
   [ -e "$file" ] || no "$file is not there"
   free=$(space_free)
-  [ "$free" -le $((leave + slack)) ] || no "$free bytes are free, more than $leave"
+  [ "$free" -le $((leave + slack)) ] ||
+    confirm_below_kubelet_limit "$free" "$limit" bytes ||
+    no "$free bytes are free, more than $leave"
   if [ "$free" -ge 16777216 ]; then say "df: $free bytes available"; exit 0; fi
   why=$({ as_nobody dd if=/dev/zero bs=64k count=$((free / 65536 + 64)) conv=fsync \
     >"$file.probe"; } 2>&1)

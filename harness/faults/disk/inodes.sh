@@ -3,6 +3,8 @@
 . ./mount.sh
 . ../../node_scripts/kubelet.sh
 
+inode_limit() { kubelet_limit_on "$mount" inodes "$(stat -f -c %c "$mount")"; }
+
 # $1 mount; $2 inodes that shall be left
 ready() {
   mount_ready
@@ -13,7 +15,7 @@ ready() {
   [ "$free" -gt $(($2 + 8)) ] || no "$mount has $free inodes left already, and $2 shall be: it is left as it is"
   [ $((free - $2)) -le 1000000 ] || no "$((free - $2)) files would have to be made; at most 1000000 are"
   [ "$(space_free)" -gt $(((free - $2) * 64)) ] || no "$mount has not the space for the names of $((free - $2)) files"
-  tell_kubelet_limit "$2" "$(kubelet_limit_on "$mount" inodes "$(stat -f -c %c "$mount")")" inodes
+  tell_kubelet_limit "$2" "$(inode_limit)" inodes
 }
 
 # The loop asks again at its end, because others make and remove files meanwhile.
@@ -32,8 +34,11 @@ apply() {
 }
 
 confirm() {
+  [ -d "$mount/.ernstfall-$token" ] || no "$mount/.ernstfall-$token is not there"
   free=$(inodes_free)
-  [ "$free" -le $(($2 + 8)) ] || no "$free inodes are free, more than $2"
+  [ "$free" -le $(($2 + 8)) ] ||
+    confirm_below_kubelet_limit "$free" "$(inode_limit)" inodes ||
+    no "$free inodes are free, more than $2"
   if [ "$free" -ge 1000 ]; then say "statfs: $free inodes free"; exit 0; fi
   # One file more than there should be inodes for.
   why=$(perl -e 'my ($at, $n) = @ARGV;

@@ -32,6 +32,30 @@ TEST_F(NodeInUse, FillingNeverWritesALargeVolumeFullOfZeros) {
   EXPECT_TRUE(bench_.apply(fill).ok);
 }
 
+TEST_F(NodeInUse, AFillStillHoldsIfTheKubeletFreesLessThanItWants) {
+  bench_.tool(
+      "stat",
+      "case $1$3 in -f%a*) echo $(cat $W/free) 1 ;; -f%d) cat $W/free ;; *) echo 0 ;; esac");
+  bench_.tool("fallocate", R"(touch "$5"; echo 0 >$W/free)");
+  bench_.tool("mountpoint", "");
+  bench_.tool("perl", "echo 0 >$W/free");
+  bench_.tool("awk", R"(case $2 in what=*) cat $W/limit ;; *) /usr/bin/awk "$@" ;; esac)");
+  for (const char* fault : {"disk.fill", "disk.inodes"}) {
+    SCOPED_TRACE(fault);
+    const FaultPlan fill = plan(fault, "mount", bench_.path("bin"));
+    bench_.write("limit", "0\n");
+    bench_.write("free", "5000000");
+    ASSERT_TRUE(bench_.apply(fill).ok);
+    bench_.write("free", "5000000");
+    EXPECT_THAT(bench_.confirm(fill).err, ::testing::HasSubstr("are free, more than"));
+    bench_.write("limit", "400000000\n");
+    EXPECT_THAT(bench_.confirm(fill).out, ::testing::HasSubstr("the kubelet wants"));
+    bench_.write("free", "900000000");
+    EXPECT_FALSE(bench_.confirm(fill).ok);
+    ASSERT_TRUE(bench_.undo(fill).ok);
+  }
+}
+
 TEST_F(NodeInUse, WhatABackupHasFrozenIsNotThawed) {
   const FaultPlan freeze = plan("disk.freeze", "mount", bench_.path("bin"));
   bench_.tool("mountpoint", "");
