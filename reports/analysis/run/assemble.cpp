@@ -286,6 +286,23 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
   report.checks = own;
 }
 
+// A good rehearsal or trial must not be the only reason beside a verdict that is no pass.
+void add_other_causes(RunReport& report) {
+  const auto is_own = [](const CheckResult& check) {
+    return check.name == kRehearsal.name || check.name == kUpgradeTrial.name;
+  };
+  const bool own_passed = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
+    return is_own(check) && check.verdict == Verdict::pass;
+  });
+  for (const CheckResult& check : report.checks) {
+    if (is_own(check) || check.verdict == Verdict::pass) continue;
+    if (check.verdict != Verdict::fail && !own_passed) continue;
+    report.why = report.trial
+                     ? sentences(report.why, labelled(Msg::heading_also_found, check.message))
+                     : clauses(report.why, check.message);
+  }
+}
+
 // Nothing failed in a rehearsal, so it has no recovery and shows no class.
 void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts,
                      const DrbdTimeline& drbd) {
@@ -310,10 +327,7 @@ void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFac
     for (const RehearsalResult::Step& step : one.steps)
       if (!step.advice.empty()) add_once(report.next_steps, step.advice);
   }
-  for (const CheckResult& check : report.checks)
-    if (check.verdict == Verdict::fail && check.name != kRehearsal.name &&
-        check.name != kUpgradeTrial.name)
-      report.why = clauses(report.why, check.message);
+  add_other_causes(report);
 }
 
 void take_user_load(RunReport& report, const AssembleInput& input) {

@@ -119,6 +119,23 @@ mocks::SyntheticRun without_quorum(bool attended) {
   return run;
 }
 
+TEST(Assemble, AGoodRehearsalNamesWhatKeepsItFromPassing) {
+  mocks::SyntheticRun run = mocks::kill_prod();
+  run.scenario.faults.at(0).fault = "drbd.rehearse";
+  run.scenario.checks = {"rehearsal"};
+  mocks::HistoryBuilder out;
+  out.source(std::string(kinds::kMountsSource), "prod");
+  out.run_event(1, kinds::kFaultConfirmed, R"({"fault": "drbd.rehearse", "node": "mirror"})");
+  for (const std::string step : {"generation", "copy", "mount", "service", "files", "fsck"})
+    out.run_event(2, kinds::kRehearsalStep,
+                  R"({"node": "mirror", "verdict": "pass", "step": ")" + step + "\"}");
+  run.history = out.finish();
+  const RunReport report = assemble({run.history, run.cluster, run.scenario, 71, false, "", {}});
+  EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
+  EXPECT_THAT(report.why.english(),
+              testing::ContainsRegex("had the data to take over.*mounts on prod were not seen"));
+}
+
 TEST(Assemble, DoesNotAdviseAManagerWhereOneRuns) {
   const auto advice = [](bool attended, const std::string& unit) {
     const mocks::SyntheticRun run = mocks::kill_prod({.attended = attended});
