@@ -18,7 +18,8 @@ keeps_logs() { grep -q 'its run folders and logs are in' "$work/said"; }
 wrong() { echo "FAILED: $1: $(tail -n 3 "$work/said")"; status=1; }
 for script in "$top"/tests/e2e/*_test.sh; do
   case ${script##*/} in
-    fresh_system_* | libvirt_* | no_servers_* | package_*) continue ;; # these begin by making a whole system of their own
+    # These begin by making a whole system of their own.
+    fresh_system_* | libvirt_* | no_servers_* | package_* | unstable_build_*) continue ;;
     rehearsal_*) set -- healthy ;;
     trial_*) set -- units loses_files ;;
     containers_*) set -- with_compose ;;
