@@ -4,16 +4,21 @@
 
 log() { if in_docker; then say "$*" >>/run/ernstfall.log; else logger -t ernstfall "$*"; fi; }
 # The process counts seconds since the last heartbeat, a file in memory that a full disk cannot hold up. It ends with $keep.
+# It tells its number from within its own session: until then, it would end with our process group.
 start_countdown() { # SECONDS
   # shellcheck disable=SC2016 # its own arguments
-  setsid sh -c 'left=$3
+  countdown=$(setsid sh -c 'echo $$
+    exec >/dev/null
+    left=$3
     while [ -e "$1/fire" ] && [ "$left" -gt 0 ]; do
       sleep 1
       if [ -e "$2" ]; then rm -f "$2"; left=$3; else left=$((left - 1)); fi
     done
     rm -f "$1/countdown" "$2"
-    while [ -e "$1/fire" ] && ! sh "$1/fire"; do sleep 5; done' sh "$keep" "/run/$mark.beat" "$1" </dev/null >/dev/null 2>&1 &
-  say $! >"$keep/countdown" || no "$keep/countdown cannot be written"
+    while [ -e "$1/fire" ] && ! sh "$1/fire"; do sleep 5; done
+  ' sh "$keep" "/run/$mark.beat" "$1" </dev/null 2>/dev/null &)
+  [ -n "$countdown" ] || no "the dead-man's countdown did not start"
+  say "$countdown" >"$keep/countdown" || no "$keep/countdown cannot be written"
 }
 
 prepare() {

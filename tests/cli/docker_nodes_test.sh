@@ -26,6 +26,10 @@ hold() {
   harness=$!
   check "$1 holds" eventually 60 grep -q ' s  hold ' held || cat held
 }
+replace_setsid() { # SHELL-TEXT
+  inside a 'mountpoint /usr/local/sbin || mount -t tmpfs tmpfs /usr/local/sbin'
+  printf '#!/bin/sh\n%s\n' "$1" | inside a 'install /dev/stdin /usr/local/sbin/setsid'
+}
 # shellcheck disable=SC2016 # the node's shell
 is_frozen() { inside a 'grep "^State:.T" /proc/$(cat /run/workload)/status'; }
 
@@ -52,6 +56,13 @@ done
 for mount in / /mnt /run; do check "$mount is not filled" inject 64 "the host's disk" disk.fill --with mount=$mount --dry-run; done
 check "a bounded volume is" inject 0 undone disk.fill --with mount=/srv --with to=100%
 check "a throttle" inject 0 undone net.throttle --with rate=2Mbit --with from=b
+# The client's process group is killed after each command, and a busy node may not have left it yet.
+replace_setsid "sleep 2; exec $(command -v setsid) \"\$@\""
+check "a dead-man that starts slowly stays" inject 0 undone net.partition --with from=b
+replace_setsid 'exit 1'
+check "one that cannot start keeps the fault off" \
+  inject 2 'countdown did not start' net.partition --with from=b
+inside a 'umount /usr/local/sbin'
 check "a kill" inject 0 undone node.power-off
 
 hold node.freeze
