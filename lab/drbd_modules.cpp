@@ -1,10 +1,10 @@
 // drbd_modules: finds the modules, checks them against the kernel, and adds them to it.
 #include "lab/drbd_modules.h"
 
-#include <cstdlib>
 #include <filesystem>
 #include <set>
 
+#include "harness/core/environment.h"
 #include "lab/machines/choose.h"
 #include "lab/store.h"
 
@@ -16,10 +16,8 @@ constexpr const char* kVariable = "ERNSTFALL_DRBD9";
 
 Status find_drbd_modules(Topology& topology) {
   if (!topology.drbd_nine || brings_kernel(topology)) return {};
-  const char* const variable = std::getenv(kVariable);
-  const std::string folder = !topology.drbd_modules.empty() ? topology.drbd_modules
-                             : variable != nullptr          ? variable
-                                                            : "";
+  const std::string folder =
+      topology.drbd_modules.empty() ? environment_value(kVariable) : topology.drbd_modules;
   if (folder.empty())
     return fail(Errc::usage,
                 "lab {} wants DRBD 9, and Debian's kernels have 8.4. Set {} to a folder with "

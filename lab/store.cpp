@@ -19,14 +19,6 @@ namespace ernstfall {
 namespace fs = std::filesystem;
 using nlohmann::json;
 
-Result<fs::path> cache_folder() {
-  const char* cache = std::getenv("XDG_CACHE_HOME");
-  if (cache != nullptr && *cache == '/') return fs::path(cache) / "ernstfall";
-  const char* home = std::getenv("HOME");
-  if (home != nullptr && *home == '/') return fs::path(home) / ".cache" / "ernstfall";
-  return fail(Errc::usage, "neither XDG_CACHE_HOME nor HOME is set to an absolute path");
-}
-
 std::string lab_command(std::string_view words, const std::string& lab) {
   return fmt::format("ernstfall lab {}{}", words,
                      lab == "homelab" ? "" : " --lab " + shell_quote_word(lab));

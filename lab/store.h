@@ -19,8 +19,6 @@
 
 namespace ernstfall {
 
-Result<std::filesystem::path> cache_folder();  // .../ernstfall
-
 // "ernstfall lab up --lab failover", for a message; the default lab needs no name.
 std::string lab_command(std::string_view words, const std::string& lab);
 

@@ -68,6 +68,14 @@ fs::path data_folder() {
   return fs::is_directory(installed, ec) ? installed : fs::path(source_folder());
 }
 
+Result<fs::path> cache_folder() {
+  if (const fs::path cache = environment_value("XDG_CACHE_HOME"); cache.is_absolute())
+    return cache / "ernstfall";
+  if (const fs::path home = environment_value("HOME"); home.is_absolute())
+    return home / ".cache" / "ernstfall";
+  return fail(Errc::usage, "neither XDG_CACHE_HOME nor HOME is set to an absolute path");
+}
+
 fs::path find_program_file(std::string_view name) {
   const char* path = std::getenv("PATH");
   std::string folders = path != nullptr ? path : "/usr/local/bin:/usr/bin:/bin";

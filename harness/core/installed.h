@@ -7,12 +7,17 @@
 #include <string_view>
 #include <vector>
 
+#include "harness/core/result.h"
+
 namespace ernstfall {
 
 // The folder of run-time files: $ERNSTFALL_DATA, else ../share/ernstfall relative to the program,
 // else the source tree. Its `docs` is the documentation.
 std::filesystem::path data_folder();
 std::string_view source_folder();  // where it was built
+
+// Our folder in the user's cache, which holds the labs and the clusters' locks.
+Result<std::filesystem::path> cache_folder();
 
 // The program `name`, where a shell finds it or where only root's shell looks; empty: nowhere.
 std::filesystem::path find_program_file(std::string_view name);

@@ -7,10 +7,10 @@
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdlib>
 #include <nlohmann/json.hpp>
 
 #include "harness/core/hash.h"
+#include "harness/core/installed.h"
 #include "harness/core/text.h"
 #include "harness/inject/journal.h"
 
@@ -59,16 +59,8 @@ fs::path run_lock_path(const fs::path& run_folder) {
 }
 
 Result<fs::path> cluster_lock_path(const Cluster& cluster, std::string_view what) {
-  const char* cache = std::getenv("XDG_CACHE_HOME");
-  const char* home = std::getenv("HOME");
-  fs::path base;
-  if (cache != nullptr && *cache == '/')
-    base = cache;
-  else if (home != nullptr && *home == '/')
-    base = fs::path(home) / ".cache";
-  else
-    return fail(Errc::usage, "neither XDG_CACHE_HOME nor HOME is set to an absolute path");
-  const fs::path folder = base / "ernstfall" / "locks";
+  ERNSTFALL_TRY(const fs::path cache, cache_folder());
+  const fs::path folder = cache / "locks";
   ERNSTFALL_CHECK(make_directories(folder));
   std::string file;
   for (const char c : cluster.name) file += c == '/' ? '_' : c;

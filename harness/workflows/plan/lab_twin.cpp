@@ -1,8 +1,8 @@
 // lab_twin: starts the lab of a plan, and runs the scripts of its steps there.
 #include <cmath>
-#include <cstdlib>
 
 #include "harness/cluster/pods_runbook.h"
+#include "harness/core/environment.h"
 #include "harness/core/hash.h"
 #include "harness/core/lists.h"
 #include "harness/inject/executor.h"
@@ -28,9 +28,9 @@ constexpr const char* kReactorVariable = "ERNSTFALL_DRBD_REACTOR";
 
 // Empty unless the environment variable names something that exists.
 fs::path supplied_by(const char* variable) {
-  const char* value = std::getenv(variable);
+  const fs::path path = environment_value(variable);
   std::error_code ec;
-  return value != nullptr && fs::exists(value, ec) ? value : fs::path();
+  return fs::exists(path, ec) ? path : fs::path();
 }
 
 // As a comment for the twin's topology: with another program the lab is made anew.
