@@ -13,13 +13,13 @@
 #include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
 #include "reports/analysis/path/cause.h"
-#include "reports/analysis/path/prediction.h"
 #include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/recovery/timeline.h"
 #include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/classify.h"
 #include "reports/analysis/run/first_alarm.h"
 #include "reports/analysis/run/past_ingress.h"
+#include "reports/analysis/run/rehearsals.h"
 #include "reports/analysis/run/run_report.h"
 #include "reports/analysis/run/storage_trouble.h"
 #include "reports/analysis/run/test_limits.h"
@@ -284,50 +284,6 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
                        ? Acceptance::State::holds
                        : Acceptance::State::worse;
   report.checks = own;
-}
-
-// A good rehearsal or trial must not be the only reason beside a verdict that is no pass.
-void add_other_causes(RunReport& report) {
-  const auto is_own = [](const CheckResult& check) {
-    return check.name == kRehearsal.name || check.name == kUpgradeTrial.name;
-  };
-  const bool own_passed = std::ranges::any_of(report.checks, [&](const CheckResult& check) {
-    return is_own(check) && check.verdict == Verdict::pass;
-  });
-  for (const CheckResult& check : report.checks) {
-    if (is_own(check) || check.verdict == Verdict::pass) continue;
-    if (check.verdict != Verdict::fail && !own_passed) continue;
-    report.why = report.trial
-                     ? sentences(report.why, labelled(Msg::heading_also_found, check.message))
-                     : clauses(report.why, check.message);
-  }
-}
-
-// Nothing failed in a rehearsal, so it has no recovery and shows no class.
-void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts,
-                     const DrbdTimeline& drbd) {
-  if (is_upgrade_trial(input.scenario))
-    report.trial = judge_trial(input.history, facts, input.scenario.faults.front());
-  else
-    report.rehearsals = judge_rehearsals(input.history, facts, drbd);
-  if (!report.is_rehearsal()) return;
-  if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
-  report.phases.clear();
-  report.predictions.clear();
-  drop_advice(report);
-  report.not_measured = {report.trial ? Msg::try_limits : Msg::reh_limits};
-  report.why = report.trial ? report.trial->summary : Text();
-  for (RehearsalResult& one : report.rehearsals) {
-    report.why = clauses(report.why, one.summary);
-    predict_failover(one, input);
-    if (one.predicted_by.id == Msg::reh_blocked) {
-      report.why = clauses(report.why, one.predicted_by);
-      add_once(report.next_steps, Text(Msg::reh_fix_path));
-    }
-    for (const RehearsalResult::Step& step : one.steps)
-      if (!step.advice.empty()) add_once(report.next_steps, step.advice);
-  }
-  add_other_causes(report);
 }
 
 void take_user_load(RunReport& report, const AssembleInput& input) {
