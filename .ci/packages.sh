@@ -12,13 +12,11 @@ wanted_packages() { # SECTION...: of packages.txt
 
 missing_packages() { # lines of packages.txt on its standard input
   local there line choice
-  there=" $(dpkg-query -W -f='${db:Status-Abbrev}${Package}=${Version} ' 2>/dev/null) "
+  there=" $(dpkg-query -W -f='${db:Status-Abbrev}${Package} ' 2>/dev/null) "
   while read -r line; do
-    while read -r choice; do
-      [[ $there =~ \ ii\ "${choice%% *}"=([^ ]+) ]] || continue
-      case $choice in *'>='*) dpkg --compare-versions "${BASH_REMATCH[1]}" ge "$(sed 's/.*>= *//; s/).*//' <<<"$choice")" || continue ;; esac
-      continue 2
-    done < <(tr '|' '\n' <<<"$line")
+    for choice in ${line//|/ }; do
+      [[ $there != *" ii $choice "* ]] || continue 2
+    done
     printf '%s\n' "$line"
   done
 }
