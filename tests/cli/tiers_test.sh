@@ -28,6 +28,10 @@ touch code/a.cpp code/b.cpp
 echo build >.gitignore
 commit() { git add -A && git -c user.name=test -c user.email=test@example.org commit -qm test; }
 git init -q && commit
+echo 'ernstfall_test(six release 1 COMMAND act six)' >>CMakeLists.txt
+ends_with 1 cmake -G Ninja -B build
+said 'six needs COVERS'
+git checkout -q CMakeLists.txt
 ends_with 0 cmake -G Ninja -B build
 
 chooses() { # TIER NAMES

@@ -11,6 +11,12 @@ set(with_storage --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/storage.yaml)
 set(rehearsal_code harness/rehearsal/ harness/faults/drbd/rehearse probes/checks/rehearsal tests/e2e/rehearsal)
 set(trial_code harness/rehearsal/trial/ harness/workflows/upgrade_trial probes/checks/upgrade_trial tests/e2e/trial/)
 set(plan_code harness/remedy/ harness/workflows/plan/ reports/analysis/plan/)
+set(k3d_code lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker
+             harness/init/k3d)
+set(containers_code harness/init/draft_containers harness/node_scripts/engines
+                    harness/rehearsal/engine harness/rehearsal/trial/engine)
+set(entry_code remedies/second-ingress/ lab/topologies/stock-k3s)
+set(limits_code harness/limits/ harness/workflows/limits)
 set(assess_code harness/workflows/assess reports/analysis/assess/)
 
 set(tier default)
@@ -57,11 +63,12 @@ lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.t
 lab_test(package 940 package COVERS packaging/)
 # Its time includes building both archives.
 lab_test(archive 1800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
-         power_cut arm64 with_systemd)
-lab_test(k3d_short 200 k3d the_lab throttle)
-lab_test(containers_short 300 containers with_compose rehearsal pulled_version)
-lab_test(entry_short 500 entry take "control_off 20" LOAD machine)
-lab_test(limits_short 150 limits reads LOAD machine)
+         power_cut arm64 with_systemd COVERS packaging/portable/ .ci/archive.sh)
+lab_test(k3d_short 200 k3d the_lab throttle COVERS ${k3d_code})
+lab_test(containers_short 300 containers with_compose rehearsal pulled_version
+         COVERS ${containers_code})
+lab_test(entry_short 500 entry take "control_off 20" LOAD machine COVERS ${entry_code})
+lab_test(limits_short 150 limits reads LOAD machine COVERS ${limits_code})
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
@@ -104,7 +111,7 @@ lab_test(standby 4500 standby "good_nights 3" "harmless full_quota policies_by_l
 lab_test(standby_database 1500 standby with_database database_rehearsal database_trials
          LOAD machine COVERS harness/rehearsal/companions tests/e2e/standby/)
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
-         COVERS remedies/second-ingress/ lab/topologies/stock-k3s)
+         COVERS ${entry_code})
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
@@ -118,16 +125,16 @@ lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses
 lab_test(short_cuts 3600 second_month allow_pods take_old sweep_finds_empty_folder renew "sweep sweep-prod"
          "sweep sweep-third-member" LOAD machine COVERS remedies/pod-follows-volume/ remedies/drbd-reactor/)
 lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harness more_faults life_cycle own_cluster four_faults
-         COVERS lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker harness/init/k3d)
+         COVERS ${k3d_code})
 lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version
-         power_cut COVERS harness/init/draft_containers harness/node_scripts/engines harness/rehearsal/engine harness/rehearsal/trial/engine)
+         power_cut COVERS ${containers_code})
 lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
 lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
 lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet
          harness/node_scripts/kubelet)
 # Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
 lab_test(database 900 database LOAD machine COVERS probes/client)
-lab_test(limits 1200 limits LOAD machine COVERS harness/limits/ harness/workflows/limits)
+lab_test(limits 1200 limits LOAD machine COVERS ${limits_code})
 lab_test(alerts 300 alerts COVERS harness/limits/rule harness/limits/missing_rules)
 lab_test(plan_planted 600 plan planted COVERS ${plan_code} tests/e2e/remedies/)
 lab_test(steps_upgraded 2400 steps take upgrade power_cut roll_back LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
