@@ -11,4 +11,4 @@ nodes:
   mirror: {address: 10.77.0.12, memory: 1GiB, roles: [drbd-secondary, service], labels: {fenceable: "false"}}
   dash:   {address: 10.77.0.14, memory: 1GiB, roles: [monitoring]}
   load:   {address: 10.77.0.13, memory: 2GiB, roles: [ingress, control]}
-archive: [keepalived]
+archive: [keepalived, jq]
