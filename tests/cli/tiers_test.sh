@@ -16,6 +16,7 @@ ernstfall_test(two default 1 COMMAND act two)
 ernstfall_test(three release 60 LOAD lab COMMAND act three COVERS code/a)
 ernstfall_test(four all 6000 LOAD lab COMMAND act four COVERS code/)
 ernstfall_test(five benchmarks 1 COMMAND act five COVERS code/)
+ernstfall_test(built all 1 COMMAND act built COVERS code/ BUILD 4000 act build)
 set_tests_properties(three PROPERTIES DEPENDS "one;two")
 END
 cat >act <<'END'
@@ -39,16 +40,16 @@ chooses() { # TIER NAMES
   [ "$(cut -f 1 "$work/chosen" | xargs)" = "$2" ] || wrong "$1 chose: $(cut -f 1 "$work/chosen" | xargs)"
 }
 chooses fast one
-chooses all "one two three four"
+chooses all "one two three four built"
 chooses benchmarks five
 export ERNSTFALL_SINCE=HEAD
 chooses default "one two"
 echo changed >code/b.cpp
 chooses default "one two"
-said 'do not fit.*: four$'
+said 'do not fit.*: built four$'
 touch code/a_new.cpp
 chooses default "one two three"
-ERNSTFALL_EXTRA_MINUTES=60 chooses default "one two three four"
+ERNSTFALL_EXTRA_MINUTES=90 chooses default "one two three built four"
 ERNSTFALL_SINCE=unknown ends_with 128 "$top/tests/tiers/choose" build/tests.tsv default
 chooses release "one two three"
 
@@ -115,3 +116,13 @@ rm code/a_new.cpp
 runs "one three two" 0 --resume
 echo '# mended' >>act
 runs "one three two" 0 --resume
+
+# A test that needs a further program waits for its build, and fails with it.
+grep '^built' build/tests.tsv >"$work/chosen"
+behave build 'exit 1'
+runs build 1
+said '^FAILED: built'
+behave build 'sleep 1; touch "$WORK/program"'
+behave built 'test -e "$WORK/program"'
+runs "build built" 0
+said '^1 passed, 0 failed'

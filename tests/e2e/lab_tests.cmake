@@ -1,6 +1,7 @@
 # lab_tests: the tests that start a lab of their own, by tier.
 
-# lab_test(NAME SECONDS SCRIPT ARGUMENT... [LOAD machine] [COVERS PATH...]): runs SCRIPT_test.sh as e2e.NAME in the current `tier`.
+# lab_test(NAME SECONDS SCRIPT ARGUMENT... [OPTION...]): runs SCRIPT_test.sh as e2e.NAME in the
+# current `tier`. The options are those of ernstfall_test().
 function(lab_test name seconds script)
   ernstfall_test(e2e.${name} ${tier} ${seconds} LOAD lab COMMAND tests/e2e/${script}_test.sh $<TARGET_FILE:ernstfall> ${ARGN})
 endfunction()
@@ -59,11 +60,10 @@ lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies
 lab_test(keepalived 300 keepalived COVERS remedies/second-ingress/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
-# Its time includes building the package, which ./test does first.
-lab_test(package 940 package COVERS packaging/)
-# Its time includes building both archives.
-lab_test(archive 1800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
-         power_cut arm64 with_systemd COVERS packaging/portable/ .ci/archive.sh)
+lab_test(package 400 package COVERS packaging/ BUILD 1200 quickstart --deb)
+lab_test(archive 700 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
+         power_cut arm64 with_systemd COVERS packaging/portable/ .ci/archive.sh
+         BUILD 1500 quickstart --archive)
 lab_test(k3d_short 200 k3d the_lab throttle COVERS ${k3d_code})
 lab_test(containers_short 300 containers with_compose rehearsal pulled_version
          COVERS ${containers_code})
@@ -150,4 +150,5 @@ foreach(case capacity "space video" "space photo" "memory video" "memory photo" 
 endforeach()
 lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real LOAD machine)
-lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine)
+lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine
+         BUILD 750 quickstart --archive x86_64)
