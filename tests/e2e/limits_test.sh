@@ -14,6 +14,7 @@ root='.limits[] | select(.node == "prod" and .resource == "root-disk")'
 
 node() { "$program" lab ssh "$1" --lab "$lab" -- sh -c "$2"; }
 limits() { ends_with_a_result "$output" "$work/limits.log" "$program" limits --lab "$lab" --runs "$output" --trace "$work/trace"; }
+asked() { grep ": sh -s $1\$" "$work/trace" | cut -d ' ' -f 2 | sort | xargs; } # PATTERN
 df_of() { node prod "df -B1 --output=$1 $2" | tail -n 1 | tr -d ' '; }
 install_rules() { # NAME ALERT; the rules on stdin
   node dash "cat >/etc/prometheus/$1.rules.yaml && systemctl reload prometheus" &&
@@ -26,7 +27,9 @@ uploads() {
 
 reads() {
   check "limits" limits || return
-  check "sends one script to each node, and nothing else" test "$(grep -c ': sh -s .*# resources$' "$work/trace") $(wc -l <"$work/trace")" = '4 4'
+  check "asks the pair for its roles" test "$(asked 'replicas r0 .*# state')" = 'mirror prod'
+  check "sends one script to each node" test "$(asked '.*# resources')" = 'dash load mirror prod'
+  check "and nothing else" test "$(wc -l <"$work/trace")" = 6
   check "the root disk's limit is the kubelet's 5 %" json_has "$page.json" "$root | .origin == \"kubelet\" and (.limit * 20 - $(df_of size /) | fabs) < 20" "$root"
   check "the volume has what df says" json_has "$page.json" \
     ".limits[] | select(.resource == \"data-volume\") | .node == \"prod\" and .today == $(df_of avail /srv/cloud)"
