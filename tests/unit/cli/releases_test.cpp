@@ -122,7 +122,7 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Of, Releases,
-                         ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179"),
+                         ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179", "3aa5d2a"),
                          [](const auto& one) { return std::string(one.param); });
 
 class SecondRelease : public Releases {};
@@ -153,6 +153,20 @@ TEST_P(Release120, ItsMemoryStillOpens) {
   EXPECT_EQ(remembered_scenarios("homelab")[0]["proof"]["outage_ms"]["upper"], 458.402024);
 }
 INSTANTIATE_TEST_SUITE_P(Of, Release120, ::testing::Values("c6b5179"));
+
+class Release130 : public Releases {};
+TEST_P(Release130, ItsNightKeepsItsFindings) {
+  EXPECT_THAT(run({"report", at("runs/20270102T184106Z-night")}).out,
+              AllOf(HasSubstr("GOOD"), HasSubstr("drbd.unfenced")));
+}
+
+TEST_P(Release130, ItsMemoryStillOpens) {
+  for (const fs::path& folder : run_folders()) fs::remove_all(folder);
+  const Json scenarios = remembered_scenarios("home");
+  ASSERT_FALSE(scenarios.empty());
+  EXPECT_EQ(scenarios.back()["proof"]["rehearsal"]["mounted_ms"], 302.285267);
+}
+INSTANTIATE_TEST_SUITE_P(Of, Release130, ::testing::Values("3aa5d2a"));
 
 // 2dfb1ce asked a node past the ingress with a parameter of http.get.
 TEST_F(Program, TheOlderWordsForAPageAtANodeAreUnderstood) {
