@@ -15,8 +15,17 @@ PATH=$PATH:/usr/local/sbin:/usr/sbin:/sbin
 # Its output is dropped, because `ernstfall lab up` repeats whatever failed, and prints every warning again.
 prepare_lab_meanwhile() { lab/prepare >/dev/null 2>&1 & }
 
+# A build in the background can get so little processor time that npm misses its time limit.
+reuse_uplot() { # BUILD-FOLDER
+  local fetched
+  for fetched in build/reports/uplot/uplot-*.tgz; do
+    [ ! -e "$fetched" ] || install -CD -m 644 -t "$1/reports/uplot" "$fetched"
+  done
+}
+
 configure() { # PRESET CMAKE-ARGUMENT...
   local fresh=()
+  [ "$1" = quick ] || reuse_uplot "build-$1${ERNSTFALL_PROCESSOR:+-$ERNSTFALL_PROCESSOR}"
   # CMake would keep the compiler of another preset or an earlier release.
   [ "$1" != quick ] || grep -qsx 'CMAKE_BUILD_TYPE:STRING=Quick' build/CMakeCache.txt || fresh=(--fresh)
   cmake --preset "$@" "${fresh[@]}" >build.log 2>&1 || { tail -n 40 build.log >&2; die "cmake failed (build.log)"; }
