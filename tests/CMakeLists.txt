@@ -40,7 +40,7 @@ ernstfall_test(seeds_find_defects release 900 LOAD background COMMAND tests/sim/
                COVERS tests/sim/)
 ernstfall_test(sanitized release 1300 LOAD machine COMMAND .ci/sanitize
                COVERS harness/ probes/ reports/ lab/ tests/unit/ tests/mocks/
-               BUILD 1500 .ci/sanitize --build)
+               BUILD 2100 .ci/sanitize --build)
 ernstfall_test(newest_kernel release 30 COMMAND tests/cli/newest_kernel_test.sh COVERS lab/kernels/ensure-kernel)
 ernstfall_test(offline_build release 110 LOAD machine COMMAND tests/cli/offline_build_test.sh ${program}
                COVERS cmake/ reports/assets/uplot.cmake)

@@ -35,7 +35,7 @@ lab_test(owner 320 owner LOAD machine
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
          COVERS harness/path/ harness/cluster/pod_steering harness/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
-lab_test(steps 1500 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
+lab_test(steps 2000 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
          LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
          COVERS harness/run/recovery/ harness/run/guards/ harness/run/settle)
@@ -60,14 +60,14 @@ lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies
 lab_test(keepalived 300 keepalived COVERS remedies/second-ingress/)
 lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
-lab_test(package 400 package COVERS packaging/ BUILD 1200 quickstart --deb)
-lab_test(archive 700 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
+lab_test(package 590 package COVERS packaging/ BUILD 800 quickstart --deb)
+lab_test(archive 800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
          power_cut arm64 with_systemd COVERS packaging/portable/ .ci/archive.sh
-         BUILD 1500 quickstart --archive)
+         BUILD 1400 quickstart --archive)
 lab_test(k3d_short 200 k3d the_lab throttle COVERS ${k3d_code})
 lab_test(containers_short 300 containers with_compose rehearsal pulled_version
          COVERS ${containers_code})
-lab_test(entry_short 500 entry take "control_off 20" LOAD machine COVERS ${entry_code})
+lab_test(entry_short 620 entry take "control_off 20" LOAD machine COVERS ${entry_code})
 lab_test(limits_short 150 limits reads LOAD machine COVERS ${limits_code})
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
@@ -151,4 +151,4 @@ endforeach()
 lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real LOAD machine)
 lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine
-         BUILD 750 quickstart --archive x86_64)
+         BUILD 700 quickstart --archive x86_64)
