@@ -185,7 +185,10 @@ TEST_F(CanaryTest, AFullFileIsFollowedByAnother) {
   ASSERT_TRUE(wait_for(256 + 5));
   canary_->stop();
   ASSERT_TRUE(audit());
-  EXPECT_EQ(measured().stretches, 2U);
+  // A later file is full after 0.64 s, so a stop that comes late finds more than two.
+  const std::uint64_t later_blocks = measured().acknowledged - 256;
+  EXPECT_GE(measured().stretches, 2 + (later_blocks - 1) / 64) << later_blocks;
+  EXPECT_LE(measured().stretches, 2 + later_blocks / 64) << later_blocks;
   EXPECT_TRUE(measured().lost.empty());
 }
 
