@@ -151,7 +151,7 @@ TEST_F(CanaryTest, TheNumbersGoOnWhereTheVolumeIsMountedNext) {
   canary_->stop();
   ASSERT_TRUE(audit());
   CanaryMeasurement found = measured();
-  EXPECT_EQ(found.stretches, 2U);
+  expect_second_file_after(30);
   EXPECT_TRUE(found.lost.empty());
   EXPECT_THAT(found.nodes, testing::ElementsAre("mirror"));
   EXPECT_EQ(judged("block-loss").verdict, Verdict::pass) << judged("block-loss").message;
@@ -174,7 +174,7 @@ TEST_F(CanaryTest, NothingIsWrittenWhilePaused) {
   canary_->resume();
   EXPECT_TRUE(wait_for(paused_at + 10));
   canary_->stop();
-  EXPECT_EQ(measured().stretches, 2U);
+  expect_second_file_after(paused_at);
 }
 
 TEST_F(CanaryTest, AFullFileIsFollowedByAnother) {
@@ -185,10 +185,7 @@ TEST_F(CanaryTest, AFullFileIsFollowedByAnother) {
   ASSERT_TRUE(wait_for(256 + 5));
   canary_->stop();
   ASSERT_TRUE(audit());
-  // A later file is full after 0.64 s, so a stop that comes late finds more than two.
-  const std::uint64_t later_blocks = measured().acknowledged - 256;
-  EXPECT_GE(measured().stretches, 2 + (later_blocks - 1) / 64) << later_blocks;
-  EXPECT_LE(measured().stretches, 2 + later_blocks / 64) << later_blocks;
+  expect_second_file_after(256);
   EXPECT_TRUE(measured().lost.empty());
 }
 

@@ -141,6 +141,12 @@ class CanaryTest : public testing::Test {
   bool wait_for(std::uint64_t count) {
     return eventually(std::chrono::seconds(60), [&] { return acknowledged() >= count; });
   }
+  // The second file is full after 0.64 s, so a late stop may find one more for each 64 blocks.
+  void expect_second_file_after(std::uint64_t blocks) const {
+    const CanaryMeasurement found = measured();
+    EXPECT_GE(found.stretches, 2U);
+    EXPECT_LE(found.stretches, 2 + (found.acknowledged - blocks) / 64) << found.acknowledged;
+  }
   void fault_takes_effect() {
     const std::string text =
         R"({"fault":"node.power-off","node":"prod","index":0,"by":"test","effect_from_ns":)" +
