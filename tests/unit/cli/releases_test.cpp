@@ -113,7 +113,9 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
     // Earlier releases counted broken files as a part of `rpo`.
     if (!verdicts(stored).contains("broken-files")) known.erase("broken-files");
     EXPECT_EQ(verdicts(stored), known);
-    if (stored["rto"]["recovered_by"] == "undo") {
+    if (stored["rto"].contains("ended_by_test_ms")) {
+      EXPECT_EQ(stored["rto"]["ended_by_test_ms"], now["rto"]["ended_by_test_ms"]);
+    } else if (stored["rto"]["recovered_by"] == "undo") {
       EXPECT_THAT(result.out, AllOf(HasSubstr("rto.ended_by_test_ms: stored null"),
                                     HasSubstr("rpo.is_lower_bound: stored null")));
     }
