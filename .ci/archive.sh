@@ -30,7 +30,7 @@ build_archive() { # PROCESSOR
   install_packages build "quick build" archive
   ensure_sysroot "$1"
   configure archive
-  build "archive-$1" ernstfall
+  build archive ernstfall
   check_portable "$folder/ernstfall"
   rm -rf "$folder/staged"
   DESTDIR=$folder/staged cmake --install "$folder" >>build.log

@@ -23,18 +23,27 @@ reuse_uplot() { # BUILD-FOLDER
   done
 }
 
+# A preset's folder is also named in CMakePresets.json.
+folder_of() { # PRESET
+  case $1 in
+    quick) echo build ;;
+    archive) echo "build-archive-$ERNSTFALL_PROCESSOR" ;;
+    *) echo "build-$1" ;;
+  esac
+}
+
 configure() { # PRESET CMAKE-ARGUMENT...
   local fresh=()
-  [ "$1" = quick ] || reuse_uplot "build-$1${ERNSTFALL_PROCESSOR:+-$ERNSTFALL_PROCESSOR}"
+  [ "$1" = quick ] || reuse_uplot "$(folder_of "$1")"
   # CMake would keep the compiler of another preset or an earlier release.
   [ "$1" != quick ] || grep -qsx 'CMAKE_BUILD_TYPE:STRING=Quick' build/CMakeCache.txt || fresh=(--fresh)
   cmake --preset "$@" "${fresh[@]}" >build.log 2>&1 || { tail -n 40 build.log >&2; die "cmake failed (build.log)"; }
 }
 
 build() { # PRESET TARGET
-  local began=$SECONDS folder=build-$1
+  local began=$SECONDS folder
   local -x GLIBC_TUNABLES=glibc.malloc.hugetlb=1 # huge pages spare the compiler most of its page faults
-  [ "$1" != quick ] || folder=build
+  folder=$(folder_of "$1")
   say "building $2 in $folder/ (log: build.log)"
   # The compiler yields to the lab's image, which is made meanwhile on one processor and would otherwise finish last.
   nice -n 5 cmake --build "$folder" --target "$2" --parallel "$(nproc)" 2>&1 | tee -a build.log | .ci/progress "$folder" "$2" >&2 ||
