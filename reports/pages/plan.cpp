@@ -185,8 +185,10 @@ class PlanPage {
     Cell runs(link(fault.after.run, Msg::plan_after_link));
     if (fault.before)
       runs.links.insert(runs.links.begin(), link(fault.before->run, Msg::plan_before_link));
-    return {name, cell(outage_of, fault.outage), cell(loss_of, fault.loss),
-            cell(one_copy_of, fault.one_copy), runs};
+    Cell outage = cell(outage_of, fault.outage);
+    if (fault.within_scatter_ms)
+      outage.notes.push_back({Msg::plan_within_scatter, {DurationValue{*fault.within_scatter_ms}}});
+    return {name, outage, cell(loss_of, fault.loss), cell(one_copy_of, fault.one_copy), runs};
   }
 
   Section details(const PlanStep& planned) const {
@@ -238,7 +240,8 @@ class PlanPage {
           report_.start ? find_by(report_.start->needs, id, id(result)) : nullptr;
       table.rows.push_back({result.need.title(), cell(before), cell(&result)});
       if (before != nullptr && !result.need.is_pair())
-        table.rows.back().back().tone = tone_of_change(change_of(before->worst, result.worst));
+        table.rows.back().back().tone = tone_of_change(outage_change(
+            {before->worst, before->worst_scatter_ms}, {result.worst, result.worst_scatter_ms}));
     }
     return table;
   }

@@ -7,6 +7,7 @@
 #include "reports/analysis/assess/gaps.h"
 #include "reports/analysis/assess/plan.h"
 #include "reports/analysis/assess/rules.h"
+#include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/run/classify.h"
 
 namespace ernstfall {
@@ -204,8 +205,10 @@ void fill_need(NeedResult& result, const std::vector<const AssessedRun*>& runs) 
         result.with_operator = outage;
       continue;
     }
-    if (result.outcome == NeedOutcome::untested || longer(outage, result.worst))
+    if (result.outcome == NeedOutcome::untested || longer(outage, result.worst)) {
       result.worst = outage;
+      result.worst_scatter_ms = timer_scatter_ms(report);
+    }
     if (result.outcome == NeedOutcome::untested || longer(result.best, outage))
       result.best = outage;
     result.outcome = std::max(result.outcome, outcome_of(report));

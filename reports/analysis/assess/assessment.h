@@ -148,6 +148,7 @@ struct NeedResult {
   std::vector<RunRef> runs;                      // that count
   std::vector<LeftOutRun> left_out;              // that do not
   OutageValue worst;                             // the longest outage, unattended
+  double worst_scatter_ms = 0;                   // see timer_scatter_ms()
   OutageValue best;                              // the shortest
   std::optional<OutageValue> with_operator;      // the longest, attended
   std::uint64_t acknowledged = 0;                // writes, over all runs

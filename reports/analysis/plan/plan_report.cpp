@@ -8,6 +8,7 @@
 #include "probes/catalog.h"
 #include "probes/probe.h"
 #include "reports/analysis/assess/everyday.h"
+#include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/statistics.h"
 
 namespace ernstfall {
@@ -15,6 +16,7 @@ namespace {
 
 // DRBD tries to reconnect every ten seconds by default, so chance decides that much.
 constexpr double kSameOneCopyWithinMs = 10'000;
+constexpr double kSameOutageWithinMs = 3000;
 constexpr double kSameUploadWithinMs = 100;
 // Single runs scatter, so a step has to save a twentieth of the minutes.
 constexpr double kWorthAStep = 0.95;
@@ -28,6 +30,22 @@ Change compare(double before, double after, double same_within) {
 // Only the test ended it, or nothing did.
 bool is_open(const OutageValue& value) {
   return value.ended_by_test_ms || !value.upper_ms;
+}
+
+// Single runs scatter, so less than a third, or less than `same_within_ms`, is the same. So are two
+// times whose bounds overlap.
+Change change_of(const OutageValue& before, const OutageValue& after, double same_within_ms) {
+  if (!before.lower_ms || !after.lower_ms) return Change::unknown;
+  if (is_open(before) && !is_open(after))
+    return *after.lower_ms <= *before.lower_ms ? Change::better : Change::unknown;
+  if (!is_open(before) && is_open(after))
+    return *after.lower_ms > *before.lower_ms ? Change::worse : Change::unknown;
+  if (!before.upper_ms || !after.upper_ms) return Change::unknown;
+  // How long the test held its fault says nothing about the cluster.
+  const OutageValue was = before.after_test();
+  const OutageValue is = after.after_test();
+  if (was.lower_ms <= is.upper_ms && is.lower_ms <= was.upper_ms) return Change::same;
+  return compare(was.lower_ms.value_or(0), is.lower_ms.value_or(0), same_within_ms);
 }
 
 std::vector<double> sorted_uploads_ms(const std::vector<FaultFigures>& all) {
@@ -86,7 +104,12 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
   FaultChange change{.before = {}, .after = after};
   if (before != nullptr) change.before = *before;
   if (before == nullptr || !before->counts || !after.counts) return change;
-  if (!after.is_pair) change.outage = change_of(before->outage, after.outage);
+  if (!after.is_pair) {
+    change.outage =
+        outage_change({before->outage, before->scatter_ms}, {after.outage, after.scatter_ms});
+    if (change.outage != change_of(before->outage, after.outage, kSameOutageWithinMs))
+      change.within_scatter_ms = std::max(before->scatter_ms, after.scatter_ms);
+  }
   if (before->one_copy && after.one_copy)
     change.one_copy = change_of(*before->one_copy, *after.one_copy, kSameOneCopyWithinMs);
   if (before->loss_window_ms && after.loss_window_ms)
@@ -133,6 +156,7 @@ FaultFigures figures_of(const AssessedRun& run) {
                        report.verdict == RunVerdict::dirty || has_disturbed(run);
   figures.is_pair = run.scenario.faults.size() > 1;
   figures.outage = report.rto.outage();
+  figures.scatter_ms = timer_scatter_ms(report);
   // `rto` is that of the probe that decides; a sweep's longest outage is that of any step.
   // A resync can stop uploads a second time, and a step's sum includes that.
   for (const Impact& step : report.impacts)
@@ -151,18 +175,12 @@ FaultFigures figures_of(const AssessedRun& run) {
   return figures;
 }
 
-Change change_of(const OutageValue& before, const OutageValue& after, double same_within_ms) {
-  if (!before.lower_ms || !after.lower_ms) return Change::unknown;
-  if (is_open(before) && !is_open(after))
-    return *after.lower_ms <= *before.lower_ms ? Change::better : Change::unknown;
-  if (!is_open(before) && is_open(after))
-    return *after.lower_ms > *before.lower_ms ? Change::worse : Change::unknown;
-  if (!before.upper_ms || !after.upper_ms) return Change::unknown;
-  // How long the test held its fault says nothing about the cluster.
-  const OutageValue was = before.after_test();
-  const OutageValue is = after.after_test();
-  if (was.lower_ms <= is.upper_ms && is.lower_ms <= was.upper_ms) return Change::same;
-  return compare(was.lower_ms.value_or(0), is.lower_ms.value_or(0), same_within_ms);
+Change outage_change(const ScatteredOutage& before, const ScatteredOutage& after) {
+  const Change seen = change_of(before.value, after.value, kSameOutageWithinMs);
+  if (seen == Change::better && after.scatter_ms < before.scatter_ms) return seen;
+  if (seen == Change::worse && after.scatter_ms > before.scatter_ms) return seen;
+  return change_of(before.value, after.value,
+                   std::max({kSameOutageWithinMs, before.scatter_ms, after.scatter_ms}));
 }
 
 std::string_view step_state_name(StepState state) {

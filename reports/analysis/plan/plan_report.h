@@ -16,6 +16,7 @@ struct FaultFigures {
       false;             // it broke an invariant or the rule `everyday`, or left the cluster broken
   bool is_pair = false;  // of faults, under which only the data has to survive
   OutageValue outage;
+  double scatter_ms = 0;  // see timer_scatter_ms()
   std::uint64_t lost = 0;
   std::optional<double> loss_window_ms;  // 0: nothing was lost
   std::optional<OutageValue> one_copy;   // the time without a second copy
@@ -24,9 +25,12 @@ struct FaultFigures {
 FaultFigures figures_of(const AssessedRun& run);
 
 enum class Change { unknown, same, better, worse };
-// Single runs scatter, so less than a third, or less than `same_within_ms`, is the same. So are two
-// times whose bounds overlap.
-Change change_of(const OutageValue& before, const OutageValue& after, double same_within_ms = 3000);
+struct ScatteredOutage {
+  OutageValue value;
+  double scatter_ms = 0;  // see timer_scatter_ms()
+};
+// A difference within the scatter counts only if the timers have changed in the same direction.
+Change outage_change(const ScatteredOutage& before, const ScatteredOutage& after);
 
 struct FaultChange {
   std::optional<FaultFigures> before;  // none: the scenario did not fit the cluster then
@@ -34,6 +38,7 @@ struct FaultChange {
   Change outage = Change::unknown;
   Change loss = Change::unknown;
   Change one_copy = Change::unknown;
+  std::optional<double> within_scatter_ms = {};  // the outages differ, but by less than this
 };
 
 enum class StepState {

@@ -292,6 +292,20 @@ double silent_peer_noticed_ms(const Settings& settings, const Cluster& cluster) 
                        drbd_setting(settings, cluster, "ping-timeout").value);
 }
 
+double timer_scatter_ms(const RunReport& report) {
+  // An outage that only the test ended has waited for no timer.
+  if (report.rto.ended_by_test_ms) return 0;
+  double scatter_ms = 0;
+  for (const Prediction& prediction : report.predictions) {
+    // DRBD's whole wait counts, because uploads may go on into the page cache for any part of it.
+    if (prediction.name.id == Msg::pred_drbd) scatter_ms += prediction.upper_ms.value_or(0);
+    // An eviction waits for the node's lease, and for two rounds of the controller.
+    if (prediction.name.id == Msg::pred_evicts && prediction.measured_upper_ms)
+      scatter_ms += kLeaseRenewMs + 2 * kKubePeriodMs;
+  }
+  return scatter_ms;
+}
+
 std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps& recovery) {
   return Predictor(input, recovery).all();
 }

@@ -53,5 +53,8 @@ std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps&
 // The longest that DRBD takes to notice a silent peer.
 double silent_peer_noticed_ms(const std::map<std::string, std::string>& settings,
                               const Cluster& cluster);
+// By how much the run's outage can differ from another's on the same cluster, only because a fault
+// may come at any moment of the timers that have to notice it.
+double timer_scatter_ms(const RunReport& report);
 
 }  // namespace ernstfall

@@ -35,6 +35,20 @@ AssessedRun losing(AssessedRun run) {
   return run;
 }
 
+AssessedRun noticed_within(double drbd_s, AssessedRun run) {
+  Prediction& notice = run.run.report.predictions.emplace_back();
+  notice.name = Msg::pred_drbd;
+  notice.upper_ms = drbd_s * 1000;
+  return run;
+}
+
+AssessedRun with_eviction(std::optional<double> measured_ms, AssessedRun run) {
+  Prediction& eviction = run.run.report.predictions.emplace_back();
+  eviction.name = Msg::pred_evicts;
+  eviction.measured_upper_ms = measured_ms;
+  return run;
+}
+
 PlanStep judged(const AssessedRun& before, const AssessedRun& after) {
   PlanStep planned;
   planned.step.remedy.name = planned.folder = "step";
@@ -57,6 +71,47 @@ TEST(PlanReport, TimesWhoseBoundsOverlapAreTheSame) {
   EXPECT_EQ(judged(power_cut(11), vague).state, StepState::nothing);
   EXPECT_EQ(judged(vague, power_cut(11)).state, StepState::nothing);
   EXPECT_EQ(judged(power_cut(20), vague).state, StepState::helps);
+}
+
+// A placebo on a twin had these two outages, while DRBD noticed the cut after 13 s in both runs.
+TEST(PlanReport, TheMomentOfTheFaultIsNeitherGainNorPrice) {
+  const AssessedRun lucky = noticed_within(24.75, power_cut(6.9));
+  const AssessedRun unlucky = noticed_within(24.75, power_cut(11.8));
+  EXPECT_EQ(judged(unlucky, lucky).state, StepState::nothing);
+  PlanReport report;
+  report.steps = {judged(lucky, unlucky)};
+  EXPECT_EQ(report.steps[0].state, StepState::nothing);
+  EXPECT_THAT(render(report, {Format::html}), HasSubstr("can make a difference of 24.8 s"));
+
+  const AssessedRun slow = noticed_within(24.75, power_cut(40));
+  EXPECT_EQ(judged(slow, lucky).state, StepState::helps);
+  report.steps = {judged(lucky, slow)};
+  EXPECT_EQ(report.steps[0].state, StepState::worse);
+  EXPECT_THAT(render(report, {Format::html}), Not(HasSubstr("can make a difference")));
+}
+
+TEST(PlanReport, ASmallDifferenceCountsWhereTheTimersHaveChangedTheSameWay) {
+  const auto run = [](double drbd_s, double outage_s) {
+    return noticed_within(drbd_s, power_cut(outage_s));
+  };
+  EXPECT_EQ(judged(run(23, 12), run(7, 4)).state, StepState::helps);
+  EXPECT_EQ(judged(run(7, 4), run(23, 12)).state, StepState::worse);
+  EXPECT_EQ(judged(run(23, 2), run(7, 6)).state, StepState::nothing);
+  EXPECT_EQ(judged(run(7, 6), run(23, 2)).state, StepState::nothing);
+}
+
+TEST(PlanReport, OnlyTimersThatUsersWaitedForHideADifference) {
+  const auto state = [](std::optional<double> evicted_ms) {
+    return judged(with_eviction(evicted_ms, power_cut(36)),
+                  with_eviction(evicted_ms, power_cut(22)))
+        .state;
+  };
+  EXPECT_EQ(state(7000), StepState::nothing);
+  EXPECT_EQ(state(std::nullopt), StepState::helps);
+  EXPECT_EQ(
+      judged(noticed_within(23, ended_by_test(60, 45)), noticed_within(23, ended_by_test(50, 45)))
+          .state,
+      StepState::helps);
 }
 
 TEST(PlanReport, ALuckyReconnectIsNoGainButAShorterResyncIs) {
