@@ -51,25 +51,39 @@ exempt() { # saddr|daddr sport|dport: our own SSH connection, always the first r
     echo "icmpv6 type destination-unreachable accept"
   fi
 }
+# What never leaves the node passes, except where the fault is about local resolvers too.
+stays_inside() { # iif|oif
+  [ "$loopback" = no ] || return 0
+  echo "$1 lo accept"
+  for link in $inner; do echo "${1}name \"$link\" accept"; done
+}
 rules() {
+  inner=$(inner_links)
+  # Only after NAT is it known that a packet to a service's address goes to a pod on this node.
+  last_hook=output
+  [ "$peers$ports$action$loopback" != anyanydropno ] || last_hook=postrouting
   echo "table inet $table {"
   if [ "$direction" != out ]; then
     echo "chain in { type filter hook input priority -310; policy accept;"
     exempt saddr dport
-    [ "$loopback" = yes ] || echo 'iif lo accept'
+    stays_inside iif
     hits saddr
     echo '}'
     echo "chain through_in { type filter hook forward priority -310; policy accept;"
+    stays_inside iif
     hits saddr
     echo '}'
   fi
   if [ "$direction" != in ]; then
-    echo "chain out { type filter hook output priority -310; policy accept;"
+    echo "chain out { type filter hook $last_hook priority -310; policy accept;"
     exempt daddr sport
-    [ "$loopback" = yes ] || echo 'oif lo accept'
+    stays_inside oif
     hits daddr
     echo '}'
+  fi
+  if [ "$direction" != in ] && [ $last_hook = output ]; then
     echo "chain through_out { type filter hook forward priority -310; policy accept;"
+    stays_inside oif
     hits daddr
     echo '}'
   fi
@@ -89,7 +103,8 @@ nft_says() {
 # Where IP itself sends and receives: not what belongs to a bridge or a bond.
 devices() {
   [ "$loopback" = no ] || echo lo
-  links up | grep -vxF "$(ip -o link show up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')"
+  links up | grep -vxF "$(ip -o link show up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')" |
+    grep -vxF "$([ "$loopback" = yes ] || inner_links)"
 }
 ways() {
   [ "$direction" = out ] || echo ingress

@@ -130,7 +130,7 @@ std::vector<FaultType> filter_faults() {
        .plan = plan_flap},
 
       {.name = "net.isolate",
-       .summary = "block all of a node's traffic",
+       .summary = "block all of a node's traffic, except with its own pods and containers",
        .in_plain_words = "a node is cut off from everyone",
        .params = {kMode},
        .precondition = kFilterNeeds,

@@ -12,7 +12,8 @@ hooks() { # HOOK LINK
 }
 # Everyone: where packets leave the machine. A bridge or a tunnel on top would see them twice.
 outermost() {
-  { for d in $(links up); do [ ! -e "/sys/class/net/$d/device" ] || echo "$d"; done; links up type vlan; } | grep . || links up
+  { for d in $(links up); do [ ! -e "/sys/class/net/$d/device" ] || echo "$d"; done; links up type vlan; } | grep . ||
+    links up | grep -v '^veth' | grep -vxF "$(inner_links)"
 }
 devices() {
   for peer in $peers; do

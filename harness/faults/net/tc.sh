@@ -6,6 +6,33 @@
 cookie=65726e737466616c6c$token
 # shellcheck disable=SC2120 # which ones is up to who asks
 links() { ip -o link show "$@" 2>/dev/null | awk -F': ' '{sub(/@.*/, "", $2); print $2}' | grep -Ev '^(lo|ef[0-9a-f]{8}[io])$'; }
+# Whether a device is the node's end of a veth pair, as far as sysfs shows; BusyBox's ip cannot tell.
+is_veth() ( # DEVICE
+  cd "/sys/class/net/$1" || exit
+  set -- lower_*
+  [ "$(cat type)" = 1 ] && [ ! -e device ] && [ ! -e tun_flags ] && [ ! -e "$1" ] &&
+    [ -e uevent ] && ! grep -q DEVTYPE uevent
+)
+# The devices that lead only to the node's own pods and containers, which a pulled cable leaves alone.
+inner_links() {
+  uplinks=$({
+    ip -o route show default
+    ip -6 -o route show default
+    for peer in $(asked); do ip -o route get "${peer%%%*}"; done
+  } 2>/dev/null | sed -n 's/.* dev \([^ ]*\).*/\1/p')
+  for link in $(links up | grep -vxF "$uplinks"); do
+    if [ -d "/sys/class/net/$link/brif" ]; then
+      for member in "/sys/class/net/$link/brif"/*; do
+        [ ! -e "$member" ] || is_veth "${member##*/}" || continue 2
+      done
+      echo "$link"
+    # A veth with an address is a link of a node that is itself a container.
+    elif is_veth "$link" && [ ! -e "/sys/class/net/$link/master" ] &&
+      ! ip -o addr show dev "$link" | grep -q 'scope global'; then
+      echo "$link"
+    fi
+  done
+}
 kernel_has() { # MODULE...
   missing=
   for module; do [ -d "/sys/module/$module" ] || missing="$missing $module"; done

@@ -96,6 +96,44 @@ TEST_F(NetFilterScripts, OnlyDevicesThatIpUsesGetFilters) {
   EXPECT_THAT(rules(), Not(HasSubstr("dev veth1 ")));
 }
 
+// A node with pods behind a bridge, a pod behind a veth of its own, and a bridge to a second network.
+class NodeWithPods : public NetFilterScripts {
+ protected:
+  NodeWithPods() {
+    for (const char* path : {"cni0/brif/veth1", "veth1/master", "cali7", "br1/brif/eth1",
+                             "eth1/device", "eth1/master", "flannel.1"})
+      std::filesystem::create_directories(bench.path(std::string("net/") + path));
+    for (const std::string device :
+         {"eth0", "cni0", "veth1", "cali7", "br1", "eth1", "flannel.1"}) {
+      bench.write("net/" + device + "/type", "1\n");
+      bench.write("net/" + device + "/uevent", device == "flannel.1" ? "DEVTYPE=vxlan\n" : "");
+    }
+  }
+};
+
+TEST_F(NodeWithPods, AnIsolatedNodeStillReachesThem) {
+  ASSERT_TRUE(bench.apply(plan("net.isolate", {{"from", "*"}})).ok);
+  for (const std::string device : {"cni0", "cali7"})
+    for (const std::string way : {"iifname", "oifname"})
+      EXPECT_THAT(rules(), HasSubstr(fmt::format("{} \"{}\" accept", way, device)));
+  for (const char* device : {"eth0", "eth1", "br1", "flannel.1"})
+    EXPECT_THAT(rules(), Not(HasSubstr(device)));
+}
+
+TEST_F(NodeWithPods, SoItDoesWithFiltersOfTc) {
+  no_nft();
+  ASSERT_TRUE(bench.apply(plan("net.isolate", {{"from", "*"}})).ok);
+  EXPECT_THAT(rules(), HasSubstr("dev eth0 ingress"));
+  EXPECT_THAT(rules(), HasSubstr("dev br1 ingress"));
+  EXPECT_THAT(rules(), Not(HasSubstr("dev cni0")));
+  EXPECT_THAT(rules(), Not(HasSubstr("dev cali7")));
+}
+
+TEST_F(NodeWithPods, TheirResolverFailsWithTheNodes) {
+  ASSERT_TRUE(bench.apply(plan("net.dns-failure", {{"from", "*"}})).ok);
+  EXPECT_THAT(rules(), Not(HasSubstr("cni0")));
+}
+
 struct FilterObstacle {
   const char* fault;
   std::map<std::string, std::string> params;
