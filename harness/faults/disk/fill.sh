@@ -23,7 +23,9 @@ ready() {
   know_level "$@"
   mount_writable
   need fallocate util-linux
-  need setpriv util-linux
+  in_docker || need setpriv util-linux
+  as_nobody true 2>/dev/null ||
+    no "the fault is confirmed as the user nobody, which needs setpriv or chroot --userspec"
   free=$(space_free)
   [ "$free" -gt $((leave + slack)) ] ||
     no "$mount has $free bytes left already, and $leave shall be: nothing to fill, and it is left as it is"
