@@ -52,6 +52,7 @@ Status lab_up(const LabUpOptions& options, const std::stop_token& stop);
 // Kills all of the lab's processes, even after `up` was killed. Keeps the disks and the snapshot
 // unless `purge` is set.
 Status lab_down(const std::string& lab, bool purge);
+std::string what_lab_keeps(const std::string& lab);  // while it is down, in words
 // Describes the kernels that a topology (default: homelab) uses here, and which modules fit.
 Result<std::string> lab_kernel(const std::filesystem::path& topology, const Say& say,
                                const std::stop_token& stop);

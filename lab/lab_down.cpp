@@ -29,4 +29,9 @@ Status lab_down(const std::string& lab, bool purge) {
   return {};
 }
 
+std::string what_lab_keeps(const std::string& lab) {
+  return K3dLab::open(lab) ? "its nodes are kept; the service's volume was in memory, and is empty"
+                           : "its disks are kept";
+}
+
 }  // namespace ernstfall

@@ -148,7 +148,8 @@ Status up(const LabOptions& options, bool named) {
 
 Status take_down(const LabOptions& options) {
   ERNSTFALL_CHECK(lab_down(options.lab, options.purge));
-  say(options.lab + (options.purge ? " is removed" : " is down, and its disks are kept"));
+  say(options.lab +
+      (options.purge ? " is removed" : " is down, and " + what_lab_keeps(options.lab)));
   return {};
 }
 

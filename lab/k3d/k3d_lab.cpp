@@ -115,11 +115,12 @@ Status K3dLab::up(const LabK3d& k3d, const LabUpOptions& options,
   ERNSTFALL_TRY(const bool is_there, exists(stop));
   ERNSTFALL_TRY(const LabStatus before, status());
   const bool is_new = !is_there || options.fresh || !lab_cluster_file(store_.name());
+  const bool was_up = !is_new && std::ranges::all_of(before.nodes, &LabNodeStatus::powered);
   if (is_new) {
     ERNSTFALL_CHECK(down(true));
     options.say("k3d: creating the cluster " + k3d_name_of(store_.name()));
     ERNSTFALL_CHECK(create(k3d, stop));
-  } else if (!std::ranges::all_of(before.nodes, &LabNodeStatus::powered)) {
+  } else if (!was_up) {
     options.say("k3d: starting the cluster");
     ERNSTFALL_CHECK(run_k3d("start", {"--timeout=10m"}, stop));
   }
@@ -128,7 +129,7 @@ Status K3dLab::up(const LabK3d& k3d, const LabUpOptions& options,
   ERNSTFALL_CHECK(store_.save(state));
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(store_.file("cluster.yaml")));
   options.say("Traefik and the service: starting");
-  ERNSTFALL_CHECK(start_k3d_service(cluster, k3d.manifests, is_new, stop));
+  ERNSTFALL_CHECK(start_k3d_service(cluster, k3d.manifests, !was_up, stop));
   state.done.insert("service");
   options.say(fmt::format("{} is up; for kubectl: export KUBECONFIG={}", store_.name(),
                           shell_quote_word(store_.file("kubeconfig").string())));

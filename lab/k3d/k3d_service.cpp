@@ -56,7 +56,7 @@ Cluster k3d_cluster(const std::string& lab, int web_port) {
   return cluster;
 }
 
-Status start_k3d_service(const Cluster& cluster, const Argv& manifests, bool is_new,
+Status start_k3d_service(const Cluster& cluster, const Argv& manifests, bool has_started,
                          const std::stop_token& stop) {
   ERNSTFALL_TRY(const auto server,
                 make_remote(cluster.nodes.front().name, cluster.nodes.front().ssh));
@@ -73,7 +73,7 @@ Status start_k3d_service(const Cluster& cluster, const Argv& manifests, bool is_
   ERNSTFALL_CHECK(apply(shipped / "cloud.yaml"));
   // The user's manifests may need Traefik's resource definitions.
   ERNSTFALL_CHECK(wait_for("service"));
-  if (is_new)
+  if (has_started)
     ERNSTFALL_CHECK(
         repeat_until_good(*server, {"sh", "-s"}, shipped / "place-add-ons", kK3dApplyMax, stop));
   for (const std::string& file : manifests) ERNSTFALL_CHECK(apply(file));
