@@ -17,9 +17,11 @@
 // `unknown`, never passed. It asks first for what a node may lack by nature, and ends where that is.
 #pragma once
 
+#include <optional>
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <variant>
 #include <vector>
 
@@ -57,6 +59,8 @@ struct LintPlace {
   std::string node;  // empty: the whole cluster
   Text what;
   std::string command = {};
+  // What it is about, such as a mount or a pod's controller; none: `what` itself says that.
+  std::optional<std::string> subject = {};
 };
 
 // Takes down what a rule sees.
@@ -75,13 +79,21 @@ class Look {
     return nullptr;
   }
   void unknown(const std::string& why) { unknown_.push_back({node_, why}); }
+  // Names the subject of the next finding. A nightly run tells findings apart by rule, node and
+  // subject, so a rule needs this if its text has figures or names that change by themselves.
+  Look& about(std::string subject) {
+    subject_ = std::move(subject);
+    return *this;
+  }
   void found(Text what, std::string command = {}) {
     found_on(node_, std::move(what), std::move(command));
   }
   void found_on(std::string node, Text what, std::string command = {}) {
     judged_ = true;
     if (!resource_.empty()) what = labelled(resource_, what);
-    found_.push_back({std::move(node), std::move(what), std::move(command)});
+    if (!resource_.empty() && subject_) subject_ = resource_ + ": " + *subject_;
+    found_.push_back(
+        {std::move(node), std::move(what), std::move(command), std::exchange(subject_, {})});
   }
   // `resource` is named in the findings; the first resource never is.
   void at(const std::string& node, const std::string& resource = {}) {
@@ -98,6 +110,7 @@ class Look {
 
   std::string node_;
   std::string resource_;
+  std::optional<std::string> subject_;
   bool has_fact_ = false;           // of this node
   std::vector<LintPlace> lacking_;  // the same
   bool judged_ = false;
@@ -147,6 +160,8 @@ std::span<const LintRule> upgrade_lint_rules();
 std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option);
 // The pod's controller, as kubectl arguments: "-n default deployment/cloud".
 std::string controller_in_namespace(const K8sPod& pod);
+// What stays the same when the pod is replaced.
+std::string pod_subject(const K8sPod& pod);
 // Whether the address is in a range that is not routed on the internet.
 bool is_private_address(const std::string& address);
 

@@ -73,10 +73,11 @@ void judge_crash_resync(const LintFacts& facts, Look& look) {
     const Nanos time = resync.shortest(rate);
     if (time <= kLongResync) continue;
     largest_bytes = std::max(largest_bytes, resync.bytes);
-    look.found({stated > 0 ? Msg::lint_long_resync_what : Msg::lint_long_resync_assumed,
-                {FigureValue{format_bytes(resync.bytes)},
-                 NumberValue{to_seconds(time.count()) / 60, 0}, NumberValue{rate / 1e6, 0}}},
-               set_drbd_option(drbd, cure_for(resync, *options)));
+    look.about({}).found(
+        {stated > 0 ? Msg::lint_long_resync_what : Msg::lint_long_resync_assumed,
+         {FigureValue{format_bytes(resync.bytes)}, NumberValue{to_seconds(time.count()) / 60, 0},
+          NumberValue{rate / 1e6, 0}}},
+        set_drbd_option(drbd, cure_for(resync, *options)));
   }
   if (largest_bytes > 0 && largest_bytes <= kShortResyncBytes) look.remedy_is_in_place();
 }

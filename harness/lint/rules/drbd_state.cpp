@@ -64,9 +64,9 @@ void judge_other_resources(const LintFacts& facts, Look& look) {
       if (facts.cluster.runs_drbd(host.node) && name == facts.cluster.drbd->resource) continue;
       const std::string command = "drbdsetup status --statistics " + shell_quote_word(name);
       if (!state.fully_redundant())
-        look.found(name + ": " + state.summary(), command);
+        look.about(name).found(name + ": " + state.summary(), command);
       else if (!state.suspended.empty() && state.suspended != "no")
-        look.found(name + ": suspended:" + state.suspended, command);
+        look.about(name).found(name + ": suspended:" + state.suspended, command);
     }
   }
 }
@@ -111,9 +111,9 @@ const LintRule kDrbdStateRules[] = {
      .source = "drbdsetup(8): replication states",
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
-           each_peer_volume(drbd, look, [&](const std::string&, const auto& volume) {
+           each_peer_volume(drbd, look, [&](const std::string& peer, const auto& volume) {
              if (volume.replication != "Established" && volume.replication != "Off")
-               look.found(progress_of(volume), drbdadm(drbd, "status"));
+               look.about(peer).found(progress_of(volume), drbdadm(drbd, "status"));
            });
          }},
     {.id = "drbd.out-of-sync",
@@ -126,11 +126,12 @@ const LintRule kDrbdStateRules[] = {
          [](const DrbdFacts& drbd, Look& look) {
            each_peer_volume(drbd, look, [&](const std::string& peer, const auto& volume) {
              if (volume.replication == "Established" && volume.out_of_sync_kib.value_or(0) > 0)
-               look.found({Msg::lint_out_of_sync_what,
-                           {FigureValue{format_bytes(
-                                static_cast<std::uint64_t>(*volume.out_of_sync_kib) * 1024)},
-                            peer}},
-                          drbdadm(drbd, "disconnect") + " && " + drbdadm(drbd, "connect"));
+               look.about(peer).found(
+                   {Msg::lint_out_of_sync_what,
+                    {FigureValue{
+                         format_bytes(static_cast<std::uint64_t>(*volume.out_of_sync_kib) * 1024)},
+                     peer}},
+                   drbdadm(drbd, "disconnect") + " && " + drbdadm(drbd, "connect"));
            });
          }},
     {.id = "drbd.suspended",

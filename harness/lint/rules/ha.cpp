@@ -95,9 +95,10 @@ void judge_ingress_certificate(const HostFacts& host, Look& look) {
     if (!one.days)
       look.unknown("the certificate of the second ingress has no date");
     else if (*one.days < kRenewalDays)
-      look.found({Msg::lint_days_left, {one.name, std::to_string(*one.days)}},
-                 "grep crt /etc/haproxy/second-ingress.cfg  # renew that file, then: systemctl "
-                 "restart second-ingress");
+      look.about(one.name).found(
+          {Msg::lint_days_left, {one.name, std::to_string(*one.days)}},
+          "grep crt /etc/haproxy/second-ingress.cfg  # renew that file, then: systemctl "
+          "restart second-ingress");
   }
 }
 
@@ -128,7 +129,8 @@ void judge_flush_proxy(const LintFacts& facts, Look& look) {
 
 void judge_status(const Result<std::string>& fact, const std::string& daemon, Look& look) {
   const std::string* status = look.need(fact);
-  if (status != nullptr && *status != "ok") look.found(*status, "journalctl -u " + daemon);
+  if (status != nullptr && *status != "ok")
+    look.about(daemon).found(*status, "journalctl -u " + daemon);
 }
 
 void judge_old_steps(const HostFacts& host, Look& look) {

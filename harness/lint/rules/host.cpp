@@ -12,7 +12,8 @@ constexpr double kThinPoolPercent = 85;
 void list_found(const Result<std::vector<std::string>>& fact, Look& look,
                 const std::string& command) {
   if (const auto* lines = look.need(fact))
-    for (const std::string& line : *lines) look.found(line, command);
+    for (const std::string& line : *lines)
+      look.about(line.substr(0, line.find_first_of(" :"))).found(line, command);
 }
 
 const LintRule kHostRules[] = {
@@ -25,7 +26,7 @@ const LintRule kHostRules[] = {
      .judge =
          [](const HostFacts& host, Look& look) {
            if (!host.answered)
-             look.found(host.answered.error().what);
+             look.about({}).found(host.answered.error().what);
            else
              look.need(host.kernel);
          }},
@@ -48,11 +49,12 @@ const LintRule kHostRules[] = {
            if (space == nullptr) return;
            for (const SpaceFacts& place : *space)
              if (place.used_percent >= kFullPercent && place.free < kRoomyKib)
-               look.found(
-                   {Msg::lint_space_what,
-                    {place.place, plain_number(static_cast<std::uint64_t>(place.used_percent)),
-                     FigureValue{format_bytes(place.free * 1024)}}},
-                   "du -xhd1 " + shell_quote_word(place.place) + " | sort -h | tail");
+               look.about(place.place)
+                   .found(
+                       {Msg::lint_space_what,
+                        {place.place, plain_number(static_cast<std::uint64_t>(place.used_percent)),
+                         FigureValue{format_bytes(place.free * 1024)}}},
+                       "du -xhd1 " + shell_quote_word(place.place) + " | sort -h | tail");
          }},
     {.id = "host.inodes",
      .severity = LintSeverity::error,
@@ -66,10 +68,12 @@ const LintRule kHostRules[] = {
            if (inodes == nullptr) return;
            for (const SpaceFacts& place : *inodes)
              if (place.used_percent >= kFullPercent)
-               look.found(
-                   {Msg::lint_inodes_what,
-                    {place.place, plain_number(static_cast<std::uint64_t>(place.used_percent))}},
-                   "du -xd1 --inodes " + shell_quote_word(place.place) + " | sort -n | tail");
+               look.about(place.place)
+                   .found(
+                       {Msg::lint_inodes_what,
+                        {place.place,
+                         plain_number(static_cast<std::uint64_t>(place.used_percent))}},
+                       "du -xd1 --inodes " + shell_quote_word(place.place) + " | sort -n | tail");
          }},
     {.id = "host.file-system-errors",
      .severity = LintSeverity::error,
@@ -126,7 +130,7 @@ const LintRule kHostRules[] = {
            const auto* counts = look.need(host.memory_errors);
            if (counts == nullptr) return;
            for (const std::string& count : *counts)
-             if (!count.ends_with(" 0")) look.found(count);
+             if (!count.ends_with(" 0")) look.about(count.substr(0, count.rfind(' '))).found(count);
          }},
     {.id = "host.thin-pool",
      .severity = LintSeverity::error,
@@ -140,7 +144,7 @@ const LintRule kHostRules[] = {
            if (pools == nullptr) return;
            for (const ThinPoolFacts& pool : *pools)
              if (pool.used_percent >= kThinPoolPercent)
-               look.found(
+               look.about(pool.name).found(
                    {Msg::lint_thin_pool_what, {pool.name, NumberValue{pool.used_percent, 0}}},
                    "lvs -a");
          }},

@@ -31,9 +31,9 @@ const LintRule kHostRecoveryRules[] = {
            if (ahead == nullptr) return;
            const double apart = ahead->clock->lower_s - behind->clock->upper_s;
            if (apart > kClockSeconds)
-             look.found_on(ahead->node,
-                           {Msg::lint_clock_what, {behind->node, DurationValue{apart * 1e3}}},
-                           "timedatectl status");
+             look.about({}).found_on(
+                 ahead->node, {Msg::lint_clock_what, {behind->node, DurationValue{apart * 1e3}}},
+                 "timedatectl status");
          }},
     {.id = "host.time-sync",
      .severity = LintSeverity::warning,

@@ -48,7 +48,7 @@ const LintRule kK8sRules[] = {
              look.at(k8s.node);
              const std::string* ready = look.need(k8s.ready);
              if (ready != nullptr && *ready != "ok")
-               look.found(ready->empty() ? "/readyz" : *ready, "journalctl -u k3s -n 50");
+               look.about({}).found(ready->empty() ? "/readyz" : *ready, "journalctl -u k3s -n 50");
            }
          }},
     {.id = "k8s.node-ready",
@@ -125,9 +125,9 @@ const LintRule kK8sRules[] = {
            if (api == nullptr) return;
            for (const K8sNode& node : *nodes)
              if (too_far_apart(node, *api))
-               look.found({Msg::lint_k8s_versions_what,
-                           {node.name, node.version, api->name, api->version}},
-                          "kubectl get nodes");
+               look.about(node.name).found({Msg::lint_k8s_versions_what,
+                                            {node.name, node.version, api->name, api->version}},
+                                           "kubectl get nodes");
          }},
     {.id = "k8s.etcd-even",
      .severity = LintSeverity::warning,
@@ -153,7 +153,7 @@ const LintRule kK8sRules[] = {
          [](const HostFacts& host, Look& look) {
            const std::string* age = look.need(host.etcd_snapshot);
            if (age == nullptr || *age == "0" || *age == "1") return;
-           look.found(
+           look.about({}).found(
                *age == "never" ? Text(Msg::lint_k8s_snapshot_none)
                                : Text(Msg::lint_k8s_snapshot_what, {*age}),
                host.kubernetes == "rke2" ? "rke2 etcd-snapshot save" : "k3s etcd-snapshot save");
@@ -174,7 +174,8 @@ const LintRule kK8sRules[] = {
              else if (first == nullptr || *one.days < *first->days)
                first = &one;
            if (first != nullptr && *first->days < kCertificateDays)
-             look.found({Msg::lint_days_left, {first->name, std::to_string(*first->days)}},
+             look.about(first->name)
+                 .found({Msg::lint_days_left, {first->name, std::to_string(*first->days)}},
                         host.kubernetes == "kubeadm" ? "kubeadm certs renew all"
                         : host.kubernetes == "rke2"  ? "systemctl restart 'rke2*'"
                                                      : "systemctl restart 'k3s*'");

@@ -13,6 +13,10 @@ std::string controller_in_namespace(const K8sPod& pod) {
                                               : pod.controller));
 }
 
+std::string pod_subject(const K8sPod& pod) {
+  return pod.controller.empty() ? pod.name : controller_in_namespace(pod);
+}
+
 namespace {
 
 // "default/cloud-5d9c" -> "-n default cloud-5d9c"
@@ -49,7 +53,8 @@ const LintRule kK8sPodRules[] = {
            if (pods == nullptr) return;
            for (const K8sPod& pod : *pods)
              if (!pod.ended && !pod.ready && pod.gone_by.empty())
-               look.found(pod.name + ": " + pod.problem,
+               look.about(pod_subject(pod))
+                   .found(pod.name + ": " + pod.problem,
                           "kubectl describe pod " + in_namespace(pod.name));
          }},
     {.id = "k8s.pod-stuck",
@@ -66,7 +71,8 @@ const LintRule kK8sPodRules[] = {
            if (pods == nullptr || a_minute_ago == nullptr) return;
            for (const K8sPod& pod : *pods)
              if (!pod.gone_by.empty() && pod.gone_by < *a_minute_ago)
-               look.found({Msg::lint_k8s_stuck_what, {pod.name, pod.node, UtcValue{pod.gone_by}}},
+               look.about(pod_subject(pod))
+                   .found({Msg::lint_k8s_stuck_what, {pod.name, pod.node, UtcValue{pod.gone_by}}},
                           "kubectl describe pod " + in_namespace(pod.name));
          }},
     {.id = "k8s.drain-blocked",
@@ -94,7 +100,8 @@ const LintRule kK8sPodRules[] = {
            if (pods == nullptr) return;
            for (const K8sPod& pod : *pods)
              if (pod.out_of_memory)
-               look.found(pod.name, "kubectl describe pod " + in_namespace(pod.name));
+               look.about(pod_subject(pod))
+                   .found(pod.name, "kubectl describe pod " + in_namespace(pod.name));
          }},
     {.id = "k8s.rolling-update",
      .severity = LintSeverity::warning,

@@ -63,7 +63,8 @@ const LintRule kK8sServiceRules[] = {
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))
              if (!pod.follows_volume && (!pod.stays_s || *pod.stays_s > kStaysSeconds))
-               look.found(pod.stays_s ? Text(Msg::lint_k8s_stays_what,
+               look.about(pod_subject(pod))
+                   .found(pod.stays_s ? Text(Msg::lint_k8s_stays_what,
                                              {pod.name, DurationValue{*pod.stays_s * 1e3}})
                                       : Text(Msg::lint_k8s_stays_ever, {pod.name}),
                           edit_controller(pod,
@@ -101,7 +102,8 @@ const LintRule kK8sServiceRules[] = {
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))
              if (!pod.asked_whether_ready)
-               look.found(pod.name, edit_controller(pod, "readinessProbe: ..."));
+               look.about(pod_subject(pod))
+                   .found(pod.name, edit_controller(pod, "readinessProbe: ..."));
          }},
     {.id = "k8s.blind-probe",
      .severity = LintSeverity::warning,
@@ -112,7 +114,8 @@ const LintRule kK8sServiceRules[] = {
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))
              for (const std::string& probe : pod.blind_probes)
-               look.found(pod.name + ": " + probe,
+               look.about(pod_subject(pod) + " " + probe)
+                   .found(pod.name + ": " + probe,
                           edit_controller(pod, "exec: a command that writes to the volume"));
          }},
     {.id = "k8s.moving-tag",
@@ -125,7 +128,8 @@ const LintRule kK8sServiceRules[] = {
            for (const K8sPod& pod : serving(k8s, look))
              for (const std::string& image : pod.images)
                if (is_moving_tag(image))
-                 look.found(pod.name + ": " + image,
+                 look.about(pod_subject(pod) + " " + image)
+                     .found(pod.name + ": " + image,
                             edit_controller(pod, "image: with the version that runs"));
          }},
     {.id = "k8s.killed-first",
@@ -137,7 +141,8 @@ const LintRule kK8sServiceRules[] = {
          [](const K8sFacts& k8s, Look& look) {
            for (const K8sPod& pod : serving(k8s, look))
              if (pod.killed_first)
-               look.found(pod.name + ": BestEffort",
+               look.about(pod_subject(pod))
+                   .found(pod.name + ": BestEffort",
                           edit_controller(pod, "resources: {requests: {memory: 1Gi}}"));
          }},
 };

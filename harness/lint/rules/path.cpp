@@ -15,7 +15,8 @@ const UserPath* path_to_judge(const LintFacts& facts, Look& look) {
 
 void judge_lone_pods(const LintFacts& facts, Look& look) {
   if (const UserPath* path = path_to_judge(facts, look))
-    for (const PathFinding& one : lone_pods(*path, facts.cluster)) look.found_on({}, one.what);
+    for (const PathFinding& one : lone_pods(*path, facts.cluster))
+      look.about(one.hop->name + " " + one.hop->nodes.front()).found_on({}, one.what);
 }
 
 void judge_standby(const LintFacts& facts, Look& look) {

@@ -59,22 +59,24 @@ const LintRule kServiceRules[] = {
                (service.page || service.page.error().code != Errc::unreachable))
              return void(look.need(service.page));
            if (config.has_client())
-             return look.found(service.page.error().what,
-                               shell_quote(client_command(config)) + " get ernstfall-check/key");
+             return look.about({}).found(
+                 service.page.error().what,
+                 shell_quote(client_command(config)) + " get ernstfall-check/key");
            if (!service.page)
-             return look.found(config.url + ": " + service.page.error().what, curl(config));
+             return look.about({}).found(config.url + ": " + service.page.error().what,
+                                         curl(config));
            const int page = *look.need(service.page);
            if (page >= kServerError)
-             return look.found(fmt::format("{}: {}", config.url, page), curl(config));
+             return look.about({}).found(fmt::format("{}: {}", config.url, page), curl(config));
            // A proxy may answer every page with an apology and 200, and some have no first page.
            const int* health = look.need(service.health);
            if (health == nullptr) return;
            const std::string answers =
                fmt::format("{}: {}, {}: {}", config.url, page, config.health.path, *health);
            if (page == kNotFound && *health >= kNotFound)
-             look.found(answers, curl(config));
+             look.about({}).found(answers, curl(config));
            else if (!service.unhealthy.empty())
-             look.found(
+             look.about({}).found(
                  answers + ", " + service.unhealthy,
                  "curl -v " + shell_quote_word(service_request(config, config.health.path).url));
          }},
@@ -141,8 +143,9 @@ const LintRule kServiceRules[] = {
          [](const ServiceFacts& service, Look& look) {
            const int* days = look.need(service.certificate_days);
            if (days != nullptr && *days < kRenewalDays)
-             look.found({Msg::lint_days_left, {service.config.url, std::to_string(*days)}},
-                        curl(service.config));
+             look.about({}).found(
+                 {Msg::lint_days_left, {service.config.url, std::to_string(*days)}},
+                 curl(service.config));
          }},
     {.id = "service.plain-text",
      .severity = LintSeverity::warning,
