@@ -87,12 +87,14 @@ struct Table {
 struct Cards {
   struct Card {
     Text label;
-    Text value;       // "1 min 44.4 s ± 0.3 s"
-    Text unit = {};   // "of 174"
-    Text limit = {};  // "allowed 1 min 00.0 s"
-    Text note = {};
+    Text value;              // "1 min 44.4 s ± 0.3 s"
+    Text unit = {};          // "of 174"
+    Text limit = {};         // "allowed 1 min 00.0 s"
+    Text note = {};          // how it was measured; the console has no room for it
     Tone tone = Tone::none;  // by its limit
-    Text line = {};          // for the console, where value and unit alone would say too little
+    Text qualifier = {};     // what the value must not be read without; in every format
+
+    Text in_one_line() const { return with_note(sentences(value, unit), qualifier); }
   };
   std::vector<Card> cards;
 };

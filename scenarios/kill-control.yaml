@@ -29,4 +29,6 @@ load:
 
 expect:
   rto_max: 60s
+  survives: if-able
+  back_after_max: 30s
   lost_max: 0

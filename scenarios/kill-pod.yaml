@@ -28,4 +28,5 @@ load:
 
 expect:
   rto_max: 30s
+  survives: if-able
   lost_max: 0

@@ -34,4 +34,5 @@ load:
 expect:
   # As long as the Primary is away, and the link after it.
   rto_max: 5min
+  back_after_max: 270s
   lost_max: 0

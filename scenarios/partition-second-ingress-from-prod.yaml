@@ -28,4 +28,6 @@ load:
 
 expect:
   rto_max: 60s
+  survives: if-able
+  back_after_max: 40s
   lost_max: 0

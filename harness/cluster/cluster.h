@@ -310,6 +310,11 @@ struct Cluster {
   }
   bool has_web_service() const { return service && !service->has_client(); }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
+  // Scaled. A run that knows its verdict sooner repairs sooner, unless the file sets this.
+  Nanos repair_after() const {
+    const Nanos usual = std::chrono::minutes(2);
+    return scaled(runbook ? runbook->repair_after.value_or(usual) : usual);
+  }
   // From the cluster file; defaults to the alerts of its Prometheus.
   std::optional<AlarmConfig> where_alarms_arrive() const;
   bool may_be_destroyed() const { return disposable || destruction_confirmed; }

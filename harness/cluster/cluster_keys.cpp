@@ -252,7 +252,8 @@ void cluster_keys(Keys& keys, Cluster& cluster) {
                 "restart; here `{primary}` and `{service-node}` mean the node that is Primary then",
                 "none: the run ends as an emergency"});
     inner.duration("repair_after", value.repair_after, std::chrono::milliseconds(1),
-                   "how long the service gets to recover by itself first; scaled");
+                   {"how long the service gets to recover by itself first; scaled",
+                    "until the scenario's limit has passed, and `2min` in `heal`"});
   };
   keys.mapping("runbook", cluster.runbook, runbook,
                {"manual failover steps, for attended scenarios; `ernstfall init` proposes one",

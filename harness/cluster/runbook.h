@@ -28,7 +28,7 @@ struct Runbook {
   std::vector<OperatorStep> restore;  // after redundancy is back: return to the starting state
   std::vector<OperatorStep> repair =
       {};  // if users are not served after the undo; cluster files only
-  Nanos repair_after = std::chrono::minutes(2);
+  std::optional<Nanos> repair_after = {};
   // The cluster fails over by itself and stays there, so a run that caused that ends with `restore`.
   bool restore_after_takeover = false;
 };

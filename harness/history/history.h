@@ -7,6 +7,7 @@
 // crash. sync() also survives a power cut of this machine. Reading stops at the last whole record.
 #pragma once
 
+#include <algorithm>
 #include <cstdint>
 #include <filesystem>
 #include <map>
@@ -94,8 +95,21 @@ constexpr bool is_broken_file(LedgerStep step) {
          step == LedgerStep::empty;
 }
 
-// Fewer acknowledgements than this before a fault say nothing about what it destroys.
-constexpr std::uint64_t kMinAcknowledgedWrites = 20;
+// Fewer answers than this say nothing about a part of a run.
+constexpr std::size_t kFewestAnswers = 10;
+
+// Fewer acknowledgements before a fault say nothing about what it destroys. Only the writes of the
+// last half minute or so are at risk, so a slow ledger gains nothing by reaching back further.
+constexpr std::uint64_t fewest_acknowledged_writes(double rate_hz) {
+  constexpr double kMost = 20;
+  constexpr double kFewest = 8;
+  constexpr double kAtRiskS = 40;
+  return static_cast<std::uint64_t>(rate_hz > 0 ? std::clamp(rate_hz * kAtRiskS, kFewest, kMost)
+                                                : kMost);
+}
+
+// OpenCloud processes an upload within seconds.
+constexpr TimeNs kProcessingMaxNs = 60 * kNsPerSecond;
 
 struct LedgerRecord {
   SourceId source = 0;

@@ -55,7 +55,9 @@ inline constexpr std::string_view kNote = "run.note";
 inline constexpr std::string_view kEmergency = "run.emergency";  // users are not served: {"why":..}
 inline constexpr std::string_view kResync =
     "run.resync";  // as far as it was seen: {"bytes","took_ns"}
-inline constexpr std::string_view kPrice = "run.price";      // see price_to_json()
+inline constexpr std::string_view kPrice = "run.price";  // see price_to_json()
+// Only with expect.survives: {"expected": the cluster has to survive the fault,"means": by what}
+inline constexpr std::string_view kSurvival = "run.survival";
 inline constexpr std::string_view kProduct = "run.product";  // from status.php: {"name","version"}
 // The run's files were kept, because some are broken: {"folder": among the user's files}
 inline constexpr std::string_view kEvidenceKept = "run.evidence-kept";

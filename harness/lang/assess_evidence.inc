@@ -55,3 +55,5 @@ MESSAGE(why_unsafe_not_excluded, "Acknowledged blocks and their order were not t
 
 MESSAGE(sp_undo, "{0} ({1}): users are cut off until it is back; {2} when it was down for {3}", "{0} ({1}): Benutzer sind abgeschnitten, bis die Komponente wieder verfügbar ist; {2} bei einer Störung von {3}")
 MESSAGE(sp_operator, "{0} ({1}): users are cut off until an operator steps in; {2} when unattended", "{0} ({1}): Benutzer sind abgeschnitten, bis jemand eingreift; {2} ohne Eingriff")
+MESSAGE(evidence_by_repair, "{0}: recovered only after a repair; outage {1}", "{0}: erst nach einer Reparatur wiederhergestellt; Ausfall {1}")
+MESSAGE(evidence_ended_by_test, "{0}: outage {1}; the test ended it before the limit of {2}", "{0}: Ausfall {1}; der Test hat ihn vor der Grenze von {2} beendet")

@@ -4,6 +4,7 @@
 #include "harness/lang/run_steps.inc"
 #include "harness/lang/run_explain.inc"
 #include "harness/lang/run_report.inc"
+#include "harness/lang/run_outages.inc"
 #include "harness/lang/page.inc"
 #include "harness/lang/suite.inc"
 #include "harness/lang/series.inc"

@@ -94,7 +94,7 @@ MESSAGE(cause_stranded, "The new pod {0} waited on {2} for {1}, while its volume
 MESSAGE(cause_no_node, "The new pod {0} found no node for {1}", "Der neue Pod {0} fand {1} lang keinen Knoten")
 MESSAGE(cause_not_created, "For {1}, no new pod could be created", "{1} lang ließ sich kein neuer Pod anlegen")
 MESSAGE(cause_obstacle, "It could not run on {0}: {1}.", "Auf {0} konnte diese Station nicht laufen: {1}.")
-MESSAGE(cause_slow, "For {0} the service was slow rather than down: its health page answered, while {1} took longer than {2}.", "{0} lang war der Dienst langsam und nicht ausgefallen: Seine Statusseite antwortete, während {1} länger als {2} brauchte.")
+MESSAGE(cause_slow, "For the last {0} the health page answered, while {1} ran into its timeout of {2}.", "In den letzten {0} antwortete die Statusseite, während {1} in sein Zeitlimit von {2} lief.")
 MESSAGE(step_hop_back, "last hop back", "letzte Station zurück")
 MESSAGE(step_path_whole, "pods Ready", "Pods bereit")
 MESSAGE(step_responds, "health page answers", "Statusseite antwortet")

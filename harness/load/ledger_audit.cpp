@@ -238,6 +238,7 @@ class Audit {
     switch (answer) {
       case AuditAnswer::found:
         readable_ = item.entry.seq;
+        newest_found_ = std::max(newest_found_, readable_);
         item.settled = true;
         return record(item, LedgerStep::found, response.ended, "");
       case AuditAnswer::lost:
@@ -257,9 +258,21 @@ class Audit {
         if (is_unreadable(index)) return settle_unreadable(item);
         break;
       case AuditAnswer::processing:
-        break;
+        if (!is_passed_over(item, response.ended)) break;
+        item.settled = true;
+        return record_stuck(item, response.ended);
     }
     ask_later(index, pause_of(item));
+  }
+
+  // The service has processed a later upload, so this one is not waiting in a queue.
+  bool is_passed_over(const Item& item, TimeNs now) const {
+    return newest_found_ > item.entry.seq && item.attempts >= LedgerAudit::kMinBrokenAnswers &&
+           now - item.entry.answered_at >= kProcessingMaxNs;
+  }
+
+  void record_stuck(Item& item, TimeNs at) {
+    record(item, LedgerStep::stuck, at, fmt::format("asked {} times", item.attempts));
   }
 
   // Long enough, too: a file may come back while the service still starts.
@@ -344,8 +357,8 @@ class Audit {
     for (std::size_t i = 0; i < items_.size(); ++i) {
       Item& item = items_[i];
       const TimeNs now = plan_.history.clock().now();
-      if (item.last == AuditAnswer::processing)
-        record(item, LedgerStep::stuck, now, fmt::format("asked {} times", item.attempts));
+      if (!item.settled && item.last == AuditAnswer::processing)
+        record_stuck(item, now);
       else if (item.last == AuditAnswer::broken && evidence_.against(i) > 0 &&
                item.broken >= LedgerAudit::kMinBrokenAnswers)
         record(item, LedgerStep::unreadable, now, fmt::format("asked {} times", item.attempts));
@@ -370,7 +383,8 @@ class Audit {
   std::size_t in_flight_ = 0;
   AuditEvidence evidence_;
   std::optional<std::uint64_t> readable_;  // an entry that was found: the control
-  bool control_is_stored_ = false;         // the one of its own
+  std::optional<std::uint64_t> newest_found_;
+  bool control_is_stored_ = false;  // the one of its own
   bool control_was_read_ = false;
   int controls_read_ = 0;
   int refused_logins_ = 0;

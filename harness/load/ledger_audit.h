@@ -4,7 +4,8 @@
 //   200, other bytes       wrong         once another file was read, and it is the same again
 //   200, no bytes          empty         likewise
 //   404, 410               lost          likewise
-//   425                    asked again; stuck at the deadline
+//   425                    asked again; stuck at the deadline, or a minute after its upload if a
+//                          later one can be read
 //   429, a ban             says nothing; asked again after a pause
 //   500 and its like       asked again; unreadable at the deadline, after kMinBrokenAnswers of them,
 //                          when another file was read between them

@@ -33,6 +33,7 @@ Result<std::uint64_t> LedgerBook::begin() {
     ++in_flight_;
     seq = steps_.size();
     steps_.push_back(LedgerStep::invoked);
+    answered_at_.push_back(0);
   }
   const auto appended =
       append({source_, seq, LedgerStep::invoked, history_.clock().now(), 0, std::string()});
@@ -51,6 +52,7 @@ void LedgerBook::end(std::uint64_t seq, LedgerStep step, TimeNs at, std::int32_t
   if (known && step == LedgerStep::acknowledged) sync_.request();
   const std::lock_guard lock(mutex_);
   if (known) steps_[seq] = step;
+  answered_at_[seq] = at;
   --in_flight_;
   settled_.notify_all();
 }
@@ -79,7 +81,7 @@ std::vector<LedgerBook::Entry> LedgerBook::entries_to_audit() const {
     for (std::uint64_t seq = 0; seq < steps_.size(); ++seq)
       if (steps_[seq] != LedgerStep::refused &&
           (steps_[seq] == LedgerStep::acknowledged) == acknowledged)
-        entries.push_back({seq, acknowledged});
+        entries.push_back({seq, acknowledged, answered_at_[seq]});
   return entries;
 }
 

@@ -39,6 +39,7 @@ class LedgerBook {
   struct Entry {
     std::uint64_t seq = 0;
     bool acknowledged = false;
+    TimeNs answered_at = 0;
   };
   std::vector<Entry> entries_to_audit() const;  // acknowledged ones first
 
@@ -52,7 +53,8 @@ class LedgerBook {
   mutable Mutex mutex_;
   Condition settled_;
   std::size_t in_flight_ = 0;
-  std::vector<LedgerStep> steps_;  // index = seq
+  std::vector<LedgerStep> steps_;    // index = seq
+  std::vector<TimeNs> answered_at_;  // likewise
   std::optional<Error> error_;
 };
 

@@ -18,24 +18,37 @@ void outlast_page_cache(RunContext& run) {
   if (!run.scenario.outlast_page_cache || !run.scenario.writes_to_service()) return;
   const TimeNs began = run.board->first_acknowledged_at().value_or(run.clock.now());
   const Nanos wanted = page_cache_time(run.plan);
-  const Nanos left = wanted - Nanos(run.clock.now() - began) - run.fitted.baseline;
+  const Nanos left = wanted - Nanos(run.clock.now() - began);
   if (left <= Nanos()) return;
-  run.progress.note(
-      fmt::format("waiting up to {} more, so that uploads have run for longer than the page cache "
-                  "keeps them ({})",
-                  format_roughly(left + run.fitted.baseline), format_duration(wanted)));
+  if (wanted > run.fitted.baseline)
+    run.progress.note(fmt::format(
+        "waiting {} more, so that uploads have run for longer than the page cache keeps them ({})",
+        format_roughly(left), format_duration(wanted)));
   sleep_until(Deadline::after(left), run.stop);
+}
+
+double writes_per_s(const Scenario& fitted) {
+  double rate_hz = 0;
+  for (const LoadSpec& load : fitted.loads)
+    if (!load.on_volume) rate_hz += load.rate_hz;
+  return rate_hz;
+}
+
+// A probe whose rate the scenario has fixed too low for its baseline is not waited for.
+bool has_enough_answers(const LiveBoard& board, Nanos baseline) {
+  return std::ranges::all_of(board.views(), [baseline](const SourceView& view) {
+    return !view.is_service() || view.good_in_a_row >= kFewestAnswers ||
+           static_cast<TimeNs>(kFewestAnswers) * view.source.period_ns > 2 * baseline.count();
+  });
 }
 
 // Until the loads have written enough to detect a loss, if that is worth waiting for.
 Nanos time_for_writes(const Scenario& fitted) {
   constexpr double kLongestWaitS = 600;
-  double rate_hz = 0;
-  for (const LoadSpec& load : fitted.loads)
-    if (!load.on_volume) rate_hz += load.rate_hz;
+  const double rate_hz = writes_per_s(fitted);
   // A load leaves slots out while it takes turns with the probes at a slow service.
   constexpr double kSlotsPerWrite = 2;
-  const auto writes = static_cast<double>(kMinAcknowledgedWrites);
+  const auto writes = static_cast<double>(fewest_acknowledged_writes(rate_hz));
   if (rate_hz * kLongestWaitS < writes) return {};
   return Nanos(std::llround(kSlotsPerWrite * writes / rate_hz * 1e9));
 }
@@ -70,15 +83,16 @@ bool hold_baseline(RunContext& run) {
   const Deadline steady_by = Deadline::after(run.fitted.baseline + slack);
   const Deadline second_try_by = Deadline::after(2 * (run.fitted.baseline + slack));
   const Deadline written_by =
-      Deadline::after(std::max(run.fitted.baseline, time_for_writes(run.fitted)) + slack);
-  const std::uint64_t writes_needed = run.scenario.writes_to_service() ? kMinAcknowledgedWrites : 0;
-  // On a busy node the load may begin long after the first probe, and needs the same time.
-  const TimeNs begun = run.clock.now();
+      Deadline::after(std::max(2 * run.fitted.baseline, time_for_writes(run.fitted)) + slack);
+  const std::uint64_t writes_needed =
+      run.scenario.writes_to_service() ? fewest_acknowledged_writes(writes_per_s(run.fitted)) : 0;
   Text trouble;
   while (true) {
     const TimeNs now = run.clock.now();
     trouble = run.board->service_trouble(now, run.fitted.baseline.count());
-    const bool enough = now - begun >= run.fitted.baseline.count() &&
+    // On a busy node the load may begin long after the first probe, and needs the same time.
+    const bool enough = now - run.traffic_began_at >= run.fitted.baseline.count() &&
+                        has_enough_answers(*run.board, run.fitted.baseline) &&
                         run.board->acknowledged_writes() >= writes_needed;
     const Deadline give_up_at = single_failure(*run.board).empty() ? steady_by : second_try_by;
     if ((trouble.empty() ? enough || written_by.expired() : give_up_at.expired()) ||

@@ -57,6 +57,7 @@ struct RunContext {
   std::optional<ServiceCare> care = {};
 
   // What has happened so far.
+  TimeNs traffic_began_at = 0;
   TimeNs steady_at = 0;  // when the baseline ended
   std::atomic<int> next_fault_id = 0;
   std::atomic<int> next_step = 0;

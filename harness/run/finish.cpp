@@ -20,6 +20,7 @@ using std::chrono::seconds;
 constexpr Nanos kKubernetesBackMax = minutes(1);  // scaled
 constexpr Nanos kStartStateMax = minutes(3);      // scaled
 constexpr Nanos kProveAgainMax = minutes(1);      // scaled
+constexpr Nanos kLastOutageMax = seconds(10);     // scaled
 constexpr Nanos kCollectMax = seconds(30);        // scaled
 
 // Into RUN/nodes/NAME/. Best effort: missing.txt there names what could not be collected.
@@ -59,6 +60,9 @@ void keep_evidence(RunContext& run, Deadline deadline) {
 }
 
 void end_watch(RunContext& run) {
+  // Reading every file back may have slowed the service, and an outage needs an end to be measured.
+  if (run.touched && !run.emergency && !run.aborted)
+    (void)run.wait_until_stable(run.within(kLastOutageMax + run.scenario.stable), run.stop);
   run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
   // The watch may not have found its way back to a node that has just booted.
   for (const json& look : look_at_mounts(run.nodes, run.stop)) run.event(kinds::kMounts, look);

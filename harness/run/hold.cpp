@@ -40,8 +40,29 @@ class Hold {
  private:
   Deadline after(Nanos time) const { return Deadline::at(run_.clock.steady(confirmed_at_) + time); }
 
-  // A standby that becomes Primary shows that a failover is under way, whoever began it.
   Deadline end() {
+    const Deadline overdue = until_failover_is_overdue();
+    return Deadline::at(std::max(overdue.time(), until_decided().time()));
+  }
+
+  // Where the cluster is expected to recover during the fault, the fault stays until that is decided.
+  Deadline until_decided() {
+    if (to_decide_ == Nanos() || !as_written().expired() || run_.runbook_failed)
+      return as_written();
+    if (!decided_after_) {
+      if (run_.service_stable()) return as_written();
+      // The outage may have begun well after the fault.
+      const TimeNs began = run_.board->service_failing_since(confirmed_at_).value_or(confirmed_at_);
+      decided_after_ = failover_.limited(Nanos(began - confirmed_at_) + to_decide_);
+      if (*decided_after_ > step_.hold && !std::exchange(is_longer_, true))
+        run_.progress.note(fmt::format("waiting for the cluster to recover, for up to {} in all",
+                                       format_roughly(*decided_after_)));
+    }
+    return after(std::max(step_.hold, *decided_after_));
+  }
+
+  // A standby that becomes Primary shows that a failover is under way, whoever began it.
+  Deadline until_failover_is_overdue() {
     if (!step_.await_takeover || !as_written().expired() || run_.runbook_failed)
       return as_written();
     if (!promoted_after_ && run_.board->promoted_since(confirmed_at_, targets_))
@@ -62,7 +83,9 @@ class Hold {
   const std::vector<std::string> targets_;
   const TimeNs confirmed_at_ = run_.clock.now();
   const FailoverWait failover_ = failover_wait(run_.plan, run_.cluster, run_.options.outage_left);
+  const Nanos to_decide_ = time_to_decide_survival(run_.scenario, run_.plan.survival);
   std::optional<Nanos> promoted_after_;
+  std::optional<Nanos> decided_after_;
   bool is_longer_ = false;
 };
 
@@ -148,6 +171,7 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
     run.phase("hold", fmt::format("it is left alone for up to {}", format_duration(step.hold)));
     for (const FaultPlan& plan : planned.plans)
       wait_for_own_recovery(run, plan, hold.as_written(), stop);
+    if (run.plan.survival.is_expected && !run.service_stable()) hold.wait(stop);
     return;
   } else {
     run.phase("hold",

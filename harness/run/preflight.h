@@ -56,6 +56,7 @@ struct PreflightResult {
   std::vector<RemoteAction> repair_steps;  // as they would run now
   Standpoint standpoint;
   Price price;
+  Survival survival;
   UserPath path;                                // without hops if it could not be read
   std::vector<std::string> canaries;            // in words: where each block canary will write
   ClusterState state;                           // before anything was touched

@@ -8,32 +8,53 @@
 #include "harness/run/guards/bad_moment.h"
 #include "harness/run/guards/guards.h"
 #include "harness/run/phases.h"
+#include "harness/run/timing/means.h"
 #include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 namespace {
 
-// A fault that awaits a failover is priced by its longest hold.
+// The service is asked what it is only where that changes the estimate.
+EarlierRuns with_product(EarlierRuns earlier, const Scenario& scenario, const NodeSet& nodes,
+                         const std::stop_token& stop) {
+  const auto fills = [&nodes](const FaultStep& step) {
+    return fills_service_volume(step, nodes.cluster());
+  };
+  if (std::ranges::any_of(scenario.faults, fills))
+    earlier.product = text_of(ask_product(nodes, stop), "name");
+  return earlier;
+}
+
+// A fault that awaits a failover or a recovery is priced by its longest hold.
 Price price_with_failover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
-                          const RunOptions& options) {
+                          const RunOptions& options, const EarlierRuns& earlier) {
   const FailoverWait wait = failover_wait(plan, cluster, options.outage_left);
   const bool is_promoted = !wait.by.empty() || scenario.attended;
   const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
   std::vector<std::string> notes;
+  const Nanos to_decide = wait.limited(time_to_decide_survival(scenario, plan.survival));
   for (FaultStep& step : scenario.faults) {
-    if (!step.await_takeover || !is_promoted || longest <= step.hold) continue;
-    notes.push_back(fmt::format("{} on {} stays until {} has moved the service, for up to {}",
-                                step.fault, step.on, wait.by.empty() ? "the runbook" : wait.by,
-                                format_roughly(longest)));
-    step.hold = longest;
-    step.end_when_recovered = true;
+    if (step.await_takeover && is_promoted && longest > step.hold) {
+      notes.push_back(fmt::format("{} on {} stays until {} has moved the service, for up to {}",
+                                  step.fault, step.on, wait.by.empty() ? "the runbook" : wait.by,
+                                  format_roughly(longest)));
+      step.hold = longest;
+      step.end_when_recovered = true;
+    } else if (to_decide > step.hold) {
+      const std::string means = plan.survival.means.english();
+      notes.push_back(fmt::format("{} on {} stays until users are served again, for up to {}{}",
+                                  step.fault, step.on, format_roughly(to_decide),
+                                  means.empty() ? "" : ", because " + means));
+      step.hold = to_decide;
+      step.end_when_recovered = true;
+    }
   }
   for (const PlannedStep& planned : plan.faults)
     for (const std::string& note : planned.price_notes) add_once(notes, note);
   if (is_rehearsal(scenario) && !is_upgrade_trial(scenario) && cluster.serves_from_pods() &&
       cluster.guards.test_pod)
     notes.emplace_back("the standby gets a test pod, which starts nothing but may pull an image");
-  Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), options.earlier);
+  Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), earlier);
   if (price.is_rehearsal && std::ranges::all_of(plan.faults, &PlannedStep::keeps_replicating))
     price.one_copy_max = Nanos();
   price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
@@ -113,7 +134,9 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   if (const auto& metric = resolved.stop_when.metric)
     ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
                                  cluster.scaled(kAskPrometheusMax)));
-  plan->price = price_with_failover(resolved, cluster, *plan, options);
+  plan->survival = survival_of(resolved, cluster, *plan, options.earlier);
+  plan->price = price_with_failover(resolved, cluster, *plan, options,
+                                    with_product(options.earlier, resolved, *nodes, stop));
   const std::vector<std::string> price = describe_price(plan->price);
   if (options.dry_run)
     return RunOutcome{{},

@@ -7,6 +7,7 @@
 #include "harness/run/phases.h"
 #include "harness/run/recovery/kubelet_limits.h"
 #include "harness/run/state/volumes.h"
+#include "harness/run/timing/wait_times.h"
 
 namespace ernstfall {
 namespace {
@@ -42,8 +43,10 @@ class Settling {
 
   void go() {
     run_.last_served = steady_now();
+    run_.care->repair_after(repair_waits_.after_undo);
     replicas_.emplace([this] { return follow_replicas(); });
     const Text gave_up = follow_service();
+    run_.care->repair_after(repair_waits_.later);
     must_end_ = true;
     run_.redundancy = replicas_->get();
     run_.traffic->ease_probes(false);
@@ -113,6 +116,7 @@ class Settling {
     do {
       const bool stable = run_.service_stable();
       if (stable) deadline = Deadline::after(patience_);
+      if (stable) run_.care->repair_after(repair_waits_.later);
       if (stable && watches_service(run_.scenario)) run_.last_served = steady_now();
       // Without a line of our own, nobody knows that users wait.
       if (run_.board->sees_no_node() && !deadline.expired()) run_.last_served = steady_now();
@@ -138,6 +142,7 @@ class Settling {
 
   RunContext& run_;
   const Nanos patience_ = run_.cluster.scaled(run_.scenario.settle_max);
+  const RepairWaits repair_waits_ = repair_waits(run_.scenario, run_.cluster);
   const std::stop_token stop_ = run_.touched ? std::stop_token{} : run_.stop;
   std::atomic<bool> is_long_ = false;
   std::atomic<bool> must_end_ = false;

@@ -1,6 +1,7 @@
 // setup: opens, locks and arms a run, in the one order that leaves nothing behind after a crash.
 #include "harness/core/lists.h"
 #include "harness/history/kinds.h"
+#include "harness/lang/stored.h"
 #include "harness/path/forecast.h"
 #include "harness/run/guards/in_progress.h"
 #include "harness/run/phases.h"
@@ -110,6 +111,7 @@ Status start_traffic(RunContext& run) {
                                       run.stop, run.say));
   ERNSTFALL_TRY(run.traffic,
                 Traffic::start(run.nodes, run.fitted, run.id(), *run.board, run.stop, run.say));
+  run.traffic_began_at = run.clock.now();
   run.progress.watch(&*run.board);
   return {};
 }
@@ -158,6 +160,9 @@ Status prepare_run(RunContext& run) {
   run.event(kinds::kVersions, run.plan.versions);
   run.event(kinds::kPrice, price_to_json(run.plan.price));
   run.event(kinds::kSettings, run.plan.settings);
+  if (const Survival& survival = run.plan.survival; run.scenario.expect.survives != Survives::no)
+    run.event(kinds::kSurvival,
+              put_message("means", survival.means, {{"expected", survival.is_expected}}));
   if (const UserPath& path = run.plan.path; !path.kubernetes.empty())
     run.event(kinds::kPath,
               {{"hops", hops_to_json(path.hops)},

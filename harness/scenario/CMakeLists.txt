@@ -1,1 +1,1 @@
-ernstfall_module(scenario ernstfall_cluster ernstfall_config)
+ernstfall_module(scenario ernstfall_cluster ernstfall_config ernstfall_lang)

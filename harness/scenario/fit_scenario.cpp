@@ -300,6 +300,8 @@ void leave_out_service(Scenario& scenario, const Cluster& cluster) {
                               .params = {{"path", {ParamValue::Kind::text, "{volume}"}}},
                               .on_volume = true});
   scenario.expect.rto_max = scenario.expect.latency_max = std::nullopt;
+  scenario.expect.back_after_max.reset();
+  scenario.expect.survives = Survives::no;
   scenario.stop_when.service_down_for.reset();
   scenario.stop_when.service_error_rate.reset();
 }

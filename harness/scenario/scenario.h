@@ -14,6 +14,7 @@
 #include "harness/core/clock.h"
 #include "harness/core/result.h"
 #include "harness/core/text.h"
+#include "harness/lang/text.h"
 
 namespace ernstfall {
 
@@ -121,6 +122,16 @@ struct Operator : Runbook {
   std::vector<OperatorStep> then;  // after `steps`, wherever defined
 };
 
+// Whether users must be served again while the fault lasts. `if_able`: only on a cluster that has
+// the means; see harness/run/timing/means.h.
+enum class Survives { no, if_able, always };
+
+// What `survives` comes to on one cluster.
+struct Survival {
+  bool is_expected = false;
+  Text means = {};  // empty: none was found
+};
+
 struct Expectations {
   std::optional<Nanos> rto_max;           // users cut off for at most this
   std::optional<std::uint64_t> lost_max;  // acknowledged writes lost, at most
@@ -128,6 +139,8 @@ struct Expectations {
   std::optional<Nanos> latency_max;       // p99 limit for good answers
   bool undisturbed = false;               // the node that serves is neither reset nor stopped
   bool recovers = false;  // users are served again after every step, without a repair
+  Survives survives = Survives::no;
+  std::optional<Nanos> back_after_max = {};  // from the undo on, for an outage that outlasts it
 };
 
 // A Prometheus value that stays past a limit for a given time.

@@ -164,6 +164,15 @@ void operator_keys(Keys& keys, Operator& attended) {
 
 void expect_keys(Keys& keys, Expectations& expect) {
   keys.duration("rto_max", expect.rto_max, Nanos(0), {"longest allowed outage", "no limit"});
+  if (!keys.writing() || expect.survives != Survives::no)
+    keys.choice("survives", expect.survives, {"not-required", "if-able", "always"},
+                "whether users must be served again during the fault, which is then held until "
+                "they are or `rto_max` has passed: `always`, `if-able` (only on a cluster that has "
+                "the means) or `not-required`");
+  keys.duration("back_after_max", expect.back_after_max, Nanos(0),
+                {"time from the undo until users are back, if an outage outlasts the fault; "
+                 "`rto_max` then limits only its part before the undo",
+                 "`rto_max` limits the whole outage"});
   lost_max_key(keys, expect.lost_max, "`0` in the check `rpo`");
   keys.duration("redundancy_max", expect.redundancy_max, Nanos(0),
                 {"time allowed to restore redundancy", "no limit"});

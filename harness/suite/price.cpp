@@ -132,6 +132,11 @@ class Pricing {
     if (loses_memory(type.node_fate)) also("every other service and job there ends as well");
     if (type.traits.has(FaultTrait::volume_full))
       also("the writes of real users and other programs fail, too");
+    if (price_.earlier.product == kOpenCloudProduct && fills_service_volume(step, cluster_))
+      also(cluster_.allows_repair()
+               ? "OpenCloud 6.2 keeps refusing uploads afterwards, so expect the run to repair it"
+               : "OpenCloud 6.2 keeps refusing uploads afterwards, and the cluster file has no "
+                 "`runbook.repair`: expect to restart it yourself");
     if (type.traits.has(FaultTrait::pods_deleted) && !type.traits.has(FaultTrait::process_dies))
       also("other pods there are evicted, too, and lose their emptyDir volumes");
   }
@@ -170,6 +175,16 @@ Price price_of(const Scenario& scenario, const Cluster& cluster,
             ? "each time the service fails over, a failback cuts users off again"
             : "if the service fails over, the failback cuts users off a second time");
   return price;
+}
+
+bool fills_service_volume(const FaultStep& step, const Cluster& cluster) {
+  const FaultType* const type = find_fault(step.fault);
+  const auto mount = step.params.find("mount");
+  if (type == nullptr || !type->traits.has(FaultTrait::volume_full) || mount == step.params.end())
+    return false;
+  const std::string volume =
+      cluster.drbd ? cluster.drbd->mount : cluster.service.value_or(ServiceConfig()).volume;
+  return volume.empty() || volume == mount->second.text;
 }
 
 std::vector<CrashCost> default_crash_costs(const Cluster& cluster) {

@@ -24,6 +24,10 @@ struct EarlierRuns {
   std::optional<Nanos> outage = {};
   std::optional<Nanos> one_copy = {};
   double resync_bits_per_s = 0;  // of the slowest recent resync of any scenario; 0: none was seen
+  std::string product = {};      // as the service's status page names it
+  // The newest run in which the cluster recovered during the fault: its date, and the faults' nodes.
+  std::string survived_on = {};
+  std::vector<std::string> survived_targets = {};
 };
 
 struct Price {
@@ -48,6 +52,7 @@ struct Price {
 // `scenario` is fitted to the cluster.
 Price price_of(const Scenario& scenario, const Cluster& cluster,
                const std::vector<CrashCost>& crash_costs, const EarlierRuns& earlier);
+bool fills_service_volume(const FaultStep& step, const Cluster& cluster);
 // For a cluster whose settings no run has recorded yet.
 std::vector<CrashCost> default_crash_costs(const Cluster& cluster);
 

@@ -313,9 +313,8 @@ class NightInProgress {
       not_run_ = {scenario.name, NotRun::unwell, {}};
       return std::nullopt;
     }
-    spent_.outage += Nanos(static_cast<std::int64_t>(
-        (run->outage.upper_ms.value_or(run->duration_s * 1000) + run->way_back_ms.value_or(0)) *
-        1e6));
+    spent_.outage +=
+        Nanos(static_cast<std::int64_t>(run->cost_ms().value_or(run->duration_s * 1000) * 1e6));
     NightRun made = night_run(*run, past_);
     made.can_be_accepted = !is_accepted(run->accepted) &&
                            to_accept(made_run->loaded.report, now_utc().substr(0, 10)).has_value();

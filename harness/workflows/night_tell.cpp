@@ -43,8 +43,8 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   notice.text = night_text(night, language);
   notice.exit_code = static_cast<int>(exit_code_for(night));
   for (const NightRun& run : night.runs)
-    if (run.run.outage.upper_ms)
-      notice.outage_ms = std::max(notice.outage_ms.value_or(0), *run.run.outage.upper_ms);
+    if (const auto longest_ms = run.run.longest_outage().upper_ms)
+      notice.outage_ms = std::max(notice.outage_ms.value_or(0), *longest_ms);
   return notice;
 }
 

@@ -4,9 +4,10 @@
 
 #include "harness/lang/messages.h"
 #include "probes/checks/check.h"
-#include "probes/checks/rto.h"
+#include "probes/checks/outage_course.h"
 #include "probes/checks/run_parts.h"
 #include "probes/checks/samples.h"
+#include "probes/checks/test_limits.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -70,6 +71,12 @@ Text distrust(const Tally& before, const Tally& whole) {
   return {};
 }
 
+// The check `rto` holds such an outage against expect.back_after_max.
+bool is_limited_after_undo(const Outage& outage, const RunFacts& facts, const Scenario& scenario) {
+  return scenario.expect.back_after_max && outage.ended_by &&
+         undone_between(facts, outage.began_after, *outage.ended_by) != nullptr;
+}
+
 Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Source& source,
                    const std::vector<const Sample*>& samples) {
   Tally before;
@@ -104,9 +111,10 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
                                source.name,
                                {Msg::av_gap_begins, {inner(describe_sample(*worst->first_bad))}}});
   const auto& limit = context.scenario.expect.rto_max;
-  const bool too_long = limit && worst->lower_ns() > limit->count();
+  const bool too_long = limit && worst->lower_ns() > limit->count() &&
+                        !is_limited_after_undo(*worst, facts, context.scenario);
   const bool stays_down =
-      !worst->ended_by && !is_cut(context.history) && facts.undone_at() &&
+      !worst->ended_by && !worst->answers_at_end && !is_cut(context.history) && facts.undone_at() &&
       worst->ended_after >= found.observed_until - 2 * context.scenario.stable.count();
   if (too_long || stays_down)
     judged.verdict = Verdict::fail;

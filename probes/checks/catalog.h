@@ -9,6 +9,7 @@ struct CheckType;
 
 extern const CheckType kAvailability;
 extern const CheckType kRto;
+extern const CheckType kSurvives;
 extern const CheckType kLatency;
 extern const CheckType kRpo;
 extern const CheckType kStaleReads;
@@ -28,10 +29,10 @@ extern const CheckType kHousehold;
 extern const CheckType kCapacity;
 extern const CheckType kUpgradeTrial;
 
-inline constexpr std::array kAllChecks{&kAvailability, &kRto,       &kLatency,      &kRpo,
-                                       &kStaleReads,   &kBlockLoss, &kWriteOrder,   &kSinglePrimary,
-                                       &kSinglePod,    &kOnVolume,  &kNoSplitBrain, &kConverged,
-                                       &kUndisturbed,  &kRecovers,  &kRehearsal,    &kBrokenFiles,
-                                       &kObserver,     &kHousehold, &kCapacity,     &kUpgradeTrial};
+inline constexpr std::array kAllChecks{
+    &kAvailability, &kRto,         &kSurvives,      &kLatency,   &kRpo,         &kStaleReads,
+    &kBlockLoss,    &kWriteOrder,  &kSinglePrimary, &kSinglePod, &kOnVolume,    &kNoSplitBrain,
+    &kConverged,    &kUndisturbed, &kRecovers,      &kRehearsal, &kBrokenFiles, &kObserver,
+    &kHousehold,    &kCapacity,    &kUpgradeTrial};
 
 }  // namespace ernstfall

@@ -4,7 +4,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
-#include "probes/checks/rto.h"
+#include "probes/checks/outage_course.h"
 #include "probes/checks/run_parts.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"

@@ -14,9 +14,6 @@
 namespace ernstfall {
 namespace {
 
-// OpenCloud processes an upload within seconds.
-constexpr TimeNs kProcessingMaxNs = 60 * kNsPerSecond;
-
 struct Entry {
   std::optional<TimeNs> acknowledged_at;
   bool refused = false;
@@ -203,13 +200,15 @@ CheckResult judge(const CheckContext& context) {
       result.message = {Msg::check_allowed_is, {inner(result.message), CountValue{allowed}}};
   } else if (rpo.lost.size() + rpo.stuck_for_good > allowed) {
     result.verdict = Verdict::fail;
-    result.message = with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
+    result.message = rpo.lost.empty() && rpo.unaudited == 0
+                         ? Text(Msg::rpo_only_stuck, {CountValue{rpo.stuck}, acknowledged})
+                         : with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
   } else if (!facts.effect_at()) {
     result.message = Msg::rpo_nothing;
-  } else if (rpo.acknowledged_before_effect < kMinAcknowledgedWrites) {
-    result.message = {
-        Msg::rpo_few,
-        {plain_number(rpo.acknowledged_before_effect), plain_number(kMinAcknowledgedWrites)}};
+  } else if (const auto needed = fewest_acknowledged_writes(rpo.rate_hz);
+             rpo.acknowledged_before_effect < needed) {
+    result.message = {Msg::rpo_few,
+                      {plain_number(rpo.acknowledged_before_effect), plain_number(needed)}};
   } else if (rpo.unaudited > 0) {
     result.message = {facts.refusing_volumes.empty() ? Msg::rpo_unread : Msg::rpo_from_memory,
                       {CountValue{rpo.unaudited}, acknowledged}};

@@ -1,366 +1,238 @@
-// rto: turns samples into outages with proven bounds.
+// rto: joins the outages of all service probes into one list, and holds each against its limits.
 #include "probes/checks/rto.h"
 
 #include <algorithm>
-#include <limits>
 
 #include "harness/lang/messages.h"
-#include "probes/between_slots.h"
-#include "probes/checks/check.h"
 #include "probes/checks/observer.h"
-#include "probes/checks/samples.h"
+#include "probes/checks/outage_course.h"
+#include "probes/checks/outage_kind.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
+namespace outage_list {
 namespace {
 
-constexpr TimeNs kForever = std::numeric_limits<TimeNs>::max() / 4;
-
-// The slowest request that the working service answered in the baseline: how long a request may be
-// in flight without telling us anything. Earlier samples count only if there are no others: the
-// very first connections are slow for reasons of their own.
-TimeNs slowest_good_before(const std::vector<const Sample*>& ordered, std::optional<TimeNs> from,
-                           Nanos baseline) {
-  TimeNs slowest = -1;
-  TimeNs slowest_ever = -1;
-  for (const Sample* sample : ordered) {
-    if (!from && was_asked(sample->outcome) && !is_available(sample->outcome)) break;
-    if ((from && sample->ended > *from) || !is_available(sample->outcome)) continue;
-    const TimeNs took = sample->ended - sample->started;
-    slowest_ever = std::max(slowest_ever, took);
-    if (!from || sample->scheduled >= *from - baseline.count()) slowest = std::max(slowest, took);
-  }
-  if (slowest < 0) slowest = slowest_ever;
-  return slowest < 0 ? kForever : slowest;
-}
-
-// Walks one probe's evidence in order of schedule. Good: nothing open. Bad: an outage is open.
-// Trial: an outage is open and answers are good again, but not yet for long enough.
-class OutageWalk {
- public:
-  OutageWalk(const Source& source, std::optional<TimeNs> from, Nanos stable, TimeNs slowest_good)
-      : from_(from),
-        stable_ns_(stable.count()),
-        gap_limit_ns_(std::max<TimeNs>(stable.count() / 2, 3 * source.period_ns)),
-        break_ns_(gap_limit_ns_ + stable_ns_ + source.timeout_ns),
-        slowest_good_ns_(slowest_good) {}
-
-  void take(const Sample& sample) {
-    if (is_available(sample.outcome))
-      take_good(sample);
-    else
-      take_bad(sample);
-  }
-
-  void miss() { is_blind_ = true; }
-
-  std::vector<Outage> finish() {
-    if (open_) done_.push_back(*open_);
-    return std::move(done_);
-  }
-
- private:
-  void take_bad(const Sample& sample) {
-    trial_begin_ = nullptr;
-    if (!open_) {
-      Outage outage;
-      outage.last_good = last_good_;
-      outage.first_bad = &sample;
-      outage.first_bad_at = sample.started;
-      const TimeNs floor = from_.value_or(std::numeric_limits<TimeNs>::min());
-      outage.began_after = std::max(last_good_ != nullptr ? last_good_->started : floor, floor);
-      if (last_good_ == nullptr && !from_) outage.began_after = sample.started;
-      const TimeNs sent = std::max(sample.started, floor);
-      outage.began_by =
-          std::max(std::min(sample.ended, sent + slowest_good_ns_), outage.began_after);
-      outage.ended_after = outage.began_by;
-      open_ = outage;
-    } else if (sample.scheduled - open_->last_bad->scheduled > break_ns_ && is_blind_) {
-      open_->longest_before_ns = open_->lower_ns();
-      open_->seen_again_at = std::min(sample.ended, sample.started + slowest_good_ns_);
-    }
-    is_blind_ = false;
-    open_->last_bad = &sample;
-    open_->ended_after = std::max(open_->ended_after, sample.started);
-    ++open_->bad_samples;
-  }
-
-  void take_good(const Sample& sample) {
-    if (last_good_ == nullptr || sample.started > last_good_->started) last_good_ = &sample;
-    if (!open_) return;
-    // Silence inside the trial may hide a relapse, so the trial starts again after it.
-    if (trial_begin_ == nullptr || sample.scheduled - trial_last_scheduled_ > gap_limit_ns_) {
-      trial_begin_ = &sample;
-      trial_first_answer_ = &sample;
-    }
-    trial_last_scheduled_ = sample.scheduled;
-    if (sample.ended < trial_first_answer_->ended) trial_first_answer_ = &sample;
-    if (sample.ended - trial_begin_->ended < stable_ns_) return;
-    open_->first_good = trial_first_answer_;
-    open_->ended_by = trial_first_answer_->ended;
-    done_.push_back(*open_);
-    open_.reset();
-    trial_begin_ = nullptr;
-  }
-
-  std::optional<TimeNs> from_;
-  TimeNs stable_ns_;
-  TimeNs gap_limit_ns_;
-  TimeNs break_ns_;
-  TimeNs slowest_good_ns_;
-  bool is_blind_ = false;  // a slot was missed since the last bad sample
-  std::vector<Outage> done_;
-  std::optional<Outage> open_;
-  const Sample* last_good_ = nullptr;
-  const Sample* trial_begin_ = nullptr;
-  const Sample* trial_first_answer_ = nullptr;
-  TimeNs trial_last_scheduled_ = 0;
+struct Sighting {
+  const ProbeCourse* course = nullptr;
+  Outage outage;
 };
 
-}  // namespace
-
-ProbeOutages find_outages(const std::vector<const Sample*>& samples, const Source& source,
-                          std::optional<TimeNs> from, const Scenario& scenario) {
-  ProbeOutages result;
-  result.source = source.id;
-  std::vector<const Sample*> ordered;
-  ordered.reserve(samples.size());
-  for (const Sample* sample : samples) {
-    if (sample->outcome != Outcome::held_back) ordered.push_back(sample);
-    if (sample->outcome == Outcome::missed && (!from || sample->scheduled >= *from))
-      ++result.missed;
-  }
-  std::ranges::stable_sort(ordered, {}, &Sample::scheduled);
-  OutageWalk walk(source, from, scenario.stable,
-                  slowest_good_before(ordered, from, scenario.baseline));
-  const Sample* previous = nullptr;
-  bool seen_bad = false;
-  for (const Sample* sample : ordered) {
-    if (sample->outcome == Outcome::missed) {
-      walk.miss();
-      continue;
-    }
-    const bool good = is_available(sample->outcome);
-    if (from && sample->ended <= *from) {
-      if (good) walk.take(*sample), result.good_before = true;
-      previous = sample;
-      continue;
-    }
-    ++result.observed;
-    if (good && !seen_bad) result.good_before = true;
-    seen_bad = seen_bad || !good;
-    result.observed_until = std::max(result.observed_until, sample->ended);
-    const bool slots_missing = previous != nullptr && source.period_ns > 0 &&
-                               sample->scheduled - previous->scheduled > source.period_ns * 3 / 2;
-    if (slots_missing)
-      result.longest_gap_ns = std::max(result.longest_gap_ns, sample->ended - previous->started);
-    walk.take(*sample);
-    previous = sample;
-  }
-  result.outages = walk.finish();
-  return result;
+// Beyond what the samples leave open.
+bool is_surely_longer(const Outage& one, const Outage& other) {
+  const auto at_most = other.upper_ns();
+  return at_most && ((!one.ended_by && !one.answers_at_end) || one.lower_ns() > *at_most);
 }
 
-namespace {
-
-TimeNs length_for_ranking(const Outage& outage) {
-  return outage.upper_ns().value_or(kForever);
+// Failures within `stable` of an outage belong to it anyway.
+bool sticks_out(const Outage& one, const Outage& known, TimeNs stable_ns) {
+  return one.began_by < known.began_after - stable_ns ||
+         one.ended_after > known.ended_by.value_or(kForever) + stable_ns;
 }
 
-struct Candidate {
-  const Source* source = nullptr;
-  ProbeOutages found;
-  std::optional<Outage> longest;
-};
-
-// Was `a` away for longer than `b`, beyond what the samples leave open?
-bool longer_away(const Candidate& a, const Candidate& b) {
-  if (!a.longest) return false;
-  if (!b.longest) return true;
-  const auto at_most = b.longest->upper_ns();
-  return at_most && (!a.longest->ended_by || a.longest->lower_ns() > *at_most);
+// From the earlier start to the later end.
+Outage spanning(const Outage& one, const Outage& other) {
+  Outage both = one.began_by <= other.began_by ? one : other;
+  const Outage& last = one.ended_after >= other.ended_after ? one : other;
+  both.ended_after = last.ended_after;
+  both.ended_by = last.ended_by;
+  both.last_bad = last.last_bad;
+  both.first_good = last.first_good;
+  both.answers_at_end = last.answers_at_end;
+  both.seen_again_at = std::max(one.seen_again_at, other.seen_again_at);
+  return both;
 }
 
-using SamplesBySource = std::vector<std::vector<const Sample*>>;
-
-// The start of the page's latest request that had waited longer than a working service takes, when
-// the first answer came. TCP repeats a lost connection attempt, so such a request may yet succeed.
-TimeNs last_kept_waiting(const std::vector<const Sample*>& page, const Outage& outage,
-                         TimeNs slowest_good) {
-  // The first answer itself waits behind the requests that were held with it.
-  const TimeNs too_long = std::max(slowest_good, kNsPerSecond);
-  TimeNs latest = outage.ended_after;
-  for (const Sample* sample : page)
-    if (is_available(sample->outcome) && outage.ended_by && sample->ended >= *outage.ended_by &&
-        sample->started + too_long < *outage.ended_by)
-      latest = std::max(latest, sample->started);
-  return latest;
-}
-
-// Users are also cut off while the health page fails, and it is asked more often than a costly probe.
-void narrow_by_page(std::vector<Outage>& outages, const Source& page,
-                    const std::vector<const Sample*>& samples, std::optional<TimeNs> from,
-                    const Scenario& scenario) {
-  const TimeNs slowest_good = slowest_good_before(samples, from, scenario.baseline);
-  for (const Outage& seen : find_outages(samples, page, from, scenario).outages) {
-    if (seen.seen_again_at) continue;
-    const TimeNs down_at = last_kept_waiting(samples, seen, slowest_good);
-    for (Outage& outage : outages) {
-      const bool is_same =
-          seen.first_bad_at <= outage.last_bad->ended && down_at >= outage.first_bad_at;
-      if (!is_same || outage.seen_again_at) continue;
-      if (seen.began_by >= outage.began_after)
-        outage.began_by = std::min(outage.began_by, seen.began_by);
-      if (outage.ended_by ? down_at < *outage.ended_by : !seen.ended_by)
-        outage.ended_after = std::max(outage.ended_after, down_at);
+// A probe of lower rank adds the outages that the others missed, replaces those that it saw for
+// surely longer, and extends those that it outlasts.
+void add_sighting(std::vector<Sighting>& all, Sighting next, TimeNs stable_ns) {
+  const auto is_same = [&next](const Sighting& known) {
+    return known.course != next.course && known.outage.overlaps(next.outage);
+  };
+  Sighting joined = next;
+  for (const Sighting& known : all) {
+    if (!is_same(known)) continue;
+    const bool is_longer = is_surely_longer(next.outage, known.outage);
+    if (!is_longer && !sticks_out(next.outage, known.outage, stable_ns)) return;
+    if (!is_longer) joined.course = known.course;
+    if (!is_longer || sticks_out(known.outage, joined.outage, stable_ns))
+      joined.outage = spanning(joined.outage, known.outage);
+    // Users are back only when the probe that is replaced has been served too.
+    if (joined.outage.ended_by && known.outage.ended_by > joined.outage.ended_by) {
+      joined.outage.ended_by = known.outage.ended_by;
+      joined.outage.first_good = known.outage.first_good;
     }
   }
+  std::erase_if(all, is_same);
+  all.push_back(joined);
 }
 
-// A probe that asks between its slots has left the watch to the page while its requests hung.
-ProbeOutages outages_of(const Source& source, const History& history,
-                        const SamplesBySource& by_source, std::optional<TimeNs> from,
-                        const Scenario& scenario) {
-  const Source* const between = find_between_slots(history, source);
-  if (between == nullptr) return find_outages(by_source[source.id], source, from, scenario);
-  std::vector<const Sample*> samples = by_source[source.id];
-  samples.insert(samples.end(), by_source[between->id].begin(), by_source[between->id].end());
-  ProbeOutages found = find_outages(samples, source, from, scenario);
-  if (const Source* const page = health_page(history))
-    narrow_by_page(found.outages, *page, by_source[page->id], from, scenario);
-  return found;
+std::vector<Sighting> join_sightings(const std::vector<ProbeCourse>& courses, TimeNs stable_ns) {
+  std::vector<Sighting> all;
+  for (const ProbeCourse& course : courses)
+    for (const Outage& outage : course.found.outages)
+      add_sighting(all, {&course, outage}, stable_ns);
+  std::ranges::stable_sort(all, {}, [](const Sighting& one) { return one.outage.first_bad_at; });
+  return all;
 }
 
-template <typename Counts>
-std::optional<Candidate> deciding_candidate(const History& history, const Scenario& scenario,
-                                            const RunFacts& facts, const Counts& counts) {
-  std::vector<Candidate> candidates;
-  const auto by_source = samples_by_source(history);
-  for (const Source& source : history.sources) {
-    if (service_rank(source) == 0) continue;
-    Candidate candidate;
-    candidate.source = &source;
-    candidate.found = outages_of(source, history, by_source, facts.effect_at(), scenario);
-    if (candidate.found.observed == 0) continue;
-    for (const Outage& outage : candidate.found.outages) {
-      if (!counts(outage)) continue;
-      if (!candidate.longest || length_for_ranking(outage) > length_for_ranking(*candidate.longest))
-        candidate.longest = outage;
-    }
-    candidates.push_back(std::move(candidate));
+RtoMeasurement seen_by(const ProbeCourse& course) {
+  RtoMeasurement seen;
+  seen.probe = course.source;
+  seen.period_ms = to_ms(course.source->period_ns);
+  seen.timeout_ms = to_ms(course.source->timeout_ns);
+  seen.outages = course.found.outages.size();
+  seen.observed_until = course.found.observed_until;
+  return seen;
+}
+
+RtoMeasurement measure(const Sighting& sighting) {
+  RtoMeasurement seen = seen_by(*sighting.course);
+  const Outage& outage = seen.outage.emplace(sighting.outage);
+  seen.outage_observed = true;
+  seen.down_at = outage.first_bad_at;
+  seen.up_at = outage.ended_by;
+  seen.answers_at_end = outage.answers_at_end;
+  if (outage.last_good == nullptr) {
+    seen.problem = {Msg::rto_no_good_before, {seen.probe->name}};
+    return seen;
   }
-  std::ranges::stable_sort(candidates, [](const Candidate& a, const Candidate& b) {
-    return service_rank(*a.source) > service_rank(*b.source);
+  seen.lower_ms = to_ms(outage.lower_ns());
+  if (const auto upper = outage.upper_ns()) seen.upper_ms = to_ms(*upper);
+  return seen;
+}
+
+// Slots that a probe left out during an outage say nothing about the time before it.
+TimeNs longest_gap_before_outages(const ProbeCourse& lead, const std::vector<Sighting>& sightings,
+                                  const Scenario& scenario, const RunFacts& facts) {
+  if (sightings.empty()) return lead.found.longest_gap_ns;
+  std::vector<const Sample*> before = lead.samples;
+  std::erase_if(before, [&](const Sample* sample) {
+    return sample->scheduled > sightings.front().outage.first_bad_at;
   });
-  const Candidate* best = nullptr;
-  for (const Candidate& candidate : candidates)
-    if (best == nullptr || longer_away(candidate, *best)) best = &candidate;
-  if (best == nullptr) return std::nullopt;
-  return *best;
+  return find_outages(before, *lead.source, facts.effect_at(), scenario).longest_gap_ns;
 }
 
-void measure_without_outage(const Candidate& chosen, const Scenario& scenario,
-                            const RunFacts& facts, RtoMeasurement& result) {
-  if (!chosen.found.good_before) {
-    result.problem = Msg::rto_never_good;
-    return;
+RtoMeasurement measure_none(const ProbeCourse& lead, const std::vector<Sighting>& sightings,
+                            const Scenario& scenario, const RunFacts& facts) {
+  RtoMeasurement none = seen_by(lead);
+  if (!lead.found.good_before) {
+    none.problem = Msg::rto_never_good;
+    return none;
   }
-  result.lower_ms = 0;
+  none.lower_ms = 0;
   const TimeNs needed = std::max(facts.undone_at().value_or(0),
                                  facts.effect_at().value_or(0) + scenario.stable.count());
-  if (chosen.found.observed_until < needed) {
-    result.problem = {Msg::rto_samples_end, {chosen.source->name}};
-    return;
+  if (lead.found.observed_until < needed) {
+    none.problem = {Msg::rto_samples_end, {lead.source->name}};
+    return none;
   }
-  result.upper_ms = to_ms(chosen.found.longest_gap_ns);
+  none.upper_ms = to_ms(longest_gap_before_outages(lead, sightings, scenario, facts));
+  none.recovered_by = RecoveredBy::itself;
+  return none;
 }
 
-// A request that a fault or the failback cut short was sent before it. An outage that lasts into the
-// next fault is judged with that.
-bool is_of_sweeps_failback(const Outage& outage, const RunFacts& facts) {
-  return outage.first_bad != nullptr && facts.is_between_steps(outage.first_bad->ended) &&
-         outage.ended_by && std::ranges::none_of(facts.faults, [&](const FaultFacts& fault) {
-           return fault.effect_from > outage.first_bad->ended &&
-                  fault.effect_from < outage.ended_by;
-         });
+Verdict held_to(Nanos limit, double lower_ms, std::optional<double> upper_ms) {
+  const double limit_ms = to_ms(limit.count());
+  if (lower_ms > limit_ms) return Verdict::fail;
+  return upper_ms && *upper_ms <= limit_ms ? Verdict::pass : Verdict::unknown;
+}
+
+// An outage that outlasts the fault can break `rto_max`, but proves no upper limit. So where the
+// scenario limits the time after the undo, `rto_max` is only about the time before it.
+void hold_to_limits(RtoMeasurement& one, const Expectations& expect) {
+  if (!one.is_judged || !one.lower_ms) return;
+  if (!expect.back_after_max || !one.until_undo_ms) {
+    if (expect.rto_max) one.within_limit = held_to(*expect.rto_max, *one.lower_ms, one.upper_ms);
+    return;
+  }
+  if (expect.rto_max && held_to(*expect.rto_max, *one.until_undo_ms, {}) == Verdict::fail)
+    one.within_limit = Verdict::fail;
+  const auto after_ms = [&one](double ms) { return ms - *one.until_undo_ms; };
+  one.back_in_time =
+      one.recovered_by == RecoveredBy::repair
+          ? Verdict::fail
+          : held_to(*expect.back_after_max, after_ms(*one.lower_ms),
+                    one.upper_ms ? std::optional(after_ms(*one.upper_ms)) : std::nullopt);
+}
+
+// Between probes, the one of lower rank decides only if its outage was surely longer.
+bool outranks(const RtoMeasurement& one, const RtoMeasurement& other) {
+  if (one.probe == other.probe)
+    return one.outage->upper_ns().value_or(kForever) > other.outage->upper_ns().value_or(kForever);
+  return service_rank(*one.probe) > service_rank(*other.probe)
+             ? !is_surely_longer(*other.outage, *one.outage)
+             : is_surely_longer(*one.outage, *other.outage);
+}
+
+template <typename Wanted>
+const RtoMeasurement& longest_of(const RunOutages& outages, const Wanted& wanted) {
+  const RtoMeasurement* longest = nullptr;
+  for (const RtoMeasurement& one : outages.all)
+    if (wanted(one) && (longest == nullptr || outranks(one, *longest))) longest = &one;
+  return longest == nullptr ? outages.none : *longest;
 }
 
 }  // namespace
+}  // namespace outage_list
 
-// Switching back is the owner's planned work, and comparing the nodes and reading every file back
-// is ours: neither is the recovery.
-bool after_recovery(const Outage& outage, const RunFacts& facts) {
-  return is_of_sweeps_failback(outage, facts) ||
-         (facts.first_restore_at() && outage.first_bad_at >= *facts.first_restore_at()) ||
-         (facts.judged_until() && outage.first_bad_at >= *facts.judged_until());
+Text outage_name(std::size_t number, std::size_t outages) {
+  return outages > 1 ? Text(Msg::outage_numbered, {plain_number(number)}) : Text(Msg::the_outage);
+}
+
+const RtoMeasurement& RunOutages::own() const {
+  return outage_list::longest_of(
+      *this, [](const RtoMeasurement& one) { return one.followed == OutageOrigin::fault; });
+}
+
+const RtoMeasurement& RunOutages::longest() const {
+  return outage_list::longest_of(*this, std::mem_fn(&RtoMeasurement::is_judged));
+}
+
+const RtoMeasurement& RunOutages::of_failback() const {
+  return outage_list::longest_of(
+      *this, [](const RtoMeasurement& one) { return one.followed == OutageOrigin::failback; });
+}
+
+RunOutages measure_outages(const History& history, const Scenario& scenario,
+                           const RunFacts& facts) {
+  using namespace outage_list;
+  RunOutages outages;
+  const auto courses = service_probe_courses(history, facts.effect_at(), scenario);
+  if (courses.empty()) {
+    outages.none.problem = Msg::rto_no_probe;
+    return outages;
+  }
+  const std::vector<Sighting> sightings = join_sightings(courses, scenario.stable.count());
+  outages.none = measure_none(courses.front(), sightings, scenario, facts);
+  OutageCourses course_of(history, scenario, facts);
+  for (const Sighting& sighting : sightings) {
+    RtoMeasurement& one = outages.all.emplace_back(measure(sighting));
+    course_of.take_next(one, sighting.outage);
+    take_kind(one, sighting.outage, *sighting.course, courses);
+    hold_to_limits(one, scenario.expect);
+  }
+  return outages;
 }
 
 RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
                            const RunFacts& facts) {
-  RtoMeasurement result;
-  const std::optional<Candidate> chosen =
-      deciding_candidate(history, scenario, facts,
-                         [&facts](const Outage& outage) { return !after_recovery(outage, facts); });
-  if (!chosen) {
-    result.problem = Msg::rto_no_probe;
-    return result;
-  }
-  result.probe = chosen->source;
-  result.period_ms = to_ms(chosen->source->period_ns);
-  result.outages = chosen->found.outages.size();
-  result.observed_until = chosen->found.observed_until;
-  if (!chosen->longest) {
-    measure_without_outage(*chosen, scenario, facts, result);
-    return result;
-  }
-  result.outage_observed = true;
-  result.outage = chosen->longest;
-  // After a failover, the resync can disturb users before the undo is proven.
-  const TimeNs undo_at = facts.undo_begin_at().value_or(kForever);
-  const bool had_recovered = chosen->found.outages.front().ended_by.value_or(kForever) < undo_at;
-  if (facts.undo_begin_at() &&
-      result.outage->first_bad_at >
-          (had_recovered ? undo_at : facts.undone_at().value_or(kForever))) {
-    const auto at_undo = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
-      return outage.first_bad_at <= *facts.undo_begin_at() &&
-             outage.ended_by.value_or(kForever) > *facts.undo_begin_at();
-    });
-    result.follows_recovery = !at_undo->longest;
-  }
-  if (result.outage->last_good == nullptr) {
-    result.problem = {Msg::rto_no_good_before, {chosen->source->name}};
-    return result;
-  }
-  result.lower_ms = to_ms(result.outage->lower_ns());
-  if (const auto upper = result.outage->upper_ns()) result.upper_ms = to_ms(*upper);
-  return result;
+  return measure_outages(history, scenario, facts).longest();
 }
 
-std::optional<RtoMeasurement> measure_failback(const History& history, const Scenario& scenario,
-                                               const RunFacts& facts) {
+std::optional<OutageValue> failback_outage(const RunOutages& outages, const History& history,
+                                           const RunFacts& facts) {
   const auto first = std::ranges::find_if(facts.operator_steps, &OperatorFacts::restore);
   if (first == facts.operator_steps.end()) return std::nullopt;
-  const TimeNs began = first->begin;
-  const auto chosen = deciding_candidate(history, scenario, facts, [&](const Outage& outage) {
-    return after_recovery(outage, facts) &&
-           outage.first_bad_at < facts.judged_until().value_or(kForever);
-  });
-  RtoMeasurement result;
-  if (!chosen) return result;
-  result.outage = chosen->longest;
-  result.outage_observed = result.outage.has_value();
-  if (result.outage) {
-    result.lower_ms = to_ms(result.outage->lower_ns());
-    if (const auto upper = result.outage->upper_ns()) result.upper_ms = to_ms(*upper);
-    return result;
-  }
+  const RtoMeasurement& longest = outages.of_failback();
+  if (longest.outage_observed) return longest.whole_length();
   // If users were still cut off, or nobody saw them, the failback's own share is unknown.
-  const bool was_served = std::ranges::none_of(chosen->found.outages, [&](const Outage& outage) {
-    return outage.first_bad_at < began && outage.ended_by.value_or(kForever) > began;
+  const bool was_served = std::ranges::none_of(outages.all, [&](const RtoMeasurement& one) {
+    return one.down_at < first->begin && one.up_at.value_or(kForever) > first->begin;
   });
-  if (was_served && chosen->found.observed_until > began && !was_blind(history, began, kForever))
-    result.lower_ms = result.upper_ms = 0;
-  return result;
+  const bool was_seen =
+      longest.observed_until > first->begin && !was_blind(history, first->begin, kForever);
+  return was_served && was_seen ? OutageValue{0, 0} : OutageValue();
 }
 
 }  // namespace ernstfall

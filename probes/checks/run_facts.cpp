@@ -196,6 +196,8 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     facts.baseline_until = event.at;
   } else if (event.kind == kinds::kRates) {
     facts.rates = rates_of(json);
+  } else if (event.kind == kinds::kSurvival) {
+    facts.survival = {flag_of(json, "expected"), message_at(json, "means")};
   } else if (event.kind == kinds::kProduct) {
     facts.product = json_text_at(json, {"name"});
   } else if (event.kind == kinds::kEvidenceKept) {

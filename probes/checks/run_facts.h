@@ -11,6 +11,7 @@
 #include "harness/history/history.h"
 #include "harness/history/node_fate.h"
 #include "harness/lang/text.h"
+#include "harness/scenario/scenario.h"
 
 namespace ernstfall {
 
@@ -168,6 +169,7 @@ struct RunFacts {
   Aftermath aftermath;
   SeriesFacts series;
   std::vector<BootsFact> boots;
+  std::optional<Survival> survival;  // none: the scenario does not ask for it
   std::map<std::string, std::string> versions;
   std::map<std::string, std::string> settings;  // of units and Kubernetes: kinds::kSettings
   std::optional<RateFacts> rates;               // none: no service requests, or an older run

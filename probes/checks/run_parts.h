@@ -7,9 +7,6 @@
 
 namespace ernstfall {
 
-// Fewer answers than this say nothing about a part.
-constexpr std::size_t kFewestAnswers = 10;
-
 struct RunPart {
   TimeNs from = 0;
   TimeNs until = 0;

@@ -16,6 +16,10 @@ const Source* health_page(const History& history) {
   return page == history.sources.end() ? nullptr : &*page;
 }
 
+bool ran_into_timeout(const Sample& sample, const Source& probe) {
+  return probe.timeout_ns > 0 && sample.ended - sample.scheduled >= probe.timeout_ns / 10 * 9;
+}
+
 bool is_cut(const History& history) {
   return history.truncated || !history.damage.empty();
 }

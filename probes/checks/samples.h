@@ -23,6 +23,9 @@ std::vector<Slot> slots_in_order(std::vector<const Sample*> samples);
 // The first probe that asks for a page through the ingress; null if there is none.
 const Source* health_page(const History& history);
 
+// A request that was given up, or that an ingress gave up at about the same time.
+bool ran_into_timeout(const Sample& sample, const Source& probe);
+
 // Truncated: its last record is not how the run ended.
 bool is_cut(const History& history);
 

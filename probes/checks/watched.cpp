@@ -21,6 +21,8 @@ Status check_service_is_watched(const Scenario& scenario) {
         return check == kRto.name;
       });
   if (scenario.expect.rto_max && is_judged) needs(probes, "expect.rto_max");
+  if (scenario.expect.back_after_max && is_judged) needs(probes, "expect.back_after_max");
+  if (scenario.expect.survives != Survives::no) needs(probes, "expect.survives");
   if (scenario.stop_when.service_down_for) needs(probes, "stop_when.service_down_for");
   if (scenario.stop_when.service_error_rate) needs(probes, "stop_when.service_error_rate");
   if (const auto& threshold = scenario.threshold)

@@ -7,6 +7,7 @@
   const host = document.getElementById('timeline');
   const readout = document.getElementById('readout');
   const probes = data.probes || [], marks = data.marks || [], phases = data.phases || [], faults = data.faults || [];
+  const outages = data.outages || [];
   const shadeColor = data.is_harmless ? '--soft' : '--shade';
   const words = data.words || {};
   const say = text => words[text] || text;
@@ -107,10 +108,23 @@
       const label = fit(phaseName(p), b - a - 10);
       if (b - a > 24 && label) el(svg, 'text', {x: a + 5, y: 34}, label);
     });
-    if (data.down !== null && data.down !== undefined) {
-      const a = clampX(x(data.down)), b = clampX(x(data.up === null ? full[1] : data.up));
-      if (b > a) el(svg, 'path', {d: `M${a},46 H${b}`, stroke: css('--bad'), 'stroke-width': 3});
-    }
+  }
+
+  // ---- outages ----
+  // Each has its number from the page's list, and its name where there is room.
+  function drawOutages(parent) {
+    const svg = svgPanel(parent, 42);
+    el(svg, 'text', {x: 10, y: 13, class: 'quiet'}, say('outages'));
+    shade(svg, 42);
+    outages.forEach((outage, i) => {
+      if (!visible(outage.begin, outage.end)) return;
+      const a = clampX(x(outage.begin)), b = clampX(x(outage.end));
+      const fill = css(outage.is_down ? '--bad' : '--warn');
+      el(svg, 'rect', {x: a, y: 33, width: Math.max(b - a, 2), height: 5, fill});
+      const next = i + 1 < outages.length ? clampX(x(outages[i + 1].begin)) : left() + plotWidth();
+      const label = textWidth(outage.name) + 6 <= next - a ? outage.name : String(outage.number);
+      el(svg, 'text', {x: a, y: 28}, label);
+    });
   }
 
   // ---- availability ----
@@ -259,6 +273,7 @@
     host.textContent = '';
     const service = probes.filter(p => p.service), others = probes.filter(p => !p.service && p.name.startsWith('node.'));
     if (phases.length) drawPhases(host);
+    if (outages.length) drawOutages(host);
     drawStrips(host, service, say('what users got'));
     drawStrips(host, data.hops || [], say('which hops of their path worked'));
     drawLatency(host);
@@ -315,6 +330,8 @@
     if (faults.length) item(first, duration(ms - faults[0].begin), say(ms >= faults[0].begin ? 'after the fault' : 'before the fault'));
     const phase = phases.find(p => ms >= p.begin && ms < p.end);
     if (phase) item(first, phaseName(phase), '(' + duration(phase.end - phase.begin) + ')');
+    const outage = outages.find(o => ms >= o.begin && ms < o.end);
+    if (outage) item(first, outage.name, '');
     const second = div(readout);
     for (const p of probes) {
       if (!p.service) continue;

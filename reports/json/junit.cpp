@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "harness/lang/messages.h"
+#include "reports/pages/run_cards.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -111,12 +112,13 @@ std::string render_junit(const RunReport& report) {
   property("verdict", run_verdict_name(report.verdict));
   property("class", cluster_class_name(report.cluster_class));
   property("seed", std::to_string(report.seed));
-  property("users_cut_off", outage_in(Language::english, report.rto.outage()));
+  property("users_cut_off", outage_in(Language::english, report.longest_outage().outage()));
+  property("users_cut_off_by_fault", outage_in(Language::english, report.rto.outage()));
   if (report.rto.failback)
     property("way_back_cut_users_off", outage_in(Language::english, *report.rto.failback));
-  property("acknowledged_writes_lost", say(Language::english, loss_text(report.rpo)));
+  property("acknowledged_writes_lost", say(Language::english, loss_card(report).in_one_line()));
   if (report.blocks)
-    property("acknowledged_blocks_lost", say(Language::english, loss_text(*report.blocks)));
+    property("acknowledged_blocks_lost", say(Language::english, blocks_card(report).in_one_line()));
   errors += add_run_case(suite, report) ? 1 : 0;
   for (const CheckResult& check : report.checks) add_case(suite, report, check);
   error_count.set_value(std::to_string(errors).c_str());

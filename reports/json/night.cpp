@@ -10,11 +10,6 @@
 namespace ernstfall {
 namespace {
 
-OutageValue night_outage_from(const Json& json) {
-  return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed"),
-          number_of(json, "ended_by_test")};
-}
-
 OrderedJson night_run_json(const NightRun& one) {
   const RunSummary& run = one.run;
   OrderedJson json = run;
@@ -27,6 +22,7 @@ OrderedJson night_run_json(const NightRun& one) {
                {"since", one.since_utc},
                {"longer_since", one.longer_since_utc},
                {"can_be_accepted", one.can_be_accepted},
+               {"last_survived", or_null(one.last_survived_utc)},
                {"outage_before_ms", or_null(one.outage_before)}});
   if (!run.aborted.empty()) json.update(put_message("aborted", run.aborted, {}));
   return json;
@@ -41,7 +37,8 @@ OrderedJson night_finding_json(const NightFinding& one) {
                    {"node", or_null(one.node)},
                    {"severity", one.is_error ? "error" : "warning"},
                    {"new", one.is_new},
-                   {"stale", one.is_stale}};
+                   {"stale", one.is_stale},
+                   {"key", or_null(one.key)}};
   json.update(put_message("what", one.what, {}));
   return json;
 }
@@ -62,7 +59,8 @@ NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
   run.not_judged = texts_of(json, "not_judged");
   run.aborted = message_at(json, "aborted");
   run.way_back_ms = number_of(json, "way_back_ms");
-  run.outage = night_outage_from(json.value("outage_ms", Json::object()));
+  run.outage = outage_from(json.value("outage_ms", Json::object()));
+  take_outages(run, json);
   run.outage_allowed_ms = number_of(json, "outage_allowed_ms");
   run.latency_before_ms = number_of(json, "latency_before_ms");
   run.latency_during_ms = number_of(json, "latency_during_ms");
@@ -72,9 +70,10 @@ NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
   one.news = value_named(kNightNews, text_of(json, "news")).value_or(one.news);
   one.since_utc = text_of(json, "since");
   one.longer_since_utc = text_of(json, "longer_since");
+  one.last_survived_utc = text_of(json, "last_survived");
   one.can_be_accepted = flag_of(json, "can_be_accepted");
   if (json.contains("outage_before_ms") && json["outage_before_ms"].is_object())
-    one.outage_before = night_outage_from(json["outage_before_ms"]);
+    one.outage_before = outage_from(json["outage_before_ms"]);
   return one;
 }
 
@@ -150,7 +149,7 @@ Result<NightReport> parse_night(const std::string& text,
   for (const Json& one : objects_of(json, "findings"))
     night.findings.push_back({text_of(one, "rule"), text_of(one, "node"),
                               text_of(one, "severity") == "error", message_at(one, "what"),
-                              flag_of(one, "new"), flag_of(one, "stale")});
+                              flag_of(one, "new"), flag_of(one, "stale"), text_of(one, "key")});
   night.unknown_rules = texts_of(json, "unknown_rules");
   for (const Json& one : objects_of(json, "passed_over"))
     night.passed_over.push_back({text_of(one, "scenario"),

@@ -126,10 +126,11 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
     if (const auto started = parse_utc(run->started_utc)) out.value("scenario", name, *started);
   out.family("scenario_outage_seconds", "Users cut off in that run, at most.");
   for (const auto& [name, run] : newest)
-    if (run->outage.upper_ms) out.value("scenario", name, *run->outage.upper_ms / 1000);
+    if (const auto ms = run->longest_outage().upper_ms) out.value("scenario", name, *ms / 1000);
   out.family("scenario_outage_is_bound", "Whether only the test's own undo ended that outage.");
   for (const auto& [name, run] : newest)
-    if (run->outage.upper_ms) out.value("scenario", name, run->outage.ended_by_test_ms ? 1 : 0);
+    if (const OutageValue& outage = run->longest_outage(); outage.upper_ms)
+      out.value("scenario", name, outage.ended_by_test_ms ? 1 : 0);
   out.family("scenario_outage_allowed_seconds", "Users may be cut off for so long.");
   for (const auto& [name, run] : newest)
     if (const auto ms = outage_allowed_ms(*run)) out.value("scenario", name, *ms / 1000);

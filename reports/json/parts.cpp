@@ -46,16 +46,24 @@ void to_json(OrderedJson& json, const Impact& step) {
           {"taken_over_by", or_null(step.taken_over_by)}};
 }
 
+OrderedJson outages_of_summary(const RunSummary& run) {
+  return {{"fault_outage_ms", run.outage},
+          {"all_outages_ms", or_null(run.all_outages)},
+          {"survived", or_null(run.survived)},
+          {"unreadable", run.unreadable}};
+}
+
 void to_json(OrderedJson& json, const RunSummary& run) {
   json = {{"run_id", run.run_id},
           {"started", or_null(run.started_utc)},
           {"verdict", only_if(run.readable, run_verdict_name(run.verdict))},
           {"counts", run.counts},
-          {"outage_ms", run.outage},
+          {"outage_ms", run.longest_outage()},
           {"outage_allowed_ms", or_null(run.outage_allowed_ms)},
           {"latency_before_ms", or_null(run.latency_before_ms)},
           {"latency_during_ms", or_null(run.latency_during_ms)},
           {"lost", run.lost}};
+  json.update(outages_of_summary(run));
   if (run.way_back_ms) json["way_back_ms"] = *run.way_back_ms;
   if (run.rehearsal) json["rehearsal"] = past_rehearsal_json(run.rehearsal);
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);

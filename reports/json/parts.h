@@ -32,6 +32,8 @@ void to_json(OrderedJson& json, const SampleSummary& summary);
 void to_json(OrderedJson& json, const OutageValue& outage);
 void to_json(OrderedJson& json, const Impact& step);
 void to_json(OrderedJson& json, const RunSummary& run);
+// The part of that which take_outages() reads back.
+OrderedJson outages_of_summary(const RunSummary& run);
 void to_json(OrderedJson& json, const LeftOutRun& run);
 void to_json(OrderedJson& json, const SettingChange& change);
 void to_json(OrderedJson& json, const KindResult& kind);

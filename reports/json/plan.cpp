@@ -17,6 +17,7 @@ OrderedJson of_figures(const FaultFigures& figures) {
           {"counts", figures.counts},
           {"harmful", figures.is_harmful},
           {"outage", figures.outage},
+          {"later_outages", figures.later_outages},
           {"lost", figures.lost},
           {"loss_window_ms", or_null(figures.loss_window_ms)},
           {"one_copy", or_null(figures.one_copy)},
@@ -28,6 +29,7 @@ OrderedJson of_fault(const FaultChange& fault) {
           {"before", fault.before ? of_figures(*fault.before) : OrderedJson()},
           {"after", of_figures(fault.after)},
           {"outage", name_of(fault.outage)},
+          {"later_outages", name_of(fault.later_outages)},
           {"loss", name_of(fault.loss)},
           {"one_copy", name_of(fault.one_copy)}};
 }

@@ -3,14 +3,11 @@
 #include "harness/lang/stored.h"
 #include "reports/analysis/recovery/steps.h"
 #include "reports/analysis/run/advice.h"
+#include "reports/json/outages.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
-
-OrderedJson at_ms(const std::optional<TimeNs>& at) {
-  return at ? OrderedJson(to_ms(*at)) : OrderedJson();
-}
 
 OrderedJson fault_json(const FaultResult& fault) {
   return {{"fault", fault.fault},
@@ -26,58 +23,12 @@ OrderedJson fault_json(const FaultResult& fault) {
           {"problem", fault.problem.english()}};
 }
 
-OrderedJson last_hop_json(const PathResult& path) {
-  if (!path.cause) return nullptr;
-  return {{"kind", hop_kind_name(path.cause->kind)},
-          {"name", path.cause->name},
-          {"reason", or_null(path.reason)}};
-}
-
-OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
-  if (!answers) return nullptr;
-  return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
-}
-
-OrderedJson failback_json(const std::optional<OutageValue>& outage) {
-  if (!outage) return nullptr;
-  return {{"lower_ms", or_null(outage->lower_ms)},
-          {"upper_ms", or_null(outage->upper_ms)},
-          {"outage_observed", outage->observed}};
-}
-
 OrderedJson blind_json(const BlindStretch& stretch) {
   return {{"from_ms", to_ms(stretch.from)},
           {"until_ms", to_ms(stretch.until)},
           {"silent_nodes", stretch.silent_nodes},
           {"http_status", only_if(stretch.status > 0, stretch.status)},
           {"client_defect", or_null(stretch.client_defect)}};
-}
-
-OrderedJson rto_json(const RunReport& report) {
-  const RtoResult& rto = report.rto;
-  return {
-      {"probe", rto.probe},
-      {"lower_ms", or_null(rto.lower_ms)},
-      {"upper_ms", or_null(rto.upper_ms)},
-      {"probe_period_ms", rto.probe_period_ms},
-      {"redundancy_restored_ms", or_null(upper_of(rto.redundancy_ms))},
-      {"redundancy_lower_ms", or_null(lower_of(rto.redundancy_ms))},
-      {"allowed_ms", or_null(report.rto_allowed_ms)},
-      {"redundancy_allowed_ms", or_null(report.redundancy_allowed_ms)},
-      {"outage_observed", rto.outage_observed},
-      {"outages", rto.outages},
-      {"recovered_by", recovered_by_name(rto.recovered_by)},
-      {"down_at", at_ms(rto.down_at)},
-      {"up_at", at_ms(rto.up_at)},
-      {"past_ingress", past_ingress_json(report.past_ingress)},
-      {"last_hop", last_hop_json(report.path)},
-      {"only_slow_from_ms",
-       report.path.slow_from ? OrderedJson(to_ms(*report.path.slow_from)) : OrderedJson()},
-      {"problem", rto.problem},
-      {"ended_by_test_ms", or_null(rto.ended_by_test_ms)},
-      {"redundancy_ended_by_test_ms", or_null(rto.redundancy_ms.value_or(Bounds()).ended_by_test)},
-      {"reaction_ms", or_null(rto.reaction_ms)},
-      {"way_back", failback_json(rto.failback)}};
 }
 
 OrderedJson rpo_json(const RunReport& report) {
@@ -160,10 +111,11 @@ OrderedJson sibling_json(const RunSummary& sibling) {
           {"class", cluster_class_name(sibling.cluster_class)},
           {"attended", sibling.attended},
           {"recovered_by", recovered_by_name(sibling.recovered_by)},
-          {"outage_observed", sibling.outage.observed},
-          {"rto_lower_ms", or_null(sibling.outage.lower_ms)},
-          {"rto_upper_ms", or_null(sibling.outage.upper_ms)},
-          {"ended_by_test_ms", or_null(sibling.outage.ended_by_test_ms)}};
+          {"outage_observed", sibling.longest_outage().observed},
+          {"rto_lower_ms", or_null(sibling.longest_outage().lower_ms)},
+          {"rto_upper_ms", or_null(sibling.longest_outage().upper_ms)},
+          {"ended_by_test_ms", or_null(sibling.longest_outage().ended_by_test_ms)},
+          {"fault_outage_ms", sibling.outage}};
 }
 
 OrderedJson names_of(const std::vector<const StepType*>& steps) {
@@ -272,17 +224,6 @@ OrderedJson lists_json(const RunReport& report) {
     reasons.push_back({{"rule", reason.rule},
                        {"holds", reason.known ? OrderedJson(reason.holds) : OrderedJson()},
                        {"evidence", reason.evidence}});
-  OrderedJson phases = OrderedJson::array();
-  for (const PhaseSpan& phase : report.phases)
-    phases.push_back({{"until", phase.until->name},
-                      {"begin_ms", to_ms(phase.begin)},
-                      {"end_ms", to_ms(phase.end)},
-                      {"lower_ms", to_ms(phase.lower_ns)},
-                      {"upper_ms", to_ms(phase.upper_ns)},
-                      {"unordered", phase.unordered},
-                      {"governed_by", phase.governed_by},
-                      {"beside", phase.beside},
-                      {"proof", phase.proof}});
   OrderedJson probes = OrderedJson::array();
   for (const ProbeSummary& probe : report.probes)
     probes.push_back({{"name", probe.name},
@@ -305,7 +246,7 @@ OrderedJson lists_json(const RunReport& report) {
                      {"by_nodes_clocks", skew.by_nodes}});
   return {{"start_skew", std::move(skews)},
           {"class_reasons", std::move(reasons)},
-          {"phases", std::move(phases)},
+          {"phases", phases_json(report.phases)},
           {"recovery", recovery_json(report.recovery)},
           {"predictions", predictions_json(report)},
           {"clocks", clocks_json(report)},
@@ -401,7 +342,11 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
       {"next_steps", steps_in_one_list(report)},
       {"fault", report.faults.empty() ? OrderedJson() : fault_json(report.faults.front())},
       {"faults", json_list(report.faults, fault_json)},
+      {"survived", or_null(report.survived())},
       {"rto", rto_json(report)},
+      {"outages", outages_json(report)},
+      {"fault_outage_ms", report.rto.outage()},
+      {"all_outages_ms", report.all_outages()},
       {"latency", latency_json(report)},
       {"rpo", rpo_json(report)},
       {"blocks", blocks_json(report)},
@@ -414,6 +359,9 @@ std::string render_json(const RunReport& report, const View& /*view*/) {
   root["aborted"] = report.aborted.english();
   if (!report.aborted.empty()) root.update(put_message("aborted", report.aborted, {}));
   if (!report.blind.empty()) root["blind"] = json_list(report.blind, blind_json);
+  if (report.survival)
+    root["survival"] = {{"expected", report.survival->is_expected},
+                        {"means", or_null(report.survival->means.english())}};
   if (!report.product.empty()) root["product"] = report.product;
   if (report.trial) root["trial"] = *report.trial;
   if (!report.rehearsals.empty()) root["rehearsals"] = json_list(report.rehearsals, rehearsal_json);

@@ -63,7 +63,7 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
                "why, outage_lower_ms, outage_upper_ms, outage_observed, "
                "outage_allowed_ms, lost, settings, latency_before_ms, "
                "latency_during_ms, json, rehearsal, takeover_ms, outage_ended_by_test_ms, "
-               "way_back_ms, aborted_message FROM runs "
+               "way_back_ms, aborted_message, outages FROM runs "
                "LEFT JOIN accepted USING (name) "
                "WHERE cluster = ? ORDER BY started, name",
                {cluster}));
@@ -83,6 +83,7 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
         message.is_object() ? message : nlohmann::json{{"aborted", row.text(6)}}, "aborted");
     run.why = row.text(7);
     run.outage = {row.number(8), row.number(9), row.integer(10) != 0, row.number(19)};
+    take_outages(run, nlohmann::json::parse(row.text(22), nullptr, false));
     run.way_back_ms = row.number(20);
     run.outage_allowed_ms = row.number(11);
     run.lost = static_cast<std::uint64_t>(row.integer(12));

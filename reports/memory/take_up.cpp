@@ -10,6 +10,7 @@
 #include "reports/analysis/archive/folders.h"
 #include "reports/analysis/night/night.h"
 #include "reports/json/night.h"
+#include "reports/json/parts.h"
 
 namespace ernstfall {
 namespace {
@@ -38,7 +39,9 @@ const std::vector<std::vector<std::string_view>> kVersions{
      "ALTER TABLE runs ADD COLUMN way_back_ms REAL",
      "ALTER TABLE runs ADD COLUMN aborted_message TEXT",
      // So that runs whose folders are still there are read again.
-     "UPDATE runs SET stamp = ''"}};
+     "UPDATE runs SET stamp = ''"},
+    // The columns outage_* are about the longest outage; this one has the others.
+    {"ALTER TABLE runs ADD COLUMN outages TEXT", "UPDATE runs SET stamp = ''"}};
 
 struct Found;
 using Store = Status (*)(SqliteFile& file, const Found& found, const std::string& cluster);
@@ -76,9 +79,10 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
   // Damaged, it proves nothing.
   if (!run || !is_of(cluster, run->cluster)) return {};
   ERNSTFALL_TRY(const std::int64_t settings, id_of(file, *run->settings));
+  const OutageValue& longest = run->longest_outage();
   ERNSTFALL_CHECK(
       file.run("INSERT OR REPLACE INTO runs VALUES "
-               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
+               "(?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                {found.name,
                 found.stamp,
                 run->cluster,
@@ -89,9 +93,9 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 std::int64_t{run->counts},
                 run->aborted.english(),
                 run->why,
-                sql_value(run->outage.lower_ms),
-                sql_value(run->outage.upper_ms),
-                std::int64_t{run->outage.observed},
+                sql_value(longest.lower_ms),
+                sql_value(longest.upper_ms),
+                std::int64_t{longest.observed},
                 sql_value(run->outage_allowed_ms),
                 static_cast<std::int64_t>(run->lost),
                 settings,
@@ -99,9 +103,10 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 sql_value(run->latency_during_ms),
                 dump_json(past_rehearsal_json(run->rehearsal)),
                 sql_value(run->takeover_ms),
-                sql_value(run->outage.ended_by_test_ms),
+                sql_value(longest.ended_by_test_ms),
                 sql_value(run->way_back_ms),
-                dump_json(put_message("aborted", run->aborted, {}))}));
+                dump_json(put_message("aborted", run->aborted, {})),
+                dump_json(outages_of_summary(*run))}));
   ERNSTFALL_CHECK(file.run("DELETE FROM accepted WHERE name = ?", {found.name}));
   if (run->accepted)
     ERNSTFALL_CHECK(file.run("INSERT INTO accepted VALUES (?, ?)",

@@ -50,10 +50,10 @@ Section ran_section(const NightReport& night) {
   for (const NightRun& one : night.runs) {
     const RunSummary& run = one.run;
     table.rows.push_back({verdict_cell(run), with_notes(run.scenario, {no_answer_text(run)}),
-                          time_text(one.since_utc), run.outage,
+                          time_text(one.since_utc), outage_cell(run),
                           run.rehearsal ? Text() : allowed_text(run.outage_allowed_ms),
                           one.outage_before ? *one.outage_before : Text(),
-                          run.rehearsal ? Text() : latency_text(run), CountValue{run.lost},
+                          run.rehearsal ? Text() : latency_text(run), lost_count_text(run),
                           DurationValue{run.duration_s * 1000},
                           Link{"../" + run.run_id + "/report.html", run.run_id}});
   }

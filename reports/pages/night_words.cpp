@@ -108,8 +108,9 @@ Tone tone_of(NightOutcome outcome) {
   return Tone::alarm;
 }
 
-Text night_headline(const NightReport& night) {
-  if (night.ended_utc.empty()) return Msg::ni_not_ended;
+namespace {
+
+Text outcome_headline(const NightReport& night) {
   switch (night.outcome) {
     case NightOutcome::good:
       if (Text accepted = accepted_text(night); !accepted.empty()) return accepted;
@@ -117,7 +118,7 @@ Text night_headline(const NightReport& night) {
     case NightOutcome::slower: {
       std::vector<Text> names;
       for (const std::string& name : slower_scenarios(night)) names.emplace_back(name);
-      return {Msg::trend_slower, {names}};
+      return names.empty() ? Text() : Text(Msg::trend_slower, {names});
     }
     case NightOutcome::violated:
       if (standby_failed(night)) return Msg::ni_no_standby;
@@ -146,6 +147,15 @@ Text night_headline(const NightReport& night) {
       break;
   }
   return night_ended_text(night);
+}
+
+}  // namespace
+
+Text night_headline(const NightReport& night) {
+  if (night.ended_utc.empty()) return Msg::ni_not_ended;
+  const Argv lost = no_longer_survived(night);
+  return sentences(lost.empty() ? Text() : Text(Msg::ni_no_longer_survived, {join(lost, ", ")}),
+                   outcome_headline(night));
 }
 
 Text night_ended_text(const NightReport& night) {
@@ -204,7 +214,11 @@ std::vector<Text> night_news_texts(const NightReport& night, bool brief) {
   if (night.night_before_cut) news.emplace_back(Msg::ni_before_cut);
   for (const std::string& run : night.finished) news.push_back({Msg::ni_finished_pending, {run}});
   for (const NightRun& run : night.runs) {
-    if (run.news == NightNews::broke) news.push_back(broke_text(run.run));
+    if (!run.last_survived_utc.empty())
+      news.push_back({Msg::ni_not_survived,
+                      {run.run.scenario, UtcValue{run.last_survived_utc}, run.run.outage}});
+    else if (run.news == NightNews::broke)
+      news.push_back(broke_text(run.run));
     if (run.news == NightNews::repaired) news.push_back({Msg::ni_repaired, {run.run.scenario}});
     if (run.news == NightNews::first && run.run.verdict == RunVerdict::violated)
       news.push_back({Msg::ni_first_bad, {run.run.scenario}});

@@ -114,7 +114,7 @@ class OverviewPage {
       table.columns.push_back({title});
     for (auto run = row.runs.rbegin(); run != row.runs.rend(); ++run)
       table.rows.push_back({link_to(*run, run->run_id), started_text(*run), verdict_cell(*run),
-                            run->outage, latency_text(*run), lost_text(*run),
+                            outage_cell(*run), latency_text(*run), lost_text(*run),
                             run->readable ? redundancy_text(run->redundancy_ms, run->whole_at_end)
                                           : Text(Msg::unknown),
                             class_name_text(*run), run->counts ? Text() : run->why_not});

@@ -25,6 +25,14 @@ Text class_of(const std::optional<Assessment>& assessment) {
 Text outage_of(const FaultFigures& figures) {
   return figures.outage;
 }
+// Empty if neither run had any.
+Text later_outages_of(const FaultChange& fault) {
+  const OutageValue& now = fault.after.later_outages;
+  if (!now.observed && !(fault.before && fault.before->later_outages.observed)) return {};
+  const Text text = labelled(Msg::run_later_outages, now);
+  if (!fault.before) return text;
+  return with_note(text, {Msg::plan_before, {fault.before->later_outages}});
+}
 Text loss_of(const FaultFigures& figures) {
   if (!figures.loss_window_ms) return Msg::assess_not_available;
   if (figures.lost == 0) return Msg::plan_none_lost;
@@ -188,6 +196,7 @@ class PlanPage {
     Cell outage = cell(outage_of, fault.outage);
     if (fault.within_scatter_ms)
       outage.notes.push_back({Msg::plan_within_scatter, {DurationValue{*fault.within_scatter_ms}}});
+    if (const Text later = later_outages_of(fault); !later.empty()) outage.notes.push_back(later);
     return {name, outage, cell(loss_of, fault.loss), cell(one_copy_of, fault.one_copy), runs};
   }
 

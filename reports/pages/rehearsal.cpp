@@ -34,22 +34,20 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
     return !ms ? Text(Msg::unknown) : *ms > 0 ? Text(DurationValue{*ms}) : Text(Msg::no);
   };
   Cards::Card predicted{Msg::reh_predicted, time(rehearsal.predicted_outage_ms)};
-  predicted.note = rehearsal.predicted_by;
-  if (rehearsal.predicted_outage_ms) predicted.line = with_note(predicted.value, predicted.note);
+  (rehearsal.predicted_outage_ms ? predicted.qualifier : predicted.note) = rehearsal.predicted_by;
   Cards::Card pause{Msg::reh_pause, time(rehearsal.pause_ms)};
   if (const auto bytes = rehearsal.resync_bytes; bytes > 0)
-    pause.note = {Msg::reh_resync, {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
-  pause.line = with_note(pause.value, pause.note);
+    pause.qualifier = {Msg::reh_resync,
+                       {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
   Cards cards{{predicted, pause}};
   if (const auto& coverage = rehearsal.coverage) {
     Cards::Card compared{Msg::reh_compared,
                          coverage_text(coverage->compared_share, coverage->round_ms,
                                        static_cast<double>(coverage->differing_bytes()))};
-    compared.note = {
+    compared.qualifier = {
         Msg::reh_compared_now,
         {FigureValue{format_bytes(static_cast<std::uint64_t>(coverage->compared_bytes))}}};
     if (coverage->differing_bytes() > 0) compared.tone = tone_of(Verdict::fail);
-    compared.line = with_note(compared.value, compared.note);
     cards.cards.push_back(std::move(compared));
   }
   Conclusions steps = steps_on_copy(rehearsal.steps);

@@ -6,9 +6,11 @@
 #include "reports/analysis/recovery/steps.h"
 #include "reports/document.h"
 #include "reports/pages/aftermath.h"
+#include "reports/pages/outage_tables.h"
 #include "reports/pages/rehearsal.h"
 #include "reports/pages/run_advice.h"
 #include "reports/pages/run_cards.h"
+#include "reports/pages/run_headline.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/series.h"
@@ -75,8 +77,8 @@ Section explanation(const RunReport& report, const View& view) {
     for (const Text& story : has_two ? report.why.parts() : std::vector{report.why})
       section.parts.emplace_back(Paragraph{story, Weight::lead});
   }
-  section.parts.emplace_back(
-      Paragraph{acceptance_text(report.accepted, report.rto.outage(), report.rpo.lost)});
+  section.parts.emplace_back(Paragraph{
+      acceptance_text(report.accepted, report.longest_outage().outage(), report.rpo.unusable())});
   if (report.in_docker) section.parts.emplace_back(Paragraph{Msg::limit_docker});
   add_aftermath(report, section);
   if (!view.one_screen && report.rates && (report.rates->lowered() || !report.rates->known))
@@ -85,21 +87,6 @@ Section explanation(const RunReport& report, const View& view) {
   if (!report.effect.empty() && !view.brief())
     section.parts.emplace_back(Paragraph{{Msg::expected_by, {report.effect}}, Weight::small});
   return section;
-}
-
-Table phase_table(const RunReport& report) {
-  Table table{Msg::heading_time,
-              {{Msg::col_at, true},
-               {Msg::col_until},
-               {Msg::col_took},
-               {Msg::col_governed, false, Column::page_only},
-               {Msg::col_proven, false, Column::detail}}};
-  table.is_grid = true;
-  for (const PhaseSpan& phase : report.phases)
-    table.rows.push_back({seconds_text(phase.end),
-                          sentences(phase.until->words, phase.unordered ? "~" : ""),
-                          Text("+") += took_text(phase), phase.governed_by, phase.proof});
-  return table;
 }
 
 Text not_observed(const RunReport& report) {
@@ -154,12 +141,14 @@ Section happened(const RunReport& report, const View& view) {
   if (view.format == Format::html && view.history != nullptr)
     parts.emplace_back(
         Drawing{Drawing::Kind::timeline, timeline_json(report, *view.history, view.language)});
-  parts.emplace_back(phase_table(report));
+  if (!view.brief()) parts.emplace_back(outage_table(report));
+  parts.emplace_back(phase_table(Msg::heading_time, report.phases));
   if (std::ranges::any_of(report.phases, &PhaseSpan::unordered))
     parts.emplace_back(Paragraph{sentences("~", Msg::run_swapped), Weight::small});
   if (!report.is_rehearsal()) parts.emplace_back(Paragraph{largest_text(report), Weight::small});
   if (!report.phases.empty() && !view.brief())
     parts.emplace_back(Paragraph{not_observed(report), Weight::small});
+  for (Table& table : further_phase_tables(report)) parts.emplace_back(std::move(table));
   parts.emplace_back(prediction_table(report, view));
   for (const Prediction& prediction : report.predictions)
     parts.emplace_back(Paragraph{prediction.finding, Weight::alarm});
@@ -184,17 +173,18 @@ Section faults(const RunReport& report) {
 // Whether the figures and the explanation leave nothing to add about this check.
 bool is_told(const RunReport& report, const CheckResult& check) {
   if (check.verdict == Verdict::pass || report.why.quotes(check.message)) return true;
-  if (check.verdict != Verdict::fail || !report.rto.exceeds(report.rto_allowed_ms)) return false;
+  if (check.verdict != Verdict::fail) return false;
+  if (check.name == kRpo.name) return report.rpo.lost == 0 && report.rpo.broken > 0;
+  // Only the check itself says what should have saved the cluster.
+  if (check.name == kSurvives.name) return !check.message.has(Msg::survives_despite);
+  const bool has_failed_card = std::ranges::any_of(report.outages, [](const OutageResult& outage) {
+    return outage.within_limit == Verdict::fail || outage.back_in_time == Verdict::fail;
+  });
   // The figure is of one kind of request, and another kind may never have come back.
-  const bool stays_down_unseen = report.rto.upper_ms && check.message.has(Msg::av_gap_open);
-  return check.name == kRto.name || (check.name == kAvailability.name && !stays_down_unseen);
-}
-
-// The check counts the whole outage, and the headline only the part until the test ended it.
-Text message_with_bound(const RunReport& report, const CheckResult& check) {
-  const OutageValue outage = report.rto.outage();
-  if (check.name != kRto.name || !outage.has_bound() || !outage.upper_ms) return check.message;
-  return {Msg::rto_of_that_after_test, {inner(check.message), outage.after_test()}};
+  const bool stays_down_unseen =
+      report.longest_outage().upper_ms && check.message.has(Msg::av_gap_open);
+  return has_failed_card &&
+         (check.name == kRto.name || (check.name == kAvailability.name && !stays_down_unseen));
 }
 
 Section checks(const RunReport& report, const View& view) {
@@ -205,7 +195,7 @@ Section checks(const RunReport& report, const View& view) {
     for (const Evidence& item : check.evidence)
       evidence.rows.push_back({seconds_text(item.at, 3), item.source, item.text});
     all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
-                               message_with_bound(report, check), std::move(evidence)});
+                               check.message, std::move(evidence)});
   }
   return {view.one_screen ? Msg::heading_also_found : Msg::heading_checks, {std::move(all)}};
 }
@@ -289,30 +279,10 @@ Section about(const RunReport& report) {
   return {Msg::heading_run, {std::move(facts)}};
 }
 
-// Any other limit has a line of its own among the checks.
-Text missed_limits(const RunReport& report) {
-  const Text missed =
-      sentences({failed_check(report, kOnVolume) != nullptr ? Msg::run_missed_volume : Text(),
-                 report.rto.exceeds(report.rto_allowed_ms) ? Msg::run_missed_outage : Text(),
-                 report.rpo.lost > report.lost_allowed ? Msg::run_missed_loss : Text()});
-  return missed.empty() ? Msg::run_means_violated : missed;
-}
-
-Text verdict_meaning(const RunReport& report) {
-  Text meaning = report.verdict == RunVerdict::pass       ? Msg::run_means_pass
-                 : report.verdict == RunVerdict::violated ? missed_limits(report)
-                 : report.verdict == RunVerdict::dirty    ? Msg::run_means_dirty
-                                                          : Msg::run_means_inconclusive;
-  if (report.cluster_class == ClusterClass::unknown) return meaning;
-  return sentences(meaning,
-                   {Msg::run_means_class,
-                    {class_word(report.cluster_class), inner(class_text(report.cluster_class))}});
-}
-
 // The verdict is explained in place, so that the screen needs no manual.
 void finish_screen(Document& page, const RunReport& report) {
   page.finding.also = {};
-  page.finding.meaning = report.is_rehearsal() ? report.why : verdict_meaning(report);
+  page.finding.meaning = report.is_rehearsal() ? report.why : run_headline(report);
 }
 
 }  // namespace
@@ -327,7 +297,7 @@ Document page_of(const RunReport& report, const View& view) {
     page.about = {{{}, {Msg::run_where_and_when, {report.cluster, UtcValue{report.started_utc}}}}};
   page.finding = {tone_of(report.verdict),
                   verdict_text(report.verdict),
-                  class_text(report.cluster_class),
+                  run_headline(report),
                   {Msg::run_class, {class_word(report.cluster_class)}}};
   page.sections = {run_figures(report, view), side_by_side(report, view),
                    explanation(report, view), series_section(report, view),
@@ -359,6 +329,7 @@ Document page_of(const RunReport& report, const View& view) {
     return page;
   }
   if (view.brief()) {
+    if (!report.is_rehearsal()) page.finding.also = {};
     if (report.is_rehearsal())
       page.sections.insert(page.sections.begin(), {{}, {Paragraph{report.why}}});
     page.sections.push_back(

@@ -1,25 +1,13 @@
-// run_cards: one card for each figure. A figure that the test limited says so.
+// run_cards: one card for each figure. Every format shows the same value and qualifier.
 #include "reports/pages/run_cards.h"
 
 #include "harness/core/units.h"
 #include "harness/lang/messages.h"
+#include "reports/pages/outages.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
 namespace {
-
-Text allowed(const std::optional<double>& allowed_ms) {
-  if (allowed_ms == 0) return {Msg::run_allowed, {CountValue{0}}};
-  return allowed_ms ? Text(Msg::run_allowed, {DurationValue{*allowed_ms}}) : Text();
-}
-
-// Bounds that straddle the limit are inconclusive.
-Tone within(const RtoResult& rto, const std::optional<double>& allowed_ms) {
-  if (!allowed_ms) return Tone::none;
-  if (!rto.lower_ms) return Tone::unclear;
-  if (rto.exceeds(allowed_ms)) return Tone::bad;
-  return rto.upper_ms && *rto.upper_ms <= *allowed_ms ? Tone::good : Tone::unclear;
-}
 
 // The worst of the checks that `wanted` selects; none if there are none.
 template <typename Wanted>
@@ -30,79 +18,98 @@ Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
   return verdict ? tone_of(*verdict) : Tone::none;
 }
 
-// A card has no room for the whole sentence in large letters.
-void show_bound(const OutageValue& time, const View& view, Cards::Card& card) {
-  if (!time.has_bound()) return;
-  card.value = {Msg::card_more_than, {DurationValue{*time.ended_by_test_ms}}};
-  card.line = view.one_screen ? with_note(card.value, Msg::card_until_test_end) : Text(time);
-  card.note = {Msg::card_ended_by_test, {time.after_test()}};
-}
-
-Cards::Card outage_card(const RunReport& report, const View& view) {
-  const RtoResult& rto = report.rto;
-  Cards::Card card{Msg::run_cut_off, rto.outage()};
-  card.limit = allowed(report.rto_allowed_ms);
-  card.tone = within(rto, report.rto_allowed_ms);
-  if (!rto.probe.empty())
-    card.note = clauses({Msg::card_by, {rto.probe, DurationValue{rto.probe_period_ms}}},
-                        rto.outage_observed ? how_recovered(rto.recovered_by) : Text());
-  if (rto.reaction_ms) {
-    const Text assumed(Msg::card_reaction, {DurationValue{*rto.reaction_ms}});
-    card.line = with_note(card.value, assumed);
-    card.note = clauses(card.note, assumed);
-  }
-  if (rto.outage().has_bound() && rto.exceeds(report.rto_allowed_ms) &&
-      rto.ended_by_test_ms <= report.rto_allowed_ms) {
-    // Only the whole outage breaks the limit, so that figure must stand beside it.
-    card.value = OutageValue{rto.lower_ms, rto.upper_ms, rto.outage_observed};
-    card.note = {Msg::card_undone_after, {DurationValue{*rto.ended_by_test_ms}}};
-    card.line = view.one_screen ? card.value : with_note(card.value, card.note);
-    return card;
-  }
-  show_bound(rto.outage(), view, card);
-  return card;
-}
-
-Cards::Card failback_card(const OutageValue& outage) {
-  return {.label = Msg::run_failback, .value = outage, .note = Msg::card_failback};
-}
-
-// Shows the median.
-Cards::Card latency_card(const RunReport& report, const ProbeLatency& latency) {
+// Shows the median. None if there is nothing to compare, and no limit to answer for.
+std::optional<Cards::Card> latency_card(const RunReport& report, const ProbeLatency& latency) {
+  const bool is_main = &latency == &report.latencies.front();
+  if ((!latency.before.p50 || !latency.during.p50) && !(is_main && report.latency_allowed_ms))
+    return std::nullopt;
   LatencyWords words = latency_words(latency);
-  Cards::Card card{Msg::run_answers, std::move(words.value), std::move(words.figures)};
-  card.line = latency_text(latency);
+  Cards::Card card{is_main ? Text(Msg::run_answers) : Text(Msg::run_answers_of, {latency.probe}),
+                   std::move(words.value)};
+  card.qualifier = std::move(words.figures);
   card.note = {Msg::card_latency, {latency.probe}};
-  if (&latency != &report.latencies.front()) {
-    card.label = "… " + latency.probe;
-    return card;
-  }
+  if (!is_main) return card;
   if (report.latency_allowed_ms)
     card.limit = {Msg::lat_allowed, {DurationValue{*report.latency_allowed_ms}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kLatency.name; });
   return card;
 }
 
+Text loss_qualifier(const RpoResult& rpo) {
+  Text text;
+  if (rpo.lost > 0 && rpo.seconds > 0)
+    text = {rpo.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
+            {DurationValue{*rpo.seconds * 1000}}};
+  if (rpo.lost > 0 && rpo.stuck > 0)
+    text = clauses(text, {Msg::loss_some_unreadable, {CountValue{rpo.stuck}}});
+  if (rpo.unaudited > 0) text = clauses(text, {Msg::card_unread, {CountValue{rpo.unaudited}}});
+  return text;
+}
+
+// Empty if the range is so wide that any result would fit it.
+Text predicted_one_copy(const Aftermath& price) {
+  constexpr double kWidestFactor = 5;
+  const double least_ms = price.one_copy_min_ms.value_or(0);
+  const double most_ms = price.one_copy_max_ms.value_or(0);
+  if (most_ms <= 0 || most_ms > kWidestFactor * least_ms) return {};
+  const auto roughly = [](double ms) {
+    return FigureValue{format_roughly(Millis(static_cast<std::int64_t>(ms)))};
+  };
+  return {Msg::run_predicted, {roughly(least_ms), roughly(most_ms)}};
+}
+
+// Without a replica, only the nodes of Kubernetes have to come back.
+Cards::Card redundancy_card(const RunReport& report) {
+  Cards::Card card{report.has_replica ? Msg::run_redundancy : Msg::run_nodes_ready,
+                   redundancy_text(report)};
+  card.limit = limit_text(report.redundancy_allowed_ms);
+  card.tone =
+      tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
+  const std::optional<Bounds>& restored = report.rto.redundancy_ms;
+  if (!restored || restored->upper <= 0) return card;
+  card.value = OutageValue{restored->lower, restored->upper, true};
+  card.note = report.has_replica ? Msg::card_all_synced : Msg::card_all_ready;
+  if (card.limit.empty()) card.limit = predicted_one_copy(report.aftermath);
+  if (const OutageValue time = time_value(*restored); time.has_bound()) {
+    card.qualifier = {Msg::card_after_test_end, {time.after_test()}};
+    // The cluster gets no credit for what the test gave back.
+    if (card.tone == Tone::good) card.tone = Tone::none;
+  }
+  return card;
+}
+
+Cards::Card alarm_card(const AlarmResult& alarm) {
+  Cards::Card card{Msg::run_alarm, Msg::unknown};
+  if (alarm.after_ms) {
+    card.value = {Msg::after_time, {time_value(*alarm.after_ms)}};
+  } else if (alarm.problem.empty()) {
+    card.value = Msg::card_none;
+    card.unit = {Msg::card_no_alarm, {DurationValue{alarm.watched_ms}}};
+  } else {
+    card.qualifier = alarm.problem;
+  }
+  return card;
+}
+
+}  // namespace
+
 Cards::Card loss_card(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   Cards::Card card{Msg::run_lost, Msg::unknown};
   if (rpo.acknowledged > 0) {
-    card.value = CountValue{rpo.lost};
-    card.unit = {Msg::card_of, {CountValue{rpo.acknowledged}}};
+    card.value = CountValue{rpo.lost + rpo.stuck};
+    card.unit = {rpo.lost == 0 && rpo.stuck > 0 ? Msg::card_of_unreadable : Msg::card_of,
+                 {CountValue{rpo.acknowledged}}};
   }
-  card.line = loss_text(rpo);
+  card.qualifier = loss_qualifier(rpo);
   card.limit = {Msg::run_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
-  card.note = report.evidence_level == "E5" ? Msg::card_read_back : Msg::card_not_read;
-  if (rpo.lost > 0 && rpo.seconds > 0) {
-    const DurationValue window{*rpo.seconds * 1000};
-    card.value = rpo.is_lower_bound ? Text(Msg::card_more_than, {window}) : Text(window);
-    card.unit = Msg::card_of_uploads;
-    card.note = {rpo.is_lower_bound ? Msg::card_window_limited : Msg::card_window,
-                 {CountValue{rpo.lost}, CountValue{rpo.acknowledged}}};
-  }
+  if (report.evidence_level != "E5")
+    card.note = Msg::card_not_read;
+  else if (rpo.unaudited + rpo.stuck + rpo.lost == 0)
+    card.note = Msg::card_read_back;
   if (rpo.indeterminate > 0)
-    card.note = {Msg::card_indeterminate, {inner(card.note), CountValue{rpo.indeterminate}}};
+    card.note = clauses(card.note, {Msg::card_indeterminate, {CountValue{rpo.indeterminate}}});
   if (report.in_docker && card.tone == Tone::good) {
     card.tone = Tone::none;
     card.note = Msg::limit_docker;
@@ -117,73 +124,34 @@ Cards::Card blocks_card(const RunReport& report) {
   if (blocks.acknowledged > 0) {
     card.value = CountValue{blocks.lost};
     card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
+    card.qualifier = blocks.unaudited > 0 ? Text(Msg::card_unread, {CountValue{blocks.unaudited}})
+                     : blocks.out_of_order > 0 ? Msg::card_order_broken
+                                               : Msg::card_order_kept;
   }
-  card.line = loss_text(blocks);
+  if (blocks.torn > 0)
+    card.qualifier = {Msg::card_torn, {inner(card.qualifier), CountValue{blocks.torn}}};
   card.limit = Msg::run_below;
   card.tone = tone_of_checks(
       report, [](const std::string& name) { return invariant_of(name) == Invariant::data; });
-  card.note = blocks.out_of_order > 0 ? Msg::card_order_broken : Msg::card_order_kept;
-  if (blocks.unaudited > 0) card.note = {Msg::card_unread, {CountValue{blocks.unaudited}}};
-  if (blocks.torn > 0) card.note = {Msg::card_torn, {inner(card.note), CountValue{blocks.torn}}};
   if (blocks.indeterminate > 0)
-    card.note = {Msg::card_indeterminate, {inner(card.note), CountValue{blocks.indeterminate}}};
+    card.note = {Msg::card_indeterminate, {CountValue{blocks.indeterminate}}};
   if (blocks.last_before_ms)
-    card.note = {Msg::card_last_before, {inner(card.note), DurationValue{*blocks.last_before_ms}}};
+    card.note =
+        clauses(card.note, {Msg::card_last_before, {DurationValue{*blocks.last_before_ms}}});
   return card;
 }
-
-Cards::Card redundancy_card(const RunReport& report, const View& view) {
-  Cards::Card card{Msg::run_redundancy, redundancy_text(report)};
-  card.line = card.value;
-  if (const auto& restored = report.rto.redundancy_ms; restored && restored->upper > 0)
-    card.value = time_value(*restored);
-  card.limit = allowed(report.redundancy_allowed_ms);
-  const auto roughly = [](const std::optional<double>& ms) {
-    return FigureValue{format_roughly(Millis(static_cast<std::int64_t>(ms.value_or(0))))};
-  };
-  if (const Aftermath& price = report.aftermath;
-      card.limit.empty() && price.one_copy_max_ms > 0 && card.value.id != Msg::never_lost)
-    card.limit = {Msg::run_predicted,
-                  {roughly(price.one_copy_min_ms), roughly(price.one_copy_max_ms)}};
-  card.note = Msg::card_all_synced;
-  card.tone =
-      tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
-  if (!report.rto.redundancy_ms) return card;
-  const OutageValue time = time_value(*report.rto.redundancy_ms);
-  if (!time.has_bound()) return card;
-  show_bound(time, view, card);
-  if (view.one_screen) card.line = {Msg::card_after_test_end, {time.after_test()}};
-  // The cluster gets no credit for what the test gave back.
-  if (card.tone == Tone::good) card.tone = Tone::none;
-  return card;
-}
-
-Cards::Card alarm_card(const AlarmResult& alarm) {
-  Cards::Card card{Msg::run_alarm, alarm_text(alarm)};
-  card.line = card.value;
-  if (alarm.after_ms) {
-    card.value = time_value(*alarm.after_ms);
-    card.note = Msg::card_alarm;
-  } else if (alarm.problem.empty()) {
-    card.value = Msg::card_none;
-    card.note = {Msg::card_no_alarm, {DurationValue{alarm.watched_ms}}};
-  }
-  return card;
-}
-
-}  // namespace
 
 Section run_figures(const RunReport& report, const View& view) {
-  Cards cards{{outage_card(report, view)}};
-  if (report.rto.failback) cards.cards.push_back(failback_card(*report.rto.failback));
+  Cards cards{outage_cards(report)};
   for (const ProbeLatency* latency : latencies_to_name(report))
-    cards.cards.push_back(latency_card(report, *latency));
+    if (auto card = latency_card(report, *latency)) cards.cards.push_back(std::move(*card));
   cards.cards.push_back(loss_card(report));
   if (report.blocks)
     if (Cards::Card card = blocks_card(report);
         !view.one_screen || card.tone != Tone::good || report.rpo.acknowledged == 0)
       cards.cards.push_back(std::move(card));
-  cards.cards.push_back(redundancy_card(report, view));
+  if (report.has_replica || report.rto.redundancy_ms)
+    cards.cards.push_back(redundancy_card(report));
   if (report.alarm) cards.cards.push_back(alarm_card(*report.alarm));
   return {report.is_rehearsal() ? Msg::heading_production : Text(), {std::move(cards)}};
 }

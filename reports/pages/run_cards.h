@@ -6,6 +6,8 @@
 
 namespace ernstfall {
 
+Cards::Card loss_card(const RunReport& report);
+Cards::Card blocks_card(const RunReport& report);  // of a run with a block canary
 Section run_figures(const RunReport& report, const View& view);
 
 }  // namespace ernstfall

@@ -10,10 +10,10 @@
 #include "harness/core/json.h"
 #include "harness/core/text.h"
 #include "harness/lang/messages.h"
-#include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
 #include "probes/probe.h"
 #include "reports/analysis/recovery/steps.h"
+#include "reports/pages/outages.h"
 #include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"
 
@@ -240,6 +240,12 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
       {"buckets", grid.count},
       {"down", report.rto.down_at ? OrderedJson(to_ms(*report.rto.down_at)) : OrderedJson(nullptr)},
       {"up", report.rto.up_at ? OrderedJson(to_ms(*report.rto.up_at)) : OrderedJson(nullptr)}};
+  for (const OutageResult& outage : report.outages)
+    head["outages"].push_back({{"number", outage.number},
+                               {"name", say(language, outage_label(report, outage))},
+                               {"begin", to_ms(outage.down_at.value_or(0))},
+                               {"end", outage.up_at ? to_ms(*outage.up_at) : end_ms(report)},
+                               {"is_down", outage.kind == OutageKind::down}});
   for (const FaultResult& fault : report.faults) {
     const auto begin = fault.effect_at ? fault.effect_at : fault.applied_at;
     if (!begin) continue;

@@ -64,36 +64,15 @@ Text allowed_text(const std::optional<double>& allowed_ms) {
   return DurationValue{*allowed_ms};
 }
 
-Text loss_text(const RpoResult& rpo) {
-  if (rpo.acknowledged == 0) return Msg::unknown;
-  Text text(Msg::loss_of, {CountValue{rpo.lost}, CountValue{rpo.acknowledged}});
-  if (rpo.lost > 0 && rpo.seconds > 0)
-    text = {rpo.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
-            {DurationValue{*rpo.seconds * 1000}, inner(text)}};
-  if (rpo.unaudited > 0) text = {Msg::loss_unread, {inner(text), CountValue{rpo.unaudited}}};
-  if (rpo.stuck > 0) text = {Msg::loss_stuck, {inner(text), CountValue{rpo.stuck}}};
-  return text;
-}
-
-Text loss_text(const BlockResult& blocks) {
-  if (blocks.acknowledged == 0) return Msg::unknown;
-  Text text(Msg::x_of_y, {CountValue{blocks.lost}, CountValue{blocks.acknowledged}});
-  if (blocks.torn > 0) text = {Msg::blocks_torn, {inner(text), CountValue{blocks.torn}}};
-  if (blocks.unaudited > 0) return {Msg::loss_unread, {inner(text), CountValue{blocks.unaudited}}};
-  return {blocks.out_of_order > 0 ? Msg::blocks_order_broken : Msg::blocks_order_kept,
-          {inner(text)}};
+Text limit_text(const std::optional<double>& allowed_ms) {
+  if (allowed_ms == 0) return {Msg::run_allowed, {CountValue{0}}};
+  return allowed_ms ? Text(Msg::run_allowed, {DurationValue{*allowed_ms}}) : Text();
 }
 
 Text skew_text(const StartSkew& skew) {
   return {skew.by_nodes ? Msg::skew_nodes : Msg::skew_commands,
           {skew.fault, join(skew.nodes, ", "), NumberValue{to_ms(skew.skew_ns), 1},
            NumberValue{to_ms(skew.uncertainty_ns), 1}}};
-}
-
-Text alarm_text(const AlarmResult& alarm) {
-  if (alarm.after_ms) return {Msg::after_time, {time_value(*alarm.after_ms)}};
-  if (!alarm.problem.empty()) return {Msg::alarm_unknown, {alarm.problem}};
-  return {Msg::alarm_none, {DurationValue{alarm.watched_ms}}};
 }
 
 namespace {
@@ -131,12 +110,6 @@ LatencyWords latency_words(const ProbeLatency& latency) {
   const Text figures(Msg::overview_phase, {from, DurationValue{during->ms}});
   if (times < kAsLong && times > 1 / kAsLong) return {Msg::lat_as_long, figures};
   return {{Msg::lat_times, {NumberValue{times, times < 10 ? 1 : 0}}}, figures};
-}
-
-Text latency_text(const ProbeLatency& latency) {
-  const LatencyWords words = latency_words(latency);
-  if (!latency.during.p50 || !latency.before.p50) return words.figures;
-  return with_note(words.value, words.figures);
 }
 
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
@@ -312,13 +285,25 @@ Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValu
 }
 
 Text acceptance_text(const RunSummary& run) {
-  return acceptance_text(run.accepted, run.outage, run.lost);
+  return acceptance_text(run.accepted, run.longest_outage(), run.lost + run.unreadable);
 }
 
 Cell verdict_cell(const RunSummary& run) {
   if (!run.readable) return {Msg::overview_verdict_unreadable, Tone::unclear};
   const Tone tone = is_accepted(run.accepted) ? Tone::none : tone_of(run.verdict);
   return with_notes({verdict_text(run.verdict), tone}, {acceptance_text(run)});
+}
+
+Cell outage_cell(const RunSummary& run) {
+  Cell cell{Text(run.outage)};
+  if (run.longer_outage) cell.notes.push_back({Msg::run_longest_later, {*run.longer_outage}});
+  return cell;
+}
+
+Text lost_count_text(const RunSummary& run) {
+  if (run.unreadable == 0) return CountValue{run.lost};
+  return with_note(CountValue{run.lost + run.unreadable},
+                   {Msg::loss_unreadable, {CountValue{run.unreadable}}});
 }
 
 Text time_text(const std::string& utc) {

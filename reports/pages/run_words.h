@@ -17,8 +17,7 @@ Text class_meaning(ClusterClass value);      // for a whole cluster
 std::string class_word(ClusterClass value);  // "BACKUP-LIKE": a name, the same in every language
 
 Text allowed_text(const std::optional<double>& allowed_ms);  // "1 min 00.0 s", "no limit set"
-Text loss_text(const RpoResult& rpo);                        // "0 of 1,204"
-Text loss_text(const BlockResult& blocks);                   // "0 of 18,220, order intact"
+Text limit_text(const std::optional<double>& allowed_ms);    // "limit 45.0 s"; empty without one
 // "net.loss on prod, mirror: began 3.1 ms ± 1.2 ms apart, by the nodes' clocks"
 Text skew_text(const StartSkew& skew);
 // "after 7 min 03.0 s ± 0.5 s", "never lost", "not seen"; `whole_at_end`: of a soak, which has no
@@ -31,14 +30,11 @@ struct LatencyWords {
   Text figures;  // "31 ms → 96 ms", "during the fault: no good answer"
 };
 LatencyWords latency_words(const ProbeLatency& latency);
-// "3.1 times as long (31 ms → 96 ms)", "during the fault: no good answer"
-Text latency_text(const ProbeLatency& latency);
 // The probe by which runs are compared, and others that became clearly slower than it did. Empty:
 // nothing was injected, or no probe asks the service.
 std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report);
 // "96 ms (before: 31 ms)"
 Text latency_text(const RunSummary& run);
-Text alarm_text(const AlarmResult& alarm);  // "after 31.0 s ± 0.5 s", "none within 2 min 10.0 s"
 
 // "6.3 s", or with its margin when it is wide: "6.3 s ± 0.2 s"
 Text took_text(const PhaseSpan& phase);
@@ -60,8 +56,10 @@ Text rates_text(const RunReport& report);
 Text acceptance_text(const std::optional<Acceptance>& accepted, const OutageValue& outage,
                      std::uint64_t lost);
 Text acceptance_text(const RunSummary& run);
-Cell verdict_cell(const RunSummary& run);  // an accepted outcome is not shown as an alarm
-Text time_text(const std::string& utc);    // empty stays empty
+Cell verdict_cell(const RunSummary& run);     // an accepted outcome is not shown as an alarm
+Cell outage_cell(const RunSummary& run);      // the fault's own, and a longer one if there was one
+Text lost_count_text(const RunSummary& run);  // "3 (1 unreadable)"
+Text time_text(const std::string& utc);       // empty stays empty
 // To a run's page, or to its folder if it has none. The console cannot link, so it shows the folder.
 Link run_link(const std::filesystem::path& folder, bool has_page, Text label, const View& view);
 

@@ -131,11 +131,12 @@ Section standing(const TrendReport& trend) {
   table.is_main = true;
   for (const TrendScenario& row : trend.scenarios) {
     const RunSummary& shown = row.proof ? *row.proof : row.runs.back();
-    Cell lost(Text(CountValue{shown.lost}));
-    if (shown.lost > 0) lost.tone = Tone::bad;
-    table.rows.push_back({proof_cell(row), row.scenario, time_text(row.since_utc), shown.outage,
-                          allowed_text(shown.outage_allowed_ms), latency_text(shown),
-                          std::move(lost), trend_cell(row), proof_age_cell(row)});
+    Cell lost(lost_count_text(shown));
+    if (shown.lost + shown.unreadable > 0) lost.tone = Tone::bad;
+    table.rows.push_back({proof_cell(row), row.scenario, time_text(row.since_utc),
+                          outage_cell(shown), allowed_text(shown.outage_allowed_ms),
+                          latency_text(shown), std::move(lost), trend_cell(row),
+                          proof_age_cell(row)});
   }
   return {Msg::overview_matrix, {std::move(table)}};
 }
@@ -283,7 +284,7 @@ Table run_table(const TrendScenario& row) {
     table.rows.push_back({run->folder.empty()
                               ? Cell(run->run_id)
                               : Cell(Link{run->run_id + "/report.html", run->run_id}),
-                          UtcValue{run->started_utc}, verdict_cell(*run), run->outage,
+                          UtcValue{run->started_utc}, verdict_cell(*run), outage_cell(*run),
                           latency_text(*run), CountValue{run->lost}});
   return table;
 }

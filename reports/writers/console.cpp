@@ -102,8 +102,7 @@ class DocumentConsole {
   std::string operator()(const Cards& cards) const {
     std::string text;
     for (const Cards::Card& card : cards.cards)
-      text += figure(word(card.label),
-                     card.line.empty() ? sentences(card.value, card.unit) : card.line, card.limit);
+      text += figure(word(card.label), card.in_one_line(), card.limit);
     return text;
   }
 

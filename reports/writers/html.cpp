@@ -227,6 +227,7 @@ class DocumentHtml {
     std::string html = html_tag("div", "label", word(card.label)) + "<div class=\"value\">" + value;
     if (!unit.empty()) html += " <small>" + unit + "</small>";
     html += "</div>";
+    if (!card.qualifier.empty()) html += html_tag("div", "qualifier", word(card.qualifier));
     if (!card.limit.empty()) {
       const std::string sign = card.tone == Tone::none
                                    ? ""

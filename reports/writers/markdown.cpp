@@ -61,6 +61,7 @@ class DocumentMarkdown {
     for (const Cards::Card& card : cards.cards) {
       text += "* " + word(card.label) + ": **" + word(card.value) +
               (card.unit.empty() ? "" : " " + word(card.unit)) + "**";
+      if (!card.qualifier.empty()) text += " (" + word(card.qualifier) + ")";
       for (const Text* more : {&card.limit, &card.note})
         if (!more->empty()) text += "; " + word(*more);
       text += "\n";
@@ -110,6 +111,9 @@ class DocumentMarkdown {
   }
   std::string meaning(const Finding& finding) const {
     if (finding.also.empty()) return (*this)(Paragraph{finding.meaning});
+    // A sentence stands on its own, and a phrase explains what precedes it.
+    if (const std::string text = word(finding.meaning); text.ends_with('.'))
+      return "\n" + text + "\n";
     return "\n**" + word(finding.also) + "** (" + word(finding.meaning) + ")\n";
   }
 

@@ -88,6 +88,10 @@ void Model::step() {
 }
 
 void Model::step_machine(Machine& machine) {
+  if (const Mark* killed = machine.fault("kill");
+      killed != nullptr && traits.restart_after &&
+      steady_now() > killed->applied_at + *traits.restart_after)
+    start_service(machine);
   if (machine.on && !machine.up && steady_now() >= machine.up_at) {
     note(machine.name + " has booted");
     machine.up = true;
@@ -248,6 +252,7 @@ void Model::undo(Machine& machine, Mark& mark) {
 }
 
 void Model::invalidate_standby(Nanos lasts) {
+  traits.resync = Traits::Resync::harmless;  // a neighbour's is paced
   if (!is_redundant() || prod.primary == mirror.primary) return;
   (prod.primary ? mirror : prod).disk = "Inconsistent";
   resync_left_ = lasts;
@@ -315,6 +320,7 @@ std::optional<mocks::HttpServer::Answer> Model::serve(const Write& request, Stea
   }
   if (auto answer = in_front ? in_front(request) : std::nullopt) return answer;
   while (writes && writes_hang() && server() != nullptr) pass(kTick);
+  if (writes && resync_does(Traits::Resync::slows_writes) && !one_in(3)) pass(3s);
   step();
   Machine* const machine = server();
   if (machine == nullptr || (traits.slow && !work_on(*machine, request))) {

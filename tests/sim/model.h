@@ -41,6 +41,10 @@ struct Traits {
   std::optional<std::pair<Nanos, Nanos>> fatal_drop = {};
   std::optional<SlowService> slow = {};
   bool dead_node_swallows = false;  // a request that finds no backend is never answered
+  // What a resync that fills the link does to writes: two of three are late, or all of them wait.
+  enum class Resync { harmless, slows_writes, stops_writes };
+  Resync resync = Resync::harmless;
+  std::optional<Nanos> restart_after = {};  // of a killed service, by systemd
 };
 
 using Write = mocks::HttpServer::Received;
@@ -168,7 +172,13 @@ class Model {
   void write_back(Machine& machine, SteadyTime older_than);
   void publish(Machine& machine);
   bool line_works() const;
-  bool writes_hang() const { return traits.writeback == 0s && connected_ && !line_works(); }
+  bool resync_does(Traits::Resync effect) const {
+    return traits.resync == effect && connected_ && resync_left_ > 0s;
+  }
+  bool writes_hang() const {
+    return (traits.writeback == 0s && connected_ && !line_works()) ||
+           resync_does(Traits::Resync::stops_writes);
+  }
   bool is_full(const Machine& machine) const;
 
   bool connected_ = true;

@@ -32,6 +32,9 @@ Traits random_traits() {
   if (one_in(5)) traits.takeover_after = between(5s, 40s);
   traits.starts_at_boot = !one_in(8);
   traits.ingress_waits = one_in(2);
+  if (one_in(3) && traits.crash_resync < 1min)
+    traits.resync = one_of({Traits::Resync::slows_writes, Traits::Resync::stops_writes});
+  if (one_in(15)) traits.slow = SlowService{.hash = between(100ms, 400ms)};
   return traits;
 }
 

@@ -9,7 +9,7 @@ set_target_properties(ernstfall_mocks PROPERTIES UNITY_BUILD OFF)  # several of 
 # Every simulated wait goes through the scheduler.
 set_source_files_properties(mocks/scheduler.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Quick>:-O1> SKIP_PRECOMPILE_HEADERS ON)
 
-file(GLOB simulation CONFIGURE_DEPENDS sim/*.cpp)
+file(GLOB simulation CONFIGURE_DEPENDS sim/*.cpp claims/*.cpp)
 ernstfall_add_library(ernstfall_sim ${simulation})
 target_link_libraries(ernstfall_sim PUBLIC ernstfall_workflows ernstfall_mocks GTest::gtest)
 

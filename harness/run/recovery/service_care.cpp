@@ -108,9 +108,7 @@ nlohmann::json ask_product(const NodeSet& nodes, const std::stop_token& stop) {
 }
 
 Nanos ServiceCare::grace() const {
-  const Cluster& cluster = nodes_.cluster();
-  if (!cluster.allows_repair()) return patience_;
-  return std::min(patience_, cluster.scaled(cluster.runbook->repair_after));
+  return nodes_.cluster().allows_repair() ? std::min(patience_, repair_after_) : patience_;
 }
 
 bool ServiceCare::rescue_pods(const std::stop_token& stop) {

@@ -27,6 +27,7 @@ class ServiceCare {
 
   // How long a broken service is left alone.
   Nanos grace() const;
+  void repair_after(Nanos time) { repair_after_ = time; }
   // Why users are not served; empty if they are. Waits until `left_alone`, and then takes the repair
   // steps, which it does only once.
   Text ensure_served(Deadline left_alone, const std::stop_token& stop);
@@ -45,6 +46,7 @@ class ServiceCare {
   Nanos patience_;
   StepReport report_;
   Say say_;
+  Nanos repair_after_ = nodes_.cluster().repair_after();
   bool repaired_ = false;
   int rescues_left_ = 3;
   Deadline next_rescue_ = Deadline::after({});

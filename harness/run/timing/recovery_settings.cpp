@@ -16,6 +16,15 @@ bool is_unit(const std::string& text) {
 
 }  // namespace
 
+Argv units_hit(const FaultStep& step, const Cluster& cluster) {
+  const auto named = step.params.find("unit");
+  if (named != step.params.end() && !named->second.text.empty()) return {named->second.text};
+  const FaultType* const type = find_fault(step.fault);
+  const bool hits_process = type != nullptr && type->traits.has_any({FaultTrait::process_dies,
+                                                                     FaultTrait::process_hangs});
+  return hits_process && cluster.service ? cluster.service->units : Argv();
+}
+
 std::map<std::string, std::set<std::string>> units_of(const Cluster& cluster,
                                                       const Scenario& scenario) {
   std::map<std::string, std::set<std::string>> units;
@@ -25,8 +34,7 @@ std::map<std::string, std::set<std::string>> units_of(const Cluster& cluster,
     for (const std::string& name : *names) units[name].insert(unit);
   };
   for (const FaultStep& fault : scenario.faults)
-    if (const auto unit = fault.params.find("unit"); unit != fault.params.end())
-      add(fault.on, unit->second.text);
+    for (const std::string& unit : units_hit(fault, cluster)) add(fault.on, unit);
   if (scenario.attended)
     for (const OperatorStep& step : scenario.attended->steps)
       for (const std::string& part : step.run) add(step.on, part);

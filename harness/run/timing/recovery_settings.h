@@ -14,6 +14,8 @@
 
 namespace ernstfall {
 
+// The unit that a fault names or, if it hits processes, those of the service.
+Argv units_hit(const FaultStep& step, const Cluster& cluster);
 // Node -> units that the scenario's faults and steps name there.
 std::map<std::string, std::set<std::string>> units_of(const Cluster& cluster,
                                                       const Scenario& scenario);

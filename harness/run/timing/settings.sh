@@ -8,7 +8,7 @@ export LC_ALL=C
 renice -n 10 -p $$ >/dev/null 2>&1
 k3s=$1; shift
 for unit in "$@"; do
-  systemctl show -p Restart,RestartUSec,TimeoutStartUSec,StartLimitIntervalUSec,StartLimitBurst -- "$unit" 2>/dev/null | sed "s/^/unit $unit /"
+  systemctl show -p Restart,RestartUSec,WatchdogUSec,TimeoutStartUSec,StartLimitIntervalUSec,StartLimitBurst -- "$unit" 2>/dev/null | sed "s/^/unit $unit /"
 done
 [ "$k3s" = yes ] || exit 0
 find_kubernetes

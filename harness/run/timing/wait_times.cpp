@@ -18,6 +18,8 @@ constexpr Nanos kCacheMargin = seconds(5);
 constexpr Nanos kCacheMax = std::chrono::minutes(10);
 // To notice, fence and promote.
 constexpr Nanos kManagerNeeds = seconds(60);
+// A service that is about to recover by itself would only be set back by a repair.
+constexpr Nanos kRepairAfterLeast = seconds(30);
 
 std::string section_of(const NodeState& node, const std::string& name) {
   const auto found = node.sections.find(name);
@@ -85,6 +87,33 @@ Nanos page_cache_time(const PreflightResult& plan) {
             std::max(longest, page_cache_time(patience::section_of(node->second, "sysctls") + "\n" +
                                               patience::section_of(node->second, "mounts")));
   return longest;
+}
+
+Nanos time_to_decide_survival(const Scenario& scenario, const Survival& survival) {
+  if (!survival.is_expected || !scenario.expect.rto_max) return {};
+  Nanos slowest_answer = std::chrono::seconds(2);
+  for (const ProbeSpec& probe : scenario.probes)
+    slowest_answer = std::max(slowest_answer, probe.timeout);
+  return *scenario.expect.rto_max + scenario.stable + slowest_answer;
+}
+
+RepairWaits repair_waits(const Scenario& scenario, const Cluster& cluster) {
+  const Nanos usual = cluster.repair_after();
+  const bool is_set = cluster.runbook && cluster.runbook->repair_after;
+  // A node that has just booted is still starting its services, and a series has many verdicts.
+  const bool boots = std::ranges::any_of(scenario.faults, [](const FaultStep& step) {
+    const FaultType* const type = find_fault(step.fault);
+    return type != nullptr && loses_memory(type->node_fate);
+  });
+  if (is_set || scenario.soak || scenario.is_series()) return {usual, usual};
+  const Nanos least = boots ? usual : cluster.scaled(patience::kRepairAfterLeast);
+  const AcceptedOutcome* const accepted = cluster.find_accepted(scenario.name);
+  const std::optional<Nanos> accepted_max = accepted != nullptr ? accepted->rto_max : std::nullopt;
+  const Nanos later =
+      std::clamp(std::max(scenario.expect.rto_max, accepted_max).value_or(usual), least, usual);
+  if (!scenario.expect.back_after_max) return {later, later};
+  return {std::max(*scenario.expect.back_after_max, boots || accepted_max ? later : Nanos()),
+          later};
 }
 
 FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,

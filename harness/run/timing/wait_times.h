@@ -27,6 +27,18 @@ struct FailoverWait {
 FailoverWait failover_wait(const PreflightResult& plan, const Cluster& cluster,
                            std::optional<Nanos> outage_left);
 
+// How long an outage has to be watched until it has surely passed `rto_max`, or surely ended within
+// it. Zero: the cluster is not expected to recover during the fault.
+Nanos time_to_decide_survival(const Scenario& scenario, const Survival& survival);
+
+// How long a service that fails is left alone before it is repaired; scaled already.
+struct RepairWaits {
+  Nanos after_undo{};  // if users have not been served since
+  Nanos later{};
+};
+// The cluster file's `repair_after` or, without it, the time until the verdict is certain.
+RepairWaits repair_waits(const Scenario& scenario, const Cluster& cluster);
+
 struct KubernetesWaits {
   Nanos not_ready{};  // until it gives a silent node up
   Nanos eviction{};   // from then until it evicts its pods

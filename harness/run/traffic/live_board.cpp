@@ -58,6 +58,8 @@ Status LiveBoard::append(const Sample& sample) {
       auto& other = good ? view.bad_since : view.good_since;
       if (!other || sample.scheduled >= *other) {
         other.reset();
+        view.good_in_a_row = good ? view.good_in_a_row + 1 : 0;
+        if (!good && !mine) view.failing_since = sample.ended;
         if (good && (!mine || sample.scheduled < *mine)) view.good_from = sample.ended;
         if (good) view.good_until = sample.ended;
         mine = std::min(mine.value_or(sample.scheduled), sample.scheduled);
@@ -250,6 +252,15 @@ std::optional<TimeNs> LiveBoard::service_down_since() const {
 
 std::optional<TimeNs> LiveBoard::service_good_since() const {
   return all_since(&SourceView::good_since);
+}
+
+std::optional<TimeNs> LiveBoard::service_failing_since(TimeNs moment) const {
+  const std::lock_guard lock(mutex_);
+  std::optional<TimeNs> earliest;
+  for (const auto& [id, view] : views_)
+    if (view.is_service() && view.failing_since > moment)
+      earliest = earliest ? std::min(earliest, view.failing_since) : view.failing_since;
+  return earliest;
 }
 
 std::string LiveBoard::split_brain() const {

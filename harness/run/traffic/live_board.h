@@ -25,8 +25,10 @@ struct SourceView {
   std::optional<TimeNs>
       good_since;                   // scheduled time of the first good sample of the present streak
   std::optional<TimeNs> bad_since;  // start of the current bad streak
-  TimeNs good_from = 0;             // arrival of the good streak's first answer
-  TimeNs good_until = 0;            // arrival of its last
+  std::uint64_t good_in_a_row = 0;
+  std::optional<TimeNs> failing_since;  // end of the first bad sample of the latest bad streak
+  TimeNs good_from = 0;                 // arrival of the good streak's first answer
+  TimeNs good_until = 0;                // arrival of its last
   TimeNs last_ended = 0;
   TimeNs last_latency_ns = 0;
   std::string last_detail;
@@ -74,6 +76,8 @@ class LiveBoard final : public HistoryWriter {
   std::optional<TimeNs> service_down_since() const;
   // Since when all service requests have succeeded; nullopt: not the case now.
   std::optional<TimeNs> service_good_since() const;
+  // The earliest start of a probe's latest run of failures, of those after `moment`.
+  std::optional<TimeNs> service_failing_since(TimeNs moment) const;
   // Keeps service probe results for `window`, for service_error_percent().
   void keep_answers(Nanos window);
   // Percentage of bad answers in the last `window`; nullopt: no answers, or the run's first answer

@@ -27,8 +27,8 @@ using std::chrono::seconds;
 // Files are named after their source: above every source of a run, so that no name is used twice.
 constexpr SourceId kFirstTrialSource = 1'000'000;
 constexpr Nanos kRemoveMax = seconds(5);  // scaled
-// The shortest baseline, in probe periods: ten answers prove a steady state, and a few are in flight.
-constexpr int kBaselinePeriods = 14;
+// The shortest baseline, in probe periods. The run also waits for kFewestAnswers of each probe.
+constexpr int kBaselinePeriods = 8;
 
 // Keeps no samples: only requests in flight, and problems.
 class TrialHistory final : public HistoryWriter {

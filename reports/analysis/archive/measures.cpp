@@ -12,22 +12,22 @@
 namespace ernstfall {
 namespace {
 
-constexpr std::array<Named<MeasureKind>, 6> kMeasureKinds{{
+constexpr std::array<Named<MeasureKind>, 7> kMeasureKinds{{
     {MeasureKind::outage, "outage", Msg::run_cut_off},
     {MeasureKind::redundancy, "redundancy", Msg::run_redundancy},
     {MeasureKind::loss, "loss", Msg::run_lost},
     {MeasureKind::invariant, "invariant"},
     {MeasureKind::latency, "latency", Msg::run_latency},
+    {MeasureKind::later_outages, "later-outages", Msg::run_later_outages},
     {MeasureKind::phase, "phase"},
 }};
 
 std::optional<Bounds> outage_bounds(const RunReport& report) {
-  const RtoResult& rto = report.rto;
-  if (!rto.lower_ms) return std::nullopt;
-  if (rto.upper_ms) return Bounds{*rto.lower_ms, *rto.upper_ms, rto.ended_by_test_ms};
-  // Without an outage, a missing upper bound means "not measured", not "never ended".
-  if (!rto.outage_observed) return std::nullopt;
-  return Bounds{*rto.lower_ms, std::numeric_limits<double>::infinity()};
+  return bounds_of(report.rto.outage());
+}
+
+std::optional<Bounds> later_outages_of(const RunReport& report) {
+  return bounds_of(report.later_outages());
 }
 
 std::optional<Bounds> redundancy_of(const RunReport& report) {
@@ -94,6 +94,10 @@ std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base
   all.push_back(gather({MeasureKind::outage}, base, candidate, outage_bounds));
   all.push_back(gather({MeasureKind::redundancy}, base, candidate, redundancy_of));
   all.push_back(gather({MeasureKind::loss}, base, candidate, loss_of));
+  MeasureValues later = gather({MeasureKind::later_outages}, base, candidate, later_outages_of);
+  const auto took_time = [](const Bounds& value) { return value.upper > 0; };
+  if (std::ranges::any_of(later.base, took_time) || std::ranges::any_of(later.candidate, took_time))
+    all.push_back(std::move(later));
   MeasureValues latency = gather({MeasureKind::latency}, base, candidate, latency_of_run);
   if (!latency.base.empty() || !latency.candidate.empty()) all.push_back(std::move(latency));
   std::vector<MeasureId> phases;  // in the order of the first run that has them
@@ -107,6 +111,14 @@ std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base
       return std::nullopt;
     }));
   return all;
+}
+
+std::optional<Bounds> bounds_of(const OutageValue& outage) {
+  if (!outage.lower_ms) return std::nullopt;
+  if (outage.upper_ms) return Bounds{*outage.lower_ms, *outage.upper_ms, outage.ended_by_test_ms};
+  // Without an outage, a missing upper bound means "not measured", not "never ended".
+  if (!outage.observed) return std::nullopt;
+  return Bounds{*outage.lower_ms, std::numeric_limits<double>::infinity()};
 }
 
 std::string_view measure_kind_name(MeasureKind kind) {

@@ -17,7 +17,7 @@ struct SampleSummary {
   std::optional<Bounds> max;
 };
 
-enum class MeasureKind { outage, redundancy, loss, invariant, latency, phase };
+enum class MeasureKind { outage, redundancy, loss, invariant, latency, phase, later_outages };
 
 std::string_view measure_kind_name(MeasureKind kind);  // "outage" ...
 
@@ -45,7 +45,8 @@ struct MeasureValues : MeasureId {
 // Takes runs that count. Outage, redundancy and loss are always there, with no values where
 // nothing was measured; then latency, if some run of either side has good answers during its fault,
 // and each recovery phase that some run went through.
-//   outage      [lower, upper] of the run's rto; never recovered: no upper end
+//   outage      the fault's own; never recovered: no upper end
+//   later       the sum of the other judged outages, if some run has any
 //   redundancy  between DRBD's last event to the contrary and the next poll; never lost: [0, 0]
 //   phase       "A -> B": between two milestones; either may be earlier by the period of the probe
 //               that proves it
@@ -53,6 +54,8 @@ struct MeasureValues : MeasureId {
 //   loss        [lost, lost + stuck + not read back]
 std::vector<MeasureValues> measures_of(const std::vector<const RunReport*>& base,
                                        const std::vector<const RunReport*>& candidate);
+
+std::optional<Bounds> bounds_of(const OutageValue& outage);  // none: not measured
 
 // The true extremes lie between the extremes of the bounds, which may come from different runs.
 SampleSummary summary_of_values(const std::vector<Bounds>& values, std::size_t missing);

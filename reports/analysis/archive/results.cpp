@@ -99,12 +99,17 @@ std::optional<double> failover_ms_in_result(const Json& result, const RunSummary
 }
 
 // Earlier releases stored only when the power came back, or when the undo was complete.
-std::optional<double> ended_by_test_in_result(const Json& result, const RunSummary& run) {
-  const Json& rto = json_at(result, {"rto"});
-  if (rto.contains("ended_by_test_ms")) return number_of(rto, "ended_by_test_ms");
+std::optional<double> undo_ms_in_result(const Json& result) {
   auto undone_ms = number_of(json_at(result, {"fault"}), "undone_at");
   for (const Json& phase : objects_of(result, "phases"))
     if (text_of(phase, "until") == step::kPowerBack.name) undone_ms = number_of(phase, "end_ms");
+  return undone_ms;
+}
+
+std::optional<double> ended_by_test_in_result(const Json& result, const RunSummary& run) {
+  const Json& rto = json_at(result, {"rto"});
+  if (rto.contains("ended_by_test_ms")) return number_of(rto, "ended_by_test_ms");
+  const auto undone_ms = undo_ms_in_result(result);
   const auto down_ms = number_of(rto, "down_at");
   if (run.recovered_by != RecoveredBy::undo || !run.outage.lower_ms || !down_ms ||
       undone_ms <= down_ms)
@@ -112,7 +117,47 @@ std::optional<double> ended_by_test_in_result(const Json& result, const RunSumma
   return std::min(*run.outage.lower_ms, *undone_ms - *down_ms);
 }
 
+// Releases up to 1.3.0 stored only the longest outage, which may have come after the fault.
+bool lacks_own_outage(const Json& result) {
+  if (result.contains("fault_outage_ms") || objects_of(result, "faults").size() != 1) return false;
+  const auto down_ms = number_of(json_at(result, {"rto"}), "down_at");
+  const auto undone_ms = undo_ms_in_result(result);
+  return undone_ms && down_ms > undone_ms;
+}
+
 }  // namespace
+
+OutageValue outage_from(const Json& json) {
+  return {number_of(json, "lower"), number_of(json, "upper"), flag_of(json, "observed"),
+          number_of(json, "ended_by_test")};
+}
+
+void take_outages(RunSummary& run, const Json& json) {
+  if (const Json& own = json_at(json, {"fault_outage_ms"}); own.is_object()) {
+    const OutageValue longest = std::exchange(run.outage, outage_from(own));
+    if (longest.lower_ms != run.outage.lower_ms || longest.upper_ms != run.outage.upper_ms)
+      run.longer_outage = longest;
+  }
+  if (const Json& all = json_at(json, {"all_outages_ms"}); all.is_object())
+    run.all_outages = outage_from(all);
+  run.unreadable =
+      static_cast<std::uint64_t>(std::max(0.0, number_of(json, "unreadable").value_or(0)));
+  if (json_at(json, {"survived"}).is_boolean()) run.survived = flag_of(json, "survived");
+}
+
+std::optional<bool> survived_in_result(const Json& result) {
+  if (result.contains("survived"))
+    return result["survived"].is_boolean() ? std::optional(flag_of(result, "survived"))
+                                           : std::nullopt;
+  const Json& rto = json_at(result, {"rto"});
+  const auto verdict = run_verdict_named(text_of(result, "verdict"));
+  if ((verdict != RunVerdict::pass && verdict != RunVerdict::violated) ||
+      !number_of(rto, "lower_ms") || lacks_own_outage(result) || result.contains("rehearsals") ||
+      result.contains("trial"))
+    return std::nullopt;
+  const RecoveredBy by = recovered_by_named(text_of(rto, "recovered_by"));
+  return by == RecoveredBy::itself || by == RecoveredBy::operator_steps;
+}
 
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal) {
   if (!rehearsal) return nullptr;
@@ -164,6 +209,12 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
                 flag_of(rto, "outage_observed")};
   run.recovered_by = recovered_by_named(text_of(rto, "recovered_by"));
   run.outage.ended_by_test_ms = ended_by_test_in_result(json, run);
+  take_outages(run, json);
+  if (lacks_own_outage(json)) run.longer_outage = std::exchange(run.outage, {});
+  for (const Json& outage : objects_of(json, "outages"))
+    if (flag_of(outage, "is_faults_own"))
+      run.recovered_by = recovered_by_named(text_of(outage, "recovered_by"));
+  run.survived = survived_in_result(json);
   run.way_back_ms = number_of(json_at(rto, {"way_back"}), "upper_ms");
   run.outage_allowed_ms = number_of(rto, "allowed_ms");
   const Json& latency = json_at(json, {"latency"});
@@ -171,6 +222,8 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   run.latency_during_ms = number_of(json_at(latency, {"during"}), "p50_ms");
   run.lost = static_cast<std::uint64_t>(
       std::max(0.0, number_of(json_at(json, {"rpo"}), "lost").value_or(0)));
+  run.unreadable = static_cast<std::uint64_t>(
+      std::max(0.0, number_of(json_at(json, {"rpo"}), "stuck").value_or(0)));
   run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
   run.rehearsal = rehearsal_in_result(json);
   run.takeover_ms = failover_ms_in_result(json, run);

@@ -43,6 +43,14 @@ Result<PastThreshold> read_past_threshold(const std::filesystem::path& suite_fol
 nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& rehearsal);
 std::optional<PastRehearsal> past_rehearsal_from(const nlohmann::json& json);
 
+// Bounds as JSON has them.
+OutageValue outage_from(const nlohmann::json& json);
+// Takes `fault_outage_ms`, `all_outages_ms`, `survived` and `unreadable`, as result.json, night.json and
+// memory.sqlite have them. `run.outage` is the longest outage before, and the fault's own after.
+void take_outages(RunSummary& run, const nlohmann::json& json);
+// From result.json of any release; none: not known.
+std::optional<bool> survived_in_result(const nlohmann::json& result);
+
 // By the cluster file that the run has stored; empty if that has no roles.
 std::string primary_of_run(const RunSummary& run);
 // A run or a cluster without roles fits either direction.

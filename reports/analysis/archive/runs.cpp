@@ -157,6 +157,10 @@ RunSummary summary_of(const StoredRun& run) {
   row.verdict = report.verdict;
   row.accepted = report.accepted;
   row.outage = report.rto.outage();
+  if (&report.longest_outage() != &report.rto) row.longer_outage = report.longest_outage().outage();
+  row.all_outages = report.all_outages();
+  row.survived = report.survived();
+  row.unreadable = report.rpo.stuck;
   if (report.rto.failback) row.way_back_ms = report.rto.failback->upper_ms;
   row.outage_allowed_ms = report.rto_allowed_ms;
   if (!report.latencies.empty()) {

@@ -160,7 +160,7 @@ RuleResult judge_rule(AssessRule rule, const Assessment& assessment, const Sorte
 }
 
 NeedOutcome outcome_of(const RunReport& report) {
-  const RtoResult& rto = report.rto;
+  const OutageResult& rto = report.worst_ended_outage();
   if (!rto.problem.empty() || !rto.lower_ms) return NeedOutcome::unclear;
   if (!rto.outage_observed) return rto.upper_ms ? NeedOutcome::served : NeedOutcome::unclear;
   switch (rto.recovered_by) {
@@ -194,7 +194,7 @@ void fill_need(NeedResult& result, const std::vector<const AssessedRun*>& runs) 
     const RunReport& report = run->run.report;
     result.runs.push_back(ref_of(*run));
     result.acknowledged += report.rpo.acknowledged;
-    result.lost += report.rpo.lost;
+    result.lost += report.rpo.unusable();
     for (const AssessRule rule : {AssessRule::one_primary, AssessRule::no_split_brain,
                                   AssessRule::block_loss, AssessRule::write_order})
       if (judge_safety(rule, *run, {}).state == RuleState::not_met) result.safe = false;

@@ -78,7 +78,7 @@ void keep_longer(OutageValue& longest, const OutageValue& other) {
 
 void add_run(EverydayResult& result, const AssessedRun& run) {
   result.runs.push_back(ref_of(run));
-  result.lost += run.run.report.rpo.lost;
+  result.lost += run.run.report.rpo.unusable();
   for (const Impact& step : run.run.report.impacts) {
     ++result.steps;
     keep_longer(result.downloads, step.downloads);

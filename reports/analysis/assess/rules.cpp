@@ -42,8 +42,7 @@ Statement judge_one_writer(const AssessedRun& run, const Text& title) {
 
 Statement judge_service_loss(const AssessedRun& run, const Text& title) {
   const RpoResult& rpo = run.run.report.rpo;
-  // Broken files are lost ones, or stuck for good.
-  if (const std::uint64_t lost = std::max(rpo.lost, rpo.broken); lost > 0)
+  if (const std::uint64_t lost = rpo.unusable(); lost > 0)
     return statement(RuleState::not_met, Msg::evidence_lost,
                      {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}, run);
   if (rpo.acknowledged == 0)
@@ -60,8 +59,8 @@ Statement judge_service_loss(const AssessedRun& run, const Text& title) {
 // `by_operator`: whether being served again by the operator is enough.
 Statement judge_served(const AssessedRun& run, const Text& title, bool by_operator) {
   const RunReport& report = run.run.report;
-  const RtoResult& rto = report.rto;
-  const OutageValue outage = report.rto.outage();
+  const OutageResult& rto = report.worst_ended_outage();
+  const OutageValue outage = rto.outage();
   if (!rto.problem.empty() || !rto.lower_ms)
     return statement(RuleState::untested, Msg::evidence_outage_unknown,
                      {inner(title), inner(rto.problem)}, run);
@@ -80,11 +79,12 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
       return statement(by_operator ? RuleState::met : RuleState::not_met, Msg::evidence_by_operator,
                        {inner(title), outage}, run);
     case RecoveredBy::undo:
-      return statement(RuleState::not_met, Msg::evidence_by_undo,
-                       {inner(title), OutageValue{rto.lower_ms, rto.upper_ms, true},
-                        DurationValue{held_ms(report, run.scenario)}},
-                       run);
+      return statement(
+          RuleState::not_met, Msg::evidence_by_undo,
+          {inner(title), rto.whole_length(), DurationValue{held_ms(report, run.scenario)}}, run);
     case RecoveredBy::repair:
+      return statement(RuleState::not_met, Msg::evidence_by_repair,
+                       {inner(title), rto.whole_length()}, run);
     case RecoveredBy::nobody:
       break;
   }
@@ -92,8 +92,8 @@ Statement judge_served(const AssessedRun& run, const Text& title, bool by_operat
 }
 
 Statement judge_target(const AssessedRun& run, const Text& title, const AssessSettings& settings) {
-  const RtoResult& rto = run.run.report.rto;
-  const OutageValue outage = run.run.report.rto.outage();
+  const OutageResult& rto = run.run.report.longest_outage();
+  const OutageValue outage = rto.outage();
   const auto allowed = settings.target_ms ? settings.target_ms : run.run.report.rto_allowed_ms;
   if (!rto.problem.empty() || !rto.lower_ms)
     return statement(RuleState::untested, Msg::evidence_outage_unknown,
@@ -103,9 +103,13 @@ Statement judge_target(const AssessedRun& run, const Text& title, const AssessSe
   const std::vector<TextValue> values{inner(title), outage, DurationValue{*allowed}};
   if (*rto.lower_ms > *allowed)
     return statement(RuleState::not_met, Msg::evidence_within, values, run);
-  if (rto.upper_ms && *rto.upper_ms <= *allowed)
+  // An outage that only the test ended proves no upper limit.
+  if (rto.upper_ms && *rto.upper_ms <= *allowed && !rto.ended_by_test_ms)
     return statement(RuleState::met, Msg::evidence_within, values, run);
-  return statement(RuleState::untested, Msg::evidence_within_unknown, values, run);
+  return statement(
+      RuleState::untested,
+      rto.ended_by_test_ms ? Msg::evidence_ended_by_test : Msg::evidence_within_unknown, values,
+      run);
 }
 
 Statement judge_redundancy(const AssessedRun& run, const Text& title) {
@@ -158,10 +162,10 @@ const RuleEntry& rule_entry(AssessRule rule) {
 }
 
 double held_ms(const RunReport& report, const Scenario& scenario) {
-  if (!scenario.faults.empty() && scenario.faults.front().hold.count() > 0)
-    return static_cast<double>(scenario.faults.front().hold.count()) / 1e6;
+  // A run that waits for the cluster to recover keeps its fault for longer than the scenario says.
   const FaultResult& fault = report.faults.front();
-  return fault.effect_at && fault.undone_at ? to_ms(*fault.undone_at - *fault.effect_at) : 0;
+  if (fault.effect_at && fault.undo_begin_at) return to_ms(*fault.undo_begin_at - *fault.effect_at);
+  return scenario.faults.empty() ? 0 : to_ms(scenario.faults.front().hold.count());
 }
 
 RuleState merge(RuleState a, RuleState b) {

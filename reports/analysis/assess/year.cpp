@@ -104,7 +104,7 @@ class Costing {
     YearPart part{std::move(id), event, std::move(title),
                   frequency_of(event, node, year_.config, assessment_.settings.journals)};
     part.runs = runs;
-    for (const AssessedRun* run : runs_of(part)) part.lost += run->run.report.rpo.lost;
+    for (const AssessedRun* run : runs_of(part)) part.lost += run->run.report.rpo.unusable();
     return year_.parts.emplace_back(std::move(part));
   }
 

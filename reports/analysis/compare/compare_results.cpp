@@ -15,7 +15,9 @@ namespace {
 
 constexpr std::size_t kMaxDifferences = 50;
 // Fields that results of earlier versions do not have. They differ only if they correct something.
-constexpr std::array kAddedSince{"latency", "aborted_message", "reaction_ms", "beside"};
+constexpr std::array kAddedSince{"latency",         "aborted_message", "reaction_ms",
+                                 "beside",          "survived",        "outages",
+                                 "fault_outage_ms", "all_outages_ms"};
 constexpr std::size_t kMaxValueBytes = 80;
 
 std::string shown(const Json& value) {

@@ -5,6 +5,7 @@
 
 #include "harness/core/json.h"
 #include "reports/analysis/archive/folders.h"
+#include "reports/analysis/archive/results.h"
 
 namespace ernstfall {
 namespace {
@@ -17,6 +18,13 @@ constexpr double kTellingResyncMs = 30'000;
 std::optional<Nanos> stored_time(const nlohmann::json& object, const char* key) {
   const auto ms = number_of(object, key);
   return ms ? std::optional(Nanos(static_cast<std::int64_t>(*ms * 1e6))) : std::nullopt;
+}
+
+EarlierRuns survival_in(const nlohmann::json& result) {
+  EarlierRuns run{.survived_on = text_of(result, "started").substr(0, 10)};
+  for (const nlohmann::json& fault : objects_of(result, "faults"))
+    run.survived_targets.push_back(text_of(fault, "node"));
+  return run;
 }
 
 }  // namespace
@@ -43,15 +51,22 @@ void PriceList::take(const nlohmann::json& result) {
     resync_bits_per_s_.push_back(number_of(resync, "bytes").value_or(0) * 8000 / took_ms);
   const nlohmann::json& rto = json_at(result, {"rto"});
   std::optional<Nanos> outage = stored_time(rto, "upper_ms");
+  if (product_.empty()) product_ = text_of(result, "product");
+  if (survived_in_result(result) == true)
+    survived_.try_emplace(text_of(result, "scenario"), survival_in(result));
   std::vector<EarlierRuns>& runs = runs_[text_of(result, "scenario")];
   // A run that ended early may have had less than its whole fault.
   if (!outage || !text_of(result, "aborted").empty() || runs.size() == kLatestOfEach) return;
   if (!flag_of(rto, "outage_observed")) outage = Nanos();
+  if (!objects_of(result, "outages").empty())
+    outage = std::max(outage, stored_time(json_at(result, {"all_outages_ms"}), "upper"));
   runs.push_back({outage, stored_time(rto, "redundancy_restored_ms")});
 }
 
 EarlierRuns PriceList::earlier(const std::string& scenario) const {
-  EarlierRuns worst;
+  const auto survived = survived_.find(scenario);
+  EarlierRuns worst = survived == survived_.end() ? EarlierRuns() : survived->second;
+  worst.product = product_;
   if (!resync_bits_per_s_.empty()) worst.resync_bits_per_s = std::ranges::min(resync_bits_per_s_);
   if (const auto runs = runs_.find(scenario); runs != runs_.end())
     for (const EarlierRuns& run : runs->second) {

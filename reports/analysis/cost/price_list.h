@@ -25,6 +25,8 @@ class PriceList {
   const Cluster& cluster_;
   std::optional<std::vector<CrashCost>> crash_costs_;
   std::map<std::string, std::vector<EarlierRuns>> runs_;  // by scenario, the newest first
+  std::map<std::string, EarlierRuns> survived_;           // by scenario
+  std::string product_;
   std::vector<double> resync_bits_per_s_;
 };
 

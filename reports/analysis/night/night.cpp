@@ -37,6 +37,26 @@ NightNews news_of(const RunSummary& run, const RunSummary* before) {
   return is_accepted(run.accepted) ? NightNews::same : NightNews::broke;
 }
 
+// A run that passes may outlast its fault by chance, so it has to wait clearly longer than before.
+bool has_waited_longer(const RunSummary& run, const RunSummary& before) {
+  constexpr double kMarginMs = 5000;
+  const auto waited_ms = run.outage.upper_ms ? run.outage.ended_by_test_ms : run.outage.lower_ms;
+  return waited_ms > before.outage.upper_ms.value_or(0) + kMarginMs;
+}
+
+// It stays news for as long as the run is violated. Once that is allowed or accepted, it is told once.
+std::string last_survived_utc(const RunSummary& run, const std::vector<RunSummary>& past) {
+  if (run.survived != false) return {};
+  const bool is_violated = outcome_of_run(run) == NightOutcome::violated;
+  for (auto old = past.rbegin(); old != past.rend(); ++old) {
+    if (old->scenario != run.scenario || !old->survived) continue;
+    if (*old->survived)
+      return is_violated || (run.counts && has_waited_longer(run, *old)) ? old->started_utc : "";
+    if (!is_violated) break;
+  }
+  return {};
+}
+
 bool was_unfit_for_tests(const NightReport& night) {
   return night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
          night.ended_by == NotRun::postponed;
@@ -64,6 +84,7 @@ NightRun night_run(RunSummary run, std::vector<RunSummary> past) {
   const RunSummary* before = newest_proof(past, run.scenario);
   result.news = news_of(run, before);
   if (before != nullptr) result.outage_before = before->outage;
+  result.last_survived_utc = last_survived_utc(run, past);
   if (run.counts) result.since_utc = run.started_utc;
   for (auto old = past.rbegin(); old != past.rend() && run.counts; ++old) {
     if (old->scenario != run.scenario || !old->counts) continue;
@@ -121,7 +142,9 @@ void judge_night(NightReport& night) {
         return outcome_of_run(run.run) == NightOutcome::good;
       });
   if (all_good)
-    night.outcome = slower_scenarios(night).empty() ? NightOutcome::good : NightOutcome::slower;
+    night.outcome = slower_scenarios(night).empty() && no_longer_survived(night).empty()
+                        ? NightOutcome::good
+                        : NightOutcome::slower;
   if (was_unfit_for_tests(night)) take(NightOutcome::unwell);
   if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
   if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
@@ -142,6 +165,13 @@ std::vector<std::string> slower_scenarios(const NightReport& night) {
   return {names.begin(), names.end()};
 }
 
+std::vector<std::string> no_longer_survived(const NightReport& night) {
+  std::vector<std::string> names;
+  for (const NightRun& run : night.runs)
+    if (!run.last_survived_utc.empty()) names.push_back(run.run.scenario);
+  return names;
+}
+
 // A space would make it news of a scenario.
 std::string NightShortage::news() const {
   return join(words_of(fmt::format("{}{} {} {}", kShortageNews, node, resource, place)), ":");
@@ -150,6 +180,8 @@ std::string NightShortage::news() const {
 std::vector<std::string> bad_news(const NightReport& night) {
   std::vector<std::string> news;
   for (const std::string& scenario : slower_scenarios(night)) news.push_back(scenario + " slower");
+  for (const std::string& scenario : no_longer_survived(night))
+    news.push_back(scenario + " not-survived");
   for (const NightRun& run : night.runs)
     if (const NightOutcome outcome = outcome_of_run(run.run); outcome != NightOutcome::good)
       news.push_back(run.run.scenario + " " + std::string(night_outcome_name(outcome)));

@@ -21,9 +21,9 @@
 namespace ernstfall {
 
 // Covers all runs; one that is no worse than the owner accepted is good. `slower`: as expected, but
-// recoveries take longer than they used to. `unwell`: the cluster was not fit for a test, which is
-// not a test failure. `idle`: nothing ran, for a reason that says nothing about the cluster.
-// Ordered from best to worst.
+// recoveries take longer than they used to, or now wait for the test. `unwell`: the cluster was not
+// fit for a test, which is not a test failure. `idle`: nothing ran, for a reason that says nothing
+// about the cluster. Ordered from best to worst.
 enum class NightOutcome { good, slower, idle, inconclusive, unwell, violated, dirty };
 inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
     {NightOutcome::good, "good", Msg::ni_word_good},
@@ -54,6 +54,8 @@ struct NightRun {
   // Since when outages have been longer, if this run confirmed it; else empty.
   std::string longer_since_utc;
   bool can_be_accepted = false;  // it is news, and to_accept() has an entry for it
+  // When the cluster last survived this fault, if it no longer does; else empty.
+  std::string last_survived_utc = {};
 };
 // A scenario's last two nights were its slowest, so it was rerun and compared.
 struct NightDoubt {
@@ -84,6 +86,7 @@ struct NightFinding {
   Text what;
   bool is_new = true;
   bool is_stale = false;  // an earlier night found it, and this one could not look
+  std::string key = {};   // tells it from the rule's other findings there; empty before 1.4.0
 
   std::string news() const;
 };
@@ -138,6 +141,8 @@ bool is_night_off(const NightReport& night);
 void judge_night(NightReport& night);
 // Scenarios that this night confirmed to be slower.
 std::vector<std::string> slower_scenarios(const NightReport& night);
+// Those whose fault the cluster used to survive, and no longer does.
+std::vector<std::string> no_longer_survived(const NightReport& night);
 // "kill-prod violated", "unwell" ...: equal for the same bad news in two nights.
 std::vector<std::string> bad_news(const NightReport& night);
 ExitCode exit_code_for(const NightReport& night);

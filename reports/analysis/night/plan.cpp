@@ -89,8 +89,7 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past)
     }
     // The longest, so that a night ends in time.
     turn.cost.time = std::max(turn.cost.time, nanos_of_ms(run->duration_s * 1000));
-    turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->outage.upper_ms.value_or(0) +
-                                                              run->way_back_ms.value_or(0)));
+    turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->cost_ms().value_or(0)));
   }
   return turn;
 }

@@ -10,10 +10,17 @@ namespace {
 
 using NightEvent = NotifyConfig::Event;
 
-std::vector<std::string> known_before(const std::string& name, const NightReport* before) {
-  if (before == nullptr) return {};
-  const auto known = before->told.find(name);
-  return known == before->told.end() ? std::vector<std::string>() : known->second;
+// A finding that an older release has told has another key now, and is still known.
+std::vector<std::string> known_before(const std::string& name, const NightReport& night,
+                                      const NightReport* before) {
+  if (before == nullptr || !before->told.contains(name)) return {};
+  std::vector<std::string> known = before->told.at(name);
+  for (NightFinding one : night.findings) {
+    const std::string news = one.news();
+    one.key.clear();
+    if (!one.is_new && contains(known, one.news())) add_once(known, news);
+  }
+  return known;
 }
 
 bool is_among(const std::vector<std::string>& all, const std::string& one) {
@@ -67,7 +74,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
   if (wants(*event) && (who.repeat || *event == NightEvent::good)) return true;
   // A new warning leaves the night good, but is for those who want bad news.
   if (!wants(*event == NightEvent::good ? NightEvent::bad : *event)) return false;
-  const std::vector<std::string> known = known_before(name, before);
+  const std::vector<std::string> known = known_before(name, night, before);
   const std::vector<std::string> news = bad_news(night);
   return std::ranges::any_of(news,
                              [&known](const std::string& one) { return !is_among(known, one); });
@@ -76,7 +83,7 @@ bool is_told(const NotifyConfig& who, const std::string& name, const NightReport
 std::vector<std::string> known_after(const std::string& name, const NightReport& night,
                                      const NightReport* before, bool told) {
   std::vector<std::string> known;
-  for (const std::string& news : known_before(name, before))
+  for (const std::string& news : known_before(name, night, before))
     if (still_holds(news, night)) known.push_back(news);
   if (told)
     for (const std::string& news : bad_news(night))

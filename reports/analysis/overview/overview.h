@@ -102,7 +102,8 @@ struct OverviewScenario {
 
   // Over the runs that count. n 0: nothing was measured.
   SampleSummary outage;
-  SampleSummary latency;  // typical good answers during the fault
+  SampleSummary longest_outage;  // `outage` is the fault's own
+  SampleSummary latency;         // typical good answers during the fault
   SampleSummary redundancy;
   std::size_t loss_known = 0;  // runs
   std::uint64_t acknowledged = 0;

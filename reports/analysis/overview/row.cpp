@@ -79,6 +79,11 @@ Text overview_phase_text(const MeasureId& measure) {
 }
 
 void take_measures(OverviewScenario& row, const std::vector<const RunReport*>& counted) {
+  std::vector<Bounds> longest;
+  for (const RunReport* report : counted)
+    if (const auto bounds = bounds_of(report->longest_outage().outage()))
+      longest.push_back(*bounds);
+  row.longest_outage = summary_of_values(longest, counted.size() - longest.size());
   for (SuiteMeasure& measure : suite_measures(counted)) {
     if (measure.kind == MeasureKind::outage)
       row.outage = measure.values;

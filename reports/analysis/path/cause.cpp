@@ -3,7 +3,6 @@
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
-#include "reports/analysis/path/course.h"
 #include "reports/analysis/path/slow.h"
 
 namespace ernstfall {
@@ -18,10 +17,10 @@ constexpr TimeNs kLongWait = 20 * kNsPerSecond;
 
 class CauseSearch {
  public:
-  CauseSearch(const RecoveryInput& run, const RtoResult& rto, const Timeline& timeline,
-              PathResult& result)
-      : run_(run), rto_(rto), timeline_(timeline), result_(result) {
-    for (const HopCourse& course : result.hops) add_gap(course);
+  CauseSearch(const RecoveryInput& run, const std::vector<HopCourse>& hops,
+              const Timeline& timeline, PathCause& result)
+      : run_(run), hops_(hops), timeline_(timeline), result_(result) {
+    for (const HopCourse& course : hops) add_gap(course);
   }
 
   void judge() {
@@ -80,7 +79,7 @@ class CauseSearch {
 
   const HopCourse* volume() const {
     return find_by(
-        result_.hops, [](const HopCourse& one) { return one.hop.kind; }, HopKind::volume);
+        hops_, [](const HopCourse& one) { return one.hop.kind; }, HopKind::volume);
   }
   TimeNs volume_back() const {
     if (volume() != nullptr)
@@ -240,9 +239,10 @@ class CauseSearch {
   }
 
   const RecoveryInput& run_;
-  const RtoResult& rto_;
+  const RtoMeasurement& rto_ = run_.rto;
+  const std::vector<HopCourse>& hops_;
   const Timeline& timeline_;
-  PathResult& result_;
+  PathCause& result_;
   const TimeNs down_ = rto_.down_at.value_or(0);
   const TimeNs up_ = rto_.up_at.value_or(run_.facts.watched_until);
   const TimeNs limit_ = rto_.ended_by_test_at.value_or(up_);  // of the cluster's own time
@@ -251,18 +251,20 @@ class CauseSearch {
 
 }  // namespace
 
-PathResult judge_path(const RecoveryInput& run, const RtoResult& rto, const Timeline& timeline) {
-  PathResult result;
-  result.hops = courses_of(run, timeline.recovery);
-  if (!rto.down_at || run.rto.probe == nullptr || timeline.phases.empty()) return result;
-  CauseSearch(run, rto, timeline, result).judge();
+PathCause cause_of(const RecoveryInput& run, const std::vector<HopCourse>& hops,
+                   const Timeline& timeline) {
+  PathCause result;
+  const RtoMeasurement& rto = run.rto;
+  if (!rto.down_at || rto.probe == nullptr || timeline.phases.empty()) return result;
+  CauseSearch(run, hops, timeline, result).judge();
   const TimeNs up = rto.up_at.value_or(run.facts.watched_until);
-  result.slow_from = only_slow_from(run.history, *run.rto.probe, *rto.down_at, up);
+  result.slow_from = only_slow_from(run.history, *rto.probe, *rto.down_at, up);
   if (!result.slow_from) return result;
-  result.story =
-      sentences(result.story, {Msg::cause_slow,
-                               {duration_value(Nanos(up - *result.slow_from)), run.rto.probe->name,
-                                duration_value(Nanos(run.rto.probe->timeout_ns))}});
+  // The outage's own line says it already if the page never failed.
+  if (rto.kind == OutageKind::down && rto.affected == Affected::users)
+    result.story = sentences(result.story, {Msg::cause_slow,
+                                            {duration_value(Nanos(up - *result.slow_from)),
+                                             rto.probe->name, DurationValue{rto.timeout_ms}}});
   // Without a lost hop, the advice for the fault itself says more.
   if (result.cause && up - *result.slow_from > *result.slow_from - *rto.down_at) {
     if (!result.first_advice.empty()) result.further_advice.push_back(result.first_advice);

@@ -5,7 +5,8 @@
 
 namespace ernstfall {
 
-// `timeline` is the one that knows nothing of the path yet.
-PathResult judge_path(const RecoveryInput& run, const RtoResult& rto, const Timeline& timeline);
+// For the outage `run.rto`. `timeline` is the one that knows nothing of the path yet.
+PathCause cause_of(const RecoveryInput& run, const std::vector<HopCourse>& hops,
+                   const Timeline& timeline);
 
 }  // namespace ernstfall

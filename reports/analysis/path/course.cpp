@@ -39,8 +39,8 @@ std::vector<Hop> hops_of_run(const RecoveryInput& run) {
 
 class Courses {
  public:
-  Courses(const RecoveryInput& run, const RecoverySteps& recovery)
-      : run_(run), recovery_(recovery) {
+  Courses(const RecoveryInput& run, const std::vector<OutageSteps>& outages)
+      : run_(run), outages_(outages) {
     constexpr FaultTraits kAway{FaultTrait::node_dies, FaultTrait::node_restarts,
                                 FaultTrait::node_isolated, FaultTrait::node_hangs};
     for (const FaultFacts& fault : run.facts.faults) {
@@ -115,16 +115,18 @@ class Courses {
   }
 
   // A volume or a unit that the fault took away is back only when it was mounted or started again.
-  std::pair<TimeNs, TimeNs> restart_of(const Hop& hop) const {
-    const Boundary* back = find_by(recovery_.boundaries, &Boundary::step,
-                                   hop.kind == HopKind::volume ? &step::kMounted : &step::kStarted);
-    if ((hop.kind != HopKind::volume && hop.kind != HopKind::unit &&
-         hop.kind != HopKind::container) ||
-        back == nullptr || !back->at || !run_.rto.outage)
-      return {};
-    const TimeNs lost = run_.rto.outage->first_bad_at;
-    const auto mounted = hop.kind == HopKind::volume ? first_mount_after(run_, lost) : std::nullopt;
-    return {lost, mounted.value_or(*back->at)};
+  std::vector<std::pair<TimeNs, TimeNs>> restarts_of(const Hop& hop) const {
+    std::vector<std::pair<TimeNs, TimeNs>> restarts;
+    const bool is_volume = hop.kind == HopKind::volume;
+    if (!is_volume && hop.kind != HopKind::unit && hop.kind != HopKind::container) return restarts;
+    for (const auto& [lost, steps] : outages_) {
+      const Boundary* back = find_by(steps->boundaries, &Boundary::step,
+                                     is_volume ? &step::kMounted : &step::kStarted);
+      if (back == nullptr || !back->at) continue;
+      const auto mounted = is_volume ? first_mount_after(run_, lost) : std::nullopt;
+      restarts.emplace_back(lost, mounted.value_or(*back->at));
+    }
+    return restarts;
   }
 
   void follow_nodes(HopCourse& course) const {
@@ -134,9 +136,10 @@ class Courses {
       if (view.drbd && (view.drbd->resource == hop.name || view.drbd->mount == hop.name))
         further = fold_drbd(run_.history, view, run_.facts);
     const DrbdTimeline& drbd = further ? *further : run_.drbd;
-    const std::pair<TimeNs, TimeNs> restart = restart_of(hop);
+    const auto restarts = restarts_of(hop);
     std::set<TimeNs> turns = turns_;
-    turns.insert({0, restart.first, restart.second});
+    turns.insert(0);
+    for (const auto& [lost, back] : restarts) turns.insert({lost, back});
     for (const DrbdNodeTimeline& node : drbd.nodes)
       for (const RoleSegment& segment : node.segments) turns.insert(segment.begin);
     for (const TimeNs at : turns) {
@@ -144,8 +147,9 @@ class Courses {
       for (const std::string& node : hop.nodes)
         if (!is_away(node, at, at)) now = {.state = HopState::up, .node = node};
       if (hop.on_volume) now = primary_at(drbd, at);
-      set(course, at, at >= restart.first && at < restart.second ? HopState::down : now.state,
-          now.node);
+      for (const auto& [lost, back] : restarts)
+        if (at >= lost && at < back) now.state = HopState::down;
+      set(course, at, now.state, now.node);
     }
   }
 
@@ -214,7 +218,7 @@ class Courses {
   }
 
   const RecoveryInput& run_;
-  const RecoverySteps& recovery_;
+  const std::vector<OutageSteps>& outages_;
   const TimeNs end_ = run_.facts.watched_until;
   std::vector<Absence> absences_;
   std::set<TimeNs> turns_;
@@ -236,8 +240,9 @@ Json recorded_path(const History& history) {
   return event == nullptr ? Json() : Json::parse(event->text, nullptr, false);
 }
 
-std::vector<HopCourse> courses_of(const RecoveryInput& run, const RecoverySteps& recovery) {
-  return Courses(run, recovery).all();
+std::vector<HopCourse> courses_of(const RecoveryInput& run,
+                                  const std::vector<OutageSteps>& outages) {
+  return Courses(run, outages).all();
 }
 
 }  // namespace ernstfall

@@ -8,6 +8,13 @@ namespace ernstfall {
 
 // The fields of kinds::kPath; null for a run without it.
 Json recorded_path(const History& history);
-std::vector<HopCourse> courses_of(const RecoveryInput& run, const RecoverySteps& recovery);
+
+// An outage, and the steps that were found in it.
+struct OutageSteps {
+  TimeNs down_at = 0;
+  const RecoverySteps* steps = nullptr;
+};
+std::vector<HopCourse> courses_of(const RecoveryInput& run,
+                                  const std::vector<OutageSteps>& outages);
 
 }  // namespace ernstfall

@@ -28,17 +28,21 @@ struct HopCourse {
   const HopSpan* at(TimeNs time) const;
 };
 
-struct PathResult {
-  std::vector<HopCourse> hops;
+// What the hops say about one outage.
+struct PathCause {
   std::optional<Hop> cause;        // the hop that kept users waiting longest
   std::string reason;              // of its pod: "FailedMount"
   std::optional<TimeNs> back_at;   // when it was back, if that ended the outage
   std::optional<TimeNs> whole_at;  // when the last pod was Ready again
-  // From here to the outage's end the service answered, but too slowly.
+  // From here to the outage's end the health page answered, and requests timed out.
   std::optional<TimeNs> slow_from;
   Text story;
   Text first_advice;
   std::vector<Text> further_advice;
+};
+
+struct PathResult : PathCause {
+  std::vector<HopCourse> hops;
 };
 
 }  // namespace ernstfall

@@ -38,10 +38,8 @@ std::optional<TimeNs> only_slow_from(const History& history, const Source& probe
   int timeouts = 0;
   int errors = 0;
   for (const Sample* sample : asked_between(history, probe, from, up))
-    if (!is_available(sample->outcome))
-      ++(sample->ended - sample->scheduled >= probe.timeout_ns / 10 * 9 ? timeouts : errors);
-  if (up - from < kShortestSlowPart || probe.timeout_ns == 0 || timeouts <= 2 * errors)
-    return std::nullopt;
+    if (!is_available(sample->outcome)) ++(ran_into_timeout(*sample, probe) ? timeouts : errors);
+  if (up - from < kShortestSlowPart || timeouts <= 2 * errors) return std::nullopt;
   return from;
 }
 

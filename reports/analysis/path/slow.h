@@ -1,4 +1,4 @@
-// slow: tells a service that answers too slowly from one that is down.
+// slow: finds the part of an outage in which the health page answered again.
 #pragma once
 
 #include "harness/history/history.h"

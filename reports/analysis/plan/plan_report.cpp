@@ -109,6 +109,8 @@ FaultChange change_between(const FaultFigures* before, const FaultFigures& after
         outage_change({before->outage, before->scatter_ms}, {after.outage, after.scatter_ms});
     if (change.outage != change_of(before->outage, after.outage, kSameOutageWithinMs))
       change.within_scatter_ms = std::max(before->scatter_ms, after.scatter_ms);
+    change.later_outages =
+        change_of(before->later_outages, after.later_outages, kSameOutageWithinMs);
   }
   if (before->one_copy && after.one_copy)
     change.one_copy = change_of(*before->one_copy, *after.one_copy, kSameOneCopyWithinMs);
@@ -125,7 +127,8 @@ StepState state_of(const PlanStep& planned) {
   };
   const auto any_is = [&](Change wanted) {
     return planned.upload == wanted || any([wanted](const FaultChange& fault) {
-             return contains(std::array{fault.outage, fault.loss, fault.one_copy}, wanted);
+             return contains(
+                 std::array{fault.outage, fault.later_outages, fault.loss, fault.one_copy}, wanted);
            });
   };
   if (any([](const FaultChange& fault) {
@@ -157,14 +160,15 @@ FaultFigures figures_of(const AssessedRun& run) {
   figures.is_pair = run.scenario.faults.size() > 1;
   figures.outage = report.rto.outage();
   figures.scatter_ms = timer_scatter_ms(report);
-  // `rto` is that of the probe that decides; a sweep's longest outage is that of any step.
-  // A resync can stop uploads a second time, and a step's sum includes that.
-  for (const Impact& step : report.impacts)
-    if ((everyday_kind(run) || !is_open(figures.outage)) &&
-        likely_ms(step.uploads) > likely_ms(figures.outage))
-      figures.outage = step.uploads;
-  if (everyday_kind(run)) figures.outage.ended_by_test_ms.reset();
-  figures.lost = std::max(report.rpo.lost, report.rpo.broken);
+  // An everyday event may be many steps, and what counts is the step that cost uploads most.
+  if (everyday_kind(run)) {
+    for (const Impact& step : report.impacts)
+      if (likely_ms(step.uploads) > likely_ms(figures.outage)) figures.outage = step.uploads;
+    figures.outage.ended_by_test_ms.reset();
+  } else {
+    figures.later_outages = report.later_outages();
+  }
+  figures.lost = report.rpo.unusable();
   if (figures.lost > 0)
     figures.loss_window_ms = 1000 * report.rpo.seconds.value_or(0);
   else if (report.rpo.acknowledged > 0 && report.rpo.unaudited + report.rpo.stuck == 0)

@@ -15,8 +15,9 @@ struct FaultFigures {
   bool is_harmful =
       false;             // it broke an invariant or the rule `everyday`, or left the cluster broken
   bool is_pair = false;  // of faults, under which only the data has to survive
-  OutageValue outage;
-  double scatter_ms = 0;  // see timer_scatter_ms()
+  OutageValue outage;    // the fault's own
+  OutageValue later_outages;  // the sum of those that followed, as during a resync
+  double scatter_ms = 0;      // see timer_scatter_ms()
   std::uint64_t lost = 0;
   std::optional<double> loss_window_ms;  // 0: nothing was lost
   std::optional<OutageValue> one_copy;   // the time without a second copy
@@ -36,6 +37,7 @@ struct FaultChange {
   std::optional<FaultFigures> before;  // none: the scenario did not fit the cluster then
   FaultFigures after;
   Change outage = Change::unknown;
+  Change later_outages = Change::unknown;
   Change loss = Change::unknown;
   Change one_copy = Change::unknown;
   std::optional<double> within_scatter_ms = {};  // the outages differ, but by less than this

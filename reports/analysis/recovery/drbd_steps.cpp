@@ -42,47 +42,6 @@ Milestone bounded(const RecoveryInput& input, const DrbdNodeTimeline& node,
   return milestone;
 }
 
-const DrbdConnection* lost_connection(const DrbdNodeState& state) {
-  for (const auto& [name, connection] : state.connections)
-    if (!connection.connection.empty() && connection.connection != "Connected") return &connection;
-  return nullptr;
-}
-
-std::optional<Milestone> first_notice(const RecoveryInput& input, TimeNs effect, bool victims) {
-  std::optional<Milestone> first;
-  const auto shows = [](const DrbdNodeState& state) { return lost_connection(state) != nullptr; };
-  for (const DrbdNodeTimeline& node : input.drbd.nodes) {
-    if (is_victim(input.facts, node.node) != victims) continue;
-    for (const DrbdObservation& now : node.stream) {
-      if (now.at < effect) continue;
-      const DrbdConnection* lost = lost_connection(now.state);
-      if (lost == nullptr) continue;
-      Milestone milestone = bounded(input, node, now, effect, shows);
-      milestone.step = &step::kDrbd;
-      milestone.proof = {Msg::proof_connection, {node.source, lost->connection}};
-      if (!first || milestone.at < first->at) first = milestone;
-      break;
-    }
-  }
-  return first;
-}
-
-// When another node first noticed the loss. The victim counts too if the fault leaves it running.
-FoundStep noticed_by_drbd(const StepSearch& search) {
-  const RecoveryInput& input = search.run;
-  const TimeNs effect = search.effect;
-  if (!input.cluster.drbd) return {std::nullopt, Msg::gap_no_drbd};
-  const bool heard = std::ranges::any_of(
-      input.drbd.nodes, [](const DrbdNodeTimeline& node) { return !node.stream.empty(); });
-  if (!heard) return {std::nullopt, Msg::gap_not_listened};
-  if (auto first = first_notice(input, effect, false)) return {first, {}};
-  const bool takes_node = std::ranges::any_of(
-      input.facts.faults, [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
-  if (!takes_node)
-    if (auto first = first_notice(input, effect, true)) return {first, {}};
-  return {std::nullopt, Msg::gap_stayed_connected};
-}
-
 // The last promotion before users were served again, for the volume may have moved twice by then;
 // without one, the first after the effect.
 FoundStep promoted_by_drbd(const StepSearch& search) {
@@ -114,13 +73,85 @@ FoundStep promoted_by_drbd(const StepSearch& search) {
   return {promotions.back(), {}};
 }
 
+bool is_lost(const DrbdConnection& connection) {
+  return !connection.connection.empty() && connection.connection != "Connected";
+}
+
+bool leads_to_a_copy(const DrbdConnection& connection) {
+  return std::ranges::any_of(connection.volumes,
+                             [](const auto& one) { return one.second.peer_disk != "Diskless"; });
+}
+
+// The node's first loss of a peer with a copy, for which writes wait; without one, of any peer.
+std::optional<Milestone> notice_of(const StepSearch& search, const DrbdNodeTimeline& node) {
+  std::optional<Milestone> first;
+  for (std::size_t i = 1; i < node.stream.size(); ++i) {
+    const DrbdObservation& now = node.stream[i];
+    if (now.at < search.effect) continue;
+    for (const auto& entry : node.stream[i - 1].state.connections) {
+      const auto shows = [&name = entry.first](const DrbdNodeState& state) {
+        return state.connections.contains(name) && is_lost(state.connections.at(name));
+      };
+      if (is_lost(entry.second) || !shows(now.state)) continue;
+      Milestone milestone = bounded(search.run, node, now, search.effect, shows);
+      milestone.step = &step::kDrbd;
+      milestone.proof = {Msg::proof_connection,
+                         {node.source, now.state.connections.at(entry.first).connection}};
+      if (leads_to_a_copy(entry.second)) return milestone;
+      if (!first) first = milestone;
+    }
+  }
+  return first;
+}
+
+const DrbdNodeState* state_before(const DrbdNodeTimeline& node, TimeNs at) {
+  const auto next = std::ranges::lower_bound(node.stream, at, {}, &DrbdObservation::at);
+  return next == node.stream.begin() ? nullptr : &std::prev(next)->state;
+}
+
+// Users wait for the node that serves them next: the one that takes over, or else the Primary. If
+// that says nothing, a standby's moment stands in.
+FoundStep noticed_by_drbd(const StepSearch& search) {
+  const RecoveryInput& input = search.run;
+  if (!input.cluster.drbd) return {std::nullopt, Msg::gap_no_drbd};
+  const bool heard = std::ranges::any_of(
+      input.drbd.nodes, [](const DrbdNodeTimeline& node) { return !node.stream.empty(); });
+  if (!heard) return {std::nullopt, Msg::gap_not_listened};
+  const std::optional<Milestone> promoted = promoted_by_drbd(search).milestone;
+  const bool takes_over = promoted && promoted->at <= search.answered_at().value_or(kForever);
+  const auto rank = [&](const Milestone& notice) {
+    const DrbdNodeState* was = state_before(*input.drbd.find(notice.node), search.effect);
+    return std::tuple(takes_over && promoted->node == notice.node,
+                      was != nullptr && was->role == "Primary" &&
+                          notice.at <= search.answered_at().value_or(kForever),
+                      !is_victim(input.facts, notice.node),
+                      was != nullptr && !was->diskless_on_purpose(), -notice.at);
+  };
+  std::optional<Milestone> chosen;
+  for (const DrbdNodeTimeline& node : input.drbd.nodes) {
+    const auto restarts = [&node](const FaultFacts& fault) {
+      return fault.node == node.node && loses_memory(fault.node_fate);
+    };
+    if (std::ranges::any_of(input.facts.faults, restarts)) continue;
+    const std::optional<Milestone> notice = notice_of(search, node);
+    if (notice && (!chosen || rank(*notice) > rank(*chosen))) chosen = notice;
+  }
+  return {chosen, chosen ? Text() : Msg::gap_stayed_connected};
+}
+
 // The runner only polls; DRBD's own lines give the actual time.
 FoundStep replicas_whole_again(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   const TimeNs effect = search.effect;
   if (!input.facts.redundancy_at) return {std::nullopt, Msg::gap_not_seen_before_end};
-  if (redundancy_was_kept(input.drbd, input.cluster, effect, *input.facts.redundancy_at))
-    return {std::nullopt, Msg::gap_redundancy_kept};
+  const auto was_kept = [&](TimeNs until) {
+    return redundancy_was_kept(input.drbd, input.cluster, effect, until);
+  };
+  // A copy may also drop out after the runner's look, which then says nothing about its return.
+  if (was_kept(*input.facts.redundancy_at))
+    return {std::nullopt, was_kept(input.facts.judged_until().value_or(*input.facts.redundancy_at))
+                              ? Msg::gap_redundancy_kept
+                              : Msg::gap_not_seen_before_end};
   Milestone milestone;
   milestone.step = &step::kRedundant;
   milestone.proof = Msg::proof_redundant;

@@ -206,9 +206,10 @@ const StepType step::kEvicted{
     .waited_for = Msg::wait_eviction,
     .find = evicted_by_kubernetes,
     .governed_by = [](const RecoveryInput& run) -> Text {
-      // A repair ends the pod itself.
-      return run.facts.aftermath.repairs.empty() ? Msg::gov_kubernetes_toleration
-                                                 : Msg::gov_runbook;
+      // A repair or a failback ends the pod itself.
+      const bool by_steps =
+          run.rto.recovered_by == RecoveredBy::repair || run.rto.followed == OutageOrigin::failback;
+      return by_steps ? Msg::gov_runbook : Msg::gov_kubernetes_toleration;
     },
 };
 

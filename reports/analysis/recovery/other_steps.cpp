@@ -22,11 +22,20 @@ std::vector<Milestone> operator_begins(const StepSearch& search) {
 
 std::vector<Milestone> operator_done(const StepSearch& search) {
   const OperatorFacts* last = nullptr;
+  const bool fails_back = search.run.rto.followed == OutageOrigin::failback;
   for (const OperatorFacts& fact : search.run.facts.operator_steps)
-    if (!fact.restore) last = &fact;
+    if (fact.restore == fails_back && (!fails_back || fact.begin < search.answered_at()))
+      last = &fact;
   if (last == nullptr || !last->end) return {};
   const Msg proof = last->failed ? Msg::proof_last_step_failed : Msg::proof_last_step;
   return {{&step::kOperatorDone, *last->end, *last->end, *last->end, {proof, {last->step}}}};
+}
+
+std::vector<Milestone> repair_begins(const StepSearch& search) {
+  const RtoMeasurement& rto = search.run.rto;
+  if (rto.recovered_by != RecoveredBy::repair || !rto.ended_by_test_at) return {};
+  const TimeNs at = *rto.ended_by_test_at;
+  return {{&step::kRepairBegins, at, at, at, Msg::proof_repair}};
 }
 
 std::vector<Milestone> power_back(const StepSearch& search) {
@@ -109,6 +118,13 @@ const StepType step::kOperatorDone{
     .waited_for = Msg::wait_steps,
     .happened = operator_done,
     .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_runbook; },
+};
+
+const StepType step::kRepairBegins{
+    .name = "repair begins",
+    .words = Msg::step_repair_begins,
+    .happened = repair_begins,
+    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_repair_after; },
 };
 
 const StepType step::kPowerBack{

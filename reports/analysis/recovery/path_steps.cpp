@@ -10,7 +10,7 @@ namespace {
 constexpr TimeNs kUsualLag = 5 * kNsPerSecond;
 
 std::vector<Milestone> hop_back(const StepSearch& search) {
-  const PathResult* path = search.run.path;
+  const PathCause* path = search.run.path;
   if (path == nullptr || !path->cause || !path->back_at || !path->cause->has_pods() ||
       path->cause->kind == HopKind::pod)
     return {};
@@ -19,7 +19,7 @@ std::vector<Milestone> hop_back(const StepSearch& search) {
 }
 
 std::vector<Milestone> path_whole(const StepSearch& search) {
-  const PathResult* path = search.run.path;
+  const PathCause* path = search.run.path;
   if (path == nullptr || !path->whole_at || !outlasted_its_pods(search)) return {};
   Milestone whole = told(step::kPathWhole, *path->whole_at, Msg::proof_path_whole, {});
   if (const auto page = page_answers_early(search); page && page->at < whole.at)
@@ -29,7 +29,7 @@ std::vector<Milestone> path_whole(const StepSearch& search) {
 
 std::vector<Milestone> responds(const StepSearch& search) {
   if (auto early = page_answers_early(search)) return {std::move(*early)};
-  const PathResult* path = search.run.path;
+  const PathCause* path = search.run.path;
   if (path == nullptr || !path->slow_from || !path->cause) return {};
   return {told(step::kResponds, *path->slow_from, Msg::proof_responds, {})};
 }
@@ -58,7 +58,7 @@ std::optional<Milestone> page_answers_early(const StepSearch& search) {
 }
 
 bool outlasted_its_pods(const StepSearch& search) {
-  const PathResult* path = search.run.path;
+  const PathCause* path = search.run.path;
   return path != nullptr && path->whole_at && search.answered_at() > *path->whole_at + kUsualLag;
 }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "harness/lang/messages.h"
+#include "probes/checks/samples.h"
 #include "reports/analysis/recovery/kubernetes_steps.h"
 
 namespace ernstfall {
@@ -28,27 +29,22 @@ bool waited_for_undo(const RecoveryInput& run) {
   static constexpr FaultTraits kHolds{FaultTrait::node_isolated, FaultTrait::node_hangs,
                                       FaultTrait::link_cut,      FaultTrait::disk_fails,
                                       FaultTrait::volume_full,   FaultTrait::process_hangs};
-  if (run.facts.faults.empty() || !run.rto.outage || !run.rto.outage->ended_by) return false;
+  if (run.facts.faults.empty() || run.rto.recovered_by != RecoveredBy::undo) return false;
   const FaultTraits& traits = run.facts.faults.front().traits;
-  const auto undo = run.facts.undo_begin_at();
-  return traits.has_any(kHolds) && !traits.has_any(kStops) && undo &&
-         *run.rto.outage->ended_by > *undo;
-}
-
-bool last_request_timed_out(const RtoMeasurement& rto) {
-  const Sample& last = *rto.outage->last_bad;
-  return rto.probe->timeout_ns > 0 && last.ended - last.scheduled >= rto.probe->timeout_ns / 10 * 9;
+  return traits.has_any(kHolds) && !traits.has_any(kStops);
 }
 
 // The application's start explains only the time from a start that was seen until a pod is Ready, or
 // the health page answers.
 Text what_governs_answers(const StepSearch& search) {
-  const PathResult* path = search.run.path;
+  const PathCause* path = search.run.path;
+  const RtoMeasurement& rto = search.run.rto;
   const bool has_started = search.found(step::kStarted) != nullptr;
   if (waited_for_undo(search.run)) return Msg::gov_fault;
-  if (path != nullptr && path->slow_from) return Msg::gov_slow;
+  if (rto.kind == OutageKind::slow || (path != nullptr && path->slow_from)) return Msg::gov_slow;
   if (page_answers_early(search))
-    return last_request_timed_out(search.run.rto) ? Msg::gov_slow : Msg::gov_unexplained;
+    return ran_into_timeout(*rto.outage->last_bad, *rto.probe) ? Msg::gov_slow
+                                                               : Msg::gov_unexplained;
   if (outlasted_its_pods(search)) return Msg::gov_unexplained;
   if (path != nullptr && path->cause && path->back_at && path->cause->kind == HopKind::ingress)
     return Msg::gov_hop;

@@ -45,17 +45,18 @@ struct RecoveryInput {
   const Scenario& scenario;
   const RunFacts& facts;
   const DrbdTimeline& drbd;
-  const RtoMeasurement& rto;
+  const RtoMeasurement& rto;  // the outage whose steps are sought
   const NodeTimes& times;
   const std::vector<JournalLine>& journal;
   // The recorded settings, so that a phase can show the value that governs it.
   const std::map<std::string, std::string>& settings;
-  const PathResult* path = nullptr;
+  const PathCause* path = nullptr;
 };
 
 struct StepSearch {
   const RecoveryInput& run;
-  TimeNs effect = 0;  // the fault's earliest possible effect; the search starts here
+  // The search starts here: at the fault's earliest possible effect, or the outage's.
+  TimeNs effect = 0;
   // The steps found so far, in the order of step::kAll.
   std::vector<Milestone> before = {};
 
@@ -84,14 +85,14 @@ namespace step {
 extern const StepType kBaseline;  // the phase before the fault, not a recovery step
 extern const StepType kEffect, kFirstFailure, kDrbd, kKubernetes, kEvicted, kPromoted, kMounted,
     kStarted, kAnswers, kStable, kRedundant, kOperatorBegins, kOperatorDone, kPowerBack,
-    kNodeReachable, kLabelled, kScheduled, kHopBack, kPathWhole, kResponds;
+    kNodeReachable, kLabelled, kScheduled, kHopBack, kPathWhole, kResponds, kRepairBegins;
 
 // In the expected order.
-inline constexpr std::array kAll{&kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes,
-                                 &kEvicted,      &kPromoted,     &kMounted,       &kStarted,
-                                 &kAnswers,      &kStable,       &kRedundant,     &kOperatorBegins,
-                                 &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,
-                                 &kScheduled,    &kHopBack,      &kPathWhole,     &kResponds};
+inline constexpr std::array kAll{
+    &kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes, &kEvicted,   &kPromoted,
+    &kMounted,      &kStarted,      &kAnswers,       &kStable,     &kRedundant, &kOperatorBegins,
+    &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,   &kScheduled, &kHopBack,
+    &kPathWhole,    &kResponds,     &kRepairBegins};
 }  // namespace step
 
 // When the fault took effect, if it did.

@@ -5,6 +5,7 @@
 
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
+#include "probes/checks/run_parts.h"
 
 namespace ernstfall {
 namespace {
@@ -14,12 +15,14 @@ struct SoughtStep {
   FoundStep found;
 };
 
-std::vector<SoughtStep> seek_steps(StepSearch& search) {
+std::vector<SoughtStep> seek_steps(StepSearch& search, const RunPart& within) {
   std::vector<SoughtStep> sought;
   for (const StepType* type : step::kAll) {
     if (type->find == nullptr) continue;
     sought.push_back({type, type->find(search)});
-    if (const auto& milestone = sought.back().found.milestone) search.before.push_back(*milestone);
+    if (const auto& milestone = sought.back().found.milestone;
+        milestone && within.has(milestone->at))
+      search.before.push_back(*milestone);
   }
   return sought;
 }
@@ -123,23 +126,10 @@ void add_baseline(Timeline& timeline, const RunFacts& facts, const Milestone& ef
                                .upper_ns = effect.upper - begin});
 }
 
-}  // namespace
-
-const Milestone* StepSearch::found(const StepType& step) const {
-  return find_by(before, &Milestone::step, &step);
-}
-
-Timeline timeline_of(const RecoveryInput& input, std::optional<TimeNs> ended_by_test) {
-  Timeline timeline;
-  const auto effect = effect_of(input.facts);
-  if (!effect) return timeline;
-  add_baseline(timeline, input.facts, *effect);
-  StepSearch search{input, effect->lower};
-  timeline.recovery.boundaries = boundaries_of(seek_steps(search));
-  const auto first_restore = input.facts.first_restore_at();
-  Milestone last = *effect;
+void add_phases(Timeline& timeline, const StepSearch& search, Milestone last, TimeNs until) {
+  const RecoveryInput& input = search.run;
   for (const Milestone& milestone : milestones_of(search)) {
-    if (milestone.at < last.at || (first_restore && milestone.at > *first_restore)) continue;
+    if (milestone.at < last.at || milestone.at > until) continue;
     const auto usual = milestone.governed_by.empty() ? milestone.step->governed_by : nullptr;
     timeline.phases.push_back(
         {.until = milestone.step,
@@ -154,8 +144,39 @@ Timeline timeline_of(const RecoveryInput& input, std::optional<TimeNs> ended_by_
   }
   // Whatever happened before the test stepped in did not bring users back.
   for (PhaseSpan& phase : timeline.phases)
-    phase.beside = is_beside(timeline.phases, phase) || phase.end < ended_by_test;
+    phase.beside = is_beside(timeline.phases, phase) || phase.end < input.rto.ended_by_test_at;
   name_largest(timeline);
+}
+
+}  // namespace
+
+const Milestone* StepSearch::found(const StepType& step) const {
+  return find_by(before, &Milestone::step, &step);
+}
+
+Timeline timeline_of(const RecoveryInput& input) {
+  Timeline timeline;
+  const auto effect = effect_of(input.facts);
+  if (!effect) return timeline;
+  add_baseline(timeline, input.facts, *effect);
+  StepSearch search{input, effect->lower};
+  timeline.recovery.boundaries = boundaries_of(seek_steps(search, {-kForever, kForever}));
+  add_phases(timeline, search, *effect, input.facts.first_restore_at().value_or(kForever));
+  return timeline;
+}
+
+Timeline timeline_of_outage(const RecoveryInput& input) {
+  Timeline timeline;
+  if (!input.rto.outage) return timeline;
+  const Outage& outage = *input.rto.outage;
+  const RunPart within{outage.began_after, outage.ended_by.value_or(kForever)};
+  StepSearch search{input, within.from};
+  std::vector<SoughtStep> sought = seek_steps(search, within);
+  std::erase_if(sought,
+                [&search](const SoughtStep& one) { return search.found(*one.type) == nullptr; });
+  timeline.recovery.boundaries = boundaries_of(sought);
+  add_phases(timeline, search, {&step::kEffect, within.from, within.from, within.from},
+             within.until);
   return timeline;
 }
 

@@ -18,8 +18,10 @@ struct Timeline {
   RecoverySteps recovery;
 };
 
-// `ended_by_test`: see RtoResult::ended_by_test_at.
-Timeline timeline_of(const RecoveryInput& input, std::optional<TimeNs> ended_by_test = {});
+// From the fault until everything had recovered, with the steps of `input.rto`.
+Timeline timeline_of(const RecoveryInput& input);
+// Only from the start of `input.rto` to its end: for an outage that is not the run's main one.
+Timeline timeline_of_outage(const RecoveryInput& input);
 
 // In order of time. A lane holds at most kMaxMarksPerLane; one that flaps is cut, with a mark that
 // says so.

@@ -27,8 +27,8 @@ bool held_the_data(const RunReport& report, const Cluster& cluster) {
 // The node is up, but has lost quorum and DRBD fails its writes. If they only wait instead
 // (on-no-quorum suspend-io), it continues by itself and a promotion does not help.
 bool outvoted(const RunReport& report, const Cluster& cluster) {
-  const bool waits =
-      report.storage.refusing.empty() && report.rto.recovered_by == RecoveredBy::undo;
+  const bool waits = report.storage.refusing.empty() &&
+                     report.worst_ended_outage().recovered_by == RecoveredBy::undo;
   return !report.faults.empty() && report.faults.front().traits.has(FaultTrait::quorum_lost) &&
          !waits && held_the_data(report, cluster) && !survivor_of(report, cluster).empty();
 }
@@ -57,11 +57,11 @@ Text quorum_advice(Quorum quorum, const std::string& survivor, const TextValue& 
 void suggest_recovery(RunReport& report, const Cluster& cluster, const Environment& settings) {
   const std::string survivor = survivor_of(report, cluster);
   // Something promotes already; what kept the class down is elsewhere.
-  if (survivor.empty() || report.rto.recovered_by == RecoveredBy::itself) return;
+  if (survivor.empty() || report.worst_ended_outage().recovered_by == RecoveredBy::itself) return;
   const TextValue victim = inner(victim_text(report));
   const bool attended_known =
       report.sibling && report.sibling->attended && report.sibling->outage.upper_ms;
-  const bool no_failover = report.rto.recovered_by != RecoveredBy::operator_steps;
+  const bool no_failover = report.worst_ended_outage().recovered_by != RecoveredBy::operator_steps;
   const bool lacks_advice = no_failover && report.path.first_advice.empty();
   if (lacks_advice && report.attended && cluster.serves_from_pods())
     report.next_steps.push_back(advice_of("pod-follows-volume").change);
@@ -99,20 +99,8 @@ void suggest_recovery(RunReport& report, const Cluster& cluster, const Environme
 
 // If reads fail too, the service is not just waiting for a replica.
 bool reads_failed_too(const RunReport& report) {
-  const auto bad = [](const ProbeSummary& probe) {
-    return static_cast<double>(probe.bad) /
-           static_cast<double>(std::max<std::uint64_t>(probe.good + probe.bad, 1));
-  };
-  double writes = 0;
-  std::optional<double> reads;
-  for (const ProbeSummary& probe : report.probes) {
-    if (!probe.node.empty()) continue;
-    if (probe.name == report.rto.probe)
-      writes = bad(probe);
-    else
-      reads = std::min(reads.value_or(1), bad(probe));
-  }
-  return reads && *reads > 0 && *reads >= writes / 2;
+  const OutageResult& outage = report.worst_ended_outage();
+  return outage.affected == Affected::users && outage.kind == OutageKind::down;
 }
 
 // What an owner can do about a fault that leaves the node up.
@@ -128,7 +116,7 @@ void suggest_for_area(RunReport& report) {
     report.next_steps.push_back(Msg::next_disk);
   else if (area == "net")
     report.next_steps.push_back(reads_failed_too(report) ? second_way : Text(Msg::next_net));
-  else if (area == "unit" && report.rto.recovered_by == RecoveredBy::undo)
+  else if (area == "unit" && report.worst_ended_outage().recovered_by == RecoveredBy::undo)
     report.next_steps.push_back(Msg::next_unit);
   else if (area == "resource")
     report.next_steps.push_back(Msg::next_resource);
@@ -283,7 +271,7 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   suggest_for_losses(report, cluster, protocol);
   if (has_failed(report, kUndisturbed)) {
     report.next_steps.push_back(Msg::series_advice);
-  } else if (report.rto.outage_observed && report.cluster_class != ClusterClass::ha) {
+  } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha) {
     const std::size_t first = report.next_steps.size();
     const OperatorFacts* failed = failed_runbook_step(facts);
     if (failed == nullptr && !report.path.first_advice.empty())

@@ -10,19 +10,15 @@
 #include "probes/checks/drbd_timeline.h"
 #include "probes/checks/observer.h"
 #include "probes/checks/rpo.h"
-#include "probes/checks/rto.h"
 #include "probes/checks/samples.h"
-#include "reports/analysis/path/cause.h"
-#include "reports/analysis/recovery/predict.h"
 #include "reports/analysis/recovery/timeline.h"
 #include "reports/analysis/run/advice.h"
 #include "reports/analysis/run/classify.h"
 #include "reports/analysis/run/first_alarm.h"
-#include "reports/analysis/run/past_ingress.h"
+#include "reports/analysis/run/recovery_results.h"
 #include "reports/analysis/run/rehearsals.h"
 #include "reports/analysis/run/run_report.h"
 #include "reports/analysis/run/storage_trouble.h"
-#include "reports/analysis/run/test_limits.h"
 
 namespace ernstfall {
 namespace {
@@ -63,65 +59,10 @@ void take_faults(RunReport& report, const RunFacts& facts, const History& histor
   }
 }
 
-RecoveredBy who_recovered(const RtoMeasurement& rto, const RunFacts& facts) {
-  if (!rto.outage_observed) return rto.upper_ms ? RecoveredBy::itself : RecoveredBy::nobody;
-  if (!rto.outage->ended_by) return RecoveredBy::nobody;
-  const TimeNs up = *rto.outage->ended_by;
-  const std::vector<OperatorFacts>& repairs = facts.aftermath.repairs;
-  if (!repairs.empty() && up > repairs.front().begin) return RecoveredBy::repair;
-  const auto passes = [](const FaultFacts& fault) { return fault.traits.has(FaultTrait::passes); };
-  if (facts.series.planned > 0 || std::ranges::all_of(facts.faults, passes))
-    return test_stepped_in(facts, rto.outage->began_by, up) ? RecoveredBy::undo
-                                                            : RecoveredBy::itself;
-  if (facts.undo_begin_at() && up > *facts.undo_begin_at() && !rto.follows_recovery &&
-      !std::ranges::all_of(facts.faults, only_kills_pods))
-    return RecoveredBy::undo;
-  const auto first_step = facts.first_operator_step_at();
-  return first_step && *first_step <= up ? RecoveredBy::operator_steps : RecoveredBy::itself;
-}
-
-void take_rto(RunReport& report, const RtoMeasurement& rto, const RunFacts& facts) {
-  RtoResult& result = report.rto;
-  result.probe = rto.probe == nullptr ? "" : rto.probe->name;
-  result.lower_ms = rto.lower_ms;
-  result.upper_ms = rto.upper_ms;
-  result.probe_period_ms = rto.period_ms;
-  result.outage_observed = rto.outage_observed;
-  result.outages = rto.outages;
-  result.problem = rto.problem;
-  result.recovered_by = who_recovered(rto, facts);
-  if (rto.outage) {
-    result.down_at = rto.outage->first_bad_at;
-    result.up_at = rto.outage->ended_by;
-  }
-  if (rto.lower_ms && rto.upper_ms && rto.outage && !report.soak) {
-    const Outage& outage = *rto.outage;
-    result.ended_by_test_at = test_stepped_in(facts, outage.began_by, *outage.ended_by);
-    if (result.ended_by_test_at)
-      result.ended_by_test_ms =
-          std::min(*rto.lower_ms, to_ms(*result.ended_by_test_at - outage.began_by));
-  }
-  // In a soak, an outage cannot be attributed to one fault; and an outage without a fault,
-  // on a cluster that was already unhealthy, is not a recovery time.
-  if (report.soak || !facts.effect_at()) {
-    result.lower_ms.reset();
-    result.upper_ms.reset();
-    result.recovered_by = RecoveredBy::nobody;
-    result.problem = report.soak ? Msg::rto_soak : Msg::rto_nothing;
-  }
-}
-
-void take_operator(RunReport& report, const AssembleInput& input, const RunFacts& facts) {
-  if (input.scenario.attended && report.rto.recovered_by == RecoveredBy::operator_steps)
-    report.rto.reaction_ms = to_ms(input.scenario.attended->reaction.count());
-  if (const auto back = measure_failback(input.history, input.scenario, facts))
-    report.rto.failback = {back->lower_ms, back->upper_ms, back->outage_observed};
-}
-
 void take_rpo(RunReport& report, const RpoMeasurement& rpo, const RunFacts& facts) {
-  report.rpo = {rpo.acknowledged,    rpo.lost.size(),      rpo.indeterminate, rpo.stuck,
-                rpo.unaudited,       rpo.seconds,          rpo.rate_hz,       rpo.is_lower_bound,
-                rpo.broken().size(), facts.evidence_folder};
+  report.rpo = {rpo.acknowledged,    rpo.lost.size(),       rpo.indeterminate, rpo.stuck,
+                rpo.unaudited,       rpo.seconds,           rpo.rate_hz,       rpo.is_lower_bound,
+                rpo.broken().size(), facts.evidence_folder, rpo.stuck_for_good};
   report.evidence_level = rpo.acknowledged > rpo.unaudited ? "E5" : "E0";
 }
 
@@ -186,55 +127,6 @@ void take_probes(RunReport& report, const History& history) {
       report.probes.push_back(summary_of(source, by_source[source.id]));
 }
 
-// From the recovery steps. The check `converged` covers a loss after the last poll.
-std::optional<Bounds> redundancy_in(const RecoverySteps& recovery, const RunFacts& facts,
-                                    bool is_whole) {
-  const Boundary* boundary = find_by(recovery.boundaries, &Boundary::step, &step::kRedundant);
-  if (boundary == nullptr) return std::nullopt;
-  if (!boundary->at)
-    return boundary->gap.id == Msg::gap_redundancy_kept && is_whole ? std::optional(Bounds{0, 0})
-                                                                    : std::nullopt;
-  const TimeNs effect = *facts.effect_at();
-  Bounds restored{to_ms(boundary->lower - effect), to_ms(boundary->upper - effect)};
-  // Neither a repair nor the undo of a fault that has ended by itself brings a copy back.
-  RunFacts undos;
-  std::ranges::copy_if(facts.faults, std::back_inserter(undos.faults), [](const FaultFacts& fault) {
-    return !fault.traits.has(FaultTrait::ends_by_itself);
-  });
-  if (const auto undone = test_stepped_in(undos, effect, boundary->upper))
-    restored.ended_by_test = std::min(restored.lower, to_ms(*undone - effect));
-  return restored;
-}
-
-void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts& facts,
-                   const DrbdTimeline& drbd, const RtoMeasurement& rto) {
-  const NodeTimes times(input.history);
-  const std::vector<JournalLine> journal = journal_lines(input.history);
-  report.clocks = times.summaries();
-  std::map<std::string, std::string> settings = input.settings;
-  settings.insert(facts.settings.begin(), facts.settings.end());
-  RecoveryInput recovery{input.history, input.cluster, input.scenario, facts,   drbd,
-                         rto,           times,         journal,        settings};
-  report.path = judge_path(recovery, report.rto,
-                           report.has_many_faults() ? Timeline() : timeline_of(recovery));
-  if (report.has_many_faults()) return;
-  recovery.path = &report.path;
-  Timeline timeline = timeline_of(recovery, report.rto.ended_by_test_at);
-  report.phases = std::move(timeline.phases);
-  report.recovery = std::move(timeline.recovery);
-  std::optional<Bounds>& restored = report.rto.redundancy_ms;
-  restored = redundancy_in(report.recovery, facts, is_whole_at_end(report));
-  for (const Cluster& view : input.cluster.further_resources()) {
-    const DrbdTimeline its = fold_drbd(input.history, view, facts);
-    const auto other = redundancy_in(timeline_of({input.history, view, input.scenario, facts, its,
-                                                  rto, times, journal, settings})
-                                         .recovery,
-                                     facts, is_whole_at_end(report));
-    if (!other || (restored && other->upper > restored->upper)) restored = other;
-  }
-  report.predictions = predict(recovery, report.recovery);
-}
-
 // dirty > violated > inconclusive > pass. A run whose fault or baseline is not proven cannot fail
 // an expectation; a broken invariant is a finding all the same.
 RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const RunFacts& facts) {
@@ -268,14 +160,26 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
     if (accepted && limit.value_or(without) < *accepted) limit = accepted;
   };
   ease(eased.expect.rto_max, by->rto_max, Nanos::max());
+  // An accepted outage is one of that whole length, whoever ends it.
+  if (by->rto_max) {
+    eased.expect.rto_max = eased.expect.rto_max.value_or(*by->rto_max);
+    eased.expect.back_after_max.reset();
+    eased.expect.survives = Survives::no;
+  }
   ease(eased.expect.lost_max, by->lost_max, std::uint64_t{0});
   ease(eased.expect.redundancy_max, by->redundancy_max, Nanos::max());
   Acceptance& accepted = report.accepted.emplace();
   accepted.by = *by;
   const std::vector<CheckResult> own = report.checks;
+  std::erase_if(report.checks, [&](const CheckResult& check) {
+    return !find_check(check.name)->applies(input.cluster, eased);
+  });
+  // Without the expectation to survive, the whole outage has to be held against what was accepted.
+  const bool lost_a_check = report.checks.size() < own.size();
   for (CheckResult& check : report.checks) {
     const CheckType* type = find_check(check.name);
-    if (check.verdict != Verdict::pass && type != nullptr && type->invariant == Invariant::none)
+    if ((check.verdict != Verdict::pass || (lost_a_check && type == &kRto)) &&
+        type->invariant == Invariant::none)
       check = run_check(*type, {input.history, input.cluster, eased});
     if (check.verdict != Verdict::pass) accepted.worse.push_back(check.name);
   }
@@ -331,6 +235,10 @@ void take_identity(RunReport& report, const AssembleInput& input, const RunFacts
   report.product = facts.product;
   if (input.scenario.expect.rto_max)
     report.rto_allowed_ms = to_ms(input.scenario.expect.rto_max->count());
+  if (input.scenario.expect.back_after_max)
+    report.back_after_allowed_ms = to_ms(input.scenario.expect.back_after_max->count());
+  report.survival = facts.survival;
+  report.has_replica = input.cluster.drbd.has_value();
   report.lost_allowed = input.scenario.expect.lost_max.value_or(0);
   if (input.scenario.expect.redundancy_max)
     report.redundancy_allowed_ms = to_ms(input.scenario.expect.redundancy_max->count());
@@ -361,26 +269,22 @@ bool was_blind_in_fault(const RunReport& report) {
 
 RunReport assemble(const AssembleInput& input) {
   const RunFacts facts = read_facts(input.history);
-  const RtoMeasurement rto = measure_rto(input.history, input.scenario, facts);
   const DrbdTimeline drbd = fold_drbd(input.history, input.cluster, facts);
   RunReport report;
   take_identity(report, input, facts);
   take_faults(report, facts, input.history);
-  take_rto(report, rto, facts);
   report.series = facts.series;
   if (!report.soak)
     report.impacts = impacts_of({input.history, input.cluster, input.scenario}, facts, drbd);
-  report.past_ingress = past_ingress(input.history, report.rto);
   report.latencies = measure_latency(input.history, input.scenario, facts);
   report.alarm = first_alarm(facts);
-  take_operator(report, input, facts);
   take_rpo(report, measure_rpo(input.history, facts), facts);
   take_blocks(report, measure_canary(input.history, facts), facts);
   run_checks(report, input);
   take_probes(report, input.history);
   report.rates = facts.rates;
   report.aftermath = facts.aftermath;
-  take_recovery(report, input, facts, drbd, rto);
+  take_recovery(report, input, facts, drbd);
   report.marks = marks_of(input.history, facts, drbd);
   report.storage = storage_trouble(input.history, facts, drbd);
   report.verdict = verdict_of(report, input, facts);

@@ -81,15 +81,15 @@ Rules judge(const RunReport& report, const RunFacts& facts) {
     rules.nothing_lost = Verdict::fail;
   else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass && !report.in_docker)
     rules.nothing_lost = Verdict::pass;
-  if (report.rto.lower_ms && (report.rto.upper_ms || report.rto.outage_observed)) {
-    const bool during = !report.rto.outage_observed ||
-                        report.rto.recovered_by == RecoveredBy::itself ||
-                        report.rto.recovered_by == RecoveredBy::operator_steps;
-    rules.recovered_in_fault = holds_if(during);
+  const OutageResult& worst = report.worst_ended_outage();
+  if (worst.lower_ms && (worst.upper_ms || worst.outage_observed)) {
+    rules.recovered_in_fault = holds_if(!worst.needed_the_test());
     // Not recovered and the fault still active: the outcome is unknown.
-    if (!report.rto.upper_ms && (!facts.undone_at() || report.history_truncated))
+    const bool may_have_ended = worst.answers_at_end && !worst.undo_at;
+    if (!worst.upper_ms && (!facts.undone_at() || report.history_truncated || may_have_ended))
       rules.recovered_in_fault = Verdict::unknown;
-    if (during) rules.unattended = holds_if(report.rto.recovered_by != RecoveredBy::operator_steps);
+    if (!worst.needed_the_test())
+      rules.unattended = holds_if(worst.recovered_by != RecoveredBy::operator_steps);
   }
   if (was_blind_in_fault(report)) rules.recovered_in_fault = rules.unattended = Verdict::unknown;
   rules.redundant = verdict_of(check_of(report, kConverged.name));
@@ -159,11 +159,14 @@ void classify(RunReport& report, const RunFacts& facts) {
       report.in_docker && rules.nothing_lost == Verdict::unknown
           ? Text(Msg::limit_docker)
           : message_of(stale != nullptr ? stale : check_of(report, kRpo.name)));
-  const Text recovered = how_recovered(report.rto.recovered_by);
+  const OutageResult& worst = report.worst_ended_outage();
+  const Text recovered = how_recovered(worst.recovered_by);
+  const Text name = outage_name(worst.number, report.outages.size());
   add(Msg::reason_served, rules.recovered_in_fault,
-      report.rto.problem.empty()
-          ? Text(Msg::reason_cut_off, {report.rto.outage(), inner(recovered)})
-          : report.rto.problem);
+      !worst.problem.empty() ? worst.problem
+      : worst.outage_observed
+          ? Text(Msg::reason_cut_off, {inner(name), worst.whole_length(), inner(recovered)})
+          : Text(Msg::reason_no_outage));
   add(Msg::reason_unattended, rules.unattended, recovered);
   add(Msg::reason_redundant, rules.redundant, message_of(check_of(report, kConverged.name)));
   for (const auto& [type, reason] : kFurtherRules)

@@ -4,10 +4,10 @@
 #include "harness/core/lists.h"
 #include "probes/catalog.h"
 #include "probes/checks/observer.h"
-#include "probes/checks/rto.h"
+#include "probes/checks/probe_outages.h"
 #include "probes/checks/samples.h"
+#include "probes/checks/test_limits.h"
 #include "probes/probe.h"
-#include "reports/analysis/run/test_limits.h"
 
 namespace ernstfall {
 namespace {

@@ -25,6 +25,24 @@ constexpr std::array<Named<RecoveredBy>, 5> kRecoveredBy{{
     {RecoveredBy::repair, "repair", Msg::by_repair},
     {RecoveredBy::nobody, "nobody", Msg::by_nobody},
 }};
+constexpr std::array<Named<OutageKind>, 3> kOutageKinds{{
+    {OutageKind::down, "down"},
+    {OutageKind::slow, "slow"},
+    {OutageKind::intermittent, "intermittent"},
+}};
+constexpr std::array<Named<Affected>, 3> kAffected{{
+    {Affected::users, "users"},
+    {Affected::uploads, "uploads"},
+    {Affected::downloads, "downloads"},
+}};
+constexpr std::array<Named<OutageOrigin>, 6> kFollowed{{
+    {OutageOrigin::fault, "fault", Msg::followed_fault},
+    {OutageOrigin::undo, "undo", Msg::followed_undo},
+    {OutageOrigin::resync, "resync", Msg::followed_resync},
+    {OutageOrigin::failback, "failback", Msg::followed_failback},
+    {OutageOrigin::own_load, "own-load", Msg::followed_own_load},
+    {OutageOrigin::nothing, "nothing", Msg::followed_nothing},
+}};
 constexpr std::array<Named<FaultOutcome>, 5> kFaultOutcomes{{
     {FaultOutcome::held, "held", Msg::held_held},
     {FaultOutcome::skipped, "skipped", Msg::held_skipped},
@@ -60,6 +78,18 @@ constexpr std::array<Named<Verdict>, 3> kCheckVerdicts{{
 
 }  // namespace
 
+std::string_view outage_kind_name(OutageKind kind) {
+  return named(kOutageKinds, kind).name;
+}
+std::string_view affected_name(Affected affected) {
+  return named(kAffected, affected).name;
+}
+std::string_view followed_name(OutageOrigin followed) {
+  return named(kFollowed, followed).name;
+}
+Text followed_text(OutageOrigin followed) {
+  return named(kFollowed, followed).words;
+}
 std::string_view run_verdict_name(RunVerdict verdict) {
   return named(kVerdicts, verdict).name;
 }

@@ -40,7 +40,7 @@ TimeNs common_time(const std::vector<Span>& a, const std::vector<Span>& b) {
 
 }  // namespace
 
-std::optional<PastIngress> past_ingress(const History& history, const RtoResult& rto) {
+std::optional<PastIngress> past_ingress(const History& history, const OutageFigures& rto) {
   if (!rto.down_at || !rto.up_at) return std::nullopt;
   const Span outage{*rto.down_at, *rto.up_at};
   const auto samples = samples_by_source(history);

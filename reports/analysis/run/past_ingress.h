@@ -9,6 +9,6 @@
 namespace ernstfall {
 
 // None if that was less than half of the outage, or no probe bypassed the ingress.
-std::optional<PastIngress> past_ingress(const History& history, const RtoResult& rto);
+std::optional<PastIngress> past_ingress(const History& history, const OutageFigures& rto);
 
 }  // namespace ernstfall

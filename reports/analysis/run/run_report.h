@@ -20,6 +20,7 @@
 #include "probes/checks/household.h"
 #include "probes/checks/latency.h"
 #include "probes/checks/node_time.h"
+#include "probes/checks/outage_figures.h"
 #include "probes/checks/rehearsal.h"
 #include "probes/checks/run_facts.h"
 #include "probes/checks/upgrade_trial.h"
@@ -27,11 +28,10 @@
 #include "reports/analysis/run/acceptance.h"
 #include "reports/analysis/run/environment.h"
 #include "reports/analysis/run/impact.h"
+#include "reports/analysis/run/outage_result.h"
 #include "reports/analysis/statistics.h"
 
 namespace ernstfall {
-
-struct StepType;  // see reports/analysis/recovery/steps.h
 
 enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
 std::optional<RunVerdict> run_verdict_named(std::string_view name);
@@ -44,53 +44,18 @@ std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "b
 ClusterClass cluster_class_named(std::string_view name);
 Text class_text(ClusterClass value);  // what it means, one sentence
 
-// What ended the outage. `undo`: the service came back only because the fault was undone.
-// `repair`: not even then, but after the cluster file's repair steps.
-enum class RecoveredBy { nobody, itself, operator_steps, undo, repair };
-std::string_view recovered_by_name(RecoveredBy value);
-RecoveredBy recovered_by_named(std::string_view name);
-Text recovered_text(RecoveredBy value);  // "by itself", "by the operator" ...
-Text how_recovered(RecoveredBy value);   // "recovered by itself", "not recovered"
-
 Text check_text(Verdict verdict);  // "pass", "fail", "unknown"
 
-struct RtoResult {
-  // Outage of the deciding probe, from the fault's effect until stable again.
-  std::string probe;  // source name that decided
-  std::optional<double>
-      lower_ms;  // last bad sample's start .. bounds, see docs/explanation/measurement.md
-  std::optional<double> upper_ms;
-  double probe_period_ms = 0;
+// The fault's own outage, or the proof that it caused none, and what else the recovery took.
+struct RtoResult : OutageResult {
   // From the fault's effect; upper 0: it was never lost.
   std::optional<Bounds> redundancy_ms;
-  RecoveredBy recovered_by = RecoveredBy::nobody;
-  bool outage_observed = false;   // false with data: the service never failed, lower=upper=0
-  std::optional<TimeNs> down_at;  // first bad sample after the fault's effect
-  std::optional<TimeNs> up_at;    // start of stable recovery
-  std::size_t outages = 0;        // of the deciding probe over the whole run
-  Text problem;                   // why the bounds are unknown; empty when they are not
-
-  // Only our undo or repair ended the outage: when that began, and how long it had lasted by then.
-  std::optional<TimeNs> ended_by_test_at;
-  std::optional<double> ended_by_test_ms;
-  std::optional<double> reaction_ms;    // it includes the operator's, which the scenario assumes
   std::optional<OutageValue> failback;  // the runbook's; none: it was not taken
-
-  bool exceeds(const std::optional<double>& limit_ms) const {
-    return limit_ms && lower_ms > limit_ms;
-  }
-  OutageValue outage() const { return {lower_ms, upper_ms, outage_observed, ended_by_test_ms}; }
 };
 
 inline OutageValue time_value(const Bounds& ms) {
   return {ms.lower, ms.upper, true, ms.ended_by_test};
 }
-
-// While users were cut off, a node still answered requests that bypassed the ingress.
-struct PastIngress {
-  std::string node;
-  double answered_ms = 0;
-};
 
 struct RpoResult {
   std::uint64_t acknowledged = 0;
@@ -104,6 +69,10 @@ struct RpoResult {
   bool is_lower_bound = false;  // the oldest write is lost too: a longer ledger may have lost more
   std::uint64_t broken = 0;     // still listed, but stuck, unreadable, empty or altered
   std::string kept_in = {};     // the folder of the service in which they were kept
+  std::uint64_t stuck_for_good = 0;  // of `stuck`: for long, while other files were delivered
+
+  // To users, a file that stays unreadable is as bad as one that is gone.
+  std::uint64_t unusable() const { return lost + stuck_for_good; }
 };
 
 // The block canary: the replicated volume itself, without the service above it.
@@ -166,19 +135,6 @@ struct TimelineMark {
   Lane lane;
   Text text;
   Severity severity = Severity::info;
-};
-
-struct PhaseSpan {
-  const StepType* until = nullptr;  // the step that ended it
-  TimeNs begin = 0;
-  TimeNs end = 0;
-  Text proof = {};  // the event that ended it
-  // Bounds on its duration, from the bounds of both ends.
-  TimeNs lower_ns = 0;
-  TimeNs upper_ns = 0;
-  bool unordered = false;  // its end may have preceded the previous phase's end
-  Text governed_by = {};   // the setting that determines its length; empty: none is known
-  bool beside = false;     // users did not wait for this step, but for a later one
 };
 
 // One step of a recovery, in the order in which they are expected.
@@ -271,15 +227,19 @@ struct RunSummary {
   std::string started_utc;
   double duration_s = 0;
   RunVerdict verdict = RunVerdict::inconclusive;
-  bool counts = false;  // it ran to its end and the checks reached a verdict
-  Text aborted;         // why it ended early
-  std::string why;      // in English
-  OutageValue outage;
-  std::optional<double> way_back_ms;  // the second outage of an attended run, at most
+  bool counts = false;                       // it ran to its end and the checks reached a verdict
+  Text aborted;                              // why it ended early
+  std::string why;                           // in English
+  OutageValue outage;                        // the fault's own
+  std::optional<OutageValue> longer_outage;  // the longest that is judged, if that is another
+  std::optional<OutageValue> all_outages;    // their sum; older releases did not store it
+  std::optional<bool> survived;              // see RunReport::survived()
+  std::optional<double> way_back_ms;         // the second outage of an attended run, at most
   std::optional<double> outage_allowed_ms;
   std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
   std::optional<double> latency_during_ms;
-  std::uint64_t lost = 0;  // acknowledged writes
+  std::uint64_t lost = 0;        // acknowledged writes
+  std::uint64_t unreadable = 0;  // likewise, and not among the lost
   std::optional<Acceptance> accepted;
   std::optional<PastRehearsal> rehearsal;
   // If another node took over from a killed Primary: the outage without the wait for an operator.
@@ -300,6 +260,10 @@ struct RunSummary {
   std::uint64_t not_read_back = 0;  // acknowledged, but stuck or never read: possibly lost
   std::optional<Bounds> redundancy_ms;
   bool whole_at_end = false;  // for a soak, which has no redundancy time
+
+  const OutageValue& longest_outage() const { return longer_outage ? *longer_outage : outage; }
+  // What the run cost its users at most; none: an outage has no known end.
+  std::optional<double> cost_ms() const;
 };
 
 // How a node's power can be switched: what a cluster manager could fence it with.
@@ -371,9 +335,15 @@ struct RunReport {
   SeriesFacts series;
   std::vector<Impact> impacts;  // one for each step that took effect; none in a soak
   RtoResult rto;
-  std::optional<PastIngress> past_ingress;  // for most of the outage
+  std::vector<OutageResult> outages;  // all of them, in order of time
+  std::size_t longest_number = 0;     // see longest_outage()
+  // These two and `phases` are about the fault's own outage or, without one, the longest.
+  std::optional<PastIngress> past_ingress;
   PathResult path;
   std::optional<double> rto_allowed_ms;
+  std::optional<double> back_after_allowed_ms;
+  std::optional<Survival> survival;
+  bool has_replica = true;
   // One per service probe. Runs are compared by the first.
   std::vector<ProbeLatency> latencies;
   std::optional<double> latency_allowed_ms;  // of p99
@@ -405,6 +375,17 @@ struct RunReport {
   std::optional<AcceptedResidue> accepted_residue;
   Text journal_problem;  // undo still pending on a node; empty if none
   Text aborted;          // why the run ended early; empty when it did not
+
+  // The longest outage that the scenario's limit is about; `rto` if there is no other.
+  const OutageResult& longest_outage() const;
+  // The one that shows best how much help the cluster needed; `rto` if no other needed more.
+  const OutageResult& worst_ended_outage() const;
+  // Whether users were served again while each fault lasted; none: that is not known.
+  std::optional<bool> survived() const;
+  // All outages added up.
+  OutageValue all_outages() const;
+  // The same without the fault's own and those that are not judged.
+  OutageValue later_outages() const;
 
   bool is_series() const { return series.planned > 0; }
   // There is no one moment from which a recovery could be counted.

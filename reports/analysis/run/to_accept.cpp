@@ -35,9 +35,10 @@ std::string half_a_year_after(const std::string& day) {
 // False: no limit decides this check, or what it would take is not known.
 bool take_limit(const CheckResult& check, const RunReport& report, AcceptedOutcome& entry) {
   const bool cut_off = check.name == kAvailability.name && check.verdict == Verdict::fail;
-  if (check.name == kRto.name || cut_off) {
-    if (!report.rto_allowed_ms || !report.rto.upper_ms) return false;
-    entry.rto_max = with_room(std::max(*report.rto.upper_ms, *report.rto_allowed_ms));
+  if (check.name == kRto.name || check.name == kSurvives.name || cut_off) {
+    const std::optional<double> longest_ms = report.longest_outage().upper_ms;
+    if (!longest_ms) return false;
+    entry.rto_max = with_room(std::max(*longest_ms, report.rto_allowed_ms.value_or(0)));
   } else if ((check.name == kRpo.name || check.name == kBrokenFiles.name) &&
              check.verdict == Verdict::fail) {
     entry.lost_max = static_cast<std::uint64_t>(std::ceil(

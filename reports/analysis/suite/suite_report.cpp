@@ -108,9 +108,9 @@ void take_run(SuiteRunResult& result, const LoadedRun& run, const Threshold* thr
   result.verdict = run.report.verdict;
   result.household = run.report.household;
   result.versions = run.report.versions;
-  result.outage_lower_ms = run.report.rto.lower_ms;
-  result.outage_upper_ms = run.report.rto.upper_ms;
-  if (run.report.rpo.acknowledged > 0) result.lost = run.report.rpo.lost;
+  result.outage_lower_ms = run.report.longest_outage().lower_ms;
+  result.outage_upper_ms = run.report.longest_outage().upper_ms;
+  if (run.report.rpo.acknowledged > 0) result.lost = run.report.rpo.unusable();
 }
 
 // Adds the run's own result. An interrupted run is not judged, whatever it shows.

@@ -28,9 +28,9 @@ std::vector<TrendMonth> months_of(const std::vector<RunSummary>& runs) {
     if (months.empty() || months.back().month != name) months.push_back({name});
     TrendMonth& month = months.back();
     ++(run->rehearsal ? month.rehearsals : month.other_runs);
-    const OutageValue& outage = run->outage;
+    const OutageValue outage = run->all_outages.value_or(run->longest_outage());
     if (outage.observed) month.outage_ms += outage.upper_ms.value_or(outage.lower_ms.value_or(0));
-    month.outage_ms += run->way_back_ms.value_or(0);
+    if (!run->all_outages) month.outage_ms += run->way_back_ms.value_or(0);
     if (!outage.upper_ms) ++month.unmeasured;
   }
   return months;

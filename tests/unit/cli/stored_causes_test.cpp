@@ -51,7 +51,9 @@ TEST_F(StoredCauses, TheFigureThatBrokeALimitStandsBesideIt) {
   ASSERT_NO_FATAL_FAILURE(unpack("tests/golden/stock-k3s/drain-on-real-k3s.tar.xz"));
   const std::string folder = elsewhere_.path() / "0dd2c60-drain-on-real-k3s";
   const std::string screen = run({"report", folder}).out;
-  EXPECT_THAT(screen, testing::ContainsRegex("cut off +1 min 36.8 s ± 0.5 s +limit 1 min"));
+  EXPECT_THAT(screen,
+              testing::ContainsRegex(
+                  "cut off +1 min 36.8 s ± 0.5 s \\(ended only after the undo\\)\\s+limit 1 min"));
   EXPECT_THAT(screen, testing::ContainsRegex("redundancy restored +never lost"));
   EXPECT_THAT(run({"report", folder, "--json"}).out,
               testing::HasSubstr(R"("verdict": "violated")"));

@@ -162,6 +162,19 @@ TEST_F(Audit, ProcessingBrokenAndAwayEndWithTheFirstRealAnswer) {
   EXPECT_THAT(steps(script, minutes(1)), ElementsAre(LedgerStep::found));
 }
 
+TEST_F(Audit, AStuckFileIsGivenUpOnceALaterOneWasProcessed) {
+  for (const std::string stuck : {"7", "8"}) {
+    const TimeNs began = clock_.now();
+    entries_ = {{7, true, began}, {8, true, began}};
+    const auto script = [&stuck](const std::string& url, int) {
+      return url == stuck ? status(425) : status(200, "body");
+    };
+    EXPECT_THAT(steps(script, minutes(6)), ElementsAre(LedgerStep::found, LedgerStep::stuck));
+    // The newest file may still be waiting in a queue.
+    EXPECT_NEAR(to_seconds(clock_.now() - began), stuck == "7" ? 60 : 360, 1);
+  }
+}
+
 TEST_F(Audit, OneErrorInsideTheServiceIsNotYetUnreadable) {
   EXPECT_THAT(steps([](const std::string&, int) { return status(500); }, milliseconds(20)),
               IsEmpty());

@@ -91,9 +91,9 @@ TEST(Assemble, RedundancyLiesBetweenDrbdsLineAndOurLook) {
   EXPECT_NEAR(report.rto.redundancy_ms->upper, 111'420, 1);
   EXPECT_GT(report.rto.redundancy_ms->lower, 97'000);  // mirror was Connected again, and not whole
   EXPECT_LE(report.rto.redundancy_ms->lower, 111'220);
-  EXPECT_THAT(
-      render(report),
-      testing::ContainsRegex("redundancy restored +at least 1 min [0-9.]+ s .* back\\s+49.3 s"));
+  EXPECT_THAT(render(report),
+              testing::ContainsRegex(
+                  "redundancy restored +1 min 51.. s .*\\(49.3 s .* after\\s+the\\s+undo"));
 }
 
 // A node that is still there is not replaced by promoting another one.
@@ -244,8 +244,10 @@ TEST(Assemble, AnOutageThatBeginsWithTheUndoIsNotTheFaults) {
     sample.ended = sample.started + mocks::seconds_ns(0.02);
   }
   const RunReport report = assembled(run);
-  EXPECT_TRUE(report.rto.outage_observed);
-  EXPECT_THAT(report.why, HasSubstr("Users were served during the fault"));
+  EXPECT_FALSE(report.rto.outage_observed);
+  ASSERT_EQ(report.outages.size(), 1U);
+  EXPECT_EQ(report.outages.front().followed, OutageOrigin::undo);
+  EXPECT_THAT(report.why, HasSubstr("No outage began while the fault was in effect"));
 }
 
 TEST(Assemble, AttendedKillProdIsDataHa) {

@@ -104,13 +104,13 @@ TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {
   EXPECT_THAT(report.why, HasSubstr("DRBD did not lose them: it kept all 150 blocks"));
   EXPECT_THAT(report.next_steps, ::testing::Contains(HasSubstr("have the volume flushed")));
   EXPECT_THAT(report.not_measured, Not(::testing::Contains(HasSubstr("block canary"))));
-  EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150, order intact"));
+  EXPECT_THAT(render(report), HasSubstr("acknowledged blocks lost   0 of 150 (order intact)"));
   EXPECT_THAT(render(report, {Format::markdown}),
               HasSubstr("acknowledged blocks lost: **0 of 150**"));
   EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}),
               HasSubstr("acknowledged blocks lost"));
   EXPECT_THAT(render(report, {.format = Format::html, .history = &run.history}),
-              HasSubstr("write order intact"));
+              HasSubstr("order intact"));
   const Json blocks = Json::parse(render_json(report))["blocks"];
   EXPECT_EQ(blocks["lost"], 0);
   EXPECT_EQ(blocks["indeterminate"], 1);
@@ -126,7 +126,7 @@ TEST(Blocks, LostBlocksAreAlwaysUnsafeAndViolated) {
   EXPECT_EQ(report.verdict, RunVerdict::violated);
   EXPECT_EQ(report.cluster_class, ClusterClass::unsafe);
   EXPECT_THAT(report.why, HasSubstr("so the volume is inconsistent"));
-  EXPECT_THAT(render(report), HasSubstr("1 of 150 (1 torn), order violated"));
+  EXPECT_THAT(render(report), HasSubstr("1 of 150 (order violated; 1 torn)"));
 }
 
 // A stale replica was promoted: what is missing is the end of what the first writer was told.

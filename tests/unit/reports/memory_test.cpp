@@ -267,7 +267,8 @@ TEST_F(RunsFolder, WhatWasAcceptedStaysKnownAndAnEarlierFileWorks) {
           "ALTER TABLE runs DROP COLUMN rehearsal", "ALTER TABLE runs DROP COLUMN takeover_ms",
           "ALTER TABLE runs DROP COLUMN outage_ended_by_test_ms",
           "ALTER TABLE runs DROP COLUMN way_back_ms",
-          "ALTER TABLE runs DROP COLUMN aborted_message", "PRAGMA user_version = 1"})
+          "ALTER TABLE runs DROP COLUMN aborted_message", "ALTER TABLE runs DROP COLUMN outages",
+          "PRAGMA user_version = 1"})
       ASSERT_TRUE(file->run(change)) << change;
   }
   std::string problem;

@@ -30,12 +30,14 @@ std::string screen_of(const RunReport& report) {
 
 TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
   const RunReport report = assembled(mocks::kill_prod());
-  EXPECT_THAT(screen_of(report),
-              AllOf(HasSubstr("VIOLATED Users were cut off for too long. For this"),
-                    HasSubstr("BACKUP-LIKE: it has a second copy"),
-                    HasSubstr("≥ 1 min 02.0 s (until the fault was undone)"),
-                    HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
-                    Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
+  EXPECT_THAT(
+      screen_of(report),
+      AllOf(HasSubstr("VIOLATED The cluster did not recover during the fault, only after it. "
+                      "The outage was too long."),
+            HasSubstr("BACKUP-LIKE (it has a second copy"),
+            HasSubstr("≥ 1 min 02.0 s (until the fault was undone)"),
+            HasSubstr("mirror did not take over"), HasSubstr("write a runbook"),
+            Not(HasSubstr("Corosync")), Not(HasSubstr("webdav.")), Not(HasSubstr("E5"))));
   const std::vector<std::string> lines = split(render(report, {.one_screen = true}), '\n');
   EXPECT_LE(lines.size(), 28U);
   for (const std::string& line : lines) EXPECT_LE(display_width(line), 80U) << line;
@@ -44,9 +46,10 @@ TEST(OneScreen, HasTheVerdictExplainedTheFiguresWhyAndOneStep) {
 TEST(OneScreen, TellsTheClustersOwnTimeFromThatUntilTheTestEndedTheFault) {
   RunReport report = assembled(mocks::kill_prod());
   report.rto.redundancy_ms = Bounds{.lower = 52'000, .upper = 54'000, .ended_by_test = 47'000};
-  EXPECT_THAT(screen_of(report), HasSubstr("restored 6.0 s ± 1.0 s after the test ended"));
+  EXPECT_THAT(screen_of(report),
+              HasSubstr("restored 53.0 s ± 1.0 s (6.0 s ± 1.0 s after the undo)"));
   EXPECT_THAT(screen_of(report), HasSubstr("In all, the outage lasted 1 min 44.4 s ± 0.3 s."));
-  EXPECT_THAT(unwrapped(render(report)), HasSubstr("last 42.4 s ± 0.3 s came after the test"));
+  EXPECT_THAT(unwrapped(render(report)), HasSubstr("back after the undo 42.4 s ± 0.3 s"));
 }
 
 TEST(Figures, RedundancyThatTheTestGaveBackIsNoMerit) {

@@ -61,7 +61,7 @@ TEST_F(OutageCause, TimeoutsBesideAHealthPageThatAnswersAreSlowness) {
     if (sample.outcome == Outcome::failed) sample.ended = sample.scheduled + (2 * kNsPerSecond);
   health_page_answers();
   const RunReport report = assemble(input());
-  EXPECT_THAT(report.why.english(), testing::HasSubstr("slow rather than down"));
+  EXPECT_THAT(report.why.english(), testing::HasSubstr("the health page answered, while"));
   EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("unexplained")));
   EXPECT_NEAR(to_ms(report.path.slow_from.value_or(0)), 36'000, 1000);
 }

@@ -149,7 +149,11 @@ TEST(PlanReport, OneRunWithSlowUploadsIsNoPrice) {
 
 TEST(PlanReport, SparingUploadsASecondOutageHelps) {
   AssessedRun twice = power_cut(30);
-  twice.run.report.impacts.emplace_back().uploads = {55e3, 55e3, true};
+  OutageResult& second = twice.run.report.outages.emplace_back();
+  second.number = 2;
+  second.lower_ms = second.upper_ms = 25e3;
+  second.outage_observed = true;
+  second.followed = OutageOrigin::resync;
   EXPECT_EQ(judged(twice, power_cut(25)).state, StepState::helps);
 }
 

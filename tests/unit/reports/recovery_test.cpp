@@ -78,13 +78,13 @@ RunReport with_a_failback(mocks::SyntheticRun run) {
 
 TEST(Recovery, ALongFailbackDoesNotHideThatAFailoverWorked) {
   const RunReport taken_over = with_a_failback(failover());
-  EXPECT_GT(taken_over.rto.lower_ms, 19'000) << "it is still the longest outage";
+  EXPECT_GT(taken_over.longest_outage().lower_ms, 19'000) << "it is still the longest outage";
   EXPECT_EQ(taken_over.rto.recovered_by, RecoveredBy::itself);
   for (const Text& step : taken_over.next_steps)
     EXPECT_THAT(step.english(), Not(HasSubstr("promot")));
   const RunReport waited =
       with_a_failback(mocks::kill_prod({.power_on_s = 25, .service_up_s = 30}));
-  EXPECT_GT(waited.rto.lower_ms, 19'000);
+  EXPECT_GT(waited.longest_outage().lower_ms, 19'000);
   EXPECT_EQ(waited.rto.recovered_by, RecoveredBy::undo);
 }
 

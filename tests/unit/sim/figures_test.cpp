@@ -34,8 +34,8 @@ TEST(Figures, TheLossWindowIsThePageCachesOrALowerBound) {
       EXPECT_EQ(report.rpo.is_lower_bound, !outlasts);
       EXPECT_NEAR(report.rpo.seconds.value(), outlasts ? 37 : 11, outlasts ? 0.5 : 1.5);
       EXPECT_THAT(render(report, {Format::console}),
-                  testing::ContainsRegex(outlasts ? " of [0-9,]+, all from the last 3"
-                                                  : " of [0-9,]+, from at least the last 1"));
+                  testing::ContainsRegex(outlasts ? " of [0-9,]+ \\(all from the last 3"
+                                                  : " of [0-9,]+ \\(from at least the last 1"));
     });
 }
 
@@ -63,7 +63,7 @@ TEST(Figures, AnOutageThatTheUndoEndedIsABoundWhateverTheHold) {
       EXPECT_THAT(report.why.english(), AllOf(HasSubstr("mirror did not take over within"),
                                               Not(HasSubstr("DRBD to notice"))));
       for (const Format format : {Format::console, Format::markdown, Format::html})
-        EXPECT_THAT(render(report, {format}), HasSubstr("the test ended the fault"));
+        EXPECT_THAT(render(report, {format}), HasSubstr("until the fault was undone"));
     });
 }
 

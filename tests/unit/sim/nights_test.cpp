@@ -30,7 +30,10 @@ class Nights : public Simulation {
     model.step();
     std::vector<Scenario> scenarios;
     for (const std::string& name : names) scenarios.push_back(scenario(name));
-    for (Scenario& one : scenarios) one.tags = {kNightlyTag};
+    for (Scenario& one : scenarios) {
+      one.tags = {kNightlyTag};
+      one.expect = expect.value_or(one.expect);
+    }
     std::optional<NightReport> report;
     as_harness([&] {
       report =
@@ -49,6 +52,8 @@ class Nights : public Simulation {
       });
     };
   }
+
+  std::optional<Expectations> expect;  // in place of the scenarios' own
 
  private:
   const SteadyTime first_ = steady_now();
@@ -129,14 +134,42 @@ TEST(SimulatedNights, AnErrorOfCheckMakesTheNightBadAndAWarningIsToldOnce) {
     EXPECT_THAT(night_text(before, Language::english), ::testing::HasSubstr("backup.service"));
     EXPECT_EQ(night_with("!! failed-units no answer"), "good");
     EXPECT_EQ(night_with("== failed-units\nbackup.service"), "good");
+    EXPECT_EQ(night_with("== failed-units\ne2scrub_all.service"), "good, told");
+    EXPECT_EQ(night_with("== failed-units\ne2scrub_all.service\nrestic-s3-backup.service"),
+              "good, told")
+        << "names with digits are told apart";
     EXPECT_EQ(night_with("== ext4-errors\nsda1 3"), "violated, told");
     EXPECT_EQ(night_with("== ext4-errors\nsda1 4"), "violated");
+    EXPECT_EQ(night_with("== ext4-errors\nsda1 4\nsda2 1"), "violated, told");
     EXPECT_THAT(
         render_night_metrics(before, {}, {}),
         ::testing::HasSubstr(R"(check_errors{cluster="home",rule="host.file-system-errors"})"));
     nights.cluster.ignored.push_back({"host.file-system-errors", "", "", "known", "2099-01-01"});
     EXPECT_EQ(night_with("== ext4-errors\nsda1 4"), "good");
   });
+}
+
+// A policy that has been removed leaves no trace on the node, so only earlier nights can tell.
+TEST(SimulatedNights, AFaultThatIsNoLongerSurvivedIsBadNews) {
+  for (const bool is_own : {false, true})
+    in_simulated_time(1, [is_own] {
+      Nights nights({.restart_after = 1s});
+      if (is_own) nights.expect = Expectations{.rto_max = 60s};
+      NotifyConfig owner;
+      owner.on = {NotifyConfig::Event::bad};
+      NightReport before = nights.night({"kill-service"}).value();
+      ASSERT_EQ(before.outcome, NightOutcome::good);
+      before.told["owner"] = known_after("owner", before, nullptr, true);
+      nights.model.traits.restart_after.reset();
+      const NightReport night = nights.night({"kill-service"}).value();
+      // A user's own scenario keeps its exit code.
+      EXPECT_EQ(night.outcome, is_own ? NightOutcome::slower : NightOutcome::violated);
+      EXPECT_TRUE(is_told(owner, "owner", night, &before));
+      EXPECT_THAT(night_text(night, Language::english),
+                  ::testing::HasSubstr("No longer survived: kill-service"));
+      nights.model.traits.restart_after = 1s;
+      EXPECT_THAT(no_longer_survived(nights.night({"kill-service"}).value()), IsEmpty());
+    });
 }
 
 TEST(SimulatedNights, ASickOrUnreachableClusterIsNotTested) {

@@ -6,6 +6,10 @@
 #include <set>
 
 #include "harness/core/lists.h"
+#include "harness/launch/catalogue.h"
+#include "reports/analysis/archive/load.h"
+#include "reports/render.h"
+#include "tests/claims/screen.h"
 #include "tests/sim/story.h"
 
 namespace ernstfall::sim {
@@ -65,8 +69,10 @@ double true_outage_ms(const Simulation& simulation, Nanos joins) {
   return to_ms(longest.count());
 }
 
-void judge_outage(const Simulation& simulation, const Scenario& scenario, const RtoResult& rto) {
-  if (!rto.lower_ms) return;
+void judge_outage(const Simulation& simulation, const Scenario& scenario, const OutageResult& rto) {
+  // The model knows when users are cut off, and not which answers came too late.
+  const Traits& traits = simulation.model.traits;
+  if (!rto.lower_ms || traits.slow || traits.resync == Traits::Resync::slows_writes) return;
   // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
   constexpr Nanos kProbeTimeout = 2s;
   constexpr double kModelTickMs = 100;
@@ -76,6 +82,15 @@ void judge_outage(const Simulation& simulation, const Scenario& scenario, const 
   if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
     return;
   EXPECT_GE(*rto.upper_ms, least_ms - kModelTickMs) << "the outage was longer";
+}
+
+void judge_first_screen(const Simulation& simulation) {
+  const LoadedRun run = load_run(simulation.last_run, catalogue()).value();
+  // The oracle cannot tell our own lost link from an outage; judge_outage() covers those runs.
+  if (!run.report.blind.empty()) return;
+  const claims::ScreenReview review =
+      claims::review_first_screen(run.report, run.history, run.scenario);
+  EXPECT_THAT(review.problems, IsEmpty()) << render(run.report, {.one_screen = true});
 }
 
 void judge_losses(Simulation& simulation, const RpoResult& rpo) {
@@ -155,7 +170,8 @@ void tell_a_story() {
     ++totals().reports;
     totals().outages += report->rto.upper_ms > 0 ? 1U : 0U;
     totals().losses += report->rpo.lost > 0 ? 1U : 0U;
-    judge_outage(simulation, scenario, report->rto);
+    judge_outage(simulation, scenario, report->longest_outage());
+    judge_first_screen(simulation);
     judge_losses(simulation, report->rpo);
     std::vector<std::string> left = simulation.model.leftovers();
     // A neighbour may take the second copy of a run that touched nothing, or has looked already.

@@ -1,0 +1,108 @@
+// run_conditions: what makes the sentences about limits, latency, alarms and the run itself true.
+#include <algorithm>
+
+#include "tests/claims/claim.h"
+
+namespace ernstfall::claims {
+namespace {
+
+Condition needs(std::string_view kind, std::string_view part = "") {
+  return [kind, part](C c) { return c.seen.has(kind, part); };
+}
+
+bool is_a_limit(C claim) {
+  const Expectations& expect = claim.scenario.expect;
+  const TextValue& value = claim.text.values.back();
+  if (const auto* count = std::get_if<CountValue>(&value))
+    return count->count == 0 || count->count == expect.lost_max;
+  return std::ranges::any_of(
+      std::array{expect.rto_max, expect.back_after_max, expect.redundancy_max, expect.latency_max},
+      [&value](const std::optional<Nanos>& limit) {
+        return limit && to_ms(limit->count()) == std::get<DurationValue>(value).ms;
+      });
+}
+
+// Whether some good answer of that time took at most so long, and some at least.
+bool is_among_answers(C claim, double ms, TimeNs from, TimeNs until) {
+  bool has_quicker = false;
+  bool has_slower = false;
+  for (const Sample& sample : claim.seen.history.samples) {
+    if (sample.outcome > Outcome::degraded || sample.ended < from || sample.scheduled > until)
+      continue;
+    has_quicker = has_quicker || to_ms(sample.ended - sample.started) <= ms;
+    has_slower = has_slower || to_ms(sample.ended - sample.scheduled) >= ms;
+  }
+  return has_quicker && has_slower;
+}
+
+void add_latency_and_alarms(Conditions& table) {
+  table.add({"run_allowed", "check_allowed_is", "lat_allowed"}, is_a_limit);
+  table.add({"run_answers_of", "card_latency"},
+            [](C c) { return c.seen.history.find_source(c.words(0)) != nullptr; });
+  table.add({"overview_phase"}, [](C c) {
+    const bool is_range = !c.text.parts().empty();
+    return is_among_answers(c, c.ms(0), 0, c.seen.effect()) &&
+           (is_range || is_among_answers(c, c.ms(1), c.seen.effect(), c.seen.faults.back().undo));
+  });
+  table.add({"lat_few"}, [](C c) { return c.count(0) < c.count(1); });
+  table.add({"run_alarm"}, needs("run.alarms"));
+  table.add({"after_time"}, [](C c) {
+    return std::ranges::any_of(c.seen.events("run.alarms"), [&c](const Event* event) {
+      return std::abs(to_ms(event->at - c.seen.effect()) - c.span(0).upper_ms.value_or(0)) <
+             kSlackMs + to_ms(c.seen.effect_slack());
+    });
+  });
+  table.add({"card_none", "card_no_alarm"}, [](C c) {
+    int before = 0;
+    return std::ranges::none_of(c.seen.events("run.alarms", "since_ns"), [&](const Event* event) {
+      const int now = nlohmann::json::parse(event->text).value("alarms", 0);
+      return std::exchange(before, now) < now && event->at > c.seen.effect();
+    });
+  });
+  // Their figures stand in the sentence `overview_phase` beside them.
+  table.add_without_claim({"run_answers", "lat_times", "lat_as_long", "lat_late", "lat_during",
+                           "lat_before", "from_to"});
+}
+
+void add_course(Conditions& table) {
+  const auto is_unconfirmed = [](C c) {
+    return c.seen.faults.empty() || !std::ranges::all_of(c.seen.faults, &SeenFault::is_confirmed);
+  };
+  table.add({"why_no_fault"}, [](C c) { return c.seen.faults.empty(); });
+  table.add({"why_not_seen", "why_not_seen_because", "rto_nothing", "rpo_nothing",
+             "rpo_when_unknown", "soak_not_seen"},
+            is_unconfirmed);
+  table.add({"why_not_well"}, needs("run.baseline", R"("ok":false)"));
+  table.add({"why_ended_early"}, needs("", "may have ended early"));
+  table.add({"why_no_service"},
+            [](C c) { return c.seen.history.find_source("webdav.write") == nullptr; });
+  table.add({"why_soak", "soak_cut_short"}, [](C c) { return c.scenario.soak.has_value(); });
+  table.add({"soak_skipped"}, needs("fault.skipped"));
+  table.add({"soak_dirty"}, needs("fault.dirty"));
+  table.add({"series_taken", "series_no_reset", "series_node_reset", "series_not_recovered",
+             "series_ended"},
+            needs("run.series"));
+  table.add({"series_disturbed"}, [](C c) { return c.scenario.expect.undisturbed; });
+  table.add({"alarm_emergency"}, needs("run.emergency"));
+  table.add({"alarm_early"}, needs("run.aborted"));
+  table.add({"run_changed", "run_nothing"}, needs("run.residue"));
+  table.add({"limit_docker"}, [](C c) { return !c.seen.has("drbd."); });
+  // These are read from the journal, and not from the history.
+  table.add_without_claim(
+      {"alarm_pending", "alarm_broken", "alarm_finish", "run_accepted_residue"});
+  // These say that something is not known.
+  table.add_without_claim({"unknown", "not_seen", "why_unknown", "why_blind", "why_not_judged",
+                           "rto_no_probe", "rto_no_good_before", "rto_never_good",
+                           "rto_samples_end"});
+  table.add_without_claim({"name_only", "joined", "two_sentences", "two_clauses", "labelled",
+                           "with_note", "and_last", "why_outage_and_data", "why_lost"});
+}
+
+}  // namespace
+
+void add_run_conditions(Conditions& table) {
+  add_latency_and_alarms(table);
+  add_course(table);
+}
+
+}  // namespace ernstfall::claims
