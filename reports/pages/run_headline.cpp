@@ -24,7 +24,11 @@ Text not_survived(const RunReport& report) {
   if (outage.recovered_by == RecoveredBy::nobody)
     return outage.answers_at_end ? Msg::run_not_in_fault : Msg::run_not_in_fault_nor_after;
   if (outage.recovered_by == RecoveredBy::repair) return Msg::run_only_by_repair;
-  if (!report.rto.needed_the_test() && report.rto.number < outage.number) return Msg::run_relapsed;
+  const bool had_recovered = std::ranges::any_of(report.outages, [&](const OutageResult& earlier) {
+    return earlier.number < outage.number && earlier.followed == OutageOrigin::fault &&
+           !earlier.needed_the_test();
+  });
+  if (had_recovered) return Msg::run_relapsed;
   if (outage.back_in_time == Verdict::pass) return Msg::run_in_time_after_fault;
   return outage.back_in_time == Verdict::fail ? Msg::run_late_after_fault
                                               : Msg::run_only_after_fault;
