@@ -75,6 +75,9 @@ lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)
 lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_run)
+set(survival_code harness/run/timing/means probes/checks/survives)
+lab_test(survival 600 survival restart entry_point COVERS ${survival_code})
+lab_test(survival_promotion 600 survival --topology failover promotion COVERS ${survival_code})
 lab_test(unstable_build 1300 unstable_build LOAD machine)
 lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
@@ -150,5 +153,6 @@ foreach(case capacity "space video" "space photo" "memory video" "memory photo" 
 endforeach()
 lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real LOAD machine)
+lab_test(gap 18000 gap LOAD machine)
 lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine
          BUILD 700 quickstart --archive x86_64)

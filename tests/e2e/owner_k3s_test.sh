@@ -29,16 +29,6 @@ export WAYS='put move'
 user=einstein
 ! on_node prod 'test -x /usr/local/bin/opencloud' || user=admin WAYS='put tus move'
 
-# Real nodes share no processor. Here two do, so the one that serves users gets most of it.
-favour() { # NODE...
-  local name pid niceness
-  "$program" lab status --lab "$lab" --json | jq -r '.nodes[] | "\(.name) \(.pid)"' |
-    while read -r name pid; do
-      niceness=-5
-      [[ " $* " != *" $name "* ]] || niceness=-10
-      echo $niceness 2>/dev/null >"/proc/$pid/autogroup"
-    done
-}
 favour mirror dash
 
 nights() { # COUNT

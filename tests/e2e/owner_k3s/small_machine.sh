@@ -14,3 +14,21 @@ for_this_machine() {
   lacks_processors || { cat; return; }
   sed '/probe: webdav.read/d; /load: canary.block/d; s/probe: http.get,/& rate_max: 2Hz,/'
 }
+# A class needs the block canary, so an assessment only slows it down.
+with_lower_rates() {
+  lacks_processors || { cat; return; }
+  sed -e '/load: canary.block/s/rate: 10Hz/rate: 1Hz/' \
+    -e '/rate/!s/probe: http.get,/& rate_max: 2Hz,/' \
+    -e '/rate/!s/probe: webdav.read,/& rate_max: 0.25Hz,/'
+}
+
+# Real nodes share no processor. Here two do, so the one that serves users gets most of it.
+favour() { # NODE...
+  local name pid niceness
+  "$program" lab status --lab "$lab" --json | jq -r '.nodes[] | "\(.name) \(.pid)"' |
+    while read -r name pid; do
+      niceness=-5
+      [[ " $* " != *" $name "* ]] || niceness=-10
+      echo $niceness 2>/dev/null >"/proc/$pid/autogroup"
+    done
+}
