@@ -36,9 +36,15 @@ double writes_per_s(const Scenario& fitted) {
 
 // A probe whose rate the scenario has fixed too low for its baseline is not waited for.
 bool has_enough_answers(const LiveBoard& board, Nanos baseline) {
-  return std::ranges::all_of(board.views(), [baseline](const SourceView& view) {
-    return !view.is_service() || view.good_in_a_row >= kFewestAnswers ||
-           static_cast<TimeNs>(kFewestAnswers) * view.source.period_ns > 2 * baseline.count();
+  const TimeNs since = board.service_good_since().value_or(0);
+  return std::ranges::all_of(board.views(), [&](const SourceView& view) {
+    const TimeNs period = view.source.period_ns;
+    if (!view.is_service() || static_cast<TimeNs>(kFewestAnswers) * period > 2 * baseline.count())
+      return true;
+    // The checks count from the moment at which the last probe began to be answered.
+    const TimeNs head_start = std::max<TimeNs>(since - view.good_since.value_or(since), 0);
+    const TimeNs too_early = period > 0 ? (head_start + period - 1) / period : 0;
+    return view.good_in_a_row >= kFewestAnswers + static_cast<std::size_t>(too_early);
   });
 }
 

@@ -37,6 +37,17 @@ TEST(SlowService, ItsStatusPageKeepsItsRateAndTheRunIsPreparedSoon) {
   });
 }
 
+TEST(SlowService, ItsBaselineHasAllTheAnswersThatTheChecksNeed) {
+  for (const Nanos hash : {800ms, 1000ms, 1300ms, 1600ms})
+    in_simulated_time(1, [hash] {
+      Simulation simulation({.slow = SlowService{hash}});
+      simulation.cluster.service->timeout = 8s;
+      const RunReport report = simulation.run(simulation.scenario("kill-prod-attended")).value();
+      EXPECT_THAT(find_by(report.checks, &CheckResult::name, "availability")->message.english(),
+                  testing::Not(testing::HasSubstr("answers before the fault")));
+    });
+}
+
 TEST(SlowService, TheEndOfItsOutageIsKnownWithinTwoSeconds) {
   enum class Requests { refused, swallowed, held };
   for (const Requests are : {Requests::refused, Requests::swallowed, Requests::held})
