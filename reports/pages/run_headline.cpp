@@ -58,7 +58,10 @@ Text too_long(const RunReport& report) {
     if (outage.within_limit == Verdict::fail) numbers.emplace_back(plain_number(outage.number));
   if (numbers.empty()) return {};
   if (report.outages.size() == 1) return Msg::run_missed_outage;
-  return {numbers.size() == 1 ? Msg::run_missed_one_outage : Msg::run_missed_outages, {numbers}};
+  if (numbers.size() == 1) return {Msg::run_missed_one_outage, {numbers}};
+  const Text last = numbers.back();
+  numbers.pop_back();
+  return {Msg::run_missed_outages, {inner({Msg::and_last, {numbers, inner(last)}})}};
 }
 
 // Any other limit has a line of its own among the checks.

@@ -123,7 +123,7 @@ void add_verdict(Conditions& table) {
   table.add({"run_missed_one_outage", "run_missed_outages"}, [](C c) {
     for (std::size_t i = 0; i < c.seen.outages.size(); ++i) {
       O o = c.seen.outages[i];
-      const bool is_named = std::ranges::count(c.text.parts(), Text(plain_number(i + 1))) > 0;
+      const bool is_named = c.text.quotes(plain_number(i + 1));
       if (is_named ? !may_be_too_long(c, o) || o.began_after >= c.seen.first("operator.restore")
                    : is_surely_too_long(c, o))
         return false;
