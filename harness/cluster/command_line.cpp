@@ -19,28 +19,38 @@ bool is_escaped(char next, char quote) {
 
 }  // namespace
 
-Result<Argv> parse_command_line(std::string_view line) {
-  line = trim(line);
-  Argv words;
+ShellLine split_shell_line(std::string_view line) {
+  ShellLine split{std::vector<Argv>(1)};
   bool in_word = false;
-  char quote = 0;
+  char& quote = split.open_quote;
   for (std::size_t i = 0; i < line.size(); ++i) {
     const char letter = line[i];
     const bool escapes = letter == '\\' && i + 1 < line.size() && is_escaped(line[i + 1], quote);
     if (escapes && line[++i] == '\n') continue;
-    if (needs_shell(letter, quote, !in_word))
-      return fail(Errc::usage, "{} needs a shell; expected one command, or sh -c 'LINE'",
-                  letter == '\n' ? "a second line" : fmt::format("\"{}\"", letter));
-    const bool separates = quote == 0 && (letter == ' ' || letter == '\t');
+    if (split.needs_shell == 0 && needs_shell(letter, quote, !in_word)) split.needs_shell = letter;
+    const bool ends_command =
+        quote == 0 && contains(std::string_view(";|&\n"), letter) && (i == 0 || line[i - 1] != '>');
+    if (ends_command) split.commands.emplace_back();
+    Argv& words = split.commands.back();
+    const bool separates = ends_command || (quote == 0 && (letter == ' ' || letter == '\t'));
     if (!std::exchange(in_word, !separates) && !separates) words.emplace_back();
     if (quote == 0 ? letter == '"' || letter == '\'' : letter == quote)
       quote = quote == 0 ? letter : '\0';
     else if (!separates)
       words.back() += line[i];
   }
-  if (quote != 0) return fail(Errc::usage, "expected a closing {}", quote);
-  if (words.empty()) return fail(Errc::usage, "expected a command");
-  return words;
+  return split;
+}
+
+Result<Argv> parse_command_line(std::string_view line) {
+  const ShellLine split = split_shell_line(trim(line));
+  if (split.needs_shell != 0)
+    return fail(
+        Errc::usage, "{} needs a shell; expected one command, or sh -c 'LINE'",
+        split.needs_shell == '\n' ? "a second line" : fmt::format("\"{}\"", split.needs_shell));
+  if (split.open_quote != 0) return fail(Errc::usage, "expected a closing {}", split.open_quote);
+  if (split.commands.front().empty()) return fail(Errc::usage, "expected a command");
+  return split.commands.front();
 }
 
 std::string as_typed(const Argv& command) {

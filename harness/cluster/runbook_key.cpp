@@ -33,6 +33,7 @@ void runbook_step_keys(Keys& keys, OperatorStep& step) {
     step.run = *words;
   else
     keys.refuse("run", "run: " + words.error().what);
+  if (keys.reading()) step.run = with_env_for_assignments(step.run);
   keys.schema("run", {{"type", OrderedJson::array({"string", "array"})}, {"minLength", 1}});
   if (!step.run.empty() && step.run.front().empty())
     keys.refuse("run", "run: the name of the command is empty");

@@ -151,6 +151,7 @@ void Keys::words(std::string_view key, std::vector<std::string>& values, const F
 void Keys::command(std::string_view key, Argv& argv, const About& about) {
   namespace fs = std::filesystem;
   words(key, argv, free_text(), about);
+  if (reading()) argv = with_env_for_assignments(argv);
   if (!reading() || argv.empty() || argv.front().find('/') == std::string::npos) return;
   std::error_code ec;
   const std::string beside = resolve_path(argv.front(), problems_->path());

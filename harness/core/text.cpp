@@ -53,6 +53,14 @@ std::size_t edit_distance(std::string_view a, std::string_view b) {
 
 }  // namespace
 
+Argv with_env_for_assignments(Argv command) {
+  const std::size_t equals = command.empty() ? 0 : command.front().find('=');
+  if (equals != 0 && equals != std::string::npos &&
+      is_alphanumeric(command.front().substr(0, equals), "_"))
+    command.insert(command.begin(), "env");
+  return command;
+}
+
 std::optional<std::string> nearest_name(std::string_view name,
                                         std::span<const std::string> candidates) {
   const std::string* best = nullptr;

@@ -17,6 +17,9 @@ using Argv = std::vector<std::string>;
 std::string shell_quote(const Argv& argv);
 std::string shell_quote_word(std::string_view word);
 
+// A command may begin with "NAME=value", as in a shell. No shell runs it, so `env` has to.
+Argv with_env_for_assignments(Argv command);
+
 // The candidate nearest to `name` by edit distance, when near enough to be a likely typo.
 std::optional<std::string> nearest_name(std::string_view name,
                                         std::span<const std::string> candidates);

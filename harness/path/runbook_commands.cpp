@@ -1,6 +1,7 @@
 // runbook_commands: understands only plain words. Whatever a shell would compute is unknown.
 #include "harness/path/runbook_commands.h"
 
+#include "harness/cluster/command_line.h"
 #include "harness/core/lists.h"
 
 namespace ernstfall {
@@ -9,25 +10,6 @@ namespace {
 
 bool is_one_of(const std::string& word, const char* words) {
   return contains(words_of(words), word);
-}
-
-std::vector<Argv> split_shell_line(const std::string& line) {
-  std::vector<Argv> commands(1);
-  std::string word;
-  char quote = 0;
-  for (const char letter : line + "\n") {
-    const bool ends_command = contains(std::string_view(";|&\n"), letter) && !word.ends_with('>');
-    if (quote != 0 ? letter == quote : letter == '"' || letter == '\'') {
-      quote = quote != 0 ? '\0' : letter;
-    } else if (quote != 0 || (!ends_command && letter != ' ' && letter != '\t')) {
-      word += letter;
-    } else {
-      if (!word.empty() && !starts_with_any(word, {">", "2>"})) commands.back().push_back(word);
-      word.clear();
-      if (ends_command) commands.emplace_back();
-    }
-  }
-  return commands;
 }
 
 bool only_wraps(const std::string& word) {
@@ -96,7 +78,10 @@ void add_commands(Argv words, std::vector<RunbookCommand>& commands) {
   if (words.empty()) return;
   RunbookCommand command{split(words.front(), '/').back()};
   if (is_one_of(command.program, "sh bash") && words.size() > 2 && matches_glob("-*c", words[1])) {
-    for (Argv part : split_shell_line(replace_all(words[2], "=$(", "=;"))) {
+    for (Argv part : split_shell_line(replace_all(words[2], "=$(", "=;")).commands) {
+      std::erase_if(part, [](const std::string& word) {
+        return word.empty() || starts_with_any(word, {">", "2>"});
+      });
       for (std::string& word : part)
         for (std::size_t i = 3; i < words.size(); ++i)
           word = replace_all(word, fmt::format("${}", i - 3), words[i]);

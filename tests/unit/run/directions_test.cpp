@@ -85,6 +85,21 @@ TEST(SharedNodeSettings, YieldToANodesOwnAndNeverShareOneSwitch) {
   EXPECT_FALSE(servers("down, \"{node}\"", "down, a"));
 }
 
+TEST(TypedCommands, MayBeginWithAVariable) {
+  for (const std::string run :
+       {"KUBECONFIG=/etc/key kubectl get", "[KUBECONFIG=/etc/key, kubectl, get]"}) {
+    const auto cluster = parse_cluster(
+        "cluster: home\nnodes: {a: {address: 192.0.2.1}}\nrunbook:\n  steps:\n"
+        "    - name: ask\n      on: a\n      run: " +
+            run,
+        "home.yaml");
+    ASSERT_TRUE(cluster) << to_string(cluster.error());
+    EXPECT_THAT(cluster->runbook.value().steps.at(0).run,
+                ElementsAre("env", "KUBECONFIG=/etc/key", "kubectl", "get"));
+  }
+  EXPECT_THAT(with_env_for_assignments({"./a=b", "c=d"}), ElementsAre("./a=b", "c=d"));
+}
+
 TEST(TypedCommands, KeepTheirWordsAndRefuseWhatNeedsAShell) {
   const Argv words{"sh", "-c", "a | b \"$0\"\n", "it's", "", "{a,b}", "\\b", "--x={y}", "#", "~"};
   EXPECT_EQ(parse_command_line(as_typed(words)).value(), words);
