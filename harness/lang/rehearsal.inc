@@ -104,3 +104,6 @@ MESSAGE(reh_limits, "A rehearsal does not test fencing, promotion or the switch 
 MESSAGE(reh_only_first, "the service also lies on {0}, of which a rehearsal makes no copy", "der Dienst liegt auch auf {0}, wovon eine Probe keine Kopie anlegt")
 MESSAGE(reh_no_web_service, "only a web service can be asked on the copy", "auf der Kopie lässt sich nur ein Webdienst befragen")
 MESSAGE(reh_reachable, "reached from the ingress", "vom Ingress aus erreicht")
+MESSAGE(way_own_account, "policies that treat the controller of {0} otherwise than an administrator", "Richtlinien, die den Controller von {0} anders behandeln als einen Administrator")
+MESSAGE(way_late_checks, "`subPath` and `runAsNonRoot` in the template of {0}, which is not rolled out yet", "`subPath` und `runAsNonRoot` in der Vorlage von {0}, die noch nicht ausgerollt ist")
+MESSAGE(way_lacks_login, "the test pod lacks the real one's login for the registry", "dem Test-Pod fehlt die Anmeldung des echten bei der Registry")

@@ -170,6 +170,35 @@ std::vector<TestPod> plan_test_pods(const ApiLists& api, const UserPath& path,
   return pods;
 }
 
+std::string controller_account(const Json& pod) {
+  const std::map<std::string, std::string> names{{"ReplicaSet", "replicaset"},
+                                                 {"StatefulSet", "statefulset"},
+                                                 {"DaemonSet", "daemon-set"},
+                                                 {"ReplicationController", "replication"},
+                                                 {"Job", "job"}};
+  for (const Json& owner : json_at(pod, {"metadata", "ownerReferences"}))
+    if (const auto name = names.find(text_of(owner, "kind")); name != names.end())
+      return "system:serviceaccount:kube-system:" + name->second + "-controller";
+  return {};
+}
+
+bool has_late_checks(const TestPod& pod) {
+  const auto late_fields = [](const Json& object) {
+    const Json& spec = json_at(object, {"spec"});
+    Json fields = Json::array();
+    for (const Json* one : all_containers(object)) {
+      const Json& container = *one;
+      for (const Json& mount : json_at(container, {"volumeMounts"}))
+        if (mount.contains("subPath") || mount.contains("subPathExpr")) fields.push_back(mount);
+      for (const Json* part : {&spec, &container})
+        if (json_at(*part, {"securityContext", "runAsNonRoot"}) == true)
+          fields.push_back({json_at(*part, {"securityContext"}), json_at(container, {"image"})});
+    }
+    return fields;
+  };
+  return late_fields(pod.successor) != late_fields(pod.real);
+}
+
 // Every cluster has this namespace. One of our own could hang when it is deleted.
 void move_elsewhere(TestPod& pod) {
   pod.object["metadata"]["namespace"] = "kube-public";

@@ -8,12 +8,14 @@ kinds=pods,networkpolicies.networking.k8s.io,priorityclasses.scheduling.k8s.io
 
 # Prints why the API refuses the objects, if it does. They may hold secrets, so they are no
 # arguments of the fault, which the journal would keep.
-create() { # JSON [OPTION]
+create() { # JSON [OPTION...]
+  objects=$1
+  shift
   [ -d "$keep" ] || no "the rehearsal was ended"
   exec 9>"$keep/lock"
   flock 9
   [ -d "$keep" ] && [ ! -e "$keep/over" ] || no "the rehearsal was ended"
-  why=$(say "$1" | kube 30 create --validate=false ${2:+"$2"} -f - 2>&1 >/dev/null) && return
+  why=$(say "$objects" | kube 30 create --validate=false "$@" -f - 2>&1 >/dev/null) && return
   why=$(say "$why" | grep -v '^Warning' | tr -s '\n ' ' ')
   case $why in
     'Error from server'* | *' is invalid'*) say "${why#*\"STDIN\": }" ;;

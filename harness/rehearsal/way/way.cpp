@@ -14,6 +14,7 @@ constexpr Nanos kArrivalMax = std::chrono::seconds(40);     // scaled
 constexpr Nanos kReasonMustLast = std::chrono::seconds(8);  // scaled; Kubernetes tries again
 constexpr Nanos kLookAgainAfter = std::chrono::seconds(1);
 constexpr std::size_t kLongestReason = 400;
+constexpr const char* kDryRun = "--dry-run=server";
 
 Json not_wanted() {
   return {{"wanted", false}};
@@ -92,31 +93,48 @@ class PodTrial {
 
  private:
   // Empty if the API takes them.
-  Result<std::string> refusal_of(const std::vector<Json>& objects, const char* option = "") const {
+  Result<std::string> refusal_of(const std::vector<Json>& objects, Argv options) const {
     const Json list{{"apiVersion", "v1"}, {"kind", "List"}, {"items", objects}};
-    ERNSTFALL_TRY(const Argv said,
-                  site_.control(embedded::way_test_pod_sh, {"create", dump_json(list), option}));
+    options.insert(options.begin(), {"create", dump_json(list)});
+    ERNSTFALL_TRY(const Argv said, site_.control(embedded::way_test_pod_sh, options));
     return elide(join(said, " "), kLongestReason);
   }
 
-  Status create(const std::vector<Json>& objects) const {
-    ERNSTFALL_TRY(const std::string refusal, refusal_of(objects));
+  Status create(const std::vector<Json>& objects, const Argv& options = {}) const {
+    ERNSTFALL_TRY(const std::string refusal, refusal_of(objects, options));
     if (refusal.empty()) return {};
     return fail_with(Errc::unsupported, {Msg::way_test_refused, {refusal}});
   }
 
+  // Admission policies often treat an administrator and a controller differently.
+  Result<std::string> dry_run(const TestPod& pod, Argv& as_controller) {
+    if (const std::string account = controller_account(pod.real); !account.empty()) {
+      as_controller = {"--as=" + account};
+      ERNSTFALL_TRY(const std::string refusal,
+                    refusal_of({pod.successor}, {as_controller.front(), kDryRun}));
+      if (!matches_glob("*cannot impersonate*", refusal) &&
+          !matches_glob("*cannot create resource*", refusal))
+        return refusal;
+      as_controller.clear();
+    }
+    left_out_.push_back({Msg::way_own_account, {pod.hop.name}});
+    return refusal_of({pod.successor}, {kDryRun});
+  }
+
   Status create_pod(TestPod& pod) {
-    ERNSTFALL_TRY(const std::string refusal, refusal_of({pod.successor}, "--dry-run=server"));
+    Argv as_controller;
+    ERNSTFALL_TRY(const std::string refusal, dry_run(pod, as_controller));
     // The quota is asked last, and the old pod frees its share. The step "path" does that sum.
     if (!refusal.empty() && refusal.find("exceeded quota") == std::string::npos)
       return fail_with(Errc::corrupt, labelled(pod.hop.title(), refusal));
-    Status created = create({pod.object});
+    if (has_late_checks(pod)) left_out_.push_back({Msg::way_late_checks, {pod.hop.name}});
+    Status created = create({pod.object}, as_controller);
     if (created || created.error().code != Errc::unsupported) return created;
     // Any other refusal may be about the standby, as with a policy on a pod's node.
     if (refusal.empty() && !matches_glob("* usage per *", created.error().what)) return created;
     move_elsewhere(pod);
     left_out_.push_back({Msg::way_elsewhere, {pod.hop.name}});
-    return create({pod.object});
+    return create({pod.object}, as_controller);
   }
 
   Result<TestPodState> look_at(TestPod& pod, bool with_warnings) const {
@@ -134,8 +152,12 @@ class PodTrial {
     return state_of(*now, json_at(warnings, {"items"}), site_.mark);
   }
 
-  // Why the scheduler might take the real pod, although it refuses the test pod.
+  // Why Kubernetes might start the real pod, although it refuses the test pod.
   Text doubt_about(const TestPod& pod, const std::string& reason) const {
+    // Since 1.35, an image that was pulled with a login needs that login again.
+    if (pod.is_elsewhere() && json_at(pod.real, {"spec"}).contains("imagePullSecrets") &&
+        starts_with_any(reason, {"ErrImage", "ImagePull"}))
+      return Msg::way_lacks_login;
     if (!reason.starts_with("Unschedulable")) return {};
     if (json_integer_at(pod.real, {"spec", "priority"}) > 0 &&
         matches_glob("*Insufficient*", reason))

@@ -48,15 +48,20 @@ plant_network_policy() {
            egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [$range]}}]}]}}"
 }
 
-plant_admission_policy() {
+plant_policy_that_demands() { # CEL-EXPRESSION MESSAGE
   local kind='apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy'
-  cause='every pod needs a team'
   plant_objects "{$kind, metadata: {name: teams}, spec: {
       matchConstraints: {resourceRules: [
         {apiGroups: [\"\"], apiVersions: [v1], operations: [CREATE], resources: [pods]}]},
-      validations: [{expression: has(object.metadata.labels.team), message: $cause}]}},
+      validations: [{expression: \"$1\", message: $2}]}},
     {${kind}Binding, metadata: {name: teams}, spec: {policyName: teams, validationActions: [Deny]}}"
-  eventually 30 not_seen load 'kubectl run any --image none --dry-run=server'
+}
+plant_admission_policy() {
+  local controller=system:serviceaccount:kube-system:replicaset-controller
+  cause='every pod needs a team'
+  plant_policy_that_demands \
+    "has(object.metadata.labels.team) || request.userInfo.username != \\\"$controller\\\"" "$cause"
+  eventually 30 not_seen load "kubectl run any --image none --dry-run=server --as $controller"
 }
 plant_limit_range() {
   cause='minimum cpu usage'
@@ -88,7 +93,11 @@ plant_no_sandbox_image() {
   plant_image pod:1 'rm docker.io/lab/pod:1'
 }
 
-# These two would not hinder a failover.
+# These would not hinder a failover.
+plant_no_pods_by_hand() {
+  plant_policy_that_demands 'request.userInfo.username.endsWith(\"-controller\")' 'not by hand'
+  eventually 30 not_seen load 'kubectl run any --image none --dry-run=server'
+}
 plant_full_quota() {
   plant_objects '{apiVersion: v1, kind: ResourceQuota, metadata: {name: one},
     spec: {hard: {pods: "1"}}}'

@@ -36,9 +36,9 @@ class Way : public path_testing::StockCluster {
   Result<Argv> api(const Argv& call) {
     Json pods = Json::array();
     if (call[0] == "create") {
-      if (call[1].find(refuses_) != std::string::npos) return Argv{refusal_};
+      if (join(call, " ").find(refuses_) != std::string::npos) return Argv{refusal_};
       for (const Json& one : objects_of(Json::parse(call[1]), "items"))
-        if (call[2].empty()) created_[text_of(one, "kind")].push_back(one);
+        if (!contains(call, "--dry-run=server")) created_[text_of(one, "kind")].push_back(one);
       return Argv();
     }
     for (Json pod : created_["Pod"]) {
@@ -62,7 +62,8 @@ class Way : public path_testing::StockCluster {
   std::string tried(void (*steps)(const Site&) = try_way_to_pods) {
     created_.clear();
     std::string last;
-    const auto record = [&last](std::string_view step, const Result<Text>& result, const Json&) {
+    const auto record = [&](std::string_view step, const Result<Text>& result, const Json& more) {
+      if (step == "pod") left_out_ = more.dump();
       const char* verdict = result ? "pass" : "unknown";
       if (!result && result.error().code == Errc::corrupt) verdict = "fail";
       last =
@@ -80,6 +81,7 @@ class Way : public path_testing::StockCluster {
     {"reason": "CreateContainerConfigError", "message": "configmap \"mark\" not found"}}}]})";
   std::string refuses_ = "nothing at all";
   std::string refusal_ = "denied";
+  std::string left_out_;
   std::string cut_;
   std::map<std::string, std::vector<Json>> created_;
   Argv calls_;
@@ -123,6 +125,33 @@ TEST_F(Way, OnlyARefusalOfTheRealTemplateIsADefect) {
   refuses_ = R"("namespace":"default")";
   refusal_ = "exceeded quota: one";
   EXPECT_THAT(tried(), StartsWith("way pass"));
+}
+
+TEST_F(Way, TheApiIsAskedAsTheControllerOrTheReportSaysSo) {
+  refuses_ = "--as=system:serviceaccount:kube-system:replicaset-controller";
+  EXPECT_EQ(tried(), "pod fail: the service's pod: denied");
+  refusal_ = R"(User "watch" cannot impersonate resource "serviceaccounts")";
+  EXPECT_THAT(tried(), StartsWith("way pass"));
+  EXPECT_THAT(left_out_, HasSubstr("otherwise than an administrator"));
+}
+
+TEST_F(Way, ChecksThatComeAfterTheHoldAreNotCoveredUntilTheRollout) {
+  tried();
+  EXPECT_THAT(left_out_, Not(HasSubstr("runAsNonRoot")));
+  change("deployments", "cloud", R"({"spec": {"template": {"spec":
+    {"securityContext": {"runAsNonRoot": true}}}}})");
+  tried();
+  EXPECT_THAT(left_out_, HasSubstr("runAsNonRoot"));
+}
+
+TEST_F(Way, APrivateImageIsNoDefectWhereTheTestPodLacksItsLogin) {
+  change("pods", "cloud", R"({"spec": {"imagePullSecrets": [{"name": "registry"}]}})");
+  status_ = R"({"containerStatuses": [{"state": {"waiting":
+    {"reason": "ErrImagePull", "message": "unauthorized"}}}]})";
+  EXPECT_THAT(tried(), StartsWith("pod fail"));
+  refuses_ = R"("namespace":"default")";
+  refusal_ = "exceeded quota: one";
+  EXPECT_THAT(tried(), AllOf(StartsWith("pod unknown"), HasSubstr("login")));
 }
 
 TEST_F(Way, APodThatDoesNotArriveNeverPasses) {
