@@ -69,6 +69,18 @@ echo '{"uid":"a1"}' >/run/answer
 volume_returns
 can_start a1 && ! grep -q delete /run/asked || wrong "a pod that nothing would replace is deleted"
 
+forbidden='Error from server (Forbidden): User "system:node:prod" cannot get resource "pods"'
+stand_in k3s "case \$* in *nodeName=prod) cat /run/answer ;; *) echo '$forbidden'; false ;; esac"
+volume_goes
+volume_returns
+can_start a1 || wrong "a pod that the API still lists does not get its volume back"
+echo '{"items":[]}' >/run/answer
+volume_goes
+volume_returns
+! can_start a1 || wrong "a deleted pod gets its volume back"
+rm $pods/a1/replaced
+
+stand_in k3s 'echo "$*" >>/run/asked; cat /run/answer'
 echo '{"uid":"a1","ownerReferences":[{"kind":"ReplicaSet"}]}' >/run/answer
 volume_goes
 volume_returns
