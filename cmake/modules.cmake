@@ -7,7 +7,7 @@
 set(ernstfall_unity_groups
   "cli workflows"
   "reports limits"
-  "lint init twin notify remedy analysis"
+  "lint outage init twin notify remedy analysis"
   "launch inject path run rehearsal"
   "probes load checks"
   "cluster config kubernetes scenario suite faults lab"

@@ -1,6 +1,7 @@
 #!/bin/sh
 # survey: what a cluster file says of a node. Only reads.
 . ../node_scripts/sections.sh
+. ../node_scripts/backends.sh
 . ../node_scripts/secret.sh
 . ../node_scripts/lists.sh
 . ../node_scripts/any_drbd.sh
@@ -73,10 +74,6 @@ mounts() {
   systemctl list-unit-files --no-legend --plain '*.mount' | while read -r unit rest; do
     echo "$unit $(systemctl show -p Requires --value "$unit" | tr ' ' '\n' | grep '[.]service$' | tr '\n' ' ')"
   done
-}
-# "/etc/haproxy/haproxy.cfg 192.0.2.11": whom the programs that pass users on know by address.
-backends() {
-  grep -rHoE '([0-9]{1,3}[.]){3}[0-9]{1,3}' /etc/haproxy /etc/nginx /etc/caddy /etc/apache2 /etc/traefik | sort -u | head -n 200 | sed 's/:/ /'
 }
 # "443 nginx.service 0.0.0.0": who waits for users, or for Prometheus' questions, and at which of its addresses.
 listeners() {

@@ -18,11 +18,18 @@ version() { grep '^version:' /proc/drbd; }
 role_log() {
   minor=$(events2 "$1" | sed -n 's/.* minor:\([0-9]*\).*/\1/p' | head -n 1)
   timeout 5 journalctl -k -r -q -o short-unix --no-pager |
-    grep -E "(drbd $1[ :/]|block drbd$minor:).*((role|peer|pdsk)\(|Split-Brain)" | head -n 200
+    grep -E -e "(drbd $1[ :/]|block drbd$minor:).*(role|peer|pdsk)\(" \
+      -e "Aborting journal on device drbd$minor-|EXT4-fs \(drbd$minor\): mounted" |
+    head -n 200
 }
+generations() { $sudo drbdadm get-gi "$1"; }
+boot_wait() { pgrep -f "^[^ ]*drbdsetup[^ ]* wait-connect" || [ $? = 1 ]; }
 
 tell version version
+[ -e /proc/drbd ] || tell unloaded true
 tell events2 events2 "$1"
+tell generations generations "$1"
+tell boot-wait boot_wait
 tell options options "$1"
 tell config config "$1"
 tell adjust adjust "$1"

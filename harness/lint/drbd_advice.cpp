@@ -6,10 +6,6 @@
 namespace ernstfall {
 namespace {
 
-bool is_eight(const DrbdFacts& drbd) {
-  return drbd.version && drbd.version->starts_with("8");
-}
-
 // Each option as `drbd-options` takes it; those of `handlers` have a prefix there.
 std::string tell_linstor(const DrbdFacts& drbd, std::string_view option) {
   std::string command = "linstor resource-definition drbd-options";
@@ -32,12 +28,12 @@ std::string set_drbd_option(const DrbdFacts& drbd, std::string_view option) {
 std::string fence_drbd_peer(const DrbdFacts& drbd) {
   std::string handlers = "fence-peer \"...\";";
   if (drbd.is_managed_by("pacemaker"))
-    handlers = is_eight(drbd) ? "fence-peer /usr/lib/drbd/crm-fence-peer.sh; "
-                                "after-resync-target /usr/lib/drbd/crm-unfence-peer.sh;"
-                              : "fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; "
-                                "unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;";
+    handlers = drbd.is_version_8() ? "fence-peer /usr/lib/drbd/crm-fence-peer.sh; "
+                                     "after-resync-target /usr/lib/drbd/crm-unfence-peer.sh;"
+                                   : "fence-peer /usr/lib/drbd/crm-fence-peer.9.sh; "
+                                     "unfence-peer /usr/lib/drbd/crm-unfence-peer.9.sh;";
   return set_drbd_option(drbd, fmt::format("{} {{ fencing resource-only; }} handlers {{ {} }}",
-                                           is_eight(drbd) ? "disk" : "net", handlers));
+                                           drbd.is_version_8() ? "disk" : "net", handlers));
 }
 
 std::string add_diskless_member(const DrbdFacts& drbd) {

@@ -49,17 +49,24 @@ Result<std::vector<KernelFacts>> parse_kernels(const std::vector<std::string>& l
   return kernels;
 }
 
-DrbdLog parse_drbd_log(const Argv& newest_first) {
+// "drbd r0/0 drbd0 mirror: pdsk( ..." with DRBD 9. DRBD 8.4 calls its only connection "peer".
+std::string connection_in(const std::string& line, bool is_version_8) {
+  if (is_version_8) return "peer";
+  const std::size_t end = line.find(": ", line.find("drbd "));
+  return end == std::string::npos ? "" : words_of(line.substr(0, end)).back();
+}
+
+DrbdLog parse_drbd_log(const Argv& newest_first, bool is_version_8) {
   DrbdLog log;
-  bool has_rejoined = false;
+  bool was_mounted_later = false;
   for (const std::string& line : newest_first) {
     const auto has = [&line](const char* words) { return line.find(words) != std::string::npos; };
     const auto at_s = parse_number<std::int64_t>(line.substr(0, line.find('.')));
     if (!log.promoted_s && has("role( Secondary -> Primary )")) log.promoted_s = at_s;
-    if (!log.lost_primary_s && has("peer( Primary -> Unknown )")) log.lost_primary_s = at_s;
-    if (!log.lost_copy_s && has("pdsk( UpToDate -> ")) log.lost_copy_s = at_s;
-    has_rejoined = has_rejoined || matches_glob("*pdsk( *UpToDate*", line);
-    if (!has_rejoined && has("Split-Brain")) log.has_split_brain = true;
+    if (at_s && has("pdsk( UpToDate -> "))
+      log.lost_copy_s.emplace(connection_in(line, is_version_8), *at_s);
+    was_mounted_later = was_mounted_later || has("): mounted");
+    if (!was_mounted_later && has("Aborting journal")) log.has_aborted_journal = true;
   }
   return log;
 }
@@ -80,8 +87,10 @@ DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers an
   facts.version = read_answer(answers, "version", parse_version);
   const auto dump = answers.text("events2");
   facts.state = dump ? parse_events2_dump(*dump, drbd.resource) : tl::unexpected(dump.error());
-  if (facts.state && !facts.state->observed())
-    facts.state = fail(Errc::io, "the resource {} is not up", drbd.resource);
+  facts.is_down = facts.state && !facts.state->observed();
+  if (facts.is_down) facts.state = fail(Errc::io, "the resource {} is not up", drbd.resource);
+  // Without its module, DRBD has no version and no state.
+  if (!facts.state && answers.text("config") && answers.text("unloaded")) facts.is_down = true;
   facts.options = answers.text("options").and_then(parse_resource);
   facts.config = answers.text("config").and_then(parse_resource);
   if (const auto config = answers.text("config")) facts.config_file = parse_config_file(*config);
@@ -91,7 +100,11 @@ DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers an
     facts.managers.emplace_back("linstor");
   facts.not_applied = answers.lines("adjust").map(only_options);
   facts.kernels = answers.lines("modules").and_then(parse_kernels);
-  facts.log = parse_drbd_log(answers.lines("log").value_or(Argv()));
+  facts.log = parse_drbd_log(answers.lines("log").value_or(Argv()), facts.is_version_8());
+  facts.generations = answers.text("generations")
+                          .and_then(parse_generations)
+                          .value_or(std::vector<DrbdGeneration>());
+  facts.waits_at_boot = !answers.lines("boot-wait").value_or(Argv()).empty();
   facts.astray = answers.lines("astray");
   facts.signature = answers.lines("signature");
   facts.boot_service = read_answer(answers, "boot-service",

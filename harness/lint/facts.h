@@ -14,6 +14,7 @@
 #include "harness/cluster/cluster.h"
 #include "harness/core/answers.h"
 #include "harness/drbd/events2.h"
+#include "harness/drbd/generations.h"
 #include "harness/drbd/options.h"
 #include "harness/lint/k8s_facts.h"
 #include "harness/lint/service_facts.h"
@@ -36,6 +37,8 @@ struct MountFacts {
   std::vector<std::string> options;
 
   bool has(std::string_view option) const;
+  // After an error. Since Linux 6.12, ext4 goes on saying "rw" then.
+  bool has_stopped_writing() const { return has("emergency_ro") || has("shutdown"); }
 };
 
 // df's columns for a writable file system, in KiB or inodes.
@@ -106,6 +109,7 @@ struct HostFacts {
   Result<std::vector<std::string>> locked_disks;      // that ask for a passphrase
   Result<std::vector<std::string>> disabled_units;    // that the cluster needs
   Result<std::vector<std::string>> disabled_service;  // its units and mounts
+  Result<std::vector<std::string>> stopped_service;   // its units that are not active
 
   std::optional<bool> lies_on_drbd(const MountFacts& mount) const;  // nullopt: it cannot tell
   bool has_flush_proxy() const;                                     // of the step durable-uploads
@@ -118,12 +122,12 @@ struct KernelFacts {
   std::string drbd;  // version of its module; empty: it has none
 };
 
-// When the kernel last logged each of these, in seconds since 1970.
+// What the kernel has logged since the node's boot. Times are in seconds since 1970.
 struct DrbdLog {
   std::optional<std::int64_t> promoted_s;
-  std::optional<std::int64_t> lost_primary_s;
-  std::optional<std::int64_t> lost_copy_s;  // the sight of a peer's current disk
-  bool has_split_brain = false;             // since it last saw such a disk
+  // When it last saw each peer's copy as current, by the name of the connection.
+  std::map<std::string, std::int64_t> lost_copy_s;
+  bool has_aborted_journal = false;  // of the file system, since it was last mounted
 };
 
 struct DrbdFacts {
@@ -141,9 +145,20 @@ struct DrbdFacts {
   Result<std::vector<std::string>> signature;    // of its module; see secure_boot.sh
   Result<std::vector<std::string>> astray;  // files where the volume belongs and is not mounted
   Result<std::string> boot_service;         // "enabled", "disabled" ...
+  bool is_down = false;                     // DRBD says that the resource is not up
+  bool waits_at_boot = false;
+  std::vector<DrbdGeneration> generations;  // empty: not known
   DrbdLog log;                              // empty for a user who may not read the journal
 
+  bool is_version_8() const { return version && version->starts_with("8"); }
   bool is_managed_by(std::string_view manager) const;
+};
+
+// Of the node where users arrive.
+struct EntryFacts {
+  std::string node;
+  Argv named;                          // the addresses in the files of its proxy
+  std::map<std::string, bool> pinged;  // by address: whether it answers
 };
 
 struct LintFacts {
@@ -154,6 +169,7 @@ struct LintFacts {
   std::vector<DrbdFacts> further_drbd;  // the same, for the resources of `drbd.also`
   std::vector<K8sFacts> k8s;            // of the nodes that were asked for its API
   std::optional<ServiceFacts> service;
+  EntryFacts entry;
   UpgradeTarget target;
   Argv switched_off;  // silent nodes, by the word of their power control
 
@@ -172,6 +188,7 @@ struct AskedAt {
 };
 HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked);
 DrbdFacts drbd_facts(const std::string& node, const DrbdConfig& drbd, Answers answers);
+EntryFacts entry_facts(const std::string& node, const Answers& answers);
 K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answers,
                    const std::string& primary = {});
 

@@ -8,6 +8,7 @@
 #include "harness/inject/ask_sections.h"
 #include "harness/kubernetes/objects.h"
 #include "harness/lint/dead_nodes.h"
+#include "harness/lint/outage_state.h"
 #include "harness/path/read_path.h"
 
 namespace ernstfall {
@@ -52,8 +53,9 @@ void add_changed_files(const NodeSet& nodes, const LintFacts& facts, Situation& 
   for (const DrbdFacts& one : facts.drbd) {
     if (!one.state || one.state->diskless_on_purpose()) continue;
     // Without the time of the split, the newest files of all have to do.
-    const Argv args{facts.cluster.drbd.value().mount,
-                    std::to_string(one.log.lost_copy_s.value_or(0))};
+    std::int64_t since_s = 0;
+    for (const auto& [peer, lost_s] : one.log.lost_copy_s) since_s = std::max(since_s, lost_s);
+    const Argv args{facts.cluster.drbd.value().mount, std::to_string(since_s)};
     const auto files = ask_sections(nodes, one.node, embedded::changed_files_sh, args,
                                     Deadline::after(kAskChangesMax), stop)
                            .lines("changed");
@@ -102,6 +104,7 @@ class Gathering {
         if (cluster_.service)
           facts_.service = ask_service(*cluster_.service, timeout, stop_, nodes_.world());
       });
+      const Thread entry([this] { ask_entry(); });
       of_nodes();
     }
     facts_.k8s = in_parallel(controls, [&](const std::string& name) {
@@ -134,6 +137,16 @@ class Gathering {
           in_parallel(names, ask_member),
           std::back_inserter(view.drbd->is_further ? facts_.further_drbd : facts_.drbd));
     }
+  }
+
+  void ask_entry() {
+    const std::string entry = separate_entry_point(cluster_);
+    if (entry.empty() || !cluster_.drbd) return;
+    Argv addresses;
+    for (const Node& node : cluster_.nodes)
+      if (cluster_.runs_drbd(node.name) && node.name != entry)
+        std::ranges::copy(node.addresses(), std::back_inserter(addresses));
+    facts_.entry = entry_facts(entry, ask(entry, embedded::entry_sh, addresses, soon_));
   }
 
   void ask_hosts() {
@@ -186,7 +199,7 @@ LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
       host.steps->push_back({StepFinding::Kind::unknown, {}, "not verified while a node is down"});
   });
   LintReport report = lint(facts, choice);
-  if (report.situation.promotion == Situation::Promotion::split_brain)
+  if (report.situation.advice.promotion == outage::Promotion::split_brain)
     add_changed_files(nodes, facts, report.situation, stop);
   report.took = steady_now() - begun;
   return report;

@@ -100,6 +100,16 @@ off_volumes() { # UNITS VOLUME...
   for place; do off_volume "$place" $service_units || return; done
 }
 
+stopped_service() { # UNITS
+  for unit in $1; do
+    case $(systemctl is-active "$unit") in
+      inactive | failed | activating | deactivating) echo "$unit" ;;
+      active | reloading | refreshing) ;;
+      *) return 1 ;;
+    esac
+  done
+}
+
 tell clock date +%s.%N
 file kernel /proc/sys/kernel/osrelease
 tell virtualization virtualization
@@ -128,6 +138,7 @@ if command -v systemctl >/dev/null; then
   tell disabled-units disabled_units
   [ $# -lt 2 ] || tell disabled-service disabled_service "$@"
 fi
+[ $# -lt 2 ] || tell stopped-service stopped_service "$1"
 [ $# -lt 2 ] || tell off-volume off_volumes "$@"
 set --
 find_kubernetes

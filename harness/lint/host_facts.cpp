@@ -215,6 +215,7 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.locked_disks = answers.lines("locked-disks");
   host.disabled_units = answers.lines("disabled-units");
   host.disabled_service = answers.lines("disabled-service");
+  host.stopped_service = answers.lines("stopped-service");
   host.old_steps = answers.lines("old-steps");
   host.steps = step_findings(answers);
   host.off_volume = answers.lines("off-volume");

@@ -204,6 +204,7 @@ K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answ
   facts.outdated_traefik = answers.lines("traefik").and_then(outdated_for_traefik_3);
   if (cluster.serves_from_pods())
     facts.path = path_through_pods(cluster, ApiLists(answers), primary);
+  if (facts.path) facts.hops = facts.path->hops;
   return facts;
 }
 

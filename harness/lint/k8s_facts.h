@@ -88,6 +88,7 @@ struct K8sFacts {
   Result<std::vector<K8sBudget>> budgets;
   Result<std::vector<std::string>> outdated_traefik;  // only read before an upgrade
   Result<UserPath> path;                              // only read if pods run the service
+  std::vector<Hop> hops;  // of that path, also while a node is down and it cannot be completed
 };
 
 }  // namespace ernstfall

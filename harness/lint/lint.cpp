@@ -7,6 +7,7 @@
 #include "harness/config/yaml_decoder.h"
 #include "harness/core/lists.h"
 #include "harness/lang/messages.h"
+#include "harness/lint/outage_state.h"
 #include "harness/remedy/advice.h"
 
 namespace ernstfall {
@@ -169,6 +170,7 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   if (choice.for_upgrade || !choice.rules.empty()) return report;
   report.situation = situation_of(facts);
   report.path = facts.path().value_or(UserPath());
+  take_todays_copies(report.path, report.situation.state);
   for (const Node& node : facts.cluster.nodes)
     if (!report.path.hops.empty())
       report.losses.push_back(forecast_loss(report.path, facts.cluster, node.name));

@@ -5,7 +5,7 @@
 #include <vector>
 
 #include "harness/lint/rule.h"
-#include "harness/lint/situation.h"
+#include "harness/outage/situation.h"
 #include "harness/path/forecast.h"
 
 namespace ernstfall {

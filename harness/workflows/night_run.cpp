@@ -202,7 +202,7 @@ class NightInProgress {
 
   // In an outage the page of the last good night is the one that is needed.
   Status renew_emergency_page() const {
-    if (check_.situation.primary.empty() || check_.situation.is_outage) return {};
+    if (check_.situation.primary.empty() || check_.situation.is_outage()) return {};
     const Document page = emergency_page(cluster_, check_, past_, now_utc());
     const std::string stem = fs::path(settings_.runs) / emergency_page_stem(cluster_);
     ERNSTFALL_CHECK(write_file_atomic(stem + ".txt", write_console(page, false, language_)));

@@ -3,7 +3,7 @@
 #include "harness/lint/lint.h"
 
 #include "reports/json/parts.h"
-#include "reports/pages/situation.h"
+#include "reports/json/situation.h"
 
 namespace ernstfall {
 namespace {
@@ -28,25 +28,6 @@ OrderedJson json_loss(const NodeLoss& loss) {
   };
   return {
       {"node", loss.node}, {"hops", json_list(loss.hops, of_hop)}, {"only_here", loss.only_here}};
-}
-
-OrderedJson json_situation(const Situation& now) {
-  const auto of_step = [](const OperatorStep& step) -> OrderedJson {
-    return {{"node", step.on}, {"command", printable_command(step)}};
-  };
-  const auto of_procedure = [&of_step](const Procedure& one) -> OrderedJson {
-    return {{"title", one.title}, {"note", one.note}, {"steps", json_list(one.steps, of_step)}};
-  };
-  return {{"outage", now.is_outage},
-          {"users_served", or_null(now.users_served)},
-          {"primary", or_null(now.primary)},
-          {"primary_since", or_null(now.primary_since_utc)},
-          {"moved_from", or_null(now.moved_from)},
-          {"candidate", or_null(now.candidate)},
-          {"promotion", now.promotion_name()},
-          {"reasons", now.reasons},
-          {"nodes", now.nodes},
-          {"procedures", json_list(now.procedures, of_procedure)}};
 }
 
 }  // namespace

@@ -47,13 +47,17 @@ Document emergency_page(const Cluster& cluster, const LintReport& check,
   page.sections.push_back({{}, {loss_table(check)}});
   if (standby.empty()) return page;
   const std::string command = shell_quote({"ernstfall", "check", "--cluster", cluster.source});
-  page.sections.push_back({Msg::sos_first,
-                           {Items{{},
-                                  {Text(Msg::sos_check, {command}), Text(Msg::sos_off, {primary}),
-                                   Text(Msg::sos_current, {standby})},
-                                  true}}});
+  const std::vector<Cell> before{
+      Text(Msg::sos_check, {command}),
+      Text(Msg::sos_users, {primary}),
+      Text(Msg::sos_in_place, {primary}),
+      Text(Msg::sos_off, {primary}),
+      Text(Msg::sos_current, {standby}),
+      Text(Msg::sos_force, {primary, standby, cluster.drbd ? cluster.drbd->resource : "RESOURCE"})};
+  page.sections.push_back({Msg::sos_first, {Items{{}, before, true}}});
   const auto add = [&page](const Procedure& procedure, const Text& proof) {
-    page.sections.emplace_back(procedure_section(procedure)).parts.emplace_back(Paragraph{proof});
+    page.sections.emplace_back(procedure_section(procedure, Secrets::masked))
+        .parts.emplace_back(Paragraph{proof});
   };
   Procedure failover = failover_procedure(cluster, {primary}, standby);
   if (!failover.steps.empty() && cluster.runbook && cluster.runbook->restore_after_takeover)

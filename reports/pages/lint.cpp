@@ -128,7 +128,8 @@ Conclusions rules_in(const LintReport& report, LintState state, Tone tone, Msg w
 }
 
 bool is_urgent(const Situation& situation) {
-  return situation.is_outage && situation.users_served == false && !situation.procedures.empty();
+  return situation.is_outage() && situation.advice.users_served != true &&
+         !situation.procedures.empty();
 }
 
 }  // namespace
@@ -142,17 +143,19 @@ Document page_of(const LintReport& report, const View& view) {
   const auto add = [&page](const Text& title, const Part& part) {
     page.sections.push_back({title, {part}});
   };
-  add_situation(report.situation, page);
+  add_situation(report.situation, view, page);
   // The commands of single findings know nothing of the outage, and would push the answer away.
   if (is_urgent(report.situation) && view.brief() && !view.all) {
     Argv found;
     for (const LintOutcome& one : report.outcomes)
       if (one.state == LintState::found) found.emplace_back(one.rule->id);
-    add({}, Paragraph{{Msg::now_findings, {join(found, ", ")}}});
+    if (!found.empty()) add({}, Paragraph{{Msg::now_findings, {join(found, ", ")}}});
     return page;
   }
-  // The forecast assumes a whole cluster.
-  if (!report.situation.is_outage) page.sections.push_back(path_section(report, view));
+  // The forecast begins with a node that serves users.
+  const Situation& now = report.situation;
+  if (!now.is_outage() || (now.advice.users_served == true && !now.primary.empty()))
+    page.sections.push_back(path_section(report, view));
   add(Msg::lint_errors, found_rules(report, LintSeverity::error, Tone::bad, Msg::lint_error, view));
   add(Msg::lint_warnings,
       found_rules(report, LintSeverity::warning, Tone::between, Msg::lint_warning, view));

@@ -24,7 +24,11 @@ std::string without_secrets(std::string line) {
            {"-key: ", kHeaderEnd}})
     for (std::size_t at = 0; (at = lower_case(line).find(before, at)) != std::string::npos;) {
       at = std::min(line.find_first_not_of("'\"", at + before.size()), line.size());
-      if (line[at] != '$') line.replace(at, line.find_first_of(ends, at) - at, "***");
+      const std::size_t length = line.find_first_of(ends, at) - at;
+      // What a shell fills in, as in "Bearer $(cat FILE)", is no secret itself.
+      if (!matches_glob("$*", line.substr(at, length)) &&
+          !matches_glob("* $*", line.substr(at, length)))
+        line.replace(at, length, "***");
     }
   std::string previous;
   for (const std::string& word : words_of(line)) {
@@ -39,53 +43,79 @@ std::string without_secrets(std::string line) {
   return line;
 }
 
-Finding promotion_finding(const Situation& situation) {
+Finding promotion_finding(const outage::Advice& advice) {
   constexpr std::array kWords{
       std::pair(Tone::between, Msg::now_not_needed), std::pair(Tone::bad, Msg::now_safe),
       std::pair(Tone::alarm, Msg::now_only_if), std::pair(Tone::alarm, Msg::now_unsafe),
       std::pair(Tone::alarm, Msg::now_split)};
-  const auto [tone, word] = kWords.at(static_cast<std::size_t>(situation.promotion));
-  return {tone, {word, {situation.candidate}}, {}};
+  auto [tone, word] = kWords.at(static_cast<std::size_t>(advice.promotion));
+  if (word == Msg::now_safe && !advice.options.back().may_lose.empty()) word = Msg::now_safe_if;
+  if (advice.candidate.empty() && (word == Msg::now_only_if || word == Msg::now_unsafe))
+    word = Msg::now_no_candidate;
+  if (advice.users_served == false && tone == Tone::between) tone = Tone::bad;
+  return {tone, {word, {advice.candidate}}, {}};
+}
+
+Msg users_sentence(const Situation& situation) {
+  const std::optional<bool> served = situation.advice.users_served;
+  if (!served) return Msg::now_served_unknown;
+  if (*served) return Msg::now_served;
+  return situation.state.service_answers == true && !situation.state.service_is_off_volume
+             ? Msg::now_read_only_served
+             : Msg::now_not_served;
 }
 
 }  // namespace
 
-std::string printable_command(const OperatorStep& step) {
+std::string printable_command(const OperatorStep& step, Secrets secrets) {
   constexpr int kPollingAttempts = 10;
-  const std::string line = without_secrets(as_typed(step.run));
+  const std::string line =
+      secrets == Secrets::masked ? without_secrets(as_typed(step.run)) : as_typed(step.run);
   // Only a wait repeats itself: a promotion that DRBD refuses must not slip through later.
   const bool polls = step.attempts >= kPollingAttempts && step.name.starts_with("wait ");
   return polls ? "until " + line + "; do sleep 1; done" : line;
 }
 
 // A pasted block has to end at its first failure: a service must not start after a failed mount.
-Section procedure_section(const Procedure& procedure) {
-  Section section{procedure.title, {Paragraph{procedure.note}}};
-  std::string node;
+Section procedure_section(const Procedure& procedure, Secrets secrets) {
+  if (procedure.steps.empty() && procedure.note.empty())
+    return {{}, {Paragraph{Text(procedure.title) += "."}}};
+  const bool is_masked = std::ranges::any_of(procedure.steps, [secrets](const OperatorStep& step) {
+    return printable_command(step, secrets) != printable_command(step, Secrets::shown);
+  });
+  Section section{procedure.title};
+  if (const Text note = sentences(procedure.note, is_masked ? Msg::now_masked : Text());
+      !note.empty())
+    section.parts.emplace_back(Paragraph{note});
+  std::optional<std::string> node;
   for (const OperatorStep& step : procedure.steps) {
     if (step.on != std::exchange(node, step.on))
-      section.parts.emplace_back(Commands{{Msg::lint_on, {node}}, {}});
+      section.parts.emplace_back(Commands{
+          step.on.empty() ? Text(Msg::now_on_this_machine) : Text(Msg::lint_on, {step.on}), {}});
     Argv& lines = std::get<Commands>(section.parts.back()).lines;
     if (!lines.empty()) lines.back() += " &&";
-    lines.push_back(printable_command(step));
+    lines.push_back(printable_command(step, secrets));
   }
   return section;
 }
 
-void add_situation(const Situation& situation, Document& page) {
+void add_situation(const Situation& situation, const View& view, Document& page) {
   Section head;
-  if (situation.is_outage) {
-    if (!situation.reasons.empty()) page.finding = promotion_finding(situation);
-    page.finding.meaning = !situation.users_served   ? Msg::now_served_unknown
-                           : *situation.users_served ? Msg::now_served
-                                                     : Msg::now_not_served;
+  if (situation.is_outage()) {
+    page.finding = promotion_finding(situation.advice);
+    page.finding.meaning = users_sentence(situation);
+    head.parts.emplace_back(Paragraph{sentences(situation.advice.reasons)});
   }
-  for (const Text& reason : situation.reasons) head.parts.emplace_back(Paragraph{reason});
   if (!situation.moved_from.empty()) head.parts.emplace_back(Paragraph{situation.move()});
   if (!situation.nodes.empty())
     head.parts.emplace_back(Items{{}, {situation.nodes.begin(), situation.nodes.end()}});
   if (!head.parts.empty()) page.sections.push_back(head);
-  for (const Procedure& one : situation.procedures) page.sections.push_back(procedure_section(one));
+  // A page is kept and passed on, while the console is there to be pasted from.
+  for (const Procedure& one : situation.procedures)
+    page.sections.push_back(
+        procedure_section(one, view.brief() ? Secrets::shown : Secrets::masked));
+  if (situation.is_outage() && !situation.procedures.empty())
+    page.sections.push_back({{}, {Paragraph{Msg::now_ask_again}}});
 }
 
 }  // namespace ernstfall

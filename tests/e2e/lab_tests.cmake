@@ -69,6 +69,9 @@ lab_test(containers_short 300 containers with_compose rehearsal pulled_version
          COVERS ${containers_code})
 lab_test(entry_short 620 entry take "control_off 20" LOAD machine COVERS ${entry_code})
 lab_test(limits_short 150 limits reads LOAD machine COVERS ${limits_code})
+set(advice_code harness/outage/ harness/lint/member_state harness/lint/outage_state tests/e2e/advice)
+lab_test(advice 500 advice --topology homelab "seeds 1 4" COVERS ${advice_code})
+lab_test(advice_quorum 500 advice --topology quorum "seeds 1 4" COVERS ${advice_code})
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
 lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
@@ -109,7 +112,7 @@ lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_ro
          COVERS harness/faults/k8s/ harness/run/recovery/steer_pods harness/run/recovery/kubelet_limits)
 lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_prod image_not_on_mirror volume_bound_to_prod
          LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
-lab_test(standby 4500 standby "good_nights 3" "harmless full_quota policies_by_label" nights_name
+lab_test(standby 4500 standby "good_nights 3" "harmless full_quota policies_by_label no_pods_by_hand" nights_name
          moves_fail killed_with_test_pod LOAD machine COVERS harness/rehearsal/way tests/e2e/standby/)
 lab_test(standby_database 1500 standby with_database database_rehearsal database_trials
          LOAD machine COVERS harness/rehearsal/companions tests/e2e/standby/)
@@ -119,7 +122,7 @@ lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ 
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
          turned_power_cut second_night failback split_brain behind cut_off
-         COVERS harness/lint/situation harness/lint/promotion harness/scenario/directions)
+         COVERS harness/outage/ harness/scenario/directions)
 lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
          "trial --image lab/cloud:2" failback behind cut_off LOAD machine)
 lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses take every_kind_of_volume conditions_are_watched

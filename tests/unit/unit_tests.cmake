@@ -32,7 +32,7 @@ endif()
 set(unity_test_groups
   "faults run path rehearsal inject remote"
   "probes load checks notify"
-  "scenario suite cluster lint twin remedy init lab files core drbd process history")
+  "scenario suite cluster lint outage twin remedy init lab files core drbd process history")
 if(ERNSTFALL_SANITIZE)
   string(REPLACE " remote" "" unity_test_groups "${unity_test_groups}")  # it needs sanitizer options of its own
 endif()
@@ -81,6 +81,7 @@ unit_tests(notify 5 ernstfall_notify ernstfall_mocks)
 unit_tests(scenario 5 ernstfall_scenario ernstfall_faults ernstfall_process ernstfall_lab)
 unit_tests(suite 5 ernstfall_suite ernstfall_faults)
 unit_tests(lint 15 ernstfall_lint ernstfall_mocks)
+unit_tests(outage 20 ernstfall_outage)
 unit_tests(limits 10 ernstfall_workflows ernstfall_mocks)
 unit_tests(twin 5 ernstfall_twin)
 unit_tests(remedy 5 ernstfall_remedy ernstfall_process)

@@ -201,7 +201,7 @@ const LintRule kDrbdStateRules[] = {
            const auto* mounts = look.need(host.mounts);
            if (mounts == nullptr || look.need(host.on_drbd) == nullptr) return;
            for (const MountFacts& mount : *mounts) {
-             if (!mount.has("ro")) continue;
+             if (!mount.has("ro") && !mount.has_stopped_writing()) continue;
              const std::optional<bool> replicated = host.lies_on_drbd(mount);
              if (!replicated)
                look.unknown("what " + mount.device + " lies on");

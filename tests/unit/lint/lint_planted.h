@@ -121,6 +121,7 @@ inline const Planted kPlanted[] = {
      "Primary"},
     {"drbd.no-primary", "prod", "drbd", "name:r0 role:Primary", "name:r0 role:Secondary",
      "prod, mirror, load: all Secondary"},
+    {"drbd.read-only", "prod", "host", "cloud ext4 rw", "cloud ext4 rw,emergency_ro", "/srv/cloud"},
     {"drbd.read-only", "prod", "host", "/srv/cloud ext4 rw", "/srv/cloud ext4 ro", "/srv/cloud"},
     {"drbd.files-astray", "mirror", "drbd", "== astray\n", "== astray\n/srv/cloud/new.txt\n",
      "/srv/cloud/new.txt"},

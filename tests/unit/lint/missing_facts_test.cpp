@@ -82,6 +82,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, locked_disks),
       FACT(hosts, HostFacts, disabled_units),
       FACT(hosts, HostFacts, disabled_service),
+      FACT(hosts, HostFacts, stopped_service),
       FACT(drbd, DrbdFacts, version),
       FACT(drbd, DrbdFacts, state),
       FACT(drbd, DrbdFacts, options),

@@ -1,114 +1,210 @@
-// situation_test: "safe to promote" needs every proof, and each missing one takes it away.
+// situation_test: from what the nodes said to the commands. tests/unit/outage tests the decision.
 #include <gmock/gmock.h>
 
+#include "harness/cluster/command_line.h"
 #include "harness/cluster/roles.h"
+#include "harness/lint/outage_state.h"
 #include "tests/unit/lint/lint_worlds.h"
 
 namespace ernstfall::situation_test {
 namespace {
 
+using testing::AllOf;
+using testing::Contains;
 using testing::ElementsAre;
 using testing::HasSubstr;
 using testing::IsEmpty;
+using testing::Not;
 using testing_support::LintWorld;
 
+constexpr const char* kCommon =
+    "6AAAD03CD68D5486:0000000000000000:0000000000000000:0000000000000000";
+constexpr const char* kLater =
+    "AC0E9B54ED788801:6AAAD03CD68D5486:0000000000000000:0000000000000000";
+constexpr const char* kOther =
+    "3D777629559FCA53:6AAAD03CD68D5486:0000000000000000:0000000000000000";
+
+// Two copies and a tiebreaker, with a unit as the service and the labs' runbook.
 class RealOutage : public testing::Test {
  public:
   RealOutage() {
     Cluster& cluster = world.cluster();
     cluster.nodes[0].roles = {"drbd-primary"};
     cluster.nodes[1].roles = {"drbd-secondary"};
-    cluster.runbook = Runbook{{{"promote", "{standby}", {"drbdadm", "primary", "r0"}}}, {}};
+    cluster.nodes[2].roles = {"ingress", "control"};
+    cluster.service = ServiceConfig{{"https://cloud.example/"}};
+    cluster.service->units = {"cloud.service"};
+    cluster.runbook = usual_runbook();
     world.service().page = 503;
-    part("mirror", "prod");
-    part("load", "prod");
   }
 
-  void plant(const char* node, const std::string& from, const std::string& to) {
-    ASSERT_TRUE(world.plant(node, "drbd", from, to)) << from;
+  void plant(const char* node, const std::string& from, const std::string& to,
+             const char* family = "drbd") {
+    ASSERT_TRUE(world.plant(node, family, from, to)) << from;
   }
-  void part(const char* node, const std::string& peer) {
-    plant(node, peer + " connection:Connected", peer + " connection:Connecting");
+  void tell(const char* node, const std::string& section, const char* family = "drbd") {
+    plant(node, "== end", "== " + section + "\n== end", family);
   }
-  void log(const char* node, const std::string& lines) {
-    plant(node, "== end", "== log\n" + lines + "\n== end");
+  void part(const char* node, const std::string& peer, const std::string& state = "Connecting") {
+    plant(node, peer + " connection:Connected", peer + " connection:" + state);
   }
-  Situation now(const Argv& off = {}) const {
+  void cut_off_prod(const std::string& state = "Connecting") {
+    for (const char* other : {"mirror", "load"}) {
+      part(other, "prod", state);
+      part("prod", other, state);
+    }
+  }
+  void promote_mirror() {
+    plant("mirror", "r0 role:Secondary", "r0 role:Primary");
+    plant("mirror", "== mounts\n", "== mounts\n/dev/drbd0 /srv/cloud ext4 rw 0 0\n", "host");
+  }
+
+  LintFacts facts(const Argv& off = {}) const {
     LintFacts facts = world.facts();
     facts.switched_off = off;
     facts.cluster = with_primary(facts.cluster, facts.primary());
-    return situation_of(facts);
+    return facts;
   }
+  Situation now(const Argv& off = {}) const { return situation_of(facts(off)); }
   Situation without_prod(const Argv& off = {"prod"}) {
+    cut_off_prod();
     world.lose("prod", {Errc::unreachable, "no route", {}});
     return now(off);
   }
-  static void expect(const Situation& seen, const char* verdict, const char* first_reason) {
-    EXPECT_EQ(seen.promotion_name(), verdict);
-    EXPECT_THAT(seen.reasons.at(0).english(), HasSubstr(first_reason));
-    EXPECT_TRUE(seen.promotion != Situation::Promotion::unsafe || seen.procedures.empty());
+
+  static std::string verdict(const Situation& seen) {
+    return fmt::format("{} {}", name_of(seen.advice.which), name_of(seen.advice.promotion));
+  }
+  static Argv typed(const Procedure& procedure) {
+    Argv lines;
+    for (const OperatorStep& step : procedure.steps)
+      lines.push_back(step.on + ": " + as_typed(step.run));
+    return lines;
   }
 
   LintWorld world{"home"};
 };
 
-TEST_F(RealOutage, IsSafeWithThePowerOffAndAQuorum) {
+TEST_F(RealOutage, SafeNamesItsConditionWithTheTimeOfTheLatestLoss) {
+  tell("mirror",
+       "log\n7205.1 mirror kernel: drbd r0/0 drbd0 prod: pdsk( UpToDate -> DUnknown )\n"
+       "60.1 mirror kernel: drbd r0/0 drbd0 prod: pdsk( UpToDate -> DUnknown )");
   const Situation seen = without_prod();
-  expect(seen, "safe", "prod cannot write");
-  EXPECT_EQ(seen.users_served, false);
-  EXPECT_EQ(seen.procedures.at(0).steps.at(0).on, "mirror");
+  EXPECT_EQ(verdict(seen), "failover safe");
+  EXPECT_THAT(seen.procedures.at(0).note.english(),
+              AllOf(HasSubstr("1970-01-01 02:00:05"), HasSubstr("quorum off")));
+  EXPECT_THAT(typed(seen.procedures.at(0)),
+              ElementsAre("mirror: drbdadm primary r0", "mirror: systemctl start srv-cloud.mount",
+                          "mirror: systemctl start cloud.service",
+                          "load: /usr/local/sbin/point-ingress mirror"));
 }
 
-TEST_F(RealOutage, ASilentPrimaryMayStillWrite) {
-  expect(without_prod({}), "only-if", "Switch it off first");
-  plant("load", "prod connection:Connecting", "prod connection:Connected");
-  expect(without_prod({}), "unsafe", "prod is still Primary");
-}
-
-TEST_F(RealOutage, APrimaryThatAnswersKeepsItsRole) {
-  part("prod", "mirror");
-  expect(now(), "unsafe", "prod is still Primary");
-}
-
-TEST_F(RealOutage, EachSignOfAStaleCopyComesFirst) {
+TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
   const LintWorld before = world;
-  for (const auto& [from, to, verdict, reason] : std::vector<std::array<const char*, 4>>{
-           {" disk:UpToDate", " disk:Outdated", "unsafe", "is behind"},
-           {" disk:UpToDate", " disk:Inconsistent", "unsafe", "is behind"},
-           {" disk:UpToDate", " disk:Consistent", "only-if", "no data from prod"},
-           {"quorum:yes", "quorum:no", "unsafe", "no quorum"},
-           {":Connecting", ":StandAlone", "unsafe", "far behind"},
-           {"\tmajority", "\toff", "only-if", "no data from prod"},
-           {"protocol        \tC", "protocol A", "only-if", "no data from prod"},
-           {"exists -", "", "unsafe", "is unknown"}}) {
+  for (const auto& [node, from, to, expected] : std::vector<std::array<const char*, 4>>{
+           {"mirror", " disk:UpToDate", " disk:Outdated", "forced-promotion unsafe"},
+           {"mirror", " disk:UpToDate", " disk:Inconsistent", "forced-promotion unsafe"},
+           {"mirror", " disk:UpToDate", " disk:Consistent", "forced-promotion unsafe"},
+           {"mirror", "quorum:yes", "quorum:no", "forced-promotion unsafe"},
+           {"mirror", "\tmajority", "\toff", "failover only-if"},
+           {"load", "\tmajority", "\toff", "failover only-if"},
+           {"mirror", "protocol        \tC", "protocol A", "failover only-if"},
+           {"mirror", "exists -", "", "no-copy unsafe"}}) {
     world = before;
-    plant("mirror", from, to);
-    expect(without_prod(), verdict, reason);
+    plant(node, from, to);
+    EXPECT_EQ(verdict(without_prod()), expected) << to;
+  }
+  world = before;
+  EXPECT_EQ(verdict(without_prod({})), "failover only-if");
+}
+
+TEST_F(RealOutage, ASilentPrimaryThatServesUsersIsLeftAlone) {
+  world.service().page = 200;
+  part("mirror", "prod");
+  world.lose("prod", {Errc::unreachable, "no route", {}});
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "degraded not-needed");
+  EXPECT_THAT(typed(seen.procedures.at(0)), IsEmpty());
+}
+
+TEST_F(RealOutage, AQuorumFailoverIsNoSplitBrainAndEveryMemberIsConnectedAgain) {
+  world.service().page = 200;
+  cut_off_prod("StandAlone");
+  plant("prod", "suspended:no", "suspended:quorum");
+  plant("prod", "quorum:yes", "quorum:no");
+  promote_mirror();
+  tell("prod", std::string("generations\n") + kCommon);
+  tell("mirror", std::string("generations\n") + kLater);
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "degraded not-needed");
+  const Argv lines = typed(seen.procedures.at(0));
+  EXPECT_EQ(lines.front(), "prod: drbdadm secondary --force r0");
+  EXPECT_THAT(lines, AllOf(Contains("load: drbdadm connect r0:prod"),
+                           Contains("mirror: drbdadm connect r0:prod"),
+                           Not(Contains(HasSubstr("discard")))));
+}
+
+TEST_F(RealOutage, ASplitBrainKeepsTheSideThatServesAndDiscardsLast) {
+  world.service().page = 200;
+  cut_off_prod("StandAlone");
+  promote_mirror();
+  tell("prod", "stopped-service\ncloud.service", "host");
+  tell("prod", std::string("generations\n") + kOther);
+  tell("mirror", std::string("generations\n") + kLater);
+  const LintWorld without_writes = world;
+  for (const char* node : {"prod", "prod", "mirror", "mirror"})
+    plant(node, "out-of-sync:0", "out-of-sync:8");
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "split-brain split-brain");
+  EXPECT_THAT(typed(seen.procedures.at(0)), Contains("prod: mount -o remount,ro /srv/cloud"));
+  EXPECT_THAT(typed(seen.procedures.at(1)),
+              Contains("prod: drbdadm connect --discard-my-data r0:mirror"));
+  world = without_writes;
+  EXPECT_EQ(verdict(now()), "degraded not-needed");
+}
+
+TEST_F(RealOutage, TheFirstBrokenHopGetsTheSmallestFix) {
+  const LintWorld before = world;
+  for (const auto& [from, to, expected, command] : std::vector<std::array<const char*, 4>>{
+           {"== end", "== stopped-service\ncloud.service\n== end", "service-stopped",
+            "systemctl start cloud.service"},
+           {"/srv/cloud ext4 rw", "/srv/cloud ext4 ro", "read-only",
+            "mount -o remount,rw /srv/cloud"},
+           {"/srv/cloud ext4 rw", "/srv/cloud ext4 rw,emergency_ro", "read-only", "fsck -p"},
+           {"/srv/cloud ext4 rw", "/srv/other ext4 rw", "not-mounted",
+            "systemctl start cloud.service"},
+           {"== end", "== end", "unexplained", "point-ingress prod"}}) {
+    world = before;
+    plant("prod", from, to, "host");
+    const Situation seen = now();
+    EXPECT_EQ(verdict(seen), std::string(expected) + " not-needed");
+    EXPECT_THAT(typed(seen.procedures.at(0)),
+                AllOf(Contains(HasSubstr(command)), Not(Contains(HasSubstr("drbdadm")))));
   }
 }
 
-TEST_F(RealOutage, AMemberThatSawThePrimaryLongerCastsDoubt) {
-  log("mirror", "1000.5 mirror kernel: drbd r0 prod: peer( Primary -> Unknown )");
-  log("load", "1900.5 load kernel: drbd r0 prod: peer( Primary -> Unknown )");
-  expect(without_prod(), "unsafe", "another member still saw prod");
+TEST_F(RealOutage, AnAbortedJournalCountsUntilTheNextMount) {
+  world.service().page = 200;
+  tell("prod", "log\n60.1 prod kernel: Aborting journal on device drbd0-8.");
+  EXPECT_EQ(now().advice.users_served, false);
+  plant("prod", "== log\n", "== log\n90.1 prod kernel: EXT4-fs (drbd0): mounted filesystem\n");
+  EXPECT_EQ(now().advice.users_served, true);
+}
+
+TEST_F(RealOutage, TheForecastKnowsWhichNodeHasTheOnlyCopy) {
+  const auto loss_of_mirror = [this] { return lint(facts(), {}).losses.at(1); };
+  EXPECT_THAT(loss_of_mirror().hops, IsEmpty());
+  plant("prod", " disk:UpToDate", " disk:Diskless");
+  EXPECT_FALSE(loss_of_mirror().has_second_copy);
+  EXPECT_EQ(loss_of_mirror().hops.at(0).until, HopLoss::Until::node_back);
 }
 
 TEST_F(RealOutage, AMoveHasTheTimeOfTheLastPromotion) {
-  plant("mirror", "r0 role:Secondary", "r0 role:Primary");
-  log("mirror",
-      "7200.1 drbd r0: role( Secondary -> Primary )\n60.1 drbd r0: role( Secondary -> Primary )");
-  const Situation seen = without_prod();
-  expect(seen, "not-needed", "mirror is Primary");
-  EXPECT_THAT(seen.move().english(), HasSubstr("1970-01-01 02:00"));
-}
-
-TEST_F(RealOutage, ASplitBrainOffersBothSidesUntilItIsMended) {
-  part("prod", "mirror");
-  log("mirror", "60.1 drbd r0/0 drbd0: Split-Brain detected but unresolved");
-  expect(now(), "split-brain", "only you can choose");
-  EXPECT_EQ(now().procedures.size(), 2U);
-  plant("mirror", "== log\n", "== log\n90.1 drbd r0/0 drbd0 prod: pdsk( DUnknown -> UpToDate )\n");
-  EXPECT_EQ(now().promotion_name(), "unsafe");
+  promote_mirror();
+  tell("mirror",
+       "log\n7200.1 drbd r0: role( Secondary -> Primary )\n60.1 drbd r0: role( Secondary -> "
+       "Primary )");
+  EXPECT_THAT(without_prod().move().english(), HasSubstr("1970-01-01 02:00"));
 }
 
 TEST(RestartFindings, ForbidOnlyTheRestartsThatWouldGoWrong) {

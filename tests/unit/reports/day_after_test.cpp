@@ -69,14 +69,24 @@ TEST(DayAfter, ThePageTakesNoProofFromTheOtherDirection) {
               ContainsRegex("service to prod.*No run has proven.*move back.*22.0 s"));
 }
 
-TEST(DayAfter, PrintedCommandsHideWhatLooksLikeASecret) {
+TEST(DayAfter, OnlyPagesHideWhatLooksLikeASecretAndTheySaySo) {
+  const auto page_with = [](const Argv& run, Format format) {
+    LintReport check;
+    check.situation.procedures = {{"To move", {{{}, "prod", run}}}};
+    return render(check, {.format = format});
+  };
   for (const Argv& run :
        {Argv{"curl", "-H", "Authorization: Bearer hush"}, Argv{"curl", "-u", "me:hush"},
         Argv{"curl", "https://me:hush@dns.example/?token=hush&a=b"},
-        Argv{"env", "PGPASSWORD=hush", "psql"}, Argv{"tool", "--password", "hush"}})
-    EXPECT_THAT(printable_command({{}, {}, run}), Not(HasSubstr("hush")));
-  EXPECT_EQ(printable_command({{}, {}, {"kubectl", "scale", "--replicas=0"}}),
-            "kubectl scale --replicas=0");
+        Argv{"env", "PGPASSWORD=hush", "psql"}, Argv{"tool", "--password", "hush"}}) {
+    EXPECT_THAT(page_with(run, Format::markdown),
+                testing::AllOf(Not(HasSubstr("hush")), HasSubstr("Put your secret")));
+    EXPECT_THAT(page_with(run, Format::console),
+                testing::AllOf(HasSubstr("hush"), Not(HasSubstr("***"))));
+  }
+  for (const Argv& run : {Argv{"kubectl", "scale", "--replicas=0"},
+                          Argv{"sh", "-c", "curl -H \"Authorization: Bearer $(cat key)\""}})
+    EXPECT_THAT(page_with(run, Format::markdown), Not(HasSubstr("***")));
 }
 
 }  // namespace

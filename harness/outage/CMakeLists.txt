@@ -1,0 +1,2 @@
+ernstfall_module(outage ernstfall_lang ernstfall_cluster ernstfall_drbd ernstfall_kubernetes
+                 ernstfall_scenario)
