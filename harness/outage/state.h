@@ -85,14 +85,14 @@ struct StrandedPods {
 
 struct State {
   std::vector<Member> members;
-  std::string preferred;                // the cluster file's Primary
-  std::optional<bool> service_answers;  // to a read
+  std::string preferred;                  // the cluster file's Primary
+  std::optional<bool> service_answers{};  // to a read
   bool service_is_off_volume = false;
-  std::string entry;  // the node where users arrive, if it is one without a copy
+  std::string entry{};  // the node where users arrive, if it is one without a copy
   Presence entry_presence = Presence::unread;
-  std::string users_sent_to;  // the only copy that the entry point's configuration names
-  Argv others_away;           // nodes that are neither members nor the entry point
-  std::vector<StrandedPods> stranded;
+  std::string users_sent_to{};  // the only copy that the entry point's configuration names
+  Argv others_away{};           // nodes that are neither members nor the entry point
+  std::vector<StrandedPods> stranded{};
 
   const Member* find(const std::string& node) const;
   // A connection that another member has to it, or nullptr.

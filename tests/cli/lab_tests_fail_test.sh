@@ -23,6 +23,7 @@ for script in "$top"/tests/e2e/*_test.sh; do
     rehearsal_*) set -- healthy ;;
     trial_*) set -- units loses_files ;;
     containers_*) set -- with_compose ;;
+    advice_*) set -- "seeds 1 1" ;;
     k3d_*) set -- the_lab ;;
     *) set -- ;;
   esac

@@ -32,7 +32,7 @@ class RealOutage : public testing::Test {
     cluster.nodes[0].roles = {"drbd-primary"};
     cluster.nodes[1].roles = {"drbd-secondary"};
     cluster.nodes[2].roles = {"ingress", "control"};
-    cluster.service = ServiceConfig{{"https://cloud.example/"}};
+    cluster.service.emplace().url = "https://cloud.example/";
     cluster.service->units = {"cloud.service"};
     cluster.runbook = usual_runbook();
     world.service().page = 503;

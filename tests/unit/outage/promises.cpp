@@ -9,10 +9,8 @@ namespace ernstfall::outage {
 namespace promises {
 namespace {
 
-
 const Link* link_between(const Member& from, const std::string& to) {
-  return from.presence == Presence::drbd_up ? find_by(from.links, &Link::peer, to)
-                                            : nullptr;
+  return from.presence == Presence::drbd_up ? find_by(from.links, &Link::peer, to) : nullptr;
 }
 bool sees(const Member& from, const std::string& to) {
   const Link* const link = link_between(from, to);
