@@ -53,6 +53,7 @@ assess() { # LABEL [SCENARIO...]
   done
   leave_search_out || return
   start_curl
+  ! lacks_processors || favour_the_server_while "$work/client-runs" &
   ernstfall assess --cluster "$cluster" --scenarios "$work/$1" --output "$folder" \
     --runs "$folder-memory" --yes >>"$folder.log" 2>&1
   rm "$work/client-runs"

@@ -32,3 +32,16 @@ favour() { # NODE...
       echo $niceness 2>/dev/null >"/proc/$pid/autogroup"
     done
 }
+# prod and mirror share a CPU, so the one that boots would otherwise starve the one that serves.
+favour_the_server_while() { # FILE-THAT-EXISTS
+  local node server
+  while [ -e "$1" ]; do
+    for node in prod mirror; do
+      [ "$node" != "${server:-}" ] && look_max=4 on_node $node 'mountpoint -q /srv/cloud' || continue
+      server=$node
+      break
+    done
+    favour "${server:-}"
+    sleep 10
+  done
+}
