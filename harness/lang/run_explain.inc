@@ -5,6 +5,7 @@ MESSAGE(wait_promotion, "waiting for promotion", "das Warten auf die Hochstufung
 MESSAGE(wait_service, "waiting for the service to answer", "das Warten auf die Antwort des Dienstes")
 MESSAGE(wait_drbd, "waiting for DRBD to notice", "die Erkennung durch DRBD")
 MESSAGE(wait_kubernetes, "waiting for Kubernetes to notice", "die Erkennung durch Kubernetes")
+MESSAGE(wait_pod_deleted, "until the old pod was deleted", "die Zeit bis zum Löschen des alten Pods")
 MESSAGE(wait_eviction, "waiting for the eviction", "das Warten auf das Räumen der Pods")
 MESSAGE(wait_mount, "mounting", "das Einhängen")
 MESSAGE(wait_start, "starting the service", "den Start des Dienstes")

@@ -58,6 +58,7 @@ MESSAGE(gap_no_journal, "no node's journal was recorded", "von keinem Knoten war
 MESSAGE(gap_journal_silent, "not found in any journal", "in keinem Journal gefunden")
 MESSAGE(gap_journal_mount, "no journal shows that the replica was mounted", "kein Journal zeigt, dass die Replik eingehängt wurde")
 MESSAGE(gap_journal_start, "no journal shows that a unit or pod was started", "kein Journal zeigt, dass eine Unit oder ein Pod gestartet wurde")
+MESSAGE(gap_no_pod_start, "no pod of the service was seen to start", "kein Start eines Pods des Dienstes wurde gesehen")
 
 MESSAGE(pred_pod_forced, "the pod was deleted by force first", "der Pod wurde vorher zwangsweise gelöscht")
 MESSAGE(gov_pod_forced, "whatever deleted the pod by force", "was den Pod zwangsweise gelöscht hat")

@@ -118,7 +118,10 @@ std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
   // Without answers there is no latency to show, only the outage.
   const bool is_answered = std::ranges::any_of(
       report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
-  if (!is_answered && !report.latency_allowed_ms) return named;
+  // A request that waited for the undo was not served during the fault either.
+  const bool was_down = report.rto.needed_the_test() && report.rto.kind == OutageKind::down &&
+                        report.rto.affected == Affected::users;
+  if ((!is_answered || was_down) && !report.latency_allowed_ms) return named;
   for (const ProbeLatency& latency : report.latencies)
     if (named.empty() || (times_as_long(latency) > kAsLong * times_as_long(*named.front()) &&
                           longer_by_ms(latency) > longer_by_ms(*named.front())))

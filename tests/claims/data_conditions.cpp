@@ -37,6 +37,24 @@ bool copy_was_lost(C claim) {
   });
 }
 
+bool node_said(C claim, const std::string& node, std::string_view kind, std::string_view part) {
+  return std::ranges::any_of(claim.seen.events(kind, part), [&](const Event* event) {
+    return claim.seen.history.sources.at(event->source).node == node;
+  });
+}
+
+void add_storage(Conditions& table) {
+  table.add({"why_no_quorum"}, [](C c) {
+    return node_said(c, c.words(0), "drbd.", "quorum:no") &&
+           node_said(c, c.words(0), "drbd.", "role:Primary");
+  });
+  table.add({"why_refuses"}, [](C c) { return c.seen.has("", "refused-writes"); });
+  table.add({"why_refuses_journal"}, [](C c) {
+    return c.seen.has("", "refused-writes") &&
+           node_said(c, c.words(0), "journal.", "Aborting journal");
+  });
+}
+
 void add_writes(Conditions& table) {
   table.add({"run_lost"}, [](C c) {
     const Writes& writes = c.seen.writes;
@@ -121,7 +139,7 @@ void add_redundancy(Conditions& table) {
 }  // namespace
 
 void add_data_conditions(Conditions& table) {
-  for (const auto add : {add_writes, add_blocks, add_redundancy}) add(table);
+  for (const auto add : {add_storage, add_writes, add_blocks, add_redundancy}) add(table);
 }
 
 }  // namespace ernstfall::claims

@@ -1,6 +1,7 @@
 // phase_conditions: what makes the sentences true that say where an outage's time went, and why.
 #include <algorithm>
 
+#include "harness/core/json.h"
 #include "tests/claims/claim.h"
 
 namespace ernstfall::claims {
@@ -15,6 +16,17 @@ bool has_during(C claim, O outage, std::string_view kind, std::string_view part 
 
 auto needs_event(std::string_view kind, std::string_view part = "") {
   return [kind, part](C c, O o) { return has_during(c, o, kind, part); };
+}
+
+// The API names the service's pods, and the nodes say whose containers run.
+bool service_pod_started(C claim, O outage) {
+  return std::ranges::any_of(
+      claim.seen.events("containers.change", "running"), [&](const Event* run) {
+        const Json fields = Json::parse(run->text);
+        return run->at >= outage.began_after && run->at <= outage.ended_by + kReportDelay &&
+               claim.seen.has("k8s.pod",
+                              R"("service":true,"uid":")" + fields.value("pod_uid", "none"));
+      });
 }
 
 double sum_of_times_ms(const Text& text, bool with_upper_bounds) {
@@ -57,8 +69,18 @@ void add_waits(Conditions& table) {
   table.add({"wait_drbd"}, needs_event("drbd.line", "connection:"));
   table.add({"wait_promotion"}, needs_event("drbd.", "role:Primary"));
   table.add({"wait_eviction", "wait_scheduler", "wait_hop"}, needs_event("k8s.pod"));
-  table.add({"wait_kubernetes", "wait_ready", "wait_label"}, needs_event("k8s.node"));
-  table.add({"wait_mount", "wait_start", "wait_hang"}, [](C c, O o) {
+  table.add({"wait_pod_deleted"}, needs_event("k8s.pod"));
+  table.add({"wait_ready", "wait_label"}, needs_event("k8s.node"));
+  // Users wait for Kubernetes' verdict on a node only if it then replaces a pod.
+  table.add({"wait_kubernetes"}, [](C c, O o) {
+    return has_during(c, o, "k8s.node") && has_during(c, o, "k8s.pod", R"("Pending")");
+  });
+  table.add({"wait_start"}, [](C c, O o) {
+    const bool has_pods = c.seen.has("containers.open");
+    return has_pods ? service_pod_started(c, o)
+                    : has_during(c, o, "journal.") || has_during(c, o, "operator.");
+  });
+  table.add({"wait_mount", "wait_hang"}, [](C c, O o) {
     return has_during(c, o, "journal.") || has_during(c, o, "k8s.pod") ||
            has_during(c, o, "operator.") || has_during(c, o, "containers.");
   });

@@ -162,18 +162,15 @@ FoundStep started_on_node(const StepSearch& search) {
   const std::vector<std::string> named = named_units(input.scenario, input.cluster);
   const auto starts = [&](const JournalLine& line) {
     if (line.id != kUnitStarted || !may_serve(line.unit)) return false;
-    if (!named.empty()) return contains(named, line.unit);
-    // A pod waits for units only on a node that was away; elsewhere they are other people's jobs.
-    return !input.cluster.serves_from_pods() ||
-           std::ranges::any_of(input.facts.faults, [&line](const FaultFacts& fault) {
-             return fault.node == line.node && fault.node_fate != NodeFate::stays &&
-                    !fault.traits.has(FaultTrait::node_isolated);
-           });
+    return named.empty() || contains(named, line.unit);
   };
   constexpr std::string_view kPod = "Observed pod startup";
   const auto pods = [&](const JournalLine& line) { return has(line.message, kPod); };
   const auto until = search.answered_at();
   if (auto found = pod_runs(search, after, until)) return {found, {}};
+  // A node that boots starts many units and pods, and none of them is the service.
+  if (input.cluster.serves_from_pods() && named.empty())
+    return {std::nullopt, Msg::gap_no_pod_start};
   if (auto found = find_line(input, after, until, step::kStarted, true, starts)) return {found, {}};
   if (auto found = find_line(input, after, until, step::kStarted, true, pods)) return {found, {}};
   const auto by_hand = [](const Argv& run) {

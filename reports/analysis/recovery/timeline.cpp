@@ -77,7 +77,10 @@ bool is_beside(const std::vector<PhaseSpan>& phases, const PhaseSpan& phase) {
     return comes_later(step::kOperatorBegins) && comes_later(step::kPromoted);
   if (phase.until != &step::kKubernetes && phase.until != &step::kEvicted) return false;
   const auto is_forced = [](const PhaseSpan& one) { return one.proof.id == Msg::proof_pod_forced; };
-  if (phase.until == &step::kKubernetes && std::ranges::any_of(phases, is_forced)) return true;
+  const bool is_pod_replaced = comes_later(step::kEvicted) || comes_later(step::kScheduled);
+  if (phase.until == &step::kKubernetes &&
+      (!is_pod_replaced || std::ranges::any_of(phases, is_forced)))
+    return true;
   return comes_later(step::kPromoted) || comes_later(step::kMounted) ||
          !comes_later(step::kStarted);
 }

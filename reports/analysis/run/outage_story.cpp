@@ -23,6 +23,7 @@ Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
   // The proof names the node, which need not be the fault's target.
   if (until == &step::kRedundant) return {Msg::wait_ready, phase.proof.values};
   if (until == &step::kHopBack) return {Msg::wait_hop, phase.proof.values};
+  if (phase.governed_by.id == Msg::gov_pod_forced) return Msg::wait_pod_deleted;
   if (phase.governed_by.id == Msg::gov_slow) return Msg::wait_slow;
   if (phase.governed_by.id == Msg::gov_unexplained) return Msg::wait_unexplained;
   if (until == &step::kNodeReachable && !a_node_starts(report))

@@ -71,8 +71,8 @@ TEST(Claims, HoldForStoredRunsOfRealPrograms) {
     return;
   }
   const testing_support::TempFolder folder;
-  for (const char* archive :
-       {"four-faults/runs", "k3d/runs", "stock-k3s/drain-on-real-k3s", "stock-k3s/runs"}) {
+  for (const char* archive : {"four-faults/runs", "four-faults/booting-nodes", "k3d/runs",
+                              "stock-k3s/drain-on-real-k3s", "stock-k3s/runs"}) {
     ProcessSpec tar;
     tar.argv = {"tar", "-xJf", fmt::format("tests/golden/{}.tar.xz", archive), "-C", folder.path()};
     ASSERT_TRUE(run_process_ok(tar, Deadline::after(std::chrono::seconds(60)), {}));
@@ -87,7 +87,8 @@ TEST(Claims, EverySentenceOfAFirstScreenHasACondition) {
        {"reports/pages/run_headline.cpp", "reports/pages/outages.cpp",
         "reports/pages/run_cards.cpp", "reports/pages/aftermath.cpp",
         "reports/analysis/run/outage_story.cpp", "reports/analysis/run/explain.cpp",
-        "reports/analysis/path/cause.cpp", "probes/checks/survives.cpp"}) {
+        "reports/analysis/run/storage_trouble.cpp", "reports/analysis/path/cause.cpp",
+        "probes/checks/survives.cpp"}) {
     const std::string code = read_file(file).value();
     for (std::sregex_iterator it(code.begin(), code.end(), sentence), end; it != end; ++it) {
       const std::string name = it->str(1) + it->str(2);
