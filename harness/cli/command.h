@@ -62,5 +62,6 @@ void add_keeper(CLI::App& app, Context& context);  // keeper_command.cpp: the lo
 
 void add_command_help(CLI::App& app, Context& context);  // after all commands
 void add_help_examples(CLI::App& app);
+void use_plain_help(CLI::App& app);
 
 }  // namespace ernstfall::cli

@@ -41,8 +41,9 @@ constexpr std::array<CommandHelp, 24> kCommandHelp{{
      Dirt::possible},
     {"try-upgrade", kAsk, "0 go ahead, 1 stop or users noticed, 2 unknown", Dirt::possible},
     {"plan", kAsk,
-     "0 the twin is ha (with --only: no step does harm), 1 it is not, or a step does harm,\n"
-     "2 unknown, or a step failed"},
+     "0 the staging copy is ha (with --only: no change does harm), 1 it is not, or a change does "
+     "harm,\n"
+     "2 unknown, or a change failed"},
     {"run", kBreak, kVerdict, Dirt::possible},
     {"assess", kBreak, "0 ha, data-ha or backup-like, 1 unsafe, 2 unknown", Dirt::possible},
     {"night", kBreak, kVerdict, Dirt::possible},
@@ -72,6 +73,7 @@ void add_command_help(CLI::App& app, Context& /*context*/) {
                       : "") +
                  ".\nErrors: 64 wrong arguments or file, 69 unreachable or unfit, 70 internal.");
   add_help_examples(app);
+  use_plain_help(app);
 }
 
 }  // namespace ernstfall::cli

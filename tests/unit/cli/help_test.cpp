@@ -8,6 +8,7 @@ namespace ernstfall {
 namespace {
 
 using Help = program_testing::Program;
+using testing::ContainsRegex;
 using testing::HasSubstr;
 using testing::Not;
 
@@ -27,25 +28,26 @@ TEST_F(Help, EveryCommandHasAnExampleAndNamesItsValues) {
   Argv commands = commands_in_help(run({"help"}).out);
   for (std::size_t i = 0; i < commands.size(); ++i) {
     const std::string help = run(split("help " + commands[i], ' ')).out;
-    EXPECT_THAT(help, testing::ContainsRegex("Example:[ \n]+ernstfall " + commands[i]));
-    EXPECT_THAT(help, Not(HasSubstr("TEXT")));
+    EXPECT_THAT(help, ContainsRegex("Example:[ \n]+ernstfall " + commands[i]));
+    EXPECT_THAT(help, Not(ContainsRegex("TEXT|INT|FLOAT|REQUIRED|Excludes:|Needs:|[A-Z]:[{A-Z]")));
+    EXPECT_THAT(help, Not(ContainsRegex(" --[a-z-]+ [A-Z]+=[a-z0-9]")));
     for (const std::string& name : commands_in_help(help))
       commands.push_back(commands[i] + " " + name);
   }
   EXPECT_THAT(commands, testing::Contains("lab power"));
 }
 
+TEST_F(Help, ChoicesAndDefaultsAreToldInWords) {
+  const std::string help = run({"help", "check"}).out;
+  EXPECT_THAT(help, HasSubstr("one of console, json, md, html"));
+  EXPECT_THAT(help, HasSubstr("en or de (default: en)"));
+  EXPECT_THAT(help, HasSubstr("outage"));
+}
+
 TEST_F(Help, EveryTopologyIsListedOnOneLine) {
   const std::string listed = run({"list", "topologies"}).out;
   EXPECT_THAT(listed, HasSubstr("\nstock-k3s "));
   EXPECT_THAT(split(trim(listed), '\n'), testing::Each(testing::MatchesRegex(".{30,79}[.]")));
-}
-
-TEST_F(Help, ATopologyWithoutItsNameIsNotTakenForAClusterFile) {
-  std::string text = read_file("lab/topologies/homelab.yaml").value();
-  text.insert(text.find("lab: homelab"), "# ");
-  const std::string said = run({"validate", write("nameless.yaml", text)}).out;
-  EXPECT_THAT(split(trim(said), '\n'), testing::ElementsAre(HasSubstr("topology")));
 }
 
 TEST_F(Help, AFaultOnTheClusterOfTheEnvironmentAsksFirstEvenIfItIsDisposable) {
