@@ -304,7 +304,7 @@ class TopologyKeys {
     if (!floating) node_name(keys, "ingress", lab.ingress, lab, ingress);
     About address{
         "instead of `ingress`: a floating IPv4 address in `network`. Plain HTTP on port 9200, "
-        "because TLS would overload an emulated processor"};
+        "because TLS would overload an emulated CPU"};
     About manager{
         "a systemd service from the overlay, such as `cluster.service`, that moves the address. "
         "With `k3s` it runs on every DRBD member and moves the volume",

@@ -1,5 +1,5 @@
-// validate_command: `ernstfall validate FILE...` says what is wrong in cluster, scenario and
-// topology files, and `ernstfall schema KIND` prints which keys they have. Neither reaches or
+// validate_command: `ernstfall validate FILE...` says what is wrong in cluster, scenario, topology
+// and remedy files, and `ernstfall schema KIND` prints which keys they have. Neither reaches or
 // changes anything.
 
 #include "harness/cli/options.h"
@@ -29,13 +29,13 @@ std::string schema_text(const SchemaOptions& options) {
 void add_validate(CLI::App& app, Context& context) {
   const auto [command, options] =
       add_command<ValidateRequest>(app, context, "validate", validate_files,
-                                   "check cluster, scenario and topology files (offline)");
+                                   "check cluster, scenario, topology and remedy files (offline)");
   command->add_option("files", options->files, "files")->required();
   auto* cluster = command->add_option("--cluster", options->cluster.file,
                                       "cluster file that the scenarios must fit");
   command->add_option("--lab", options->cluster.lab, "or a lab, by name")->excludes(cluster);
   command->add_option("--as", options->as, "kind of file (default: detected from its keys)")
-      ->check(CLI::IsMember({"cluster", "scenario", "topology"}));
+      ->check(CLI::IsMember({"cluster", "scenario", "topology", "remedy"}));
   add_json_option(*command, options->json);
 
   auto schema = std::make_shared<SchemaOptions>();

@@ -84,12 +84,12 @@ void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
              "Debian packages, installed first");
   keys.distinct_words("opens", part.opens, yaml::like("^[1-9][0-9]{0,4}$", " is no port"),
                       "TCP ports of its nodes that may begin to answer from outside; any other "
-                      "rolls the step back");
+                      "rolls the change back");
   keys.texts("twin_copies", part.twin_copies, one_of(variable_names(), "variable"), node,
              "for a file that the owner has to bring: the variable with its path -> the node from "
-             "which a twin takes it");
+             "which a staging copy applies it");
   keys.texts("keys", part.keys, yaml::plain_name(), node,
-             "a file in `$keys` -> the node whose script makes it, earlier in the step; it is "
+             "a file in `$keys` -> the node whose script makes it, earlier in the change; it is "
              "copied here before `apply`");
   keys.texts("when", part.when, one_of(variable_names(), "variable"), yaml::any_text(),
              "variable -> value; unless all hold, the part is left out and its variables are not "
@@ -138,7 +138,7 @@ void remedy_keys(Keys& keys, Remedy& remedy, const fs::path& folder,
   keys.mapping("before", remedy.before, phrase_keys, "what the owner has to see to first");
   keys.mapping("to_fit", remedy.to_fit, phrase_keys,
                "what it takes, for a cluster that it does not fit");
-  keys.mapping("unproven", remedy.unproven, phrase_keys, "what a twin cannot show");
+  keys.mapping("unproven", remedy.unproven, phrase_keys, "what a staging copy cannot show");
   keys.distinct_words("needs", remedy.needs,
                       keys.reading() ? one_of(names, "remedy") : yaml::plain_name(),
                       "remedies that must be in place; they have a lower `order`");
@@ -178,8 +178,45 @@ Status add_folders(const fs::path& root, std::map<std::string, fs::path>& folder
   return fail_at(Errc::usage, root.string(), "expected folders with a remedy.yaml each");
 }
 
+std::vector<std::string> names_of(const std::map<std::string, fs::path>& folders) {
+  std::vector<std::string> names;
+  names.reserve(folders.size());
+  for (const auto& [name, folder] : folders) names.push_back(name);
+  return names;
+}
+
+// `names`: the remedies that it may need.
+Status read_remedy(const fs::path& file, const std::vector<std::string>& names, Remedy& remedy) {
+  ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
+  return yaml::read_keys(text, file, "the remedy",
+                         [&](Keys& keys) { remedy_keys(keys, remedy, file.parent_path(), names); });
+}
+
+Status check_order(const fs::path& file, const Remedy& remedy, const Remedy& needed) {
+  if (needed.order < remedy.order) return {};
+  return fail_at(Errc::usage, file.string(),
+                 "it needs {}, so expected a higher order than that has", needed.name);
+}
+
 }  // namespace
 }  // namespace remedy_file
+
+Status check_remedy(const std::filesystem::path& file) {
+  using namespace remedy_file;
+  std::map<std::string, fs::path> folders;
+  ERNSTFALL_CHECK(add_folders(data_folder() / "remedies", folders));
+  // It may need its neighbours, if it has any.
+  (void)add_folders(fs::absolute(file).lexically_normal().parent_path().parent_path(), folders);
+  Remedy remedy;
+  ERNSTFALL_CHECK(read_remedy(file, names_of(folders), remedy));
+  for (const std::string& need : remedy.needs) {
+    Remedy needed;
+    needed.name = need;
+    ERNSTFALL_CHECK(read_remedy(folders[need] / "remedy.yaml", names_of(folders), needed));
+    ERNSTFALL_CHECK(check_order(file, remedy, needed));
+  }
+  return {};
+}
 
 std::string RemedyPart::version() const {
   return sha256_hex(text).substr(0, 12);
@@ -191,8 +228,7 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
   std::map<std::string, fs::path> folders;
   ERNSTFALL_CHECK(add_folders(shipped, folders));
   if (!own.empty()) ERNSTFALL_CHECK(add_folders(own, folders));
-  std::vector<std::string> names;
-  for (const auto& [name, folder] : folders) names.push_back(name);
+  const std::vector<std::string> names = names_of(folders);
   Remedies remedies;
   ERNSTFALL_TRY(remedies.common, with_its_files(shipped / "common.sh"));
   ERNSTFALL_TRY(remedies.pause_service, with_its_files(shipped / "pause-service.sh"));
@@ -201,18 +237,13 @@ Result<Remedies> load_remedies(const std::filesystem::path& own) {
     remedy.name = name;
     remedy.folder = folders[name];
     remedy.is_shipped = remedy.folder == shipped / name;
-    const fs::path file = folders[name] / "remedy.yaml";
-    ERNSTFALL_TRY(const std::string text, yaml::read_config(file));
-    ERNSTFALL_CHECK(yaml::read_keys(text, file, "the remedy", [&](Keys& keys) {
-      remedy_keys(keys, remedy, file.parent_path(), names);
-    }));
+    ERNSTFALL_CHECK(read_remedy(remedy.folder / "remedy.yaml", names, remedy));
   }
   std::ranges::stable_sort(remedies.all, {}, &Remedy::order);
   for (const Remedy& remedy : remedies.all)
     for (const std::string& need : remedy.needs)
-      if (find_by(remedies.all, &Remedy::name, need)->order >= remedy.order)
-        return fail_at(Errc::usage, (remedy.folder / "remedy.yaml").string(),
-                       "it needs {}, so expected a higher order than that has", need);
+      ERNSTFALL_CHECK(check_order(remedy.folder / "remedy.yaml", remedy,
+                                  *find_by(remedies.all, &Remedy::name, need)));
   return remedies;
 }
 

@@ -77,6 +77,8 @@ struct Remedies {
 // The shipped ones and, unless `own` is empty, those in that folder, which replace their namesakes.
 // Errc::usage, with file, line and column.
 Result<Remedies> load_remedies(const std::filesystem::path& own = {});
+// One remedy.yaml with its scripts, and with the same errors.
+Status check_remedy(const std::filesystem::path& file);
 FileFormat remedy_format();
 
 }  // namespace ernstfall

@@ -8,6 +8,7 @@
 #include "harness/inject/power.h"
 #include "harness/launch/scenario_check.h"
 #include "harness/lint/lint.h"
+#include "harness/remedy/remedy.h"
 #include "harness/run/recovery/runbook_steps.h"
 #include "harness/workflows/none_fits.h"
 #include "harness/workflows/output.h"
@@ -29,8 +30,8 @@ Result<std::string> kind_of(const std::string& file) {
   ERNSTFALL_TRY(const YAML::Node document, yaml::parse_document(text, file));
   if (std::string kind = yaml::kind_of(document); !kind.empty()) return kind;
   return fail_at(Errc::usage, file + ":1:1",
-                 "neither a cluster file (key \"cluster\"), a scenario (\"title\") nor a topology "
-                 "(\"lab\"); --as says which one it should be");
+                 "neither a cluster file (key \"cluster\"), a scenario (\"title\"), a topology "
+                 "(\"lab\") nor a remedy (\"what\"); --as says which one it should be");
 }
 
 Status examine_scenario(const std::string& file, const Cluster* cluster) {
@@ -80,6 +81,7 @@ FileFinding examine(const std::string& file, const std::string& as) {
       finding.status = tl::unexpected(kind.error());
   }
   if (finding.kind == "cluster") finding.status = examine_cluster(finding);
+  if (finding.kind == "remedy") finding.status = check_remedy(file);
   if (finding.kind == "topology")
     if (const auto topology = load_topology(file); !topology)
       finding.status = tl::unexpected(topology.error());
@@ -124,6 +126,11 @@ Result<ExitCode> validate_files(const ValidateRequest& options) {
   std::vector<FileFinding> findings;
   for (const std::string& file : options.files) {
     std::error_code ec;
+    if (const auto inside = std::filesystem::path(file) / "remedy.yaml";
+        std::filesystem::exists(inside, ec)) {
+      findings.push_back(examine(inside.string(), "remedy"));
+      continue;
+    }
     // The name of a scenario will do.
     const auto named =
         std::filesystem::exists(file, ec) ? file : find_scenario(file, options.cluster.file);

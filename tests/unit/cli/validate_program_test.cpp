@@ -109,6 +109,37 @@ TEST_F(Program, ValidateTellsFilesByTheirKeys) {
   EXPECT_THAT(created(), IsEmpty());
 }
 
+TEST_F(Program, ValidateKnowsEveryTopologyWithoutItsName) {
+  std::vector<std::string> texts{"nodes:\n  a: {address: 10.77.0.11, memory: 1GiB}\n"};
+  for (const auto& entry : fs::directory_iterator("lab/topologies")) {
+    if (entry.path().extension() != ".yaml") continue;
+    const std::string whole = read_file(entry.path()).value();
+    texts.push_back(replace_all(replace_all(whole, "\nlab:", "\n#"), "\nnetwork:", "\n#"));
+  }
+  for (const std::string& text : texts)
+    EXPECT_THAT(run({"validate", write("nameless.yaml", text)}).out,
+                AllOf(HasSubstr("the topology"), HasSubstr("\"lab\"")))
+        << text;
+}
+
+TEST_F(Program, ValidateReadsRemedies) {
+  for (const auto& entry : fs::directory_iterator("remedies")) {
+    if (!entry.is_directory()) continue;
+    const ProcessResult result = run({"validate", fs::absolute(entry.path()).string()});
+    EXPECT_THAT(result.out, HasSubstr("remedy.yaml: a valid remedy file")) << entry.path();
+  }
+  const std::string good = "what: {en: a}\ncost: {en: b}\nproven_by: [kill-prod]\n";
+  for (const auto& [more, says] : {std::pair("", "a valid remedy"),
+                                   {"ordr: 5\n", "mine.yaml:4:1: "},
+                                   {"needs: [third-vot]\n", "third-vote"},
+                                   {"order: 1\nneeds: [third-vote]\n", "expected a higher order"},
+                                   {"parts: [{on: [primary], script: gone.sh}]\n", "gone.sh"}}) {
+    const ProcessResult result = run({"validate", write("mine.yaml", good + more)});
+    EXPECT_THAT(result.out, HasSubstr(says));
+    EXPECT_EQ(result.exit_code, std::string_view(more).empty() ? 0 : 64) << more;
+  }
+}
+
 TEST_F(Program, ValidateFitsScenariosToTheClusterBesideThem) {
   const fs::path file = write("s.yaml",
                               "title: t\nfaults:\n  - {fault: node.power-off, on: mirror, "
