@@ -25,19 +25,19 @@ void site_rate_key(yaml::Keys& keys, std::string_view key, double& bits_per_s, c
 
 void site_keys(yaml::Keys& keys, LabSite& site, const Topology& lab) {
   keys.distinct_words("nodes", site.nodes, node_of_topology(lab),
-                      yaml::required("the nodes behind the line"));
+                      yaml::required("the nodes behind the link"));
   for (const std::string& node : site.nodes)
     if (const LabSite* first = lab.site_of(node); first != &site)
       keys.refuse("nodes", fmt::format("nodes: {} is already at site {}", node, first->name));
   keys.duration("round_trip", site.round_trip, Nanos(),
-                "the delay that the idle line adds to a ping, half in each direction; at most 2s");
+                "the delay that the idle link adds to a ping, half in each direction; at most 2s");
   if (site.round_trip > std::chrono::seconds(2))
     keys.refuse("round_trip", "round_trip: expected at most 2s");
   site_rate_key(keys, "out", site.out_bits_per_s, "rate from the site, 100kbit to 1Gbit");
   site_rate_key(keys, "in", site.in_bits_per_s, "rate to the site, 100kbit to 1Gbit");
   keys.percent("loss", site.loss_percent, "packets lost at random in each direction; at most 20%");
   if (site.loss_percent > 20)
-    keys.refuse("loss", "loss: expected at most 20%, because the lab is set up over this line");
+    keys.refuse("loss", "loss: expected at most 20%, because the lab is set up over this link");
 }
 
 void volume_content_keys(yaml::Keys& keys, Topology& lab) {
@@ -99,7 +99,7 @@ void other_resources_key(yaml::Keys& keys, Topology& lab) {
 
 void life_keys(yaml::Keys& keys, Topology& lab) {
   const auto site = [&lab](yaml::Keys& inner, LabSite& value) { site_keys(inner, value, lab); };
-  keys.named("sites", lab.sites, "site", site, "name -> nodes behind a slow line",
+  keys.named("sites", lab.sites, "site", site, "name -> nodes behind a slow link",
              yaml::like(kHostNames, "; expected a-z, 0-9 and -, at most 32 long"));
   if (lab.libvirt)
     keys.refuse("sites",

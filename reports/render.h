@@ -67,7 +67,7 @@ std::string render_junit(const RunReport& report);
 // In Markdown. `taken`: the folders of steps in place, which get only their rollback.
 std::string render_instructions(const PlanReport& report, Language language,
                                 const std::vector<std::string>& taken = {});
-std::string render_rubric_page();  // docs/reference/rubric.md
+std::string render_rubric_page();  // for `list rules --markdown`
 std::string render_lint_page();    // the reference page of the rules of `check`
 
 template <typename Report>

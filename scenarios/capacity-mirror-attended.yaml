@@ -2,7 +2,7 @@
 title: how many photos {standby} can carry after the runbook
 cause: >-
   the power of {primary} is cut; once {standby} serves, more and more clients download photos, and then upload them
-effect: all users now share the line of {standby}, which usually runs out first
+effect: all users now share the link of {standby}, which usually runs out first
 tags: [capacity, node, power, attended]
 
 baseline: 10s

@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
-title: the line of {standby} drops for seconds
+title: the link of {standby} drops for seconds
 cause: >-
-  the line of {standby} drops 20 times, for 2 to 30 s, most often for about as long as one of the cluster's timeouts
+  the link of {standby} drops 20 times, for 2 to 30 s, most often for about as long as one of the cluster's timeouts
 effect: >-
   uploads may pause, but the node that serves is never reset or stopped, at any length
 tags: [everyday, network, home, assess]

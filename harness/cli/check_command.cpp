@@ -7,9 +7,9 @@
 namespace ernstfall::cli {
 
 void add_check(CLI::App& app, Context& context) {
-  const auto [command, options] =
-      add_command<CheckRequest>(app, context, "check", check_and_print,
-                                "find misconfigurations before anything breaks (read-only)");
+  const auto [command, options] = add_command<CheckRequest>(
+      app, context, "check", check_and_print,
+      "find dangerous settings, and say what to do in an outage (read-only)");
   add_cluster_options(*command, options->cluster);
   command->add_option("--for", options->purpose, "upgrade: only check whether it is safe to start")
       ->check(CLI::IsMember({"upgrade"}));

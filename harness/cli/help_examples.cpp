@@ -71,7 +71,7 @@ constexpr auto kValueNames = std::to_array<ValueName>({
      "--wait --hold --rto-max --dead-man --migration-max --start-max --target --budget --outage"},
     {"COMMAND", "--client --power --command --before-start --after-start command"},
     {"SCENARIO", "--scenario scenarios limits:--only"},
-    {"STEP", "--without plan:--only"},
+    {"CHANGE", "--without plan:--only"},
     {"NAME=VALUE", "--with --set"},
     {"PROGRAM=VERSION", "--to"},
     {"KIND", "--as --kind kind list:what"},

@@ -7,7 +7,7 @@ namespace ernstfall::cli {
 
 void add_keeper(CLI::App& app, Context& context) {
   const auto [command, options] =
-      add_command<KeeperRequest>(app, context, "keeper", run_keeper, "the local dead-man of a run");
+      add_command<KeeperRequest>(app, context, "keeper", run_keeper, "the supervisor of a run");
   command->group("");
   command->add_option("run", options->run, "run folder")->required();
   command->add_option("--timeout", options->timeout, "heal after this time without a heartbeat")

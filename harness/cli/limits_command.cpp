@@ -9,11 +9,11 @@ void add_limits(CLI::App& app, Context& context) {
   const auto [command, options] = add_command<LimitsRequest>(
       app, context, "limits", show_limits,
       "show each resource's headroom, and judge your alerts (only --measure injects faults)");
-  add_run_options(*command, *options, "with --measure: only list what is missing, and its price");
+  add_run_options(*command, *options, "with --measure: only list what is missing, and its impact");
   add_primary_option(*command, options->consent);
-  CLI::Option* measure =
-      command->add_flag("--measure", options->measure,
-                        "run the searches that are missing, on a twin; the same command resumes");
+  CLI::Option* measure = command->add_flag(
+      "--measure", options->measure,
+      "run the searches that are missing, on a staging copy; the same command resumes");
   command
       ->add_flag("--in-place", options->in_place,
                  "measure on the cluster itself, with faults; --lab implies it")

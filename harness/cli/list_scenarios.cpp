@@ -82,7 +82,7 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
   if (!json) {
     fmt::print("{} of {} scenarios fit {}\n", fitting.size(), fitting.size() + misfits.size(),
                cluster.name);
-    fmt::print(kCostColumns, "", width, "cut off", "takes", "only one copy", "over line", "");
+    fmt::print(kCostColumns, "", width, "cut off", "takes", "only one copy", "over link", "");
   }
   for (const Scenario& scenario : fitting) {
     const Price price = prices.of(scenario);

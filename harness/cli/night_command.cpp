@@ -14,10 +14,11 @@ void add_night(CLI::App& app, Context& context) {
   add_primary_option(*command, options->consent);
   add_scenarios_option(*command, options->scenarios);
   add_parsed(*command, "--budget", options->budget.time, parse_duration,
-             "time per night, such as 60min: rotates through all scenarios, least recently tested "
+             "time for each nightly run, such as 60min: rotates through all scenarios, least "
+             "recently tested "
              "first, instead of those tagged nightly");
   add_parsed(*command, "--outage", options->budget.outage, parse_duration,
-             "like --budget, but limits the total outage per night");
+             "like --budget, but limits the total outage for each nightly run");
   command->add_option("--metrics", options->metrics,
                       "textfile folder of the Prometheus node exporter");
   command->add_flag("--on-twin", options->on_twin,

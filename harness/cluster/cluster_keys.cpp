@@ -41,7 +41,7 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
 }
 
 void nights_keys(Keys& keys, NightsConfig& nights) {
-  keys.boolean("rehearse", nights.rehearse, "begin every night with the rehearsal");
+  keys.boolean("rehearse", nights.rehearse, "begin every nightly run with the rehearsal");
   keys.choice("faults", nights.faults, {"nightly", "weekly", "monthly", "never"},
               "how often the other scenarios run: `nightly`, `weekly`, `monthly` or `never`");
 }
@@ -190,7 +190,7 @@ void drbd_keys(Keys& keys, DrbdConfig& drbd, const Cluster& cluster) {
   keys.text("disk", drbd.disk, disk_format(),
             "the device below DRBD on the nodes with data: `{disk}` in scenarios");
   keys.bitrate("line_rate", drbd.line_bits_per_s,
-               {"the slowest replication line in its slower direction, such as `20Mbit`: predicts "
+               {"the slowest replication link in its slower direction, such as `20Mbit`: predicts "
                 "how long a resync takes",
                 "as measured in earlier runs, or unknown"});
   if (keys.writing() && drbd.also.empty()) return;

@@ -38,10 +38,11 @@ const std::array<NotifyKindEntry, 11>& notify_kinds() {
       {"uptime-kuma", "an Uptime Kuma push monitor", kEveryEnd, true},
       {"apprise", "whatever the program `apprise` is configured for", kBadNews, false},
       {"mail", "email, through this machine's `sendmail` or `mail`", kBadNews, false},
-      {"alertmanager", "an alert that clears after a good night, or after two days without a night",
+      {"alertmanager",
+       "an alert that clears after a good nightly run, or after two days without a nightly run",
        kEveryEnd, true},
       {"silence", "an Alertmanager silence for each run", {NotifyEvent::run}, true},
-      {"grafana", "an annotation with the night's time and outcome", kEveryEnd, true},
+      {"grafana", "an annotation with the nightly run's time and outcome", kEveryEnd, true},
   }};
   return kKinds;
 }
@@ -175,7 +176,7 @@ void take_defaults(NotifyConfig& notify) {
 }  // namespace
 
 void notify_key(Keys& keys, std::vector<NotifyConfig>& notify) {
-  const About about{"where to report each night's outcome", "none"};
+  const About about{"where to report each nightly run's outcome", "none"};
   if (keys.writing()) return;  // no run folder needs it, and URLs may be secrets
   if (keys.describing()) {
     OrderedJson kinds = OrderedJson::array();

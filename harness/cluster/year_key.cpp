@@ -10,7 +10,7 @@ constexpr double kMostTimesAYear = 100'000;
 
 // In the order of YearEvent. These are guesses for rented servers and a home line, not statistics.
 constexpr std::array<YearEventEntry, 15> kYearEvents{{
-    {YearEvent::line_drops, "line_drops", 100, "the standby's line drops for seconds"},
+    {YearEvent::line_drops, "line_drops", 100, "the standby's link drops for seconds"},
     {YearEvent::line_outages, "line_outages", 6, "it is down for minutes or longer"},
     {YearEvent::reboots, "reboots", 12, "each node reboots in good order"},
     {YearEvent::daemon_restarts, "daemon_restarts", 4, "each cluster daemon is restarted"},
@@ -32,7 +32,7 @@ void year_keys(yaml::Keys& keys, YearConfig& year) {
   keys.duration("reaction", year.reaction, Nanos(0),
                 "from an outage until a person acts, on average over day and night");
   keys.duration("repair", year.repair, Nanos(0),
-                "from then until a failed machine, disk or line works again; a runbook saves this");
+                "from then until a failed machine, disk or link works again; a runbook saves this");
   for (const YearEventEntry& entry : kYearEvents) {
     double times = year.times.contains(entry.event) ? year.times.at(entry.event) : -1;
     keys.number(entry.key, times, 0, kMostTimesAYear,

@@ -2,6 +2,7 @@
 // accepts duplicate and unknown keys.
 #include <algorithm>
 #include <cctype>
+#include <span>
 #include <utility>
 
 #include "harness/config/keys.h"
@@ -243,6 +244,22 @@ Result<std::string> read_config(const std::filesystem::path& path) {
       near ? fmt::format("; did you mean {}?", (path.parent_path() / *near).string()) : "");
 }
 
+namespace {
+
+// Whether it has what only a topology has, inside the keys that it shares with a cluster file.
+bool describes_machines(const YAML::Node& document) {
+  const auto has = [](const YAML::Node& mapping, const char* key) {
+    return mapping.IsDefined() && mapping.IsMap() && mapping[key].IsDefined();
+  };
+  if (has(document["drbd"], "primary") || has(document["service"], "name")) return true;
+  const YAML::Node nodes = document["nodes"];
+  return nodes.IsDefined() && nodes.IsMap() &&
+         std::any_of(nodes.begin(), nodes.end(),
+                     [&](const auto& node) { return has(node.second, "memory"); });
+}
+
+}  // namespace
+
 std::string kind_of(const YAML::Node& document) {
   for (const auto& [key, kind] :
        std::initializer_list<std::pair<const char*, const char*>>{{"cluster", "cluster"},
@@ -255,9 +272,16 @@ std::string kind_of(const YAML::Node& document) {
                                                                   {"machines", "topology"},
                                                                   {"overlay", "topology"},
                                                                   {"packages", "topology"},
-                                                                  {"nodes", "cluster"}})
+                                                                  {"k3s", "topology"},
+                                                                  {"k3d", "topology"},
+                                                                  {"sites", "topology"},
+                                                                  {"timings", "topology"},
+                                                                  {"what", "remedy"},
+                                                                  {"proven_by", "remedy"},
+                                                                  {"parts", "remedy"}})
     if (document[key].IsDefined()) return kind;
-  return {};
+  if (describes_machines(document)) return "topology";
+  return document["nodes"].IsDefined() ? "cluster" : "";
 }
 
 namespace {
@@ -271,14 +295,36 @@ Status check_kind(const YAML::Node& document, std::string_view what,
   if (kind == "cluster" && !document["cluster"].IsDefined() && what.ends_with("topology"))
     return {};
   // One key of another kind beside its own is a slip of the pen.
-  for (const auto& [expected, own] :
-       {std::pair("cluster", "cluster"), {"scenario", "title"}, {"topology", "lab"}})
+  for (const auto& [expected, own] : {std::pair("cluster", "cluster"),
+                                      {"scenario", "title"},
+                                      {"topology", "lab"},
+                                      {"remedy", "what"}})
     if (what.find(expected) != what.npos && document[own].IsDefined()) return {};
   const std::string name = kind == "cluster" ? "cluster file" : kind;
   return fail_at(Errc::usage, path.string(),
                  "this is a {}, and a {} is expected; as in: ernstfall run SCENARIO --cluster "
                  "CLUSTER-FILE, and: ernstfall lab up --topology TOPOLOGY",
                  name, what.substr(std::string_view("the ").size()));
+}
+
+// The kinds of one setting have many keys in common, which their tables would otherwise repeat.
+std::string without_repeats(const KeyTable& table, std::span<const KeyTable> earlier) {
+  std::string best = table.text;
+  std::size_t most = 1;
+  for (const KeyTable& other : earlier) {
+    std::string own;
+    std::vector<std::string> shared;
+    for (const std::string& row : split(trim(table.text), '\n')) {
+      if (row.starts_with("| `") && other.text.find(row + "\n") != std::string::npos)
+        shared.push_back(row.substr(2, row.find(" |") - 2));
+      else
+        own += row + "\n";
+    }
+    if (shared.size() <= most) continue;
+    most = shared.size();
+    best = fmt::format("{}| {} | | as under \"{}\" |\n", own, join(shared, ", "), other.heading);
+  }
+  return best;
 }
 
 }  // namespace
@@ -314,9 +360,9 @@ FileFormat describe_file(const std::string& kind, const std::string& help,
   heading.front() = static_cast<char>(std::toupper(heading.front()));
   schema.update(Keys(tables).object(heading, visit));
   FileFormat format{schema.dump(2) + "\n", {}};
-  for (const KeyTable& table : tables)
-    format.key_tables += fmt::format("{}## {}\n\n{}", format.key_tables.empty() ? "" : "\n",
-                                     table.heading, table.text);
+  for (std::size_t i = 0; i < tables.size(); ++i)
+    format.key_tables += fmt::format("{}## {}\n\n{}", i == 0 ? "" : "\n", tables[i].heading,
+                                     without_repeats(tables[i], std::span(tables).first(i)));
   return format;
 }
 

@@ -64,8 +64,8 @@ FaultPlan plan_scripts(const FaultTarget& target, const NodeProgram& program, Ar
                               undone.script, args,         program.survives_reboot,
                               target.boot_id};
   const NodeProgram common{embedded::node_sh, program.survives_reboot};
-  plan.disarm = {
-      ScriptAction{"disarm the dead-man", node, target.token, node_script(common, "disarm"), {}}};
+  plan.disarm = {ScriptAction{
+      "disarm the rollback timer", node, target.token, node_script(common, "disarm"), {}}};
   plan.disarmed = {
       ScriptSees{"no mark is left", node, target.token, node_script(common, "no_mark"), {}}};
   return plan;

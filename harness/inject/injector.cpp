@@ -101,7 +101,7 @@ Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline
 // well.
 Status Injector::arm(int id, const FaultPlan& plan, const std::stop_token& stop) {
   ERNSTFALL_CHECK(keeper_.prove());
-  std::string by = "local dead-man";
+  std::string by = "supervisor";
   if (plan.dead_man) {
     ERNSTFALL_CHECK(dead_men_.arm(*plan.dead_man, stop));
     by += ", timer on " + plan.dead_man->node;

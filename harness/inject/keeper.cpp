@@ -64,7 +64,7 @@ class LocalKeeper final : public Keeper {
   Status prove() override {
     ERNSTFALL_TRY(const ArmedRecord now, read_armed(run_));
     if (now.pid != armed_.pid || !process_alive(armed_.pid, armed_.start_ticks))
-      return fail(Errc::refused, "the local dead-man (pid {}) is gone", armed_.pid);
+      return fail(Errc::refused, "the supervisor (pid {}) is gone", armed_.pid);
     return {};
   }
 
@@ -72,7 +72,7 @@ class LocalKeeper final : public Keeper {
     ERNSTFALL_CHECK(ask_keeper_to_end(run_));
     while (process_alive(armed_.pid, armed_.start_ticks)) {
       if (deadline.expired())
-        return fail(Errc::timeout, "the local dead-man (pid {}) does not stop", armed_.pid);
+        return fail(Errc::timeout, "the supervisor (pid {}) does not stop", armed_.pid);
       sleep_until(deadline.at_most(std::chrono::milliseconds(20)), {});
     }
     // Reap it: a search with many runs must not leave a zombie for each.
@@ -131,7 +131,7 @@ Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::pa
       return keeper;
     }
     if (deadline.expired())
-      return fail(Errc::refused, "the local dead-man did not arm itself; see {}",
+      return fail(Errc::refused, "the supervisor did not arm itself; see {}",
                   (run_folder / "keeper.log").string());
     sleep_until(deadline.at_most(std::chrono::milliseconds(10)), {});
   }

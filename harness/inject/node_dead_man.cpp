@@ -52,7 +52,7 @@ Status NodeDeadMen::ask(const NodeDeadMan& dead_man, const std::string& step,
   ERNSTFALL_TRY(const ExecResult result,
                 exec_script(*remote, script_for(dead_man, step, calls), args, deadline, stop));
   if (result.ok()) return {};
-  return fail_at(Errc::refused, dead_man.node, "dead-man: {}", result.summary());
+  return fail_at(Errc::refused, dead_man.node, "rollback timer: {}", result.summary());
 }
 
 Status NodeDeadMen::arm(const NodeDeadMan& dead_man, const std::stop_token& stop) {
@@ -82,7 +82,7 @@ Status NodeDeadMen::prove(const std::string& token, const std::stop_token& stop)
     const std::lock_guard lock(mutex_);
     if (const auto it = armed_.find(token); it != armed_.end()) armed = it->second;
   }
-  if (!armed) return fail(Errc::internal, "no dead-man was armed for fault {}", token);
+  if (!armed) return fail(Errc::internal, "no rollback timer was armed for fault {}", token);
   const NodeDeadMan& dead_man = armed->dead_man;
   if (!armed->lost.empty()) return fail_at(Errc::refused, dead_man.node, "{}", armed->lost);
   const Files files = files_of(dead_man, nodes_.cluster().time_scale);

@@ -37,7 +37,7 @@ MESSAGE(opt_watchdog_service_cost, "too short a timeout kills a service that is 
 MESSAGE(opt_disk, "have DRBD detach a disk that fails (on-io-error detach) or hangs (disk-timeout)", "DRBD einen Datenträger aufgeben lassen, der Fehler meldet (on-io-error detach) oder hängt (disk-timeout)")
 MESSAGE(opt_disk_cost, "reads and writes go over the link from then on: slower, and without redundancy", "Lesen und Schreiben laufen dann über die Verbindung: langsamer und ohne Redundanz")
 MESSAGE(opt_link, "a second network path between {0} and {1}", "eine zweite Netzverbindung zwischen {0} und {1}")
-MESSAGE(opt_link_cost, "only helps if it shares no line, router or provider with the first", "hilft nur, wenn sie weder Leitung noch Router noch Anbieter mit der ersten teilt")
+MESSAGE(opt_link_cost, "only helps if it shares no link, router or provider with the first", "hilft nur, wenn sie weder Leitung noch Router noch Provider mit der ersten teilt")
 MESSAGE(opt_protocol, "protocol C on every DRBD connection", "Protokoll C auf jeder DRBD-Verbindung")
 MESSAGE(opt_protocol_cost, "every write waits for the slower of two disks and the link", "jeder Schreibvorgang wartet auf den langsameren der beiden Datenträger und die Verbindung")
 MESSAGE(opt_fence_pods, "fence a node that Kubernetes cannot reach before its pods start elsewhere", "einen für Kubernetes unerreichbaren Knoten abschalten (Fencing), bevor seine Pods anderswo starten")

@@ -47,7 +47,7 @@ MESSAGE(lint_protocol_why, "When this node is lost, its last acknowledged writes
 MESSAGE(lint_long_resync, "a crash of the Primary means a long resync", "auf einen Absturz des Primary folgt ein langer Abgleich")
 MESSAGE(lint_long_resync_why, "There is only one good copy until the whole activity log is resynced; csums-alg sends only blocks that differ.", "Bis das ganze Activity Log abgeglichen ist, gibt es nur eine gute Kopie; csums-alg sendet nur abweichende Blöcke.")
 MESSAGE(lint_long_resync_what, "{0}: {1} min or more at {2} Mbit/s", "{0}: {1} min oder mehr bei {2} Mbit/s")
-MESSAGE(lint_long_resync_assumed, "{0}: {1} min or more if the line has {2} Mbit/s; set drbd.line_rate", "{0}: {1} min oder mehr, falls die Leitung {2} Mbit/s hat; drbd.line_rate angeben")
+MESSAGE(lint_long_resync_assumed, "{0}: {1} min or more if the link has {2} Mbit/s; set drbd.line_rate", "{0}: {1} min oder mehr, falls die Leitung {2} Mbit/s hat; drbd.line_rate angeben")
 MESSAGE(lint_verify, "DRBD cannot compare its copies", "DRBD kann seine Kopien nicht vergleichen")
 MESSAGE(lint_verify_why, "Without verify-alg, only a rehearsal finds a bad block on one side before a failover does.",
         "Ohne verify-alg findet vor einem Failover nur eine Probe einen verdorbenen Block auf einer Seite.")

@@ -29,8 +29,8 @@ MESSAGE(lint_k8s_certificates_why, "K3s and RKE2 renew them only at startup, kub
         "K3s und RKE2 erneuern sie nur beim Start, kubeadm nur auf Befehl; nach dem Ablauf lehnen die Komponenten einander ab.")
 MESSAGE(lint_days_left, "{0}: {1} {1|day|days} left", "{0}: noch {1} {1|Tag|Tage}")
 MESSAGE(lint_k8s_dns, "CoreDNS has only one replica", "CoreDNS hat nur eine Replik")
-MESSAGE(lint_k8s_dns_why, "If its node fails, pods cannot resolve names until it runs elsewhere. A second replica helps only while the API is up. For the loss of the only control node, take the step second-ingress of plan.",
-        "Fällt sein Knoten aus, findet kein Pod mehr einen anderen beim Namen, bis es woanders läuft. Eine zweite Replik hilft nur, solange die API läuft. Gegen den Verlust des einzigen Steuerknotens hilft der Schritt second-ingress von plan.")
+MESSAGE(lint_k8s_dns_why, "If its node fails, pods cannot resolve names until it runs elsewhere. A second replica helps only while the API is up. For the loss of the only control node, apply the change second-ingress of plan.",
+        "Fällt sein Knoten aus, findet kein Pod mehr einen anderen beim Namen, bis es woanders läuft. Eine zweite Replik hilft nur, solange die API läuft. Gegen den Verlust des einzigen Steuerknotens hilft die Änderung second-ingress von plan.")
 
 MESSAGE(lint_k8s_pod, "a pod that should be running is not", "ein Pod soll laufen und läuft nicht")
 MESSAGE(lint_k8s_pod_why, "Later you could not tell whether an upgrade broke it.", "Nach einem Upgrade weiß niemand mehr, ob es daran lag.")

@@ -97,7 +97,7 @@ MESSAGE(next_find_promoter, "find out what promoted the second node: the failed 
 MESSAGE(next_evidence, "for a class, a run also has to show \"{0}\" (in this one: {1})", "für eine Einstufung muss ein Lauf auch „{0}“ zeigen (in diesem: {1})")
 MESSAGE(next_get_healthy, "repair what `ernstfall check` finds, or raise `service.timeout` if the service is only slow; then run this again", "beheben, was `ernstfall check` findet, oder `service.timeout` erhöhen, falls der Dienst nur langsam ist; dann den Lauf wiederholen")
 MESSAGE(next_try_fault, "find out with `ernstfall inject` why {0} has no effect on {1}; then run this again", "mit `ernstfall inject` klären, warum {0} auf {1} nicht wirkt; dann den Lauf wiederholen")
-MESSAGE(next_with_cost, "{0}. The cost: {1}", "{0}. Der Preis: {1}")
+MESSAGE(next_with_cost, "{0}. The cost: {1}", "{0}. Die Kosten: {1}")
 MESSAGE(next_fault_ended, "look in the log of {1} for why {0} did not last; if the node was overwhelmed, run this again with a milder fault or a longer --dead-man", "im Log von {1} nachsehen, warum {0} nicht anhielt; war der Knoten überlastet, den Lauf mit einer milderen Störung oder längerem --dead-man wiederholen")
 MESSAGE(next_see_better, "run this again from a machine that is idle and has a steady connection to the cluster", "den Lauf von einem Rechner aus wiederholen, der nichts zu tun hat und stabil mit dem Cluster verbunden ist")
 MESSAGE(next_run_whole, "run this again, and let it come to its end", "den Lauf wiederholen und bis zum Ende laufen lassen")

@@ -135,7 +135,7 @@ MESSAGE(now_failback_when, "Wait until `drbdadm status` shows {0} as UpToDate. U
 MESSAGE(now_how_to_type, "Type these as root. If one fails, wait a few seconds and go on from that line.", "Geben Sie dies als root ein. Schlägt ein Befehl fehl, warten Sie einige Sekunden und machen ab dieser Zeile weiter.")
 MESSAGE(now_no_commands, "No commands: {0}.", "Keine Befehle: {0}.")
 MESSAGE(now_no_steps, "The runbook has no steps for this.", "Das Runbook hat dafür keine Schritte.")
-MESSAGE(now_how_back, "The commands to move back to {0} are in {1}, and `ernstfall check` prints them.", "Die Befehle für den Weg zurück auf {0} stehen in {1}, und `ernstfall check` gibt sie aus.")
+MESSAGE(now_how_back, "The commands for the failback to {0} are in {1}, and `ernstfall check` prints them.", "Die Befehle für den Failback auf {0} stehen in {1}, und `ernstfall check` gibt sie aus.")
 
 MESSAGE(sos_title, "Emergency page for {0}", "Notfallblatt für {0}")
 MESSAGE(sos_primary, "DRBD Primary", "DRBD-Primary")
@@ -150,7 +150,7 @@ MESSAGE(sos_proven, "Last proven {0}: without the wait for a person, the outage 
 MESSAGE(sos_changed, "The runbook has changed since.", "Das Runbook wurde seitdem geändert.")
 MESSAGE(sos_unproven, "No run has proven this yet, so its time is unknown.", "Noch kein Lauf hat das bewiesen, die Dauer ist also unbekannt.")
 MESSAGE(sos_rehearsed, "Rehearsed on a copy {0}: {1}", "Auf einer Kopie geprobt {0}: {1}")
-MESSAGE(sos_footer, "Each night renews this page. Print it again after a change or a move.", "Jede Nacht erneuert dieses Blatt. Drucken Sie es nach einer Änderung oder einem Umzug neu.")
+MESSAGE(sos_footer, "Each nightly run renews this page. Print it again after a change or a move.", "Jeder Nachtlauf erneuert dieses Blatt. Drucken Sie es nach einer Änderung oder einem Umzug neu.")
 MESSAGE(now_findings, "`check --all` explains these findings: {0}.", "`check --all` erklärt diese Befunde: {0}.")
 MESSAGE(sos_could, "the standby could have taken over.", "Der Standby hätte übernehmen können.")
 MESSAGE(sos_could_not, "the standby could NOT have taken over.", "Der Standby hätte NICHT übernehmen können.")

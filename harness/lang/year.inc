@@ -3,10 +3,10 @@ MESSAGE(rule_everyday, "an event that needs no failover does not reset or stop t
 MESSAGE(rule_everyday_how, "the check undisturbed, in every run of one fault at a time that has it; a node may stop for its own reboot, and hand over when its own daemon restarts. Also the checks recovers and rto in runs with expect.recovers, and on-volume in every run", "die Prüfung undisturbed in jedem Lauf mit je einer Störung, der sie hat; ein Knoten darf für seinen eigenen Neustart anhalten und übergeben, wenn sein eigener Dienst neu startet. Dazu die Prüfungen recovers und rto in Läufen mit expect.recovers sowie on-volume in jedem Lauf")
 MESSAGE(why_class_as_tested, "All rules for this class are met, as far as they were tested.", "Alle Regeln für diese Einstufung sind erfüllt, soweit sie getestet wurden.")
 MESSAGE(why_not_tested, "Not tested: {0}.", "Nicht getestet: {0}.")
-MESSAGE(opt_everyday_cost, "until it is mended, the cluster manager may cause more outages than it prevents", "bis das behoben ist, verursacht der Clustermanager womöglich mehr Ausfälle, als er verhindert")
+MESSAGE(opt_everyday_cost, "until it is fixed, the cluster manager may cause more outages than it prevents", "bis das behoben ist, verursacht der Clustermanager womöglich mehr Ausfälle, als er verhindert")
 
 MESSAGE(day_title, "Everyday events", "Alltägliche Ereignisse")
-MESSAGE(day_line_drops, "the standby's line drops for seconds", "die Leitung des Standby fällt für Sekunden aus")
+MESSAGE(day_line_drops, "the standby's link drops for seconds", "die Leitung des Standby fällt für Sekunden aus")
 MESSAGE(day_reboots, "each node reboots", "jeder Knoten wird neu gestartet")
 MESSAGE(day_daemon_restarts, "each cluster daemon restarts", "jeder Clusterdienst wird neu gestartet")
 MESSAGE(day_large_upload, "a large file is uploaded", "eine große Datei wird hochgeladen")

@@ -28,9 +28,10 @@ std::string heal_hint;
 
 [[noreturn]] void give_up() {
   const std::lock_guard lock(hint_mutex);
-  fmt::print(stderr,
-             "\nernstfall: gave up waiting. The dead-man will undo what is left; or now: {}\n",
-             as_usable_here(heal_hint.empty() ? "ernstfall heal runs/latest" : heal_hint));
+  fmt::print(
+      stderr,
+      "\nernstfall: gave up waiting. The rollback timer will undo what is left; or now: {}\n",
+      as_usable_here(heal_hint.empty() ? "ernstfall heal runs/latest" : heal_hint));
   ::_exit(static_cast<int>(ExitCode::interrupted));
 }
 

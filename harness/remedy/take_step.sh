@@ -77,7 +77,7 @@ start_service() {
 }
 
 may_go_on() {
-  [ -z "$interrupted" ] || failure="the step was interrupted"
+  [ -z "$interrupted" ] || failure="the change was interrupted"
   [ -z "$failure" ]
 }
 
@@ -110,9 +110,9 @@ roll_back() {
   start_service
   try_as_user back
   trouble=$failure failure=$cause
-  [ -n "$trouble" ] || give_up 1 "The step has been rolled back."
+  [ -n "$trouble" ] || give_up 1 "The change has been rolled back."
   give_up 3 "THE ROLLBACK FAILED TOO: $trouble
-Mend that. Then remove the step with: sh $0 undo"
+Fix that. Then remove the change with: sh $0 undo"
 }
 
 apply() {
@@ -120,14 +120,14 @@ apply() {
   [ -z "$must_stop" ] || { may_go_on && run "$pause_node" "$pause_file" prepare; }
   may_go_on || give_up 1 "Nothing was changed."
   try_as_user before ||
-    give_up 1 "Nothing was changed. To take the step without a proof: sh $0 apply --unproven"
+    give_up 1 "Nothing was changed. To apply the change without a proof: sh $0 apply --unproven"
   [ -z "$must_stop" ] || each_part install_part
   may_go_on || give_up 1 "Nothing was changed, except for the packages that were installed."
   [ "$restarts_pod" = false ] || tell "a pod may restart, and users are cut off meanwhile"
   stop_service
   each_part apply_part
   may_go_on && start_service && may_go_on && try_as_user after || roll_back
-  tell "the step is taken${option:+, without a proof}"
+  tell "the change is applied${option:+, without a proof}"
 }
 
 # Here a refusal ends the rest, because the parts before it may be what users depend on.
@@ -138,8 +138,8 @@ undo() {
   for part in $begun; do may_go_on && run "${part%/*}" "${part#*/}" undo; done
   start_service
   [ -z "$failure" ] || give_up 3 "Mend that, then once more: sh $0 undo"
-  try_as_user back || give_up 3 "The step is rolled back, but users are not served."
-  tell "the step is rolled back"
+  try_as_user back || give_up 3 "The change is rolled back, but users are not served."
+  tell "the change is rolled back"
 }
 
 check_part() {

@@ -151,7 +151,7 @@ constexpr std::array kOthers{
              "`workloads`, each as `NAMESPACE:NAME:REPLICAS:SELECTOR`, separated by `@`",
              workload_list},
     Variable{"managed_by",
-             "what would undo a change to them; steps refuse until it is set to `none`",
+             "what would undo an edit of them; `step.sh` refuses until it is set to `none`",
              workload_managers},
     Variable{"units", "`service.units`, separated by commas",
              [](C c, V) {
@@ -167,11 +167,11 @@ constexpr std::array kOthers{
              [](C, V) { return Value("9200"); }},
     Variable{
         "try_ports",
-        "`yes`: a step refuses if a port that it needs is silent. Set `no` if your nodes never "
+        "`yes`: a change refuses if a port that it needs is silent. Set `no` if your nodes never "
         "answer on a closed port, even on one that the firewall allows",
         [](C, V) { return Value("yes"); }, false, "yes no"},
     Variable{"served_within_s",
-             "a step rolls itself back unless users are served this soon after it: 180",
+             "a change rolls itself back unless users are served this soon after it: 180",
              [](C, V) { return Value("180"); }},
     Variable{
         "certificate",
@@ -183,20 +183,20 @@ constexpr std::array kOthers{
              [](C, V) { return Value("haproxy"); }, true, "traefik haproxy"},
     Variable{"hoster",
              "who routes `service_address`: `netcup` if both ingresses have its power control or "
-             "the lab has a hoster; else `none`, and the address moves by ARP",
+             "the lab has a provider; else `none`, and the address moves by ARP",
              [](C c, V known) {
                const bool both = netcup_power(c, known, "ingress") != nullptr &&
                                  netcup_power(c, known, "second_ingress") != nullptr;
                return Value(both ? "netcup" : "none");
              },
              true, "none netcup"},
-    Variable{"hoster_url", "the base URL of the hoster's API: netcup's",
+    Variable{"hoster_url", "the base URL of the provider's API: netcup's",
              [](C c, V known) {
                const PowerConfig* power = netcup_power(c, known, "ingress");
                return Value(power != nullptr ? power->url : "https://www.servercontrolpanel.de");
              }},
     Variable{"hoster_token",
-             "the file with the hoster's refresh token on both ingresses: `/etc/hoster/token`",
+             "the file with the provider's refresh token on both ingresses: `/etc/hoster/token`",
              [](C, V) { return Value("/etc/hoster/token"); }},
     Variable{"service_address",
              "the address that moves between both ingresses; you have to set it, until both have "

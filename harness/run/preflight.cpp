@@ -357,12 +357,12 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
       for (const Action& action : plan.undo) add("undo", describe(action));
       for (const Observation& seen : plan.undone) add("prove", describe(seen).english());
       if (plan.dead_man)
-        add("dead-man",
+        add("rollback",
             fmt::format("timer ernstfall-{} on {}, fires after {} without a heartbeat "
-                        "of the harness{}",
+                        "from Ernstfall{}",
                         plan.dead_man->token, plan.dead_man->node, format_duration(dead_man),
                         plan.dead_man->survives_reboot ? ", and at every boot" : ""));
-      add("dead-man", fmt::format("local keeper, fires after {} without a heartbeat of the harness",
+      add("rollback", fmt::format("supervisor, fires after {} without a heartbeat from Ernstfall",
                                   format_duration(dead_man)));
     }
   if (scenario.attended) {

@@ -141,8 +141,8 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
   if (options.dry_run)
     return RunOutcome{{},
                       describe_plan(*plan, resolved, options.dead_man) +
-                          fmt::format("price on {}:\n  {}\n", cluster.name, join(price, "\n  "))};
-  progress.phase("price", "on " + cluster.name);
+                          fmt::format("impact on {}:\n  {}\n", cluster.name, join(price, "\n  "))};
+  progress.phase("impact", "on " + cluster.name);
   for (const std::string& line : price) progress.note(line);
   RunContext run{*nodes, resolved, options, progress, stop, std::move(*plan)};
   return go_through_phases(run);

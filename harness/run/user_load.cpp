@@ -64,7 +64,7 @@ Status load_service(RunContext& run, const Argv& targets, Deadline until,
   const auto record = [&run](const nlohmann::json& upload) {
     run.event(kinds::kHouseholdUpload, upload);
   };
-  run.progress.note(run.scenario.household ? "a household uploads its files"
+  run.progress.note(run.scenario.household ? "uploading the workload profile's files"
                                            : "raising the load step by step");
   if (run.scenario.household)
     upload_like_household(*files, *run.scenario.household, run.volume.free_bytes, until, record,

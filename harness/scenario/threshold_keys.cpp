@@ -116,7 +116,7 @@ void threshold_keys(Keys& keys, Threshold& threshold, Scenario& scenario,
   if (!keys.writing() || threshold.fit)
     keys.boolean("fit", threshold.fit,
                  "when the search begins, let `from` and `to` follow the node's disk, memory, "
-                 "processors or line, and lengthen `hold` to what the effect needs");
+                 "CPUs or link, and lengthen `hold` to what the effect needs");
   keys.choice("scale", threshold.log, {"linear", "log"}, "or `log`");
   keys.choice("worse", threshold.more_is_worse, {"less", "more"},
               "or `less`: which end of the range is the harmful one");

@@ -1,5 +1,10 @@
 // price: what a run will cost the users of this cluster, from its settings and earlier runs. Pure.
-// The method is in docs/reference/price.md.
+//
+//   bytes     a full activity log of each resource whose Primary crashes; 1/32 with checksums
+//   rate      drbd.line_rate, capped by c-max-rate; an earlier resync of 30 s or more replaces it
+//   resync    those bytes at that rate, up to 2.5 times as long
+//   one copy  at least while a node is off, because the activity log may be nearly empty; at most
+//             twice (the fault + 1 min), plus a restart and the resync, or an earlier run's time
 #pragma once
 
 #include <nlohmann/json_fwd.hpp>

@@ -54,7 +54,7 @@ std::vector<std::string> describe_price(const Price& price) {
     one_copy += fmt::format("; up to {} in earlier runs", format_roughly(*price.earlier.one_copy));
   add("users cut off", outage_words(price));
   add("without a second copy", one_copy);
-  add("over the slowest line", line_words(price));
+  add("over the slowest link", line_words(price));
   for (const std::string& effect : price.side_effects) add("also", effect);
   return lines;
 }

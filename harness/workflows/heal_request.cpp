@@ -68,7 +68,7 @@ Status run_keeper(const KeeperRequest& request) {
   ERNSTFALL_TRY(const Nanos timeout, parse_duration(request.timeout));
   return keep(request.run, timeout, [&]() -> Status {
     const auto say = [](std::string_view text) {
-      fmt::print("{} keeper: {}\n", format_utc(wall_now()), text);
+      fmt::print("{} supervisor: {}\n", format_utc(wall_now()), text);
       std::fflush(stdout);
     };
     return heal_as_keeper(request.run, real_world(), say);

@@ -59,7 +59,8 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
   Agenda agenda;
   if (uses_twin(request))
     agenda.text = fmt::format(
-        "These run on a twin, which is a lab like {}. Your users notice nothing.\n", cluster.name);
+        "These run on a staging copy, which is a lab like {}. Your users notice nothing.\n",
+        cluster.name);
   const PriceList prices(request.runs, cluster);
   WholePrice sum;
   Argv not_on_twin;
@@ -79,13 +80,14 @@ Result<Agenda> agenda_of(const Cluster& cluster, const std::vector<Scenario>& sc
       agenda.text += to_string(fitted.error()) + "\n";
     }
   }
-  agenda.text += agenda.names.empty() ? "nothing is left to measure here\n"
-                                      : fmt::format("in all, on {}{}:\n  {}\n",
-                                                    uses_twin(request) ? "the twin of " : "",
-                                                    cluster.name, sum.words(uses_twin(request)));
+  agenda.text += agenda.names.empty()
+                     ? "nothing is left to measure here\n"
+                     : fmt::format("in all, on {}{}:\n  {}\n",
+                                   uses_twin(request) ? "the staging copy of " : "", cluster.name,
+                                   sum.words(uses_twin(request)));
   if (!not_on_twin.empty())
     agenda.text += fmt::format(
-        "a twin's memory, processors and disks are not yours, so these need --in-place:\n  {}\n",
+        "a staging copy's memory, CPUs and disks are not yours, so these need --in-place:\n  {}\n",
         join(not_on_twin, "\n  "));
   return agenda;
 }
@@ -117,7 +119,7 @@ Result<nlohmann::json> agenda_from_child(const Cluster& cluster, const LimitsReq
 Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& agenda) {
   if (agenda.value("volume_bytes", 0ULL) == 0)
     return fail(Errc::unreachable,
-                "the size of the disk below DRBD could not be read, and the twin needs it");
+                "the size of the disk below DRBD could not be read, and the staging copy needs it");
   TwinWishes wishes{twin_name(cluster, kLimitsTwinEnding),
                     cluster.drbd ? cluster.drbd->line_bits_per_s : 0,
                     agenda.value("round_trip_ms", 0.0),
@@ -128,7 +130,7 @@ Result<Cluster> start_limits_twin(const Cluster& cluster, const nlohmann::json& 
   ERNSTFALL_TRY(const std::string text, topology_for_plan(model, wishes));
   const std::filesystem::path file = model.parent_path() / (wishes.name + ".yaml");
   ERNSTFALL_CHECK(write_file_atomic(file, text));
-  fmt::print(stderr, "starting the twin, lab {}\n", wishes.name);
+  fmt::print(stderr, "starting the staging copy, lab {}\n", wishes.name);
   ERNSTFALL_TRY(Cluster twin, start_twin(wishes.name, file, cluster));
   twin.household = cluster.household;
   return twin;

@@ -49,7 +49,7 @@ Result<ExitCode> night_on_cluster(NightSettings settings) {
   if (night_turns(scenarios, {}, settings.budget).empty())
     return tl::unexpected(none_fits(cluster, scenarios, settings.scenarios,
                                     settings.budget.is_set()
-                                        ? "takes turns in a night"
+                                        ? "takes turns in a nightly run"
                                         : "has the tag \"nightly\" (--budget takes all in turn)"));
   if (settings.dry_run) {
     ERNSTFALL_CHECK(print_night_plan(cluster, scenarios, settings));

@@ -61,7 +61,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
         price.one_copy_max != Nanos() || price.loses_unflushed_writes)
       fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
                  price.line_bytes > 0
-                     ? "; up to " + format_bytes(price.line_bytes) + " over the line"
+                     ? "; up to " + format_bytes(price.line_bytes) + " over the link"
                      : "",
                  price.loses_unflushed_writes ? "; takes users' unflushed writes" : "");
     if (why) continue;
@@ -72,7 +72,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
              outage_words(spent.outage + rehearsal.outage));
   if (due && settings.budget.is_set())
-    fmt::print("each scenario has its turn within {} nights\n",
+    fmt::print("each scenario has its turn within {} nightly runs\n",
                nights_for_all(turns, settings.budget));
   fmt::print("{}", prices.caveats());
   return {};

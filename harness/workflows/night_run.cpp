@@ -89,7 +89,8 @@ class NightInProgress {
     ERNSTFALL_TRY(const fs::path lock_path, cluster_lock_path(cluster_, ".night"));
     ERNSTFALL_TRY(const auto lock, FileLock::try_lock(lock_path));
     if (!lock)
-      return fail(Errc::unreachable, "another night is in progress on cluster {}", cluster_.name);
+      return fail(Errc::unreachable, "another nightly run is in progress on cluster {}",
+                  cluster_.name);
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
     const std::vector<RunSummary> before = past_;
@@ -263,7 +264,7 @@ class NightInProgress {
       const bool ran = std::ranges::any_of(
           night_.runs, [&name](const NightRun& one) { return one.run.scenario == name; });
       if (!ran || turn.rehearses() || !is_in_doubt(name, past_, nights)) continue;
-      fmt::print(stderr, "-- {}: its last two nights were its slowest; once more\n", name);
+      fmt::print(stderr, "-- {}: its last two nightly runs were its slowest; once more\n", name);
       const std::vector<RunSummary> before = past_;
       std::vector<RunSummary> more;
       while (more.size() < kDoubtRuns && !night_.ended_by && !stop_.stop_requested()) {

@@ -51,7 +51,7 @@ Status check_restarts(const NodeSet& nodes, const Scenario& scenario, const Pref
   if (findings.empty()) return {};
   return fail(Errc::refused,
               "guard restart: a node might not come back whole.\n  {}\n"
-              "Mend that, or list the finding under `ignore` in the cluster file",
+              "Fix that, or list the finding under `ignore` in the cluster file",
               join(findings, "\n  "));
 }
 

@@ -12,7 +12,8 @@ namespace {
 // The clusters that are asked for.
 Result<std::vector<std::string>> clusters_asked_for(const TrendRequest& arguments, Memory& memory) {
   ERNSTFALL_TRY(std::vector<std::string> names, memory.clusters());
-  if (names.empty()) return fail_at(Errc::usage, arguments.runs, "holds no finished run or night");
+  if (names.empty())
+    return fail_at(Errc::usage, arguments.runs, "holds no finished run or nightly run");
   const std::string known = join(names, ", ");
   if (!arguments.name.empty()) {
     if (std::find(names.begin(), names.end(), arguments.name) == names.end())

@@ -68,7 +68,7 @@ Status wait_for_hoster(const LabStore& store, const Topology& topology,
   const Deadline deadline = Deadline::after(kRouterMax);
   while (!run_process_ok(ask, deadline, stop)) {
     if (!store.process(kHosterProcess) || deadline.expired())
-      return fail(Errc::unsupported, "the hoster's router does not start: {}",
+      return fail(Errc::unsupported, "the provider's router does not start: {}",
                   trim(read_file(store.file("hoster/errors")).value_or("")));
     if (!sleep_until(deadline.at_most(std::chrono::milliseconds(50)), stop))
       return fail(Errc::cancelled, "stopped");

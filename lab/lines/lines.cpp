@@ -36,7 +36,7 @@ Result<Fd> open_tap(const std::string& name) {
   request.ifr_flags = IFF_TAP | IFF_NO_PI;
   name.copy(request.ifr_name, IFNAMSIZ - 1);
   if (!tap.valid() || ::ioctl(tap.get(), TUNSETIFF, &request) != 0)
-    return tl::unexpected(errno_error(name, "cannot open this end of the line"));
+    return tl::unexpected(errno_error(name, "cannot open this end of the link"));
   return tap;
 }
 
@@ -45,7 +45,7 @@ Status move_frames(const Fd& from, LineQueue& lane, const Fd& to, Nanos now) {
   for (int i = 0; i < kFramesPerTick; ++i) {
     const ssize_t size = ::read(from.get(), frame.data(), frame.size());
     if (size < 0 && errno == EAGAIN) break;
-    if (size < 0) return tl::unexpected(errno_error("the line", "cannot read"));
+    if (size < 0) return tl::unexpected(errno_error("the link", "cannot read"));
     lane.send({frame.data(), static_cast<std::size_t>(size)}, now);
   }
   // A tap that is down loses the frame, as a pulled cable does.
@@ -68,7 +68,7 @@ Status start_line(const LabStore& store, const LabSite& site, const std::stop_to
   // It records itself once it is ready.
   while (!store.process(process)) {
     if (!started.alive() || deadline.expired())
-      return fail(Errc::unsupported, "the line to site {} does not start: {}", site.name,
+      return fail(Errc::unsupported, "the link to site {} does not start: {}", site.name,
                   trim(read_file(log).value_or("")));
     if (!sleep_until(deadline.at_most(std::chrono::milliseconds(10)), stop))
       return fail(Errc::cancelled, "stopped");

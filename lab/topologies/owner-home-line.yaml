@@ -1,4 +1,4 @@
-# Like owner, with the standby behind a home line.
+# Like owner, with the standby behind a home link.
 #
 # The cluster `owner` with mirror behind a home line. Its nodes can install what the steps of `ernstfall plan` need.
 lab: owner-home-line

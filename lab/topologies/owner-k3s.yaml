@@ -1,4 +1,4 @@
-# Like stock-k3s, with a home line and a routed address.
+# Like stock-k3s, with a home link and a routed address.
 #
 # The owner's whole combination: `stock-k3s` with mirror behind a home line, and an address that a hoster routes.
 # dash is a node of K3s, so that it can become the second entry, and the nodes can install what the steps of `ernstfall plan` need.

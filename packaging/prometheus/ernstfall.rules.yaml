@@ -27,7 +27,7 @@ groups:
         expr: time() - ernstfall_night_end_timestamp_seconds > 2 * 86400
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.cluster }}: no night for two days"
+          summary: "{{ $labels.cluster }}: no nightly run for two days"
       - alert: ErnstfallProofIsOld
         expr: time() - ernstfall_scenario_proof_timestamp_seconds > 15 * 86400
         labels: {severity: info}

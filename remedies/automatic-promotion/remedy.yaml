@@ -7,7 +7,7 @@ change:
   de: Pacemaker den Standby hochstufen lassen; ein Watchdog (SBD) setzt einen Knoten zurück, der hängt oder sein Quorum verliert
 cost:
   en: >-
-    A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its line drops for more than 3 s.
+    A node that loses its quorum or stalls for 7 s is reset: the standby, whenever its link drops for more than 3 s.
     Uploads then wait for about 20 s, and so do downloads of files that are not in memory.
     After a failover the service stays on the standby until you run fail-back there, which is a second outage.
   de: >-
@@ -18,8 +18,8 @@ before:
   en: Both nodes must boot without help, and whatever else runs on them must stand a reset.
   de: Beide Knoten müssen ohne Hilfe starten, und was sonst auf ihnen läuft, muss einen Reset vertragen.
 unproven:
-  en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
-  de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
+  en: A hardware watchdog. The staging copy has softdog, which cannot reset a kernel that hangs.
+  de: Ein Hardware-Watchdog. Die Staging-Kopie hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume, third-vote]
 unless: [tiebreaker]
 proven_by: [isolate-prod, isolate-mirror, sweep-home-link, sweep-prod, sweep-third-member]

@@ -17,14 +17,14 @@ before:
   de: Installieren Sie drbd-reactor ab 1.9 und drbd-utils ab 9.29 auf beiden Knoten mit Daten; Debian hat beides nicht. Die Knoten müssen ohne Hilfe starten.
 to_fit:
   en: >-
-    This is the gentler way to HA: no node is reset when a line drops. It takes LINBIT's DRBD 9 module, built anew for each kernel, on three nodes;
+    This is the gentler way to HA: no node is reset when a link drops. It takes LINBIT's DRBD 9 module, built anew for each kernel, on three nodes;
     the third as a member without a disk, with `quorum majority`; and drbd-reactor. Debian has none of these.
   de: >-
     Das ist der schonendere Weg zu HA: Kein Knoten wird zurückgesetzt, wenn eine Leitung ausfällt. Nötig sind das DRBD-9-Modul von LINBIT, für jeden Kernel neu gebaut, auf drei Knoten;
     der dritte als Mitglied ohne Datenträger, mit `quorum majority`; und drbd-reactor. Debian hat nichts davon.
 unproven:
-  en: A hardware watchdog. The twin has softdog, which cannot reset a kernel that hangs.
-  de: Ein Hardware-Watchdog. Der Zwilling hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
+  en: A hardware watchdog. The staging copy has softdog, which cannot reset a kernel that hangs.
+  de: Ein Hardware-Watchdog. Die Staging-Kopie hat softdog, der einen hängenden Kernel nicht zurücksetzen kann.
 needs: [pod-follows-volume]
 proven_by: [isolate-prod, freeze-prod, sweep-home-link, sweep-prod, sweep-third-member]
 also_changes: [kill-prod, power-cycle-prod, reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]

@@ -24,7 +24,7 @@ parts:
     cost:
       en: >-
         All requests pass one more proxy, and those that change data wait for one flush of the volume.
-        If that takes over 10 s, as when the standby's line drops, Collabora reports a failed save although the file is stored.
+        If that takes over 10 s, as when the standby's link drops, Collabora reports a failed save although the file is stored.
         needrestart leaves the proxy alone, so restart flush-proxy yourself after a security update.
       de: >-
         Alle Anfragen passieren einen weiteren Proxy, und solche, die Daten ändern, warten auf ein Schreiben des Volumes.
@@ -47,12 +47,12 @@ parts:
     unproven:
       en: >-
         With mount options and OpenCloud, an upload of the last seconds before a crash can stay "in processing", with its content intact.
-        --set mount_options=sync prevents that, and large uploads take four times as long, or more over a line.
+        --set mount_options=sync prevents that, and large uploads take four times as long, or more over a link.
       de: >-
         Mit Mount-Optionen und OpenCloud kann ein Upload der letzten Sekunden vor einem Absturz „in Verarbeitung“ bleiben; sein Inhalt ist unversehrt.
         --set mount_options=sync verhindert das, und große Uploads dauern viermal so lange, über eine Leitung noch länger.
   - on: [manager]
     script: service.sh
     cost:
-      en: OpenCloud's activity list omits uploads. Its virus scan and content policies could block no file, so the step refuses where they are on.
-      de: In OpenClouds Aktivitäten fehlen Uploads. Virenscan und Inhaltsrichtlinien könnten keine Datei sperren, daher lehnt der Schritt ab, wo sie aktiv sind.
+      en: OpenCloud's activity list omits uploads. Its virus scan and content policies could block no file, so the change refuses where they are on.
+      de: In OpenClouds Aktivitäten fehlen Uploads. Virenscan und Inhaltsrichtlinien könnten keine Datei sperren, daher lehnt die Änderung ab, wo sie aktiv sind.

@@ -6,7 +6,7 @@ change:
   en: have DRBD ping its peer every 3 s (ping-int, connect-int)
   de: DRBD seinen Partner alle 3 s anpingen lassen (ping-int, connect-int)
 cost:
-  en: A line that stalls for five seconds counts as cut, and a short resync follows.
+  en: A link that stalls for five seconds counts as cut, and a short resync follows.
   de: Eine Leitung, die fünf Sekunden stockt, gilt als getrennt; danach folgt ein kurzer Abgleich.
 proven_by: [isolate-mirror]
 also_changes: [sweep-home-link]

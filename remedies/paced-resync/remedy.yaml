@@ -1,9 +1,9 @@
 order: 35
 what:
-  en: A resync leaves half of the line to users
+  en: A resync leaves half of the link to users
   de: Ein Abgleich lässt den Benutzern die halbe Leitung
 change:
-  en: limit DRBD's c-max-rate to half of the line
+  en: limit DRBD's c-max-rate to half of the link
   de: c-max-rate von DRBD auf die halbe Leitung begrenzen
 cost:
   en: A long resync takes at least twice as long, and there is no second copy meanwhile.

@@ -7,7 +7,7 @@ change:
   de: begrenzen, wie viele ungeschriebene Daten der Kernel hält
 cost:
   en: >-
-    An upload is never faster than the line to the standby.
+    An upload is never faster than the link to the standby.
     The limit holds for all of the node's disks, and slows large writes to them.
   de: >-
     Ein Upload ist nie schneller als die Leitung zum Standby.

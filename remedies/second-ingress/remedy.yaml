@@ -4,14 +4,14 @@ what:
   en: A second ingress, and an address that moves
   de: Ein zweiter Ingress und eine Adresse, die umzieht
 change:
-  en: give users a second route to the service, through a second ingress and an address that moves (the hoster's failover IP, or VRRP)
-  de: Benutzern einen zweiten Weg zum Dienst geben, über einen zweiten Ingress und eine Adresse, die umzieht (Failover-IP des Anbieters oder VRRP)
+  en: give users a second route to the service, through a second ingress and an address that moves (the provider's failover IP, or VRRP)
+  de: Benutzern einen zweiten Weg zum Dienst geben, über einen zweiten Ingress und eine Adresse, die umzieht (Failover-IP des Providers oder VRRP)
 cost:
   en: An address to rent, and a second ingress to keep running.
   de: Eine Adresse zur Miete und ein zweiter Ingress, der laufen muss.
 before:
-  en: "After the step, point the service's name at the new address, and only then verify: OpenCloud calls itself by that name."
-  de: "Lassen Sie nach dem Schritt den Namen des Dienstes auf die neue Adresse zeigen, und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf."
+  en: "After the change, point the service's name at the new address, and only then verify: OpenCloud calls itself by that name."
+  de: "Lassen Sie nach der Änderung den Namen des Dienstes auf die neue Adresse zeigen, und prüfen Sie erst dann: OpenCloud ruft sich selbst unter diesem Namen auf."
 proven_by: [kill-control, partition-load-from-prod]
 also_changes: [partition-load, isolate-second-ingress, partition-second-ingress-from-prod, partition-second-ingress-from-mirror,
                reboot-each-node, restart-each-daemon, restart-control-while-mirror-is-away]
@@ -51,8 +51,8 @@ parts:
         Der zweite Ingress muss ein Knoten von K3s sein, und das Zertifikat muss in einem Secret liegen. Traefik übernimmt die Ports 80 und 443 von ServiceLB,
         was Benutzer bis zu seinem Neustart aussperrt; die anderen Knoten antworten dort danach nicht mehr. Siehe docs/how-to/k3s.md.
     unproven:
-      en: Your Traefik's chart. The twin has no Helm controller, so there the step patches Traefik's objects instead.
-      de: Das Chart Ihres Traefik. Der Zwilling hat keinen Helm-Controller, daher ändert der Schritt dort Traefiks Objekte direkt.
+      en: Your Traefik's chart. The staging copy has no Helm controller, so there the change patches Traefik's objects instead.
+      de: Das Chart Ihres Traefik. Die Staging-Kopie hat keinen Helm-Controller, daher werden dort Traefiks Objekte direkt angepasst.
   - {on: [ingress, second_ingress], script: port.sh, when: {entry: traefik}, packages: [curl, jq], opens: [80, 443]}
   - on: [ingress, second_ingress]
     script: address.sh
@@ -64,10 +64,10 @@ parts:
       de: needrestart lässt keepalived in Ruhe.
     unproven:
       en: >-
-        A hoster's failover address. The twin moves its own by ARP. At a hoster other than netcup, /etc/keepalived/address-is-here has to call an API,
+        A provider's failover address. The staging copy moves its own by ARP. At a provider other than netcup, /etc/keepalived/address-is-here has to call an API,
         which takes longer and may allow only one move in minutes.
       de: >-
-        Die Failover-Adresse eines Anbieters. Der Zwilling zieht seine per ARP um. Bei einem anderen Anbieter als netcup muss /etc/keepalived/address-is-here eine API aufrufen,
+        Die Failover-Adresse eines Providers. Die Staging-Kopie zieht ihre per ARP um. Bei einem anderen Provider als netcup muss /etc/keepalived/address-is-here eine API aufrufen,
         was länger dauert und womöglich nur alle paar Minuten erlaubt ist.
   - on: [ingress, second_ingress]
     script: route.sh
@@ -85,9 +85,9 @@ parts:
         (/etc/hoster/token oder --set hoster_token=PFAD). Jeder muss Port 443 des anderen erreichen. Siehe docs/how-to/hoster.md.
     unproven:
       en: >-
-        netcup itself. The twin has a stand-in for its API and its router. Ask netcup how long a move takes, and how soon the next one is allowed.
+        netcup itself. The staging copy has a stand-in for its API and its router. Ask netcup how long a move takes, and how soon the next one is allowed.
       de: >-
-        netcup selbst. Der Zwilling hat einen Ersatz für dessen API und Router. Fragen Sie netcup, wie lange ein Umzug dauert und wie bald der nächste erlaubt ist.
+        netcup selbst. Die Staging-Kopie hat einen Ersatz für dessen API und Router. Fragen Sie netcup, wie lange ein Umzug dauert und wie bald der nächste erlaubt ist.
   - on: [control]
     script: dns.sh
     when: {entry: traefik}

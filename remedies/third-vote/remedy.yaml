@@ -10,10 +10,10 @@ cost:
   de: Corosync auf beiden Knoten mit Daten und ein kleiner Dienst auf einem dritten.
 before:
   en: >-
-    Open UDP 5405 between the nodes with data, and TCP 5403 to the witness. The step makes keys that encrypt and authenticate both.
+    Open UDP 5405 between the nodes with data, and TCP 5403 to the witness. The change makes keys that encrypt and authenticate both.
     The standby's way to the Primary must not lead through the witness.
   de: >-
-    Öffnen Sie UDP 5405 zwischen den Knoten mit Daten und TCP 5403 zum Zeugen. Der Schritt erzeugt Schlüssel, die beides verschlüsseln und beglaubigen.
+    Öffnen Sie UDP 5405 zwischen den Knoten mit Daten und TCP 5403 zum Zeugen. Die Änderung erzeugt Schlüssel, die beides verschlüsseln und beglaubigen.
     Der Weg vom Standby zum Primary darf nicht über den Zeugen führen.
 unless: [tiebreaker]
 proven_by: [partition-prod-from-mirror]

@@ -108,9 +108,10 @@ std::string render_night_metrics(const NightReport& night, const std::vector<Run
   for (const RunSummary& run : past)
     if (run.counts) newest[run.scenario] = &run;
   MetricsText out(night.cluster);
-  out.family("night_end_timestamp_seconds", "When the last night ended.");
+  out.family("night_end_timestamp_seconds", "When the last nightly run ended.");
   if (const auto ended = parse_utc(night.ended_utc)) out.value({}, {}, *ended);
-  out.family("night_outcome", "What the last night came to: 1 for one outcome, 0 for the others.");
+  out.family("night_outcome",
+             "What the last nightly run came to: 1 for one outcome, 0 for the others.");
   for (const auto& outcome : kNightOutcomes)
     out.value("outcome", outcome.name, outcome.value == night.outcome ? 1 : 0);
   out.family("scenario_held",

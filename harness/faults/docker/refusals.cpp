@@ -15,7 +15,7 @@ std::string_view why_not_in_docker(const FaultRequest& fault) {
   if (starts_with_any(name, {"disk.", "service."}))
     return "would hit the host's disk, which the container shares";
   if (name.starts_with("resource."))
-    return "would use up the host's memory, processors or disk, which the container shares";
+    return "would use up the host's memory, CPUs or disk, which the container shares";
   if (fault.type.needs_own_kernel || name.starts_with("drbd."))
     return "would hit the host's kernel, which the container shares";
   return "needs programs that a node of k3d lacks, such as systemd, bash or tc";

@@ -15,11 +15,10 @@ namespace {
 Result<FaultPlan> plan_cpu(const FaultRequest& fault) {
   const ParamValue& load = fault.param("load");
   const ParamValue& workers = fault.param("workers");
-  const std::string who =
-      workers.number == 0 ? "all processors" : fmt::format("{} processors", workers.text);
+  const std::string who = workers.number == 0 ? "all CPUs" : fmt::format("{} CPUs", workers.text);
   return plan_scripts(
       fault, {embedded::resource_cpu_sh}, {fmt::format("{:.0f}", load.number), workers.text},
-      fmt::format("keep {} busy for {} of the time", who, load.text), "processors are busy");
+      fmt::format("keep {} busy for {} of the time", who, load.text), "CPUs are busy");
 }
 
 // resource.descriptors: the processes of a unit can open no more files or connections.
@@ -115,11 +114,11 @@ std::vector<FaultType> resource_faults() {
   using namespace resource;
   return {
       {.name = kProcessorShortage.name,
-       .summary = "keep a node's processors busy",
+       .summary = "keep a node's CPUs busy",
        .in_plain_words = "a node is busy",
        .params = {{"load", Kind::percent, "100%", false, "how busy each worker is",
                    between("1%", "100%")},
-                  {"workers", Kind::integer, "0", false, "number of workers; 0: one per processor",
+                  {"workers", Kind::integer, "0", false, "number of workers; 0: one per CPU",
                    between("0", "1024")}},
        .precondition = "stress-ng on the node",
        .confirmed_by = "/proc/stat: share of the time that is not idle, over 2 s",

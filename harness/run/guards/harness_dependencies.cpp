@@ -164,7 +164,7 @@ Status check_standpoint(const PlannedStep& planned, const Standpoint& standpoint
     if (takes_away && needed != standpoint.needed.end())
       return fail(Errc::refused,
                   "way-to-undo: Ernstfall needs {} {}, and {} would take it away; give Ernstfall "
-                  "a way of its own, or run it from another machine",
+                  "a network path of its own, or run it from another machine",
                   plan.node, needed->second, planned.step.fault);
   }
   return {};

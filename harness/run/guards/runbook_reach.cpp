@@ -62,7 +62,7 @@ Status check_failback_script(const NodeSet& nodes, const RemoteAction& step,
   if (!matches_glob("*run fail-back on*", script->out) || matches_glob(accepts, script->out))
     return {};
   return fail(Errc::refused,
-              "fail-back on {} could not bring the service back to {}. Renew the steps of "
+              "fail-back on {} could not bring the service back to {}. Renew the changes of "
               "`ernstfall plan`, and take the cluster file that it writes",
               step.node, primary);
 }

@@ -52,7 +52,7 @@ Status check_no_empty_start(const PlannedStep& planned, const UserPath& path) {
                     "guard empty-folder: {} on {} could move {} to {}, where it would start on an "
                     "empty folder instead of the volume. "
                     "Give it a hostPath of `type: Directory` that exists only on the volume, or "
-                    "take the step pod-follows-volume of `ernstfall plan`",
+                    "apply the change pod-follows-volume of `ernstfall plan`",
                     plan.fault, plan.node, hop.workload.name, join(hop.starts_empty, " or "));
   return {};
 }

@@ -179,7 +179,7 @@ Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealO
 }
 
 Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say) {
-  say("no heartbeat of the harness: healing");
+  say("no heartbeat from Ernstfall: healing");
   ERNSTFALL_TRY(
       const HealReport report,
       heal_run(run_folder, {.by = "keeper", .ignore_lock = true, .say = say, .world = &world}, {}));

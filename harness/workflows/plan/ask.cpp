@@ -140,7 +140,7 @@ Status ask_nodes(const PlanRequest& request, PlanSubject& subject, PlanReport& r
       ERNSTFALL_CHECK(ask_for_step(planned, *nodes, stop));
     if (planned.state != StepState::in_place) ask_for_refusals(planned, *nodes, stop);
   }
-  fmt::print(stderr, "plan: reading the line, the volume and the nodes' logs\n");
+  fmt::print(stderr, "plan: reading the link, the volume and the nodes' logs\n");
   report.round_trip_ms = round_trip_to_standby_ms(*nodes, subject.variables, stop);
   report.volume_bytes = volume_bytes(*nodes, subject.variables, stop);
   report.journals = ask_journals(*nodes, own_runs(request, cluster), stop);

@@ -118,7 +118,7 @@ class LabMachines : public TwinMachines {
   // The twin runs the same step.sh as the owner will, with its proof and its rollback.
   Status take(const Step& step, const std::stop_token& stop) override {
     if (step.scripts.empty()) return {};
-    fmt::print(stderr, "plan: {}: taking the step\n", step.remedy.name);
+    fmt::print(stderr, "plan: {}: applying the change\n", step.remedy.name);
     ERNSTFALL_TRY(const auto nodes, NodeSet::open(plain_));
     for (const StepScript& script : step.scripts)
       for (const auto& [path, from] : script.copies)
@@ -189,7 +189,7 @@ Result<PlanTwin> start_lab_twin(const PlanRequest& request, const PlanSubject& s
   if (!reactor.empty()) ERNSTFALL_CHECK(write_file_atomic(file, text + reactor));
   // One that an earlier plan left running has its steps in it; its snapshot has none.
   if (LabStore::open(name)) ERNSTFALL_CHECK(lab_down(name, false));
-  fmt::print(stderr, "plan: starting the twin, lab {}\n", name);
+  fmt::print(stderr, "plan: starting the staging copy, lab {}\n", name);
   ERNSTFALL_TRY(Cluster twin, start_twin(name, file, subject.cluster));
   if (twin.runbook && !has_runbook(subject.cluster)) twin.runbook = {{}, {}, twin.runbook->repair};
   ERNSTFALL_TRY(Variables variables, twin_variables(subject, twin, lab));

@@ -60,7 +60,7 @@ class Measuring {
     }
     if (!report_.is_whole) return {};
     ERNSTFALL_TRY(const std::vector<std::string> scenarios, of_an_assessment());
-    ERNSTFALL_TRY(const AssessedRuns runs, measure("all steps", scenarios, false));
+    ERNSTFALL_TRY(const AssessedRuns runs, measure("all changes", scenarios, false));
     ERNSTFALL_TRY(report_.end, assess(runs));
     // It is of the twin after the last step, so it says more than that step's own runs.
     for (PlanStep& planned : report_.steps)

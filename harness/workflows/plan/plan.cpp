@@ -50,9 +50,9 @@ Status measure_on_twin(const PlanRequest& request, const PlanSubject& subject, P
     if (planned.twin_needs.empty()) continue;
     const std::string needs = join(planned.twin_needs, " and ");
     if (planned.state == StepState::in_place)
-      return fail(Errc::unsupported, "the cluster has the step {}, so its twin needs {}",
+      return fail(Errc::unsupported, "the cluster has the change {}, so its staging copy needs {}",
                   planned.step.remedy.name, needs);
-    fmt::print(stderr, "!  the step {} cannot be measured without {}; going on without it\n",
+    fmt::print(stderr, "!  the change {} cannot be measured without {}; going on without it\n",
                planned.step.remedy.name, needs);
   }
   if (!report.is_whole && std::ranges::none_of(report.steps, &PlanStep::awaits_twin)) return {};
@@ -119,7 +119,7 @@ void leave_out_dependents(PlanReport& report) {
 Result<ExitCode> plan_cluster(const PlanRequest& request) {
   ERNSTFALL_TRY(PlanSubject subject, read_subject(request));
   if (subject.cluster.is_in_docker())
-    return fail(Errc::usage, "the steps of a plan need DRBD, which nodes in Docker do not have");
+    return fail(Errc::usage, "the changes of a plan need DRBD, which nodes in Docker do not have");
   ERNSTFALL_TRY(PlanReport report, list_steps(request, subject));
   if (request.folder.empty() && !request.dry_run)
     return fail(Errc::usage, "--output: expected a folder for the runs");

@@ -65,7 +65,7 @@ class Proof {
   }
 
   static std::string name_of(const std::string& entry) {
-    return entry == kEntryByName ? "the usual way" : entry;
+    return entry == kEntryByName ? "the usual entry point" : entry;
   }
 
   Status ask_health(const ServiceConfig& service, const RetryLimits& limits) const {

@@ -24,7 +24,7 @@ void PlanTwin::drop_last() {
 
 Status PlanTwin::catch_up(const std::stop_token& stop, const Around& around_last) {
   if (must_reset_) {
-    fmt::print(stderr, "plan: resetting the twin\n");
+    fmt::print(stderr, "plan: resetting the staging copy\n");
     applied_ = 0;
     ERNSTFALL_CHECK(machines_->reset());
     must_reset_ = false;
@@ -32,7 +32,7 @@ Status PlanTwin::catch_up(const std::stop_token& stop, const Around& around_last
   while (applied_ < steps_.size()) {
     const Step& step = steps_[applied_++];
     if (!step.fits())
-      return fail(Errc::unsupported, "the twin differs from the cluster in: {}",
+      return fail(Errc::unsupported, "the staging copy differs from the cluster in: {}",
                   join(step.lacks.empty() ? step.excluded_by : step.lacks, ", "));
     const auto take = [&] { return machines_->take(step, stop); };
     Status applied = around_last && has_begun_last() ? around_last(take) : take();

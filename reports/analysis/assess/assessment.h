@@ -1,5 +1,5 @@
 // assessment: the class of a cluster from a set of runs, rule by rule. The rubric is the table in
-// rules.cpp, published as docs/reference/rubric.md; why it is so:
+// rules.cpp, printed by `list rules --markdown`; why it is so:
 // docs/explanation/rubric.md.
 //
 //   read_assessed -> assess_runs -> render() (reports/render.h)

@@ -112,7 +112,7 @@ inline const Planted kPlanted[] = {
      "exists connection name:db conn-name:prod connection:StandAlone role:Unknown\nexists -",
      "db: Primary UpToDate, prod: StandAlone/Unknown"},
     {"drbd.long-resync", "prod", "drbd", "size:262100", "size:20971520",
-     "4.8 GiB: 35 min or more if the line has 20 Mbit/s; set drbd.line_rate"},
+     "4.8 GiB: 35 min or more if the link has 20 Mbit/s; set drbd.line_rate"},
     {"drbd.out-of-sync", "prod", "drbd", "sent:337 out-of-sync:0", "sent:337 out-of-sync:12",
      "12.0 KiB differ from mirror"},
     {"drbd.suspended", "prod", "drbd", "suspended:no", "suspended:quorum", "suspended:quorum"},
