@@ -22,8 +22,8 @@ using ::testing::IsEmpty;
 using ::testing::Not;
 
 const fs::path kFaultsPage = fs::absolute("docs/reference/faults.md");
-const fs::path kRubricPage = fs::absolute("docs/reference/rubric.md");
-const fs::path kLintPage = fs::absolute("docs/reference/check-rules.md");
+const fs::path kRubricPage = fs::absolute("tests/golden/lists/rules.md");
+const fs::path kLintPage = fs::absolute("tests/golden/lists/lint.md");
 const fs::path kScenarios = fs::absolute("scenarios");
 
 TEST_F(Program, WrongArgumentsAreUsageErrors) {
@@ -105,14 +105,14 @@ TEST_F(Program, TheReferencePageOfTheFaultsIsWhatTheCatalogueSays) {
   EXPECT_EQ(run({"list", "probes", "--markdown"}).exit_code, 64);
 }
 
-// ernstfall list rules --markdown > docs/reference/rubric.md
+// ernstfall list rules --markdown > tests/golden/lists/rules.md
 TEST_F(Program, TheRubricIsWhatTheRulesSay) {
   const auto page = read_file(kRubricPage);
   ASSERT_TRUE(page) << to_string(page.error());
   EXPECT_EQ(run({"list", "rules", "--markdown"}).out, *page);
 }
 
-// ernstfall list lint --markdown > docs/reference/check-rules.md
+// ernstfall list lint --markdown > tests/golden/lists/lint.md
 TEST_F(Program, TheLintIsWhatTheRulesSay) {
   const auto page = read_file(kLintPage);
   ASSERT_TRUE(page) << to_string(page.error());

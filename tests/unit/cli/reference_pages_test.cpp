@@ -72,8 +72,21 @@ TEST_P(ReferencePage, HasTheTablesOfKeysThatTheProgramPrints) {
   EXPECT_EQ(tables_of(read_file(file).value_or("")), printed);
 }
 
-INSTANTIATE_TEST_SUITE_P(Kinds, ReferencePage,
-                         ::testing::Values("cluster", "scenario", "topology", "remedy"));
+INSTANTIATE_TEST_SUITE_P(Kinds, ReferencePage, ::testing::Values("cluster", "scenario"));
+
+// These two pages leave their keys to the program.
+TEST(ReferencePages, TopologiesAndRemediesHaveTheirKeysPrinted) {
+  using ::testing::HasSubstr;
+  EXPECT_THAT(tables_of(printed_schema("topology"))["sites"], HasSubstr("`round_trip`"));
+  const std::string remedy = printed_schema("remedy");
+  EXPECT_THAT(tables_of(remedy)["parts"], HasSubstr("`script`"));
+  EXPECT_THAT(tables_of(remedy)["Variables"], HasSubstr("`service_address`"));
+}
+
+TEST(ReferencePages, KeysThatAnEarlierTableExplainsAreOnlyNamed) {
+  EXPECT_THAT(tables_of(printed_schema("cluster"))["notify: mail"],
+              ::testing::HasSubstr("| `on`, `repeat`, `timeout` | | as under \"notify: ntfy\" |"));
+}
 
 TEST(ReferencePages, TheWordsInBracesAreThoseThatTheProgramPrints) {
   const std::string printed = printed_schema("scenario");
