@@ -5,11 +5,11 @@
 # unique within a group and the headers in precompiled_unity.h, which is why each probe and check has a
 # namespace of its own.
 set(ernstfall_unity_groups
-  "cli workflows"
+  "cli commands"
   "reports limits"
-  "lint outage init twin notify remedy analysis"
+  "check outage init twin notify remedy analysis"
   "launch inject path run rehearsal"
-  "probes load checks"
+  "probes load verdict"
   "cluster config kubernetes scenario suite faults lab"
   "core lang drbd process history http remote")
 

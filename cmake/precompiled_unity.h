@@ -2,17 +2,17 @@
 // out, so that it notices a missing include and recompiles little.
 #pragma once
 
-#include "harness/core/json.h"
-#include "harness/core/lists.h"
-#include "harness/core/parallel.h"
-#include "harness/core/units.h"
-#include "harness/faults/fault.h"
-#include "harness/inject/journal.h"
-#include "harness/inject/world.h"
-#include "harness/lang/messages.h"
-#include "harness/lint/lint.h"
-#include "probes/checks/run_facts.h"
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/check/lint.h"
+#include "harness/analysis/run/run_report.h"
+#include "harness/analysis/verdict/run_facts.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/execution/inject/journal.h"
+#include "harness/execution/inject/world.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/parallel.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall::precompiled {
 

@@ -1,5 +1,5 @@
 // main: the program, with all subcommands.
-#include "harness/cli/command.h"
+#include "harness/commands/cli/command.h"
 
 int main(int argc, char** argv) {
   using namespace ernstfall::cli;

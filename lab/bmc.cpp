@@ -1,9 +1,9 @@
 // bmc: configures and starts ipmi_sim, and handles its power commands.
 #include "lab/bmc.h"
 
-#include "harness/core/files.h"
-#include "harness/core/hash.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/process/process.h"
 #include "lab/lab.h"
 #include "lab/network.h"
 

@@ -7,8 +7,8 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/core/result.h"
-#include "harness/process/tool.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/process/tool.h"
 #include "lab/store.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // cluster_files: writes the cluster files that describe a lab.
-#include "harness/cluster/pods_runbook.h"
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
+#include "harness/input/cluster/pods_runbook.h"
 #include "lab/bmc.h"
 #include "lab/identity.h"
 #include "lab/machines/libvirt.h"

@@ -4,7 +4,7 @@
 #include <filesystem>
 #include <set>
 
-#include "harness/core/environment.h"
+#include "harness/foundation/core/environment.h"
 #include "lab/machines/choose.h"
 #include "lab/store.h"
 

@@ -4,8 +4,8 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/core/result.h"
-#include "harness/core/say.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/say.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -5,9 +5,9 @@
 #include <mutex>
 #include <thread>
 
-#include "harness/core/lists.h"
-#include "harness/core/parallel.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/parallel.h"
+#include "harness/foundation/process/process.h"
 #include "lab/hardening/hardening.h"
 
 namespace ernstfall {

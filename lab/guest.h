@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/remote/remote.h"
+#include "harness/foundation/remote/remote.h"
 #include "lab/lab.h"
 #include "lab/machines/machine.h"
 #include "lab/store.h"

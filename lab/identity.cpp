@@ -3,9 +3,9 @@
 
 #include <random>
 
-#include "harness/core/files.h"
-#include "harness/core/hash.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/process/process.h"
 #include "lab/bmc.h"
 
 namespace ernstfall {

@@ -15,9 +15,9 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/core/clock.h"
-#include "harness/core/result.h"
-#include "harness/core/say.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/say.h"
 
 namespace ernstfall {
 

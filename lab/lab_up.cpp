@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <thread>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/bmc.h"
 #include "lab/drbd_modules.h"
 #include "lab/guest.h"

@@ -10,7 +10,7 @@
 #include <cerrno>
 #include <cstring>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/hoster/hoster.h"
 #include "lab/lab.h"
 #include "lab/lines/lines.h"

@@ -2,8 +2,8 @@
 // labs use the host's namespace, like libvirt's own networks and bridges.
 #pragma once
 
-#include "harness/core/result.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/text.h"
 #include "lab/store.h"
 
 namespace ernstfall {

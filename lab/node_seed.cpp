@@ -1,7 +1,7 @@
 // node_seed: writes what one machine gets at its start: names, keys, and the configuration of DRBD,
 // K3s, the service and the ingress.
-#include "harness/core/files.h"
-#include "harness/core/hash.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/hash.h"
 #include "lab/bmc.h"
 #include "lab/cpio.h"
 #include "lab/hoster/hoster.h"

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <string>
 
-#include "harness/core/environment.h"
+#include "harness/foundation/core/environment.h"
 #include "lab/bmc.h"
 #include "lab/store.h"
 

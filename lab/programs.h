@@ -8,9 +8,9 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/core/result.h"
-#include "harness/core/say.h"
-#include "harness/process/tool.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/say.h"
+#include "harness/foundation/process/tool.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

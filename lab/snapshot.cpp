@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/core/parallel.h"
+#include "harness/foundation/core/parallel.h"
 #include "lab/guest.h"
 #include "lab/hoster/hoster.h"
 #include "lab/k3d/k3d_lab.h"

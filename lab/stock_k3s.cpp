@@ -1,8 +1,8 @@
 // stock_k3s: its key in a topology file, and the first start of its pods.
 #include "lab/stock_k3s.h"
 
-#include "harness/config/yaml_decoder.h"
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/input/config/yaml_decoder.h"
 #include "lab/guest.h"
 #include "lab/topology_shipped.h"
 

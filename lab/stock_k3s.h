@@ -1,7 +1,7 @@
 // stock_k3s: a lab with K3s as it comes. The nodes' files are in lab/topologies/stock-k3s.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -11,7 +11,7 @@
 #include <cstdlib>
 #include <nlohmann/json.hpp>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/lab.h"
 
 namespace ernstfall {

@@ -9,12 +9,12 @@
 #include <string>
 #include <string_view>
 
-#include "harness/core/clock.h"
-#include "harness/core/files.h"
-#include "harness/core/installed.h"
-#include "harness/core/result.h"
-#include "harness/core/say.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/say.h"
+#include "harness/foundation/core/text.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

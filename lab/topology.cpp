@@ -8,8 +8,8 @@
 #include <optional>
 #include <set>
 
-#include "harness/cluster/cluster_keys.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/text.h"
+#include "harness/input/cluster/cluster_keys.h"
 #include "lab/hardening/hardening.h"
 #include "lab/ipv4.h"
 #include "lab/k3d/k3d_key.h"

@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/cluster/cluster.h"
-#include "harness/core/result.h"
+#include "harness/foundation/core/result.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 

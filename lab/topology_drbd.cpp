@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <filesystem>
 
-#include "harness/core/text.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 

@@ -1,7 +1,7 @@
 // topology_drbd: the keys of a topology's `drbd` that only DRBD 9 has.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -1,9 +1,9 @@
 // topology_life: decodes sites, the volume's content, further resources and neighbours.
 #include "lab/topology_life.h"
 
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
-#include "harness/core/units.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/units.h"
 #include "lab/topology_drbd.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // topology_life: the keys that make a lab like a cluster in use: distance, data and neighbours.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // topology_nodes: what runs on which node of a lab, and at which address.
 #include <algorithm>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // topology_packages: their names reach the scripts that build the image, so each is checked.
 #include "lab/topology_packages.h"
 
-#include "harness/core/text.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // topology_packages: the keys of a topology that say which Debian its nodes run, and with which packages.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

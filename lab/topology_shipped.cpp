@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
-#include "harness/cluster/cluster_keys.h"
-#include "harness/core/files.h"
-#include "harness/core/installed.h"
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/input/cluster/cluster_keys.h"
 
 namespace ernstfall {
 

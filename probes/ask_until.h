@@ -7,9 +7,9 @@
 #include <stop_token>
 #include <string_view>
 
-#include "harness/cluster/cluster.h"
-#include "harness/core/say.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/core/say.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/cluster/cluster.h"
 #include "probes/http_judgement.h"
 
 namespace ernstfall {

@@ -4,7 +4,7 @@
 
 #include <string_view>
 
-#include "harness/history/history.h"
+#include "harness/foundation/history/history.h"
 
 namespace ernstfall {
 

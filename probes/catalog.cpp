@@ -1,6 +1,6 @@
 // catalog: the list of all probes.
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "probes/probe.h"
 
 namespace ernstfall {

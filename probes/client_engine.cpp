@@ -3,9 +3,9 @@
 
 #include <list>
 
-#include "harness/core/threads.h"
-#include "harness/core/units.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/process/process.h"
 
 namespace ernstfall {
 namespace client_engine {

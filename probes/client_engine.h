@@ -4,7 +4,7 @@
 //   PUT -> put KEY      GET -> get KEY      DELETE of a folder -> clear PREFIX
 #pragma once
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 
 namespace ernstfall {
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/core/json.h"
-#include "harness/core/threads.h"
-#include "harness/history/kinds.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/history/kinds.h"
 #include "probes/probe.h"
 #include "probes/stream_monitor.h"
 

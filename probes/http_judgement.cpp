@@ -5,10 +5,10 @@
 
 #include <algorithm>
 
-#include "harness/core/hash.h"
-#include "harness/core/json.h"
-#include "harness/core/text.h"
-#include "harness/core/units.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/units.h"
 #include "probes/json_match.h"
 
 namespace ernstfall {

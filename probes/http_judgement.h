@@ -9,8 +9,8 @@
 #include <string>
 #include <string_view>
 
-#include "harness/history/history.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/http/engine.h"
 
 namespace ernstfall {
 

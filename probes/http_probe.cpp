@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "harness/core/threads.h"
+#include "harness/foundation/core/threads.h"
 #include "probes/between_slots.h"
 #include "probes/restraint.h"
 #include "probes/service_folder.h"

@@ -6,7 +6,7 @@
 #include <memory>
 #include <variant>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 #include "probes/ask_until.h"
 #include "probes/http_judgement.h"
 #include "probes/probe.h"

@@ -14,7 +14,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 
 namespace ernstfall {
 

@@ -5,8 +5,8 @@
 
 #include <vector>
 
-#include "harness/core/json.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {

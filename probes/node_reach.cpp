@@ -1,7 +1,7 @@
 // node_reach: asks whether a node is there: by ICMP echo, a TCP connection or its SSH greeting.
 #include <array>
 
-#include "harness/core/threads.h"
+#include "harness/foundation/core/threads.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
 

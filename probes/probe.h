@@ -17,16 +17,16 @@
 #include <string>
 #include <vector>
 
-#include "harness/cluster/cluster.h"
-#include "harness/core/say.h"
-#include "harness/history/history.h"
-#include "harness/remote/remote.h"
-#include "harness/scenario/scenario.h"
+#include "harness/foundation/core/say.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/remote/remote.h"
+#include "harness/input/cluster/cluster.h"
+#include "harness/input/scenario/scenario.h"
 #include "probes/catalog.h"
 
 namespace ernstfall {
 
-class HttpEngine;    // harness/http/engine.h
+class HttpEngine;    // harness/foundation/http/engine.h
 class ReachEngine;   // probes/reach_engine.h
 class ServiceTurns;  // probes/service_turns.h
 

@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "harness/http/url.h"
+#include "harness/foundation/http/url.h"
 #include "probes/service_request.h"
 
 namespace ernstfall {

@@ -1,9 +1,9 @@
 // prometheus: one question to the HTTP API of Prometheus.
 #pragma once
 
-#include "harness/cluster/cluster.h"
-#include "harness/core/json.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 

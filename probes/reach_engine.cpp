@@ -15,11 +15,11 @@
 #include <unordered_map>
 #include <vector>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
-#include "harness/core/threads.h"
-#include "harness/core/units.h"
-#include "harness/process/stop_fd.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/process/stop_fd.h"
 #include "probes/icmp_socket.h"
 
 namespace ernstfall {

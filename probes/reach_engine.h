@@ -7,8 +7,8 @@
 #include <memory>
 #include <string>
 
-#include "harness/core/clock.h"
-#include "harness/core/result.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
 
 namespace ernstfall {
 

@@ -11,9 +11,9 @@
 #include <optional>
 #include <set>
 
-#include "harness/core/clock.h"
-#include "harness/core/threads.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/http/engine.h"
 
 namespace ernstfall {
 

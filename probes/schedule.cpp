@@ -7,7 +7,7 @@
 #include <queue>
 #include <system_error>
 
-#include "harness/core/threads.h"
+#include "harness/foundation/core/threads.h"
 
 namespace ernstfall {
 namespace {

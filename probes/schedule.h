@@ -9,9 +9,9 @@
 #include <memory>
 #include <vector>
 
-#include "harness/core/clock.h"
-#include "harness/core/result.h"
-#include "harness/core/threads.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/threads.h"
 
 namespace ernstfall {
 

@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "probes/http_judgement.h"
 #include "probes/service_request.h"
 #include "probes/service_trash.h"

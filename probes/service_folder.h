@@ -4,8 +4,8 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/cluster/cluster.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/cluster/cluster.h"
 #include "probes/ask_until.h"
 
 namespace ernstfall {

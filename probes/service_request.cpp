@@ -3,7 +3,7 @@
 
 #include <random>
 
-#include "harness/http/url.h"
+#include "harness/foundation/http/url.h"
 #include "probes/client_engine.h"
 
 namespace ernstfall {

@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "harness/cluster/cluster.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 

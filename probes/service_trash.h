@@ -8,8 +8,8 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/cluster/cluster.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/cluster/cluster.h"
 #include "probes/ask_until.h"
 
 namespace ernstfall {

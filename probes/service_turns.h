@@ -18,10 +18,10 @@
 #include <string>
 #include <vector>
 
-#include "harness/core/threads.h"
-#include "harness/history/history.h"
-#include "harness/http/engine.h"
-#include "harness/scenario/scenario.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/http/engine.h"
+#include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
 

@@ -10,8 +10,8 @@
 #include <string>
 #include <string_view>
 
-#include "harness/core/clock.h"
-#include "harness/drbd/events2.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/drbd/events2.h"
 
 namespace ernstfall {
 

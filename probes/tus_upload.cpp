@@ -3,7 +3,7 @@
 //   POST folder            201, Location: where the pieces go
 //   PATCH there, a piece   204, Upload-Offset: how much the service has; until it has everything
 
-#include "harness/http/url.h"
+#include "harness/foundation/http/url.h"
 #include "probes/http_probe.h"
 #include "probes/service_request.h"
 

@@ -5,7 +5,7 @@
 // are counted by the ledger.
 #include <vector>
 
-#include "harness/core/hash.h"
+#include "harness/foundation/core/hash.h"
 #include "probes/http_probe.h"
 #include "probes/service_request.h"
 

@@ -13,8 +13,8 @@
 #include <variant>
 #include <vector>
 
-#include "harness/lang/language.h"
-#include "harness/lang/text.h"
+#include "harness/foundation/lang/language.h"
+#include "harness/foundation/lang/text.h"
 
 namespace ernstfall {
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 #include <string>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -1,9 +1,10 @@
-// main: of every unit test program. `test_run` runs the tests in tests/unit/run; it may hold those of
+// main: of every unit test program. `test_run` runs the tests in tests/unit/execution/run; it may hold those of
 // other folders as well, which were compiled together with them (cmake/modules.cmake).
 #include <gmock/gmock.h>
 
 #include <cerrno>
 #include <cstdlib>
+#include <filesystem>
 #include <iostream>
 #include <string>
 
@@ -12,13 +13,13 @@ int main(int argc, char** argv) {
   ::setenv("RC_PARAMS", "seed=1", 0);
   ::testing::InitGoogleMock(&argc, argv);
   const std::string program = ::program_invocation_short_name;
-  const std::string folder = "tests/unit/" + program.substr(program.find('_') + 1) + "/";
+  const std::string folder = program.substr(program.find('_') + 1);
   const ::testing::UnitTest& tests = *::testing::UnitTest::GetInstance();
   std::string filter = GTEST_FLAG_GET(filter);
   bool has_own = false;
   for (int i = 0; i < tests.total_test_suite_count(); ++i) {
     const ::testing::TestSuite& suite = *tests.GetTestSuite(i);
-    if (std::string(suite.GetTestInfo(0)->file()).find(folder) != std::string::npos) {
+    if (std::filesystem::path(suite.GetTestInfo(0)->file()).parent_path().filename() == folder) {
       has_own = true;
       continue;
     }

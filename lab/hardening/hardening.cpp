@@ -1,10 +1,10 @@
 // hardening: the topology's keys, and the variables of harden.sh.
 #include "lab/hardening/hardening.h"
 
-#include "harness/core/files.h"
-#include "harness/core/installed.h"
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // hardening: what a server on the internet has: a firewall that denies by default, and needrestart.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

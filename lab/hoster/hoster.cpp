@@ -3,7 +3,7 @@
 
 #include <random>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/network.h"
 
 namespace ernstfall {

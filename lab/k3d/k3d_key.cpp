@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // k3d_key: `k3d` of a topology file.
 #pragma once
 
-#include "harness/config/keys.h"
+#include "harness/input/config/keys.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

@@ -6,10 +6,10 @@
 
 #include <array>
 
-#include "harness/core/hash.h"
-#include "harness/core/lists.h"
-#include "harness/process/docker.h"
-#include "harness/process/tool.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/process/docker.h"
+#include "harness/foundation/process/tool.h"
 #include "lab/k3d/k3d_service.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // k3d_service: uses the server's own kubectl, so this machine needs none.
 #include "lab/k3d/k3d_service.h"
 
-#include "harness/cluster/pods_runbook.h"
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
+#include "harness/input/cluster/pods_runbook.h"
 #include "lab/topology_shipped.h"
 
 namespace ernstfall {

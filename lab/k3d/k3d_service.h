@@ -1,7 +1,7 @@
 // k3d_service: what runs in a k3d lab, and the cluster file that describes it.
 #pragma once
 
-#include "harness/cluster/cluster.h"
+#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 

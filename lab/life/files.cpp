@@ -1,7 +1,7 @@
 // files: picks a node's units and programs from this folder, and writes their settings.
 #include "lab/life/files.h"
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "lab/identity.h"
 
 namespace ernstfall {

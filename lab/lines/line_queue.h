@@ -8,7 +8,7 @@
 #include <string>
 #include <string_view>
 
-#include "harness/core/clock.h"
+#include "harness/foundation/core/clock.h"
 
 namespace ernstfall {
 

@@ -13,8 +13,8 @@
 #include <cerrno>
 #include <thread>
 
-#include "harness/core/lists.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/process/process.h"
 #include "lab/lab.h"
 #include "lab/lines/line_queue.h"
 

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "harness/core/units.h"
+#include "harness/foundation/core/units.h"
 #include "lab/drbd_modules.h"
 #include "lab/machines/container.h"
 #include "lab/machines/libvirt.h"

@@ -6,7 +6,7 @@
 #include <csignal>
 #include <fstream>
 
-#include "harness/process/tool.h"
+#include "harness/foundation/process/tool.h"
 #include "lab/lines/lines.h"
 #include "lab/machines/machine.h"
 #include "lab/network.h"

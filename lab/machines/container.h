@@ -4,7 +4,7 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/core/result.h"
+#include "harness/foundation/core/result.h"
 
 namespace ernstfall {
 

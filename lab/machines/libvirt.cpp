@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/core/hash.h"
-#include "harness/process/virsh.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/process/virsh.h"
 #include "lab/machines/libvirt_xml.h"
 #include "lab/machines/machine.h"
 #include "lab/machines/virtual.h"

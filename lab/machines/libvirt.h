@@ -5,7 +5,7 @@
 
 #include <stop_token>
 
-#include "harness/core/result.h"
+#include "harness/foundation/core/result.h"
 #include "lab/store.h"
 #include "lab/topology.h"
 

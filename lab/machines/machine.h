@@ -5,8 +5,8 @@
 #include <memory>
 #include <stop_token>
 
-#include "harness/core/clock.h"
-#include "harness/core/result.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
 #include "lab/store.h"
 #include "lab/topology.h"
 

@@ -4,7 +4,7 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/machines/machine.h"
 #include "lab/machines/qmp.h"
 #include "lab/machines/virtual.h"

@@ -12,7 +12,7 @@
 #include <cstring>
 #include <nlohmann/json.hpp>
 
-#include "harness/core/text.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 

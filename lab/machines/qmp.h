@@ -7,9 +7,9 @@
 #include <stop_token>
 #include <string>
 
-#include "harness/core/clock.h"
-#include "harness/core/files.h"
-#include "harness/core/result.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/result.h"
 
 namespace ernstfall {
 

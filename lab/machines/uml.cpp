@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <csignal>
 
-#include "harness/process/process.h"
+#include "harness/foundation/process/process.h"
 #include "lab/machines/machine.h"
 #include "lab/network.h"
 

@@ -1,8 +1,8 @@
 // assessment: assessment.json, schema version 1; docs/reference/json.md describes
 // every field. Sentences are English, whatever language other reports have.
-#include "reports/analysis/assess/assessment.h"
+#include "harness/analysis/assess/assessment.h"
 
-#include "reports/analysis/assess/everyday.h"
+#include "harness/analysis/assess/everyday.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {

@@ -1,5 +1,5 @@
 // comparison: a comparison as JSON, schema version 1; docs/reference/json.md.
-#include "reports/analysis/compare/comparison.h"
+#include "harness/analysis/compare/comparison.h"
 
 #include "reports/json/parts.h"
 

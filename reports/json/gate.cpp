@@ -1,5 +1,5 @@
 // gate: an upgrade as JSON, schema version 1; docs/how-to/upgrade.md describes the fields.
-#include "reports/analysis/gate/gate.h"
+#include "harness/analysis/gate/gate.h"
 
 #include "reports/json/parts.h"
 

@@ -5,7 +5,7 @@
 #include <pugixml.hpp>
 #include <sstream>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_cards.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"

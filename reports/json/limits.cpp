@@ -1,5 +1,5 @@
 // limits: the limits as JSON, schema version 1; docs/reference/json.md describes the fields.
-#include "harness/limits/limits.h"
+#include "harness/analysis/limits/limits.h"
 
 #include "reports/json/parts.h"
 

@@ -1,6 +1,6 @@
 // lint: the findings of `check` as JSON; docs/reference/json.md describes the fields.
 
-#include "harness/lint/lint.h"
+#include "harness/analysis/check/lint.h"
 
 #include "reports/json/parts.h"
 #include "reports/json/situation.h"

@@ -3,8 +3,8 @@
 
 #include <algorithm>
 
-#include "harness/core/json.h"
-#include "harness/lang/stored.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {

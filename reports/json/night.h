@@ -1,8 +1,8 @@
 // night: reads night.json back, and writes the metrics of a night.
 #pragma once
 
-#include "harness/limits/limits.h"
-#include "reports/analysis/night/night.h"
+#include "harness/analysis/limits/limits.h"
+#include "harness/analysis/night/night.h"
 
 namespace ernstfall {
 

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <map>
 
-#include "harness/core/files.h"
-#include "reports/analysis/night/night.h"
+#include "harness/analysis/night/night.h"
+#include "harness/foundation/core/files.h"
 #include "reports/json/night.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // outages: `rto` and each entry of `outages` share the fields of one outage.
 #include "reports/json/outages.h"
 
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/run/recovery/steps.h"
 
 namespace ernstfall {
 namespace outage_json {

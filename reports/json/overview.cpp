@@ -1,6 +1,6 @@
 // overview: overview.json, schema version 1; docs/reference/json.md describes every
 // field. Sentences are English, whatever language other reports have.
-#include "reports/analysis/overview/overview.h"
+#include "harness/analysis/archive/overview/overview.h"
 
 #include "reports/json/parts.h"
 #include "reports/pages/overview_words.h"

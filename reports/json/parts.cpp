@@ -1,7 +1,7 @@
 // parts: bounds, summaries, runs and settings as JSON.
 #include "reports/json/parts.h"
 
-#include "reports/analysis/archive/results.h"
+#include "harness/analysis/archive/results.h"
 
 namespace ernstfall {
 

@@ -3,11 +3,11 @@
 
 #include <optional>
 
-#include "harness/core/json.h"
-#include "harness/core/json_fwd.h"
-#include "reports/analysis/archive/measures.h"
-#include "reports/analysis/archive/runs.h"
-#include "reports/analysis/assess/year.h"
+#include "harness/analysis/archive/measures.h"
+#include "harness/analysis/archive/runs.h"
+#include "harness/analysis/assess/year.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fwd.h"
 #include "reports/render.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // plan: plan.json, schema version 1; docs/reference/json.md describes the fields.
 #include <array>
 
-#include "reports/analysis/plan/plan_report.h"
+#include "harness/analysis/plan/plan_report.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // run: result.json, schema version 1; docs/reference/json.md describes every field.
 
-#include "harness/lang/stored.h"
-#include "reports/analysis/recovery/steps.h"
-#include "reports/analysis/run/advice.h"
+#include "harness/analysis/run/advice.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/json/outages.h"
 #include "reports/json/parts.h"
 

@@ -1,7 +1,7 @@
 // situation: the advice in an outage, and the state that it rests on, in `check --json`.
 #pragma once
 
-#include "harness/outage/situation.h"
+#include "harness/analysis/outage/situation.h"
 #include "reports/json/parts.h"
 
 namespace ernstfall {

@@ -1,5 +1,5 @@
 // trend: a trend for machines, see docs/reference/json.md.
-#include "reports/analysis/trend/trend.h"
+#include "harness/analysis/trend/trend.h"
 
 #include "reports/json/parts.h"
 

@@ -4,7 +4,7 @@
 #include <map>
 #include <nlohmann/json.hpp>
 
-#include "harness/lang/stored.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/json/night.h"
 #include "reports/memory/take_up.h"
 

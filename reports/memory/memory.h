@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/analysis/night/night.h"
+#include "harness/analysis/night/night.h"
 #include "reports/memory/sqlite.h"
 
 namespace ernstfall {

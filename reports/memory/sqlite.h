@@ -10,7 +10,7 @@
 #include <variant>
 #include <vector>
 
-#include "harness/core/result.h"
+#include "harness/foundation/core/result.h"
 
 struct sqlite3;
 

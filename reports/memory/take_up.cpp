@@ -4,11 +4,11 @@
 #include <map>
 #include <vector>
 
-#include "harness/core/files.h"
-#include "harness/core/json.h"
-#include "harness/lang/stored.h"
-#include "reports/analysis/archive/folders.h"
-#include "reports/analysis/night/night.h"
+#include "harness/analysis/archive/folders.h"
+#include "harness/analysis/night/night.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/json/night.h"
 #include "reports/json/parts.h"
 

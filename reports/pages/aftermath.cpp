@@ -1,7 +1,7 @@
 // aftermath: the most urgent comes first.
 #include "reports/pages/aftermath.h"
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 

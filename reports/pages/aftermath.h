@@ -1,7 +1,7 @@
 // aftermath: what a run's page says about the state in which it left the cluster.
 #pragma once
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -1,6 +1,6 @@
 // assessment: an assessment's page: the class, what it rests on, and what would be better.
 
-#include "reports/analysis/assess/assessment.h"
+#include "harness/analysis/assess/assessment.h"
 
 #include <algorithm>
 #include <cmath>

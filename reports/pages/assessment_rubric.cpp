@@ -1,9 +1,9 @@
 // assessment_rubric: what `list rules --markdown` prints, from the tables that decide.
 #include <fmt/core.h>
 
-#include "harness/faults/fault.h"
-#include "reports/analysis/assess/assessment.h"
-#include "reports/analysis/assess/everyday.h"
+#include "harness/analysis/assess/assessment.h"
+#include "harness/analysis/assess/everyday.h"
+#include "harness/execution/faults/fault.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 

@@ -1,12 +1,12 @@
 // comparison: a comparison's page, scenario by scenario.
-#include "reports/analysis/compare/comparison.h"
+#include "harness/analysis/compare/comparison.h"
 
 #include <fmt/core.h>
 
 #include <cmath>
 
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"

@@ -1,7 +1,7 @@
 // emergency: each node's loss, the failover from today's Primary, and the way back.
 #include "reports/pages/emergency.h"
 
-#include "harness/cluster/roles.h"
+#include "harness/input/cluster/roles.h"
 #include "reports/pages/situation.h"
 #include "reports/pages/user_path.h"
 

@@ -1,7 +1,7 @@
 // gate: what the page of an upgrade says: go on or stop, what is in the way, what was upgraded, and the comparison.
-#include "reports/analysis/gate/gate.h"
+#include "harness/analysis/gate/gate.h"
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/rehearsal.h"
 #include "reports/render.h"
 

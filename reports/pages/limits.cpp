@@ -1,8 +1,8 @@
 // limits: the page of `limits`: the tightest first, then the alerts, then what is not known.
-#include "harness/core/lists.h"
-#include "harness/limits/exporter.h"
-#include "harness/limits/searches.h"
-#include "probes/checks/household.h"
+#include "harness/analysis/limits/exporter.h"
+#include "harness/analysis/limits/searches.h"
+#include "harness/analysis/verdict/household.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/pages/limits_words.h"
 #include "reports/pages/user_load.h"
 #include "reports/render.h"

@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "harness/core/units.h"
+#include "harness/foundation/core/units.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // limits_words: a limit's values in words.
 #pragma once
 
-#include "harness/limits/limits.h"
+#include "harness/analysis/limits/limits.h"
 
 namespace ernstfall {
 

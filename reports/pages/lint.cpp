@@ -1,10 +1,10 @@
 // lint: the findings of `check`, worst first.
-#include "harness/lint/lint.h"
+#include "harness/analysis/check/lint.h"
 
 #include <algorithm>
 #include <map>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/situation.h"
 #include "reports/pages/user_path.h"

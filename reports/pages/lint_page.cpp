@@ -1,5 +1,5 @@
 // lint_page: what `list lint --markdown` prints, from the rules themselves.
-#include "harness/lint/lint.h"
+#include "harness/analysis/check/lint.h"
 #include "reports/render.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // night: a night's page: what is new first, then what ran, then what did not.
 #include <map>
 
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"

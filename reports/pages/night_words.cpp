@@ -1,11 +1,11 @@
 // night_words: a night in sentences.
 #include "reports/pages/night_words.h"
 
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
-#include "harness/limits/limits.h"
-#include "reports/analysis/compare/comparison.h"
+#include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/limits/limits.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 

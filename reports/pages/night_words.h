@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "reports/analysis/night/night.h"
+#include "harness/analysis/night/night.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // outage_tables: when each outage was, and where its time went.
 #include "reports/pages/outage_tables.h"
 
-#include "harness/lang/messages.h"
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/outages.h"
 #include "reports/pages/run_words.h"
 

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
 #include "reports/pages/run_words.h"
 

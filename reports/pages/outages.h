@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/render.h"
 
 namespace ernstfall {

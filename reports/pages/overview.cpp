@@ -1,7 +1,7 @@
 // overview: the page for many runs: the matrix first, then a chapter for each scenario.
 #include <filesystem>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/overview_chart.h"
 #include "reports/pages/overview_words.h"

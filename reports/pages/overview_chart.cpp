@@ -6,9 +6,9 @@
 
 #include <algorithm>
 
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/overview_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"

@@ -3,7 +3,7 @@
 
 #include <span>
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/document.h"
 
 namespace ernstfall {

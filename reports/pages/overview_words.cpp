@@ -3,8 +3,8 @@
 
 #include <cmath>
 
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {

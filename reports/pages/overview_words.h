@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "reports/analysis/overview/overview.h"
+#include "harness/analysis/archive/overview/overview.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -1,6 +1,6 @@
 // plan: the page to decide from: what each step brings and costs, and where they end.
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/plan_words.h"
 #include "reports/pages/plan_year.h"
 #include "reports/pages/run_words.h"

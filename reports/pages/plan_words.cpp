@@ -3,8 +3,8 @@
 
 #include <array>
 
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // plan_words: what both pages of a plan say about a step.
 #pragma once
 
-#include "reports/analysis/plan/plan_report.h"
+#include "harness/analysis/plan/plan_report.h"
 #include "reports/document.h"
 
 namespace ernstfall {

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/pages/plan_words.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/year.h"

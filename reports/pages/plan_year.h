@@ -1,7 +1,7 @@
 // plan_year: what each step of a plan does to the minutes a year, and where to stop.
 #pragma once
 
-#include "reports/analysis/plan/plan_report.h"
+#include "harness/analysis/plan/plan_report.h"
 #include "reports/document.h"
 
 namespace ernstfall {

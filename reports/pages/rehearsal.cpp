@@ -1,8 +1,8 @@
 // rehearsal: what a failover would cost, what finding out did cost, and each step.
 #include "reports/pages/rehearsal.h"
 
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // rehearsal: what the page of a run says about a rehearsal or an upgrade trial.
 #pragma once
 
-#include "probes/checks/upgrade_trial.h"
+#include "harness/analysis/verdict/upgrade_trial.h"
 #include "reports/render.h"
 
 namespace ernstfall {

@@ -1,9 +1,9 @@
 // run: a run's page: answers first, then the evidence, then what was not looked at.
 #include <algorithm>
 
-#include "harness/lang/messages.h"
-#include "probes/checks/catalog.h"
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/analysis/verdict/catalog.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/aftermath.h"
 #include "reports/pages/outage_tables.h"

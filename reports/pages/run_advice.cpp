@@ -1,8 +1,8 @@
 // run_advice: steps are numbered in their order; an alternative gets a list of its own.
 #include "reports/pages/run_advice.h"
 
-#include "harness/lang/messages.h"
-#include "reports/analysis/run/advice.h"
+#include "harness/analysis/run/advice.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {

@@ -1,7 +1,7 @@
 // run_advice: the part of a run's page that says what to do next.
 #pragma once
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/render.h"
 
 namespace ernstfall {

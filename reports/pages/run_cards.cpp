@@ -1,8 +1,8 @@
 // run_cards: one card for each figure. Every format shows the same value and qualifier.
 #include "reports/pages/run_cards.h"
 
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/outages.h"
 #include "reports/pages/run_words.h"
 

@@ -1,7 +1,7 @@
 // run_cards: the figures at the top of a run's page.
 #pragma once
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/render.h"
 
 namespace ernstfall {

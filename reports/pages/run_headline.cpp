@@ -1,8 +1,8 @@
 // run_headline: recovery during the fault comes first, then the limits that were missed.
 #include "reports/pages/run_headline.h"
 
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // run_headline: the sentences beside a run's verdict: which expectations held, and the class.
 #pragma once
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 
 namespace ernstfall {
 

@@ -7,12 +7,12 @@
 #include <iterator>
 #include <limits>
 
-#include "harness/core/json.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
-#include "probes/checks/samples.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/analysis/verdict/samples.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
-#include "reports/analysis/recovery/steps.h"
 #include "reports/pages/outages.h"
 #include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"
@@ -199,7 +199,7 @@ constexpr std::size_t kMaxMarkBytes = 160;
 std::map<std::string, std::string> script_words(Language language) {
   std::map<std::string, std::string> words;
 #define MESSAGE(id, english, german) words[english] = say(language, Msg::id);
-#include "harness/lang/page.inc"
+#include "harness/foundation/lang/page.inc"
 #undef MESSAGE
   return words;
 }

@@ -5,9 +5,9 @@
 #include <map>
 #include <string>
 
-#include "harness/history/history.h"
-#include "harness/lang/language.h"
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/lang/language.h"
 
 namespace ernstfall {
 

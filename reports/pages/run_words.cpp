@@ -9,11 +9,11 @@
 #include <cmath>
 #include <cstdlib>
 
-#include "harness/core/text.h"
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
-#include "harness/lang/stored.h"
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 namespace {

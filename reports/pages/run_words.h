@@ -4,8 +4,8 @@
 #include <string>
 #include <string_view>
 
-#include "harness/lang/text.h"
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
+#include "harness/foundation/lang/text.h"
 #include "reports/render.h"
 
 namespace ernstfall {

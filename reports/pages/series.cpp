@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/writers/markup.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // situation: the verdict on a promotion comes first, then its reasons, then the commands.
 #include "reports/pages/situation.h"
 
-#include "harness/cluster/command_line.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/command_line.h"
 
 namespace ernstfall {
 namespace {

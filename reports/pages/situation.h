@@ -1,7 +1,7 @@
 // situation: the top of `check` in an outage or after a move, and commands for a person to type.
 #pragma once
 
-#include "harness/outage/situation.h"
+#include "harness/analysis/outage/situation.h"
 #include "reports/render.h"
 
 namespace ernstfall {

@@ -2,9 +2,9 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/core/json.h"
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/pages/run_timeline.h"
 #include "reports/pages/suite_words.h"

@@ -1,8 +1,8 @@
 // suite_words: sentences and numbers of a suite.
 #include "reports/pages/suite_words.h"
 
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {

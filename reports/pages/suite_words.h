@@ -3,7 +3,7 @@
 
 #include <vector>
 
-#include "reports/analysis/suite/suite_report.h"
+#include "harness/analysis/suite/suite_report.h"
 
 namespace ernstfall {
 

@@ -1,12 +1,12 @@
 // trend: the page of a trend: the current state, lasting changes, which nights fell
 // short, and each scenario's outages over time.
-#include "reports/analysis/trend/trend.h"
+#include "harness/analysis/trend/trend.h"
 
 #include <algorithm>
 #include <functional>
 
-#include "harness/lang/messages.h"
-#include "reports/analysis/trend/chart.h"
+#include "harness/analysis/trend/chart.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/night_words.h"
 #include "reports/pages/overview_chart.h"
 #include "reports/pages/rehearsal.h"

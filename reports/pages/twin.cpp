@@ -1,7 +1,7 @@
 // twin: first what the copy lacks, then the versions that differ.
 #include "reports/pages/twin.h"
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {

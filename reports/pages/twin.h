@@ -3,7 +3,7 @@
 
 #include <map>
 
-#include "harness/cluster/cluster.h"
+#include "harness/input/cluster/cluster.h"
 #include "reports/document.h"
 
 namespace ernstfall {

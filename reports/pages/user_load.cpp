@@ -1,7 +1,7 @@
 // user_load: a row for each kind of file, and a bar for each step of a ramp.
 #include "reports/pages/user_load.h"
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {

@@ -1,8 +1,8 @@
 // user_path: a row for each hop and a column for each node, and the same in words.
 #include "reports/pages/user_path.h"
 
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/writers/markup.h"
 
 namespace ernstfall {

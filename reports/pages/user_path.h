@@ -1,7 +1,7 @@
 // user_path: the path over the nodes, and what each node's loss takes away.
 #pragma once
 
-#include "harness/lint/lint.h"
+#include "harness/analysis/check/lint.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {

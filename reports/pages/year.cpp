@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/core/units.h"
-#include "reports/analysis/assess/everyday.h"
+#include "harness/analysis/assess/everyday.h"
+#include "harness/foundation/core/units.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/series.h"
 

@@ -1,7 +1,7 @@
 // year: the minutes a year and the everyday events, for the pages of assessments and plans.
 #pragma once
 
-#include "reports/analysis/assess/assessment.h"
+#include "harness/analysis/assess/assessment.h"
 #include "reports/render.h"
 
 namespace ernstfall {

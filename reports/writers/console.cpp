@@ -3,9 +3,9 @@
 
 #include <algorithm>
 
-#include "harness/core/installed.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/text_width.h"
 

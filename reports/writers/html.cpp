@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "embedded/reports.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/markup.h"
 

@@ -1,8 +1,8 @@
 // markdown: a document for a wiki page or a merge request.
 #include <fmt/core.h>
 
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/document.h"
 #include "reports/writers/markup.h"
 

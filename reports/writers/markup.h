@@ -4,7 +4,7 @@
 #include <string>
 #include <string_view>
 
-#include "harness/lang/messages.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 

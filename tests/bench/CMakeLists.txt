@@ -10,4 +10,4 @@ foreach(source ${benches})
                         benchmark::benchmark_main)
 endforeach()
 # Its nodes are real sshd processes.
-target_sources(bench_start PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/remote/sshd_fixture.cpp)
+target_sources(bench_start PRIVATE ${CMAKE_SOURCE_DIR}/tests/unit/foundation/remote/sshd_fixture.cpp)

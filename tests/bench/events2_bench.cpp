@@ -1,9 +1,9 @@
 // events2_bench: lines of DRBD's event stream that are understood in a second.
 #include <benchmark/benchmark.h>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
-#include "harness/drbd/events2.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/drbd/events2.h"
 
 namespace ernstfall {
 namespace {

@@ -4,8 +4,8 @@
 #include <algorithm>
 #include <vector>
 
-#include "harness/history/history.h"
-#include "harness/history/kinds.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/history/kinds.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {

@@ -5,9 +5,9 @@
 #include <algorithm>
 #include <vector>
 
-#include "harness/faults/fault.h"
-#include "harness/run/preflight.h"
-#include "probes/checks/run_facts.h"
+#include "harness/analysis/verdict/run_facts.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/execution/run/preflight.h"
 #include "tests/mocks/fault_samples.h"
 #include "tests/mocks/sim_injection.h"
 

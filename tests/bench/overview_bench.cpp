@@ -5,7 +5,7 @@
 
 #include <filesystem>
 
-#include "reports/analysis/overview/overview.h"
+#include "harness/analysis/archive/overview/overview.h"
 #include "reports/render.h"
 #include "tests/mocks/run_folder.h"
 

@@ -1,7 +1,7 @@
 // report_bench: a report of one million samples. Goal: under 1 s and under 3 MB.
 #include <benchmark/benchmark.h>
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_run.h"
 

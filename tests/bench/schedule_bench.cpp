@@ -8,7 +8,7 @@
 #include <thread>
 #include <vector>
 
-#include "harness/history/history.h"
+#include "harness/foundation/history/history.h"
 #include "probes/schedule.h"
 #include "tests/mocks/temp_folder.h"
 

@@ -6,10 +6,10 @@
 #include <algorithm>
 #include <thread>
 
-#include "harness/faults/node_script.h"
-#include "harness/inject/executor.h"
-#include "harness/inject/node_clock.h"
-#include "tests/unit/remote/sshd_fixture.h"
+#include "harness/execution/faults/node_script.h"
+#include "harness/execution/inject/executor.h"
+#include "harness/execution/inject/node_clock.h"
+#include "tests/unit/foundation/remote/sshd_fixture.h"
 
 namespace ernstfall {
 namespace {

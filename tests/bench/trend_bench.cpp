@@ -7,7 +7,7 @@
 #include <random>
 #include <vector>
 
-#include "reports/analysis/trend/chart.h"
+#include "harness/analysis/trend/chart.h"
 
 namespace ernstfall {
 namespace {

@@ -4,8 +4,8 @@
 #include <functional>
 #include <map>
 
-#include "harness/lang/text.h"
-#include "harness/scenario/scenario.h"
+#include "harness/foundation/lang/text.h"
+#include "harness/input/scenario/scenario.h"
 #include "tests/claims/oracle.h"
 
 namespace ernstfall::claims {
@@ -36,7 +36,7 @@ using C = const Claim&;
 using O = const SeenOutage&;
 using Condition = std::function<bool(const Claim&)>;
 
-// By the sentence's name in harness/lang.
+// By the sentence's name in harness/foundation/lang.
 class Conditions {
  public:
   void add(const std::vector<std::string>& names, const Condition& condition);

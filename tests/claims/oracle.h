@@ -1,5 +1,5 @@
 // oracle: what a history shows, worked out a second time. It reads raw samples and events, and
-// shares no code with probes/checks, so that a mistake there is not repeated here.
+// shares no code with harness/analysis/verdict, so that a mistake there is not repeated here.
 #pragma once
 
 #include <nlohmann/json.hpp>
@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/history/history.h"
+#include "harness/foundation/history/history.h"
 
 namespace ernstfall::claims {
 

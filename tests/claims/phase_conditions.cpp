@@ -1,7 +1,7 @@
 // phase_conditions: what makes the sentences true that say where an outage's time went, and why.
 #include <algorithm>
 
-#include "harness/core/json.h"
+#include "harness/foundation/core/json.h"
 #include "tests/claims/claim.h"
 
 namespace ernstfall::claims {

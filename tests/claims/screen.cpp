@@ -3,8 +3,8 @@
 
 #include <fmt/core.h>
 
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
 #include "tests/claims/claim.h"
 

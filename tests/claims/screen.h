@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 
 namespace ernstfall::claims {
 

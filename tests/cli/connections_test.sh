@@ -6,7 +6,7 @@ if [ "${1:-}" != inside ]; then
   "${private[@]}" nft add table ip any || { echo "skipped: no private network with nft"; exit 77; }
   exec "${private[@]}" "$0" inside
 fi
-cd "$(dirname "$0")/../../harness/rehearsal/way" || exit
+cd "$(dirname "$0")/../../harness/execution/rehearsal/way" || exit
 ip link set lo up mtu 1450
 perl listen.pl mark 127.0.0.2 9200
 status=0

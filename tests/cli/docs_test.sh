@@ -147,7 +147,7 @@ grep -q 'lacks ernstfall lab down' <<<"$(check_every_command_is_listed "$work/pa
 [ "$(check_version 0.0.0 | wc -l)" -eq 3 ]
 
 {
-  for page in ./*.md {tests,tests/sim,probes,harness/node_scripts}/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
+  for page in ./*.md {tests,tests/sim,probes,harness/foundation/node_scripts}/README.md $(find docs -name '*.md'); do check_page "$page" | sed "s|^|$page: |"; done
   check_named_pages "$program" harness probes reports lab scenarios packaging quickstart
   grep -q 'lab power' "$work/examples.md" || echo "--help: its examples were not found"
   check_commands "$work/examples.md" | sed 's/^/--help: /'

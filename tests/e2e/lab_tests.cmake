@@ -9,16 +9,16 @@ endfunction()
 set(two_machines --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/pair.yaml)
 set(with_registry --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/registry.yaml)
 set(with_storage --topology ${CMAKE_CURRENT_LIST_DIR}/topologies/storage.yaml)
-set(rehearsal_code harness/rehearsal/ harness/faults/drbd/rehearse probes/checks/rehearsal tests/e2e/rehearsal)
-set(trial_code harness/rehearsal/trial/ harness/workflows/upgrade_trial probes/checks/upgrade_trial tests/e2e/trial/)
-set(plan_code harness/remedy/ harness/workflows/plan/ reports/analysis/plan/)
-set(k3d_code lab/k3d/ lab/topologies/k3d harness/faults/docker/ harness/process/docker
-             harness/init/k3d)
-set(containers_code harness/init/draft_containers harness/node_scripts/engines
-                    harness/rehearsal/engine harness/rehearsal/trial/engine)
+set(rehearsal_code harness/execution/rehearsal/ harness/execution/faults/drbd/rehearse harness/analysis/verdict/rehearsal tests/e2e/rehearsal)
+set(trial_code harness/execution/rehearsal/trial/ harness/commands/run/upgrade_trial harness/analysis/verdict/upgrade_trial tests/e2e/trial/)
+set(plan_code harness/analysis/remedy/ harness/commands/plan/ harness/analysis/plan/)
+set(k3d_code lab/k3d/ lab/topologies/k3d harness/execution/faults/docker/ harness/foundation/process/docker
+             harness/analysis/init/k3d)
+set(containers_code harness/analysis/init/draft_containers harness/foundation/node_scripts/engines
+                    harness/execution/rehearsal/engine harness/execution/rehearsal/trial/engine)
 set(entry_code remedies/second-ingress/ lab/topologies/stock-k3s)
-set(limits_code harness/limits/ harness/workflows/limits)
-set(assess_code harness/workflows/assess reports/analysis/assess/)
+set(limits_code harness/analysis/limits/ harness/commands/limits)
+set(assess_code harness/commands/assess harness/analysis/assess/)
 
 set(tier default)
 lab_test(kill_prod 120 lab test_kill_prod)
@@ -31,22 +31,22 @@ lab_test(own_cluster 120 own_cluster)
 
 set(tier release)
 lab_test(owner 320 owner LOAD machine
-         COVERS harness/node_scripts/ harness/kubernetes/ harness/faults/k8s/ harness/rehearsal/pod harness/run/preflight harness/run/state/state
+         COVERS harness/foundation/node_scripts/ harness/input/kubernetes/ harness/execution/faults/k8s/ harness/execution/rehearsal/pod harness/execution/run/preflight harness/execution/run/state/state
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
-         COVERS harness/path/ harness/cluster/pod_steering harness/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
+         COVERS harness/execution/path/ harness/input/cluster/pod_steering harness/execution/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
 lab_test(steps 2000 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
          LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
-         COVERS harness/run/recovery/ harness/run/guards/ harness/run/settle)
-lab_test(every_fault 530 faults COVERS harness/faults/ tests/e2e/faults.tsv)
-lab_test(check_every_rule 320 check COVERS harness/lint/ harness/node_scripts/ tests/e2e/lint.tsv)
+         COVERS harness/execution/run/recovery/ harness/execution/run/guards/ harness/execution/run/settle)
+lab_test(every_fault 530 faults COVERS harness/execution/faults/ tests/e2e/faults.tsv)
+lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
-         COVERS probes/schedule probes/probe_runner harness/run/traffic/ reports/analysis/recovery/)
+         COVERS probes/schedule probes/probe_runner harness/execution/run/traffic/ harness/analysis/run/recovery/)
 lab_test(takeover 210 lab test_synchronous_replica test_lagging_replica
-         COVERS harness/drbd/ harness/run/hold harness/run/recovery/runbook)
-lab_test(lost_data 130 lab test_dead_volume test_lost_files COVERS harness/load/ harness/run/state/volumes probes/checks/)
-lab_test(night 180 night COVERS harness/workflows/night harness/notify/ reports/analysis/night/ tests/e2e/nights/)
+         COVERS harness/foundation/drbd/ harness/execution/run/hold harness/execution/run/recovery/runbook)
+lab_test(lost_data 130 lab test_dead_volume test_lost_files COVERS harness/execution/load/ harness/execution/run/state/volumes harness/analysis/verdict/)
+lab_test(night 180 night COVERS harness/commands/night harness/execution/notify/ harness/analysis/night/ tests/e2e/nights/)
 lab_test(rehearsal_defects 550 rehearsal ${two_machines} confined full_room online_verify unknown_user reset needs_repair reset
          dropped_writes reset disconnected reset upgrade reset night_without_standby reset needs_another_machine reset
          second_unit wrong_mount_unit plain_disk edited_resource reset lvm_on_top reset table_changes reset "with_writer large_upload"
@@ -58,7 +58,7 @@ lab_test(trial_defects 700 trial ${two_machines} units names_if_asked migration_
 lab_test(plan 600 plan durable_uploads COVERS ${plan_code} remedies/durable-uploads/)
 lab_test(step_proof 420 step_proof COVERS ${plan_code} remedies/actions remedies/files remedies/record lab/hardening/)
 lab_test(keepalived 300 keepalived COVERS remedies/second-ingress/)
-lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/init/ harness/workflows/gate scenarios/)
+lab_test(own_cluster_whole 630 own_cluster --all COVERS harness/analysis/init/ harness/commands/gate scenarios/)
 lab_test(fresh_system 830 fresh_system LOAD machine COVERS quickstart packages.txt tests/e2e/fresh_system)
 lab_test(package 590 package COVERS packaging/ BUILD 800 quickstart --deb)
 lab_test(archive 800 archive "bare_system bookworm" night power_cut arm64 "bare_system unstable" night
@@ -69,7 +69,7 @@ lab_test(containers_short 300 containers with_compose rehearsal pulled_version
          COVERS ${containers_code})
 lab_test(entry_short 620 entry take "control_off 20" LOAD machine COVERS ${entry_code})
 lab_test(limits_short 150 limits reads LOAD machine COVERS ${limits_code})
-set(advice_code harness/outage/ harness/lint/member_state harness/lint/outage_state tests/e2e/advice)
+set(advice_code harness/analysis/outage/ harness/analysis/check/member_state harness/analysis/check/outage_state tests/e2e/advice)
 lab_test(advice 500 advice --topology homelab "seeds 1 4" COVERS ${advice_code})
 lab_test(advice_quorum 500 advice --topology quorum "seeds 1 4" COVERS ${advice_code})
 lab_test(no_servers 60 no_servers COVERS .ci/packages.sh .ci/no-services/)
@@ -77,18 +77,18 @@ lab_test(assess_unfenced 530 assess unfenced COVERS ${assess_code})
 lab_test(assess_asynchronous 160 assess asynchronous COVERS ${assess_code})
 
 set(tier all)
-lab_test(threshold 380 threshold COVERS harness/suite/ harness/workflows/suite_run)
-set(survival_code harness/run/timing/means probes/checks/survives)
+lab_test(threshold 380 threshold COVERS harness/execution/suite/ harness/commands/run/suite_run)
+set(survival_code harness/execution/run/timing/means harness/analysis/verdict/survives)
 lab_test(survival 600 survival restart entry_point COVERS ${survival_code})
 lab_test(survival_promotion 600 survival --topology failover promotion COVERS ${survival_code})
 lab_test(unstable_build 1300 unstable_build LOAD machine)
-lab_test(two_resources 200 in_use two_resources COVERS harness/run/guards/last_copy)
-lab_test(accept_residue 220 in_use accept COVERS harness/run/state/residue harness/run/state/footprint harness/workflows/heal)
+lab_test(two_resources 200 in_use two_resources COVERS harness/execution/run/guards/last_copy)
+lab_test(accept_residue 220 in_use accept COVERS harness/execution/run/state/residue harness/execution/run/state/footprint harness/commands/run/heal)
 lab_test(lived_in_lab 110 lived_in_lab LOAD machine COVERS lab/life/ lab/lines/ lab/topology_life)
 lab_test(lab_up 140 lab test_killed_lab_up test_two_labs test_overlay test_resets_at_once COVERS lab/)
 lab_test(dead_man_at_every_step 1000 dead_man "at_every_step killed" "cut_off confirmed net disk node observer"
          "cut_off confirmed unit drbd resource" "restarted confirmed net disk node observer" "restarted applying unit drbd resource"
-         test_cut_short test_two_at_it test_planted test_own_state COVERS harness/inject/)
+         test_cut_short test_two_at_it test_planted test_own_state COVERS harness/execution/inject/)
 lab_test(rehearsal_coverage 220 rehearsal ${two_machines} part_by_part altered_block finding_stays_until_repaired free_space_differs
          COVERS ${rehearsal_code})
 lab_test(rehearsal_under_load 370 rehearsal ${two_machines} "takeovers 5 8" "under_load 4" same_data COVERS ${rehearsal_code})
@@ -101,28 +101,28 @@ lab_test(rehearsal_storage 450 rehearsal ${with_storage} "file_system xfs" finds
 lab_test(trial_pods 700 trial ${with_registry} pods by_digest unknown_image init_container pod_deletes killed_while_pulling
          "pod_killed_after new-start" COVERS ${trial_code})
 lab_test(trial_kubelet 900 trial ${with_registry} too_slow_for_its_probe outgrows_its_memory fits_probes_and_memory
-         blocked_by_its_command COVERS ${trial_code} harness/rehearsal/supervision.sh)
+         blocked_by_its_command COVERS ${trial_code} harness/execution/rehearsal/supervision.sh)
 # Without KVM, libvirt's machines are emulated, and too slow beside another lab.
-lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/process/virsh)
-lab_test(k3s 790 k3s COVERS harness/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
+lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/foundation/process/virsh)
+lab_test(k3s 790 k3s COVERS harness/execution/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
 lab_test(quorum 630 quorum COVERS lab/drbd_modules lab/topologies/quorum tests/e2e/faults-drbd9)
 lab_test(owner_takeover 340 owner_takeover LOAD machine COVERS lab/topologies/owner-takeover)
 lab_test(stock_questions 1400 stock questions four_faults LOAD machine COVERS lab/topologies/stock-k3s)
 lab_test(stock_strands 1300 stock "strands evict-pod" "strands kill-pod" full_root_disk killed_in_drain LOAD machine
-         COVERS harness/faults/k8s/ harness/run/recovery/steer_pods harness/run/recovery/kubelet_limits)
+         COVERS harness/execution/faults/k8s/ harness/execution/run/recovery/steer_pods harness/execution/run/recovery/kubelet_limits)
 lab_test(stock_causes 2400 stock traefik_on_prod coredns_on_prod database_on_prod image_not_on_mirror volume_bound_to_prod
-         LOAD machine COVERS reports/analysis/path/ tests/e2e/stock/)
+         LOAD machine COVERS harness/analysis/run/path/ tests/e2e/stock/)
 lab_test(standby 4500 standby "good_nights 3" "harmless full_quota policies_by_label no_pods_by_hand" nights_name
-         moves_fail killed_with_test_pod LOAD machine COVERS harness/rehearsal/way tests/e2e/standby/)
+         moves_fail killed_with_test_pod LOAD machine COVERS harness/execution/rehearsal/way tests/e2e/standby/)
 lab_test(standby_database 1500 standby with_database database_rehearsal database_trials
-         LOAD machine COVERS harness/rehearsal/companions tests/e2e/standby/)
+         LOAD machine COVERS harness/execution/rehearsal/companions tests/e2e/standby/)
 lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follows_upgrade roll_back LOAD machine
          COVERS ${entry_code})
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
          turned_power_cut second_night failback split_brain behind cut_off
-         COVERS harness/outage/ harness/scenario/directions)
+         COVERS harness/analysis/outage/ harness/input/scenario/directions)
 lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
          "trial --image lab/cloud:2" failback behind cut_off LOAD machine)
 lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses take every_kind_of_volume conditions_are_watched
@@ -134,14 +134,14 @@ lab_test(k3d 1500 k3d the_lab four_faults throttle swapped_addresses killed_harn
          COVERS ${k3d_code})
 lab_test(containers 1200 containers with_compose rehearsal pulled_version broken_version power_cut with_podman rehearsal good_version
          power_cut COVERS ${containers_code})
-lab_test(twin 80 twin COVERS harness/twin/ harness/workflows/twin_lab harness/cli/lab_command)
-lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/twin/)
-lab_test(workloads 1100 workloads LOAD machine COVERS harness/cluster/pods_runbook harness/faults/kubelet
-         harness/node_scripts/kubelet)
+lab_test(twin 80 twin COVERS harness/analysis/twin/ harness/commands/setup/twin_lab harness/commands/cli/lab_command)
+lab_test(pods_twin 220 pods_twin LOAD machine COVERS harness/analysis/twin/)
+lab_test(workloads 1100 workloads LOAD machine COVERS harness/input/cluster/pods_runbook harness/execution/faults/kubelet
+         harness/foundation/node_scripts/kubelet)
 # Each request to the database is a new login, which takes longer than the probes wait while another lab boots.
 lab_test(database 900 database LOAD machine COVERS probes/client)
 lab_test(limits 1200 limits LOAD machine COVERS ${limits_code})
-lab_test(alerts 300 alerts COVERS harness/limits/rule harness/limits/missing_rules)
+lab_test(alerts 300 alerts COVERS harness/analysis/limits/rule harness/analysis/limits/missing_rules)
 lab_test(plan_planted 600 plan planted COVERS ${plan_code} tests/e2e/remedies/)
 lab_test(steps_upgraded 2400 steps take upgrade power_cut roll_back LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(steps_renewed 1400 steps take_old renew LOAD machine COVERS remedies/)

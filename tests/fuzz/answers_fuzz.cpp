@@ -3,11 +3,11 @@
 #include <cstdint>
 #include <string_view>
 
-#include "harness/drbd/events2.h"
-#include "harness/init/survey.h"
-#include "harness/lint/facts.h"
-#include "harness/lint/lint.h"
-#include "harness/remote/remote_script.h"
+#include "harness/analysis/check/facts.h"
+#include "harness/analysis/check/lint.h"
+#include "harness/analysis/init/survey.h"
+#include "harness/foundation/drbd/events2.h"
+#include "harness/foundation/remote/remote_script.h"
 #include "probes/service_trash.h"
 
 namespace ernstfall {

@@ -1,7 +1,7 @@
 // fake_netcup: Keycloak's token endpoint and the part of the Server Control Panel's REST API that
 // switches a server.
 
-#include "harness/core/json.h"
+#include "harness/foundation/core/json.h"
 #include "tests/mocks/fake_power.h"
 
 namespace ernstfall::mocks {

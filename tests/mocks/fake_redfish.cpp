@@ -1,8 +1,8 @@
 // fake_redfish: a management controller with one system, as DMTF's DSP0266 describes it.
 #include <openssl/evp.h>
 
-#include "harness/core/json.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
 #include "tests/mocks/fake_power.h"
 
 namespace ernstfall::mocks {

@@ -14,7 +14,7 @@
 #include <mutex>
 #include <vector>
 
-#include "harness/remote/remote.h"
+#include "harness/foundation/remote/remote.h"
 
 namespace ernstfall {
 

@@ -8,8 +8,8 @@
 #include <regex>
 #include <string>
 
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::testing_support {

@@ -7,7 +7,7 @@
 
 #include <algorithm>
 
-#include "harness/core/text.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall::mocks {
 namespace {

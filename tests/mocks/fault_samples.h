@@ -7,7 +7,7 @@
 #include <map>
 #include <string>
 
-#include "harness/faults/fault.h"
+#include "harness/execution/faults/fault.h"
 
 namespace ernstfall::testing_support {
 

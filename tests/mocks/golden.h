@@ -8,7 +8,7 @@
 #include <cstdlib>
 #include <string>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 
 namespace ernstfall::mocks {
 

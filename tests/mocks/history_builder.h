@@ -11,8 +11,8 @@
 #include <string_view>
 #include <utility>
 
-#include "harness/history/history.h"
-#include "harness/history/kinds.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/history/kinds.h"
 
 namespace ernstfall::mocks {
 

@@ -20,8 +20,8 @@
 #include <system_error>
 #include <thread>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall::mocks {
 namespace {

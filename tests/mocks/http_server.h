@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/core/clock.h"
+#include "harness/foundation/core/clock.h"
 #include "tests/mocks/tls_identity.h"
 
 namespace ernstfall::mocks {

@@ -3,8 +3,8 @@
 
 #include <functional>
 
-#include "harness/core/clock.h"
-#include "harness/core/result.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
 
 namespace ernstfall::testing_support {
 

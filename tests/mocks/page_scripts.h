@@ -3,8 +3,8 @@
 
 #include <string>
 
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::mocks {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 
 namespace ernstfall::mocks {
 

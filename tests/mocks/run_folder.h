@@ -7,7 +7,7 @@
 #include <nlohmann/json.hpp>
 #include <string>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall::mocks {

@@ -8,7 +8,7 @@
 #include <random>
 #include <vector>
 
-#include "harness/core/threads.h"
+#include "harness/foundation/core/threads.h"
 
 namespace ernstfall::sim {
 

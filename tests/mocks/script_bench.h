@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
-#include "harness/faults/fault.h"
-#include "harness/process/process.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/foundation/process/process.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall::testing_support {

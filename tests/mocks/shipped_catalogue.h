@@ -2,7 +2,7 @@
 // shipped.
 #pragma once
 
-#include "harness/faults/fault.h"
+#include "harness/execution/faults/fault.h"
 #include "tests/mocks/test_catalogue.h"
 
 namespace ernstfall::testing_support {

@@ -3,7 +3,7 @@
 
 #include <utility>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 #include "probes/reach_engine.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/scheduler.h"

@@ -4,10 +4,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/history/kinds.h"
-#include "harness/lang/stored.h"
-#include "harness/rehearsal/rehearser.h"
-#include "harness/run/phases.h"
+#include "harness/execution/rehearsal/rehearser.h"
+#include "harness/execution/run/phases.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/stored.h"
 #include "tests/mocks/sim_nodes.h"
 #include "tests/mocks/temp_folder.h"
 

@@ -9,8 +9,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/cluster/cluster.h"
-#include "harness/inject/executor.h"
+#include "harness/execution/inject/executor.h"
+#include "harness/input/cluster/cluster.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/sim_http.h"
 

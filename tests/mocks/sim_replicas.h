@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "harness/run/preflight.h"
+#include "harness/execution/run/preflight.h"
 
 namespace ernstfall::sim {
 

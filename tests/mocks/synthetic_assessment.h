@@ -6,8 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "harness/faults/fault.h"
-#include "reports/analysis/assess/assessment.h"
+#include "harness/analysis/assess/assessment.h"
+#include "harness/execution/faults/fault.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall::mocks {

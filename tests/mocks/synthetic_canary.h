@@ -3,7 +3,7 @@
 
 #include <string>
 
-#include "harness/history/kinds.h"
+#include "harness/foundation/history/kinds.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall::mocks {

@@ -6,9 +6,9 @@
 #include <string>
 #include <vector>
 
-#include "harness/faults/fault.h"
-#include "reports/analysis/compare/comparison.h"
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/execution/faults/fault.h"
 
 namespace ernstfall::mocks {
 

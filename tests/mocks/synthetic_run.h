@@ -7,8 +7,8 @@
 #include <string>
 #include <string_view>
 
-#include "harness/cluster/cluster.h"
-#include "harness/scenario/scenario.h"
+#include "harness/input/cluster/cluster.h"
+#include "harness/input/scenario/scenario.h"
 #include "tests/mocks/history_builder.h"
 
 namespace ernstfall::mocks {

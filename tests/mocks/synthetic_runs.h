@@ -7,7 +7,7 @@
 #include <utility>
 #include <vector>
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "tests/mocks/synthetic_canary.h"
 #include "tests/mocks/synthetic_takeover.h"
 

@@ -4,8 +4,8 @@
 #include <optional>
 #include <string>
 
-#include "harness/lang/messages.h"
-#include "reports/analysis/compare/thresholds.h"
+#include "harness/analysis/compare/thresholds.h"
+#include "harness/foundation/lang/messages.h"
 
 namespace ernstfall::mocks {
 

@@ -2,7 +2,7 @@
 // expected message.
 #pragma once
 
-#include "harness/scenario/scenario.h"
+#include "harness/input/scenario/scenario.h"
 
 namespace ernstfall::testing_support {
 

@@ -6,7 +6,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 
 namespace ernstfall::sim {
 namespace {

@@ -9,8 +9,8 @@
 #include <optional>
 #include <tuple>
 
-#include "harness/core/text.h"
-#include "harness/remote/remote.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/remote/remote.h"
 #include "tests/mocks/fake_webdav.h"
 #include "tests/mocks/scheduler.h"
 

@@ -1,10 +1,10 @@
-// shell: one function per script. The scripts themselves are tested in tests/unit/faults and on labs.
+// shell: one function per script. The scripts themselves are tested in tests/unit/execution/faults and on labs.
 #include "tests/sim/shell.h"
 
 #include <gtest/gtest.h>
 
-#include "harness/core/lists.h"
-#include "harness/core/units.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/units.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -77,7 +77,7 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   return says(fmt::format("ernstfall-{} begun {}\n", token, clock_ns(machine)));
 }
 
-// The steps of harness/faults/node.sh and of the dead-man.
+// The steps of harness/execution/faults/node.sh and of the dead-man.
 ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv args) {
   const std::string& step = order.front();
   if (args.front().starts_with("at:")) {

@@ -1,7 +1,7 @@
 // shell: what a simulated node does with the commands and scripts that the harness sends.
 #pragma once
 
-#include "harness/remote/remote.h"
+#include "harness/foundation/remote/remote.h"
 #include "tests/sim/model.h"
 
 namespace ernstfall::sim {

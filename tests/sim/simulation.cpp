@@ -8,8 +8,8 @@
 #include <cstdlib>
 #include <iostream>
 
-#include "harness/core/files.h"
-#include "harness/launch/catalogue.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/foundation/core/files.h"
 
 namespace ernstfall::sim {
 namespace {

@@ -1,9 +1,9 @@
 // simulation: a simulated cluster with its cluster file, and the harness as a process that can be killed.
 #pragma once
 
-#include "harness/core/parallel.h"
-#include "harness/run/recovery/heal.h"
-#include "harness/workflows/one_run.h"
+#include "harness/commands/run/one_run.h"
+#include "harness/execution/run/recovery/heal.h"
+#include "harness/foundation/core/parallel.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/sim/world.h"
 

@@ -1,7 +1,7 @@
 // world: SSH, power controls, HTTP, pings and the keeper.
 #include "tests/sim/world.h"
 
-#include "harness/run/recovery/heal.h"
+#include "harness/execution/run/recovery/heal.h"
 #include "tests/mocks/sim_http.h"
 #include "tests/sim/shell.h"
 

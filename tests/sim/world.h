@@ -1,7 +1,7 @@
 // world: the harness's way to a simulated cluster, and what can go wrong on that way.
 #pragma once
 
-#include "harness/inject/world.h"
+#include "harness/execution/inject/world.h"
 #include "tests/sim/model.h"
 
 namespace ernstfall::sim {

@@ -1,4 +1,5 @@
-# unit_tests: one program test_NAME, and one test unit.NAME, for each folder here.
+# unit_tests: one program test_NAME, and one test unit.NAME, for each folder that holds tests.
+# The folders mirror those of the modules.
 ernstfall_precompile(precompiled_test_libraries ${CMAKE_CURRENT_SOURCE_DIR}/precompiled.h
                      precompiled_libraries GTest::gmock GTest::gtest rapidcheck)
 
@@ -11,7 +12,7 @@ set_source_files_properties(mocks/scheduler.cpp PROPERTIES COMPILE_OPTIONS $<$<C
 
 file(GLOB simulation CONFIGURE_DEPENDS sim/*.cpp claims/*.cpp)
 ernstfall_add_library(ernstfall_sim ${simulation})
-target_link_libraries(ernstfall_sim PUBLIC ernstfall_workflows ernstfall_mocks GTest::gtest)
+target_link_libraries(ernstfall_sim PUBLIC ernstfall_commands ernstfall_mocks GTest::gtest)
 
 add_library(unit_test_main OBJECT main.cpp)
 target_link_libraries(unit_test_main PUBLIC ernstfall_options GTest::gmock GTest::gtest rapidcheck)
@@ -31,8 +32,9 @@ endif()
 # which picks its tests by the name that it was called with (tests/main.cpp).
 set(unity_test_groups
   "faults run path rehearsal inject remote"
-  "probes load checks notify"
-  "scenario suite cluster lint outage twin remedy init lab files core drbd process history")
+  "probes load verdict notify"
+  "reports analysis"
+  "scenario suite cluster check outage twin remedy init lab files core drbd process history")
 if(ERNSTFALL_SANITIZE)
   string(REPLACE " remote" "" unity_test_groups "${unity_test_groups}")  # it needs sanitizer options of its own
 endif()
@@ -59,7 +61,7 @@ function(unit_tests name seconds)
     target_link_libraries(${program} PRIVATE unit_test_main)
     ernstfall_use_precompiled(${program} precompiled_test_libraries)
   endif()
-  file(GLOB sources CONFIGURE_DEPENDS unit/${name}/*.cpp)
+  file(GLOB sources CONFIGURE_DEPENDS unit/${name}/*.cpp unit/*/${name}/*.cpp)
   target_sources(${program} PRIVATE ${sources})
   target_link_libraries(${program} PRIVATE ${unit_UNPARSED_ARGUMENTS})
   file(CREATE_LINK ${program} ${CMAKE_BINARY_DIR}/test_${name} SYMBOLIC)
@@ -80,24 +82,25 @@ unit_tests(cluster 5 ernstfall_cluster ernstfall_kubernetes)
 unit_tests(notify 5 ernstfall_notify ernstfall_mocks)
 unit_tests(scenario 5 ernstfall_scenario ernstfall_faults ernstfall_process ernstfall_lab)
 unit_tests(suite 5 ernstfall_suite ernstfall_faults)
-unit_tests(lint 15 ernstfall_lint ernstfall_mocks)
+unit_tests(check 15 ernstfall_check ernstfall_mocks)
 unit_tests(outage 20 ernstfall_outage)
-unit_tests(limits 10 ernstfall_workflows ernstfall_mocks)
+unit_tests(limits 10 ernstfall_commands ernstfall_mocks)
 unit_tests(twin 5 ernstfall_twin)
 unit_tests(remedy 5 ernstfall_remedy ernstfall_process)
 unit_tests(init 5 ernstfall_init)
 unit_tests(history 5 ernstfall_history)
-unit_tests(probes 80 ernstfall_probes ernstfall_checks ernstfall_faults ernstfall_mocks)
-unit_tests(load 90 ernstfall_load ernstfall_checks ernstfall_mocks)
-unit_tests(checks 5 ernstfall_checks)
-unit_tests(reports 70 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
+unit_tests(probes 80 ernstfall_probes ernstfall_verdict ernstfall_faults ernstfall_mocks)
+unit_tests(load 90 ernstfall_load ernstfall_verdict ernstfall_mocks)
+unit_tests(verdict 5 ernstfall_verdict)
+unit_tests(analysis 30 ernstfall_reports ernstfall_process)
+unit_tests(reports 40 ernstfall_reports ernstfall_process LONG SuiteFolders.*)
 unit_tests(faults 110 ernstfall_faults ernstfall_process)
 unit_tests(inject 110 ernstfall_inject ernstfall_mocks)
 unit_tests(run 90 ernstfall_run ernstfall_rehearsal ernstfall_reports ernstfall_mocks)
 unit_tests(path 5 ernstfall_path ernstfall_run)
 unit_tests(rehearsal 5 ernstfall_rehearsal ernstfall_mocks)
 unit_tests(lab 5 ernstfall_lab)
-unit_tests(files 5 ernstfall_faults ernstfall_checks ernstfall_lab)
+unit_tests(files 5 ernstfall_faults ernstfall_verdict ernstfall_lab)
 unit_tests(sim 70 ernstfall_sim LONG SimulatedNights.*:SimulatedSearch.*:SimulatedLimits.*:SimulatedGate.*)
 unit_tests(cli 60 ernstfall_inject ernstfall_history)
 
@@ -106,7 +109,7 @@ if(ERNSTFALL_SANITIZE)
 endif()
 
 # The tests of `load` kill this program while it writes.
-add_executable(ledger_writer unit/load/child/ledger_writer.cpp)
+add_executable(ledger_writer unit/execution/load/child/ledger_writer.cpp)
 target_link_libraries(ledger_writer PRIVATE ernstfall_load)
 ernstfall_use_precompiled(ledger_writer precompiled_libraries)
 add_dependencies(test_load ledger_writer)

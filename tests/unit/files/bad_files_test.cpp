@@ -11,9 +11,9 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "harness/core/exit_code.h"
-#include "harness/core/files.h"
-#include "harness/faults/fault.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/core/files.h"
 #include "lab/topology.h"
 #include "tests/mocks/test_catalogue.h"
 

@@ -4,9 +4,9 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/files.h"
-#include "harness/faults/fault.h"
-#include "probes/checks/check.h"
+#include "harness/analysis/verdict/check.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/files.h"
 #include "probes/probe.h"
 
 namespace ernstfall {

@@ -1,5 +1,5 @@
 // modules_test: dependencies point one way, and are seen in the CMakeLists.txt of a module: it names
-// the modules whose headers are included there, and no others. That harness/faults describes and never
+// the modules whose headers are included there, and no others. That harness/execution/faults describes and never
 // executes means that it does not name ernstfall_process.
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,8 +8,8 @@
 #include <set>
 #include <sstream>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
 
 namespace ernstfall {
 namespace {
@@ -24,7 +24,7 @@ struct Modules {
   Uses named;                             // in CMakeLists.txt
   Uses included;                          // by the files
 
-  // Of a folder in none, as harness/cli, the folder itself.
+  // Of a folder in none, as harness/commands/cli, the folder itself.
   std::string of(const fs::path& folder) const {
     for (fs::path above = folder; !above.empty(); above = above.parent_path())
       if (const auto name = names.find(above); name != names.end()) return name->second;
@@ -42,7 +42,7 @@ std::vector<std::string> all_between(const std::string& text, std::string_view b
   return all;
 }
 
-// What is in harness/core is everybody's.
+// What is in harness/foundation/core is everybody's.
 void add_use(Uses& uses, const std::string& module, const std::string& other) {
   if (other != module && other != "core") uses[module].insert(other);
 }
@@ -88,7 +88,7 @@ std::vector<std::string> sourced_against_layers(Modules& modules, const fs::path
   for (const std::string& rest : all_between(text, "\n. .", '\n')) {
     const fs::path sourced = (script.parent_path() / ("." + rest)).lexically_normal();
     const std::string other = modules.of(sourced.parent_path());
-    if (other != own && other != "harness/node_scripts" && other != "remedies" &&
+    if (other != own && other != "harness/foundation/node_scripts" && other != "remedies" &&
         !modules.named[own].contains(other))
       wrong.push_back(sourced);
   }
@@ -97,9 +97,11 @@ std::vector<std::string> sourced_against_layers(Modules& modules, const fs::path
 
 TEST(Modules, ScriptsSourceOnlyWhatLiesBelowThem) {
   Modules modules = read_modules();
-  for (const char* planted : {"harness/path/new.sh", "harness/node_scripts/new.sh"})
-    EXPECT_THAT(sourced_against_layers(modules, planted, "#!/bin/sh\n. ../lint/host.sh\n"),
-                testing::ElementsAre("harness/lint/host.sh"));
+  for (const char* planted :
+       {"harness/execution/path/new.sh", "harness/foundation/node_scripts/new.sh"})
+    EXPECT_THAT(
+        sourced_against_layers(modules, planted, "#!/bin/sh\n. ../../analysis/check/host.sh\n"),
+        testing::ElementsAre("harness/analysis/check/host.sh"));
   for (const auto& entry : fs::recursive_directory_iterator("harness")) {
     const fs::path& file = entry.path();
     if (file.extension() != ".sh") continue;
@@ -132,8 +134,8 @@ TEST(Modules, ReachTimeAndThreadsOnlyThroughCore) {
     for (const auto& file : fs::recursive_directory_iterator(top)) {
       const std::string path = file.path();
       if (!file.is_regular_file() ||
-          starts_with_any(path, {"harness/core/", "harness/process/", "harness/remote/",
-                                 "harness/launch/signals"}))
+          starts_with_any(path, {"harness/foundation/core/", "harness/foundation/process/",
+                                 "harness/foundation/remote/", "harness/commands/launch/signals"}))
         continue;
       const std::string text = read_file(path).value();
       for (const char* word :

@@ -5,7 +5,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "lab/topology.h"
 
 namespace ernstfall {

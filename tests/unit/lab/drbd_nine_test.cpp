@@ -4,9 +4,9 @@
 
 #include <cstdlib>
 
-#include "harness/cluster/cluster.h"
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
+#include "harness/input/cluster/cluster.h"
 #include "lab/drbd_modules.h"
 #include "lab/identity.h"
 #include "lab/store.h"

@@ -2,8 +2,8 @@
 // driver, which needs no daemon.
 #include <gtest/gtest.h>
 
-#include "harness/core/files.h"
-#include "harness/process/virsh.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/virsh.h"
 #include "lab/machines/libvirt_xml.h"
 #include "tests/mocks/temp_folder.h"
 

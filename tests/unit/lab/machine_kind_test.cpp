@@ -3,7 +3,7 @@
 
 #include <fstream>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "lab/machines/choose.h"
 #include "lab/topology.h"
 

@@ -6,7 +6,7 @@
 
 #include <set>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 
 namespace ernstfall {
 namespace {

@@ -3,7 +3,7 @@
 
 #include <regex>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "lab/guest.h"
 
 namespace ernstfall {

@@ -3,7 +3,7 @@
 
 #include <gmock/gmock.h>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {

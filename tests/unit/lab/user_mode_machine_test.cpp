@@ -6,8 +6,8 @@
 #include <csignal>
 #include <cstdlib>
 
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
 #include "lab/machines/machine.h"
 #include "tests/mocks/moments.h"
 

@@ -3,8 +3,8 @@
 
 #include <gmock/gmock.h>
 
-#include "harness/core/files.h"
-#include "harness/process/process.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
 #include "probes/http_judgement.h"
 #include "tests/mocks/temp_folder.h"
 

@@ -5,7 +5,7 @@
 
 #include <fstream>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/temp_folder.h"
 #include "tests/unit/probes/http_testing.h"

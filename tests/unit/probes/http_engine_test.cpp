@@ -9,7 +9,7 @@
 #include <mutex>
 #include <thread>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/moments.h"
 #include "tests/unit/probes/http_testing.h"

@@ -4,7 +4,7 @@
 #include <curl/curl.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/hash.h"
+#include "harness/foundation/core/hash.h"
 
 namespace ernstfall {
 namespace {

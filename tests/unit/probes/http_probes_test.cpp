@@ -6,7 +6,7 @@
 #include <map>
 #include <set>
 
-#include "harness/http/url.h"
+#include "harness/foundation/http/url.h"
 #include "probes/service_request.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/moments.h"

@@ -3,7 +3,7 @@
 
 #include <gtest/gtest.h>
 
-#include "harness/http/engine.h"
+#include "harness/foundation/http/engine.h"
 #include "tests/mocks/http_server.h"
 
 namespace ernstfall::http_testing {

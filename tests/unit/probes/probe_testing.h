@@ -3,8 +3,8 @@
 
 #include <gtest/gtest.h>
 
-#include "harness/history/history.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/http/engine.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
 #include "tests/mocks/sim_http.h"

@@ -12,8 +12,8 @@
 #include <thread>
 #include <vector>
 
-#include "harness/history/kinds.h"
-#include "harness/http/engine.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/http/engine.h"
 #include "probes/probe.h"
 #include "probes/reach_engine.h"
 #include "tests/mocks/fake_remote.h"

@@ -12,7 +12,7 @@
 #include <thread>
 #include <vector>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "probes/reach_engine.h"
 
 namespace ernstfall::testing_support {

@@ -5,7 +5,7 @@
 #include <filesystem>
 #include <set>
 
-#include "harness/core/files.h"
+#include "harness/foundation/core/files.h"
 #include "tests/mocks/http_server.h"
 #include "tests/mocks/moments.h"
 #include "tests/mocks/patient_engine.h"

@@ -5,11 +5,11 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "reports/analysis/assess/assessment.h"
+#include "harness/analysis/assess/assessment.h"
 #include "reports/render.h"
 #include "tests/mocks/golden.h"
 #include "tests/mocks/synthetic_assessment.h"
-#include "tests/unit/reports/assessment_testing.h"
+#include "tests/unit/analysis/assessment_testing.h"
 
 namespace ernstfall {
 namespace {

@@ -4,12 +4,12 @@
 
 #include <nlohmann/json.hpp>
 
-#include "reports/analysis/compare/comparison.h"
+#include "harness/analysis/compare/comparison.h"
 #include "reports/render.h"
 #include "tests/mocks/golden.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/synthetic_reports.h"
-#include "tests/unit/reports/comparison_testing.h"
+#include "tests/unit/analysis/comparison_testing.h"
 
 namespace ernstfall {
 namespace {

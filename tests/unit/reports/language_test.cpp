@@ -5,8 +5,8 @@
 #include <regex>
 #include <set>
 
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/mocks/marked_words.h"

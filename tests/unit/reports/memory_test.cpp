@@ -6,10 +6,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
-#include "harness/suite/suite_log.h"
-#include "reports/analysis/trend/trend.h"
+#include "harness/analysis/trend/trend.h"
+#include "harness/execution/suite/suite_log.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
 #include "reports/render.h"
 #include "tests/mocks/temp_folder.h"
 

@@ -2,10 +2,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/lists.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
-#include "reports/analysis/run/advice.h"
+#include "harness/analysis/run/advice.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_cards.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"

@@ -4,10 +4,10 @@
 
 #include <pugixml.hpp>
 
-#include "harness/core/json.h"
-#include "harness/core/text.h"
-#include "harness/lang/messages.h"
-#include "reports/analysis/compare/compare_results.h"
+#include "harness/analysis/compare/compare_results.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"

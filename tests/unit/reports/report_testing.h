@@ -1,7 +1,7 @@
 // report_testing: the report of a run that never happened.
 #pragma once
 
-#include "reports/analysis/run/run_report.h"
+#include "harness/analysis/run/run_report.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall::report_testing {

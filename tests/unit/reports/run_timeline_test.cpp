@@ -4,7 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/json.h"
+#include "harness/foundation/core/json.h"
 #include "reports/render.h"
 #include "tests/mocks/page_scripts.h"
 #include "tests/mocks/synthetic_run.h"

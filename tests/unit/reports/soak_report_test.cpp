@@ -2,7 +2,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
-#include "harness/core/json.h"
+#include "harness/foundation/core/json.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_run.h"
 #include "tests/unit/reports/report_testing.h"

@@ -1,6 +1,6 @@
 // suite_report_test: suites on disk, made of runs that never happened: repeats and a threshold are
 // recomputed from raw files, planted outcomes are found, and what proves nothing does not count.
-#include "reports/analysis/suite/suite_report.h"
+#include "harness/analysis/suite/suite_report.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -8,15 +8,15 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
-#include "harness/core/files.h"
-#include "harness/core/text.h"
-#include "harness/core/units.h"
-#include "harness/lang/messages.h"
-#include "harness/suite/levels.h"
-#include "harness/suite/suite.h"
-#include "reports/analysis/archive/load.h"
-#include "reports/analysis/compare/sides.h"
-#include "reports/analysis/compare/thresholds.h"
+#include "harness/analysis/archive/load.h"
+#include "harness/analysis/compare/sides.h"
+#include "harness/analysis/compare/thresholds.h"
+#include "harness/execution/suite/levels.h"
+#include "harness/execution/suite/suite.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/mocks/golden.h"

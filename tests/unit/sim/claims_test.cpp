@@ -4,12 +4,12 @@
 
 #include <regex>
 
-#include "harness/core/files.h"
-#include "harness/core/lists.h"
-#include "harness/lang/messages.h"
-#include "harness/launch/catalogue.h"
-#include "harness/process/process.h"
-#include "reports/analysis/archive/load.h"
+#include "harness/analysis/archive/load.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/foundation/process/process.h"
 #include "reports/render.h"
 #include "tests/claims/claim.h"
 #include "tests/claims/generate.h"
@@ -86,9 +86,9 @@ TEST(Claims, EverySentenceOfAFirstScreenHasACondition) {
   for (const char* file :
        {"reports/pages/run_headline.cpp", "reports/pages/outages.cpp",
         "reports/pages/run_cards.cpp", "reports/pages/aftermath.cpp",
-        "reports/analysis/run/outage_story.cpp", "reports/analysis/run/explain.cpp",
-        "reports/analysis/run/storage_trouble.cpp", "reports/analysis/path/cause.cpp",
-        "probes/checks/survives.cpp"}) {
+        "harness/analysis/run/outage_story.cpp", "harness/analysis/run/explain.cpp",
+        "harness/analysis/run/storage_trouble.cpp", "harness/analysis/run/path/cause.cpp",
+        "harness/analysis/verdict/survives.cpp"}) {
     const std::string code = read_file(file).value();
     for (std::sregex_iterator it(code.begin(), code.end(), sentence), end; it != end; ++it) {
       const std::string name = it->str(1) + it->str(2);

@@ -1,10 +1,10 @@
 // everyday_test: sweeps, the failback after a failover, and a whole plan on a simulated twin.
 #include <gmock/gmock.h>
 
-#include "harness/core/files.h"
-#include "harness/core/lists.h"
-#include "harness/workflows/plan/downtime.h"
-#include "harness/workflows/plan/twin.h"
+#include "harness/commands/plan/downtime.h"
+#include "harness/commands/plan/twin.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 

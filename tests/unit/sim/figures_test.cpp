@@ -1,8 +1,8 @@
 // figures_test: a run's figures are the cluster's, or say that the test limited them.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
-#include "reports/analysis/run/to_accept.h"
+#include "harness/analysis/run/to_accept.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 

@@ -1,8 +1,8 @@
 // gates_test: upgrades that make the cluster slower or do not, and a cluster that may not be touched.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
-#include "harness/workflows/gate_run.h"
+#include "harness/commands/gate/gate_run.h"
+#include "harness/foundation/core/lists.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {

@@ -1,9 +1,9 @@
 // journals_test: what is counted in the nodes' journals, from the script's lines to the counts.
-#include "harness/workflows/journals.h"
+#include "harness/commands/plan/journals.h"
 
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "tests/mocks/fake_root.h"
 #include "tests/mocks/synthetic_run.h"
 
@@ -91,7 +91,7 @@ TEST(Journals, TheScriptReadsBothDialectsOfDrbd) {
 15.5 prod kernel: drbd other: conn( Connected -> NetworkFailure ) 
 END
 esac)");
-  root.write("/etc/journals.sh", read_file("harness/workflows/journals.sh").value());
+  root.write("/etc/journals.sh", read_file("harness/commands/plan/journals.sh").value());
   EXPECT_EQ(root.said("/dev/null", "sh /etc/journals.sh r0"),
             "first 10\nnow 99\nup 7 a\ndown 8 a\nlost 10 -\nback 11 -\nlost 12 mirror\nback 13 "
             "mirror\nend\n");

@@ -3,10 +3,10 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/core/lists.h"
-#include "harness/workflows/night_run.h"
-#include "harness/workflows/remembered.h"
-#include "reports/analysis/night/tell.h"
+#include "harness/analysis/night/tell.h"
+#include "harness/commands/night/night_run.h"
+#include "harness/commands/results/remembered.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/json/night.h"
 #include "reports/pages/night_words.h"
 #include "reports/render.h"

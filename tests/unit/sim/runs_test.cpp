@@ -1,10 +1,10 @@
 // runs_test: single runs whose course is known, and the model beside recorded runs of real DRBD.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
-#include "harness/launch/catalogue.h"
-#include "harness/process/process.h"
-#include "probes/checks/drbd_timeline.h"
+#include "harness/analysis/verdict/drbd_timeline.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/process/process.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {

@@ -3,9 +3,9 @@
 
 #include <nlohmann/json.hpp>
 
-#include "harness/launch/catalogue.h"
-#include "harness/workflows/suite_run.h"
-#include "reports/analysis/suite/suite_report.h"
+#include "harness/analysis/suite/suite_report.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/commands/run/suite_run.h"
 #include "reports/render.h"
 #include "tests/sim/simulation.h"
 

@@ -5,9 +5,9 @@
 
 #include <set>
 
-#include "harness/core/lists.h"
-#include "harness/launch/catalogue.h"
-#include "reports/analysis/archive/load.h"
+#include "harness/analysis/archive/load.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/render.h"
 #include "tests/claims/screen.h"
 #include "tests/sim/story.h"

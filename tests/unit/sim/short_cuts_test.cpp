@@ -1,7 +1,7 @@
 // short_cuts_test: the sweeps of the Primary and the third member, and a service off its volume.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim::short_cuts_test {

@@ -2,8 +2,8 @@
 // not kept down by the measuring.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
-#include "reports/analysis/recovery/steps.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/core/lists.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {

@@ -2,7 +2,7 @@
 // the verdict is certain.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
+#include "harness/foundation/core/lists.h"
 #include "reports/pages/run_headline.h"
 #include "tests/sim/simulation.h"
 

@@ -1,9 +1,9 @@
 // user_load_test: a household's uploads, ramps and `limits --measure`, on a volume and a line whose limits are known.
 #include <gmock/gmock.h>
 
-#include "harness/core/lists.h"
-#include "harness/workflows/limits_measure.h"
-#include "harness/workflows/limits_page.h"
+#include "harness/commands/limits/limits_measure.h"
+#include "harness/commands/limits/limits_page.h"
+#include "harness/foundation/core/lists.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim::user_load_test {

@@ -1,0 +1,230 @@
+// assessment: the class of a cluster from a set of runs, rule by rule. The rubric is the table in
+// rules.cpp, printed by `list rules --markdown`; why it is so:
+// docs/explanation/rubric.md.
+//
+//   read_assessed -> assess_runs -> render() (reports/render.h)
+//
+// A rule is met, not met, or untested. Missing data never meets a rule: a fault never injected, a
+// run that does not count, or an unmeasured value leaves it untested.
+#pragma once
+
+#include <filesystem>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/analysis/archive/runs.h"
+#include "harness/analysis/assess/year.h"
+#include "harness/analysis/run/run_report.h"
+#include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/cluster.h"
+#include "harness/input/scenario/scenario.h"
+
+namespace ernstfall {
+
+// --- the rules ---
+
+enum class AssessRule {
+  one_primary,
+  no_split_brain,
+  block_loss,
+  write_order,
+  service_loss,
+  served_again,
+  unattended,
+  target,
+  redundancy,
+  fencing,
+  everyday
+};
+
+enum class RuleState { met, not_met, untested };
+std::string_view rule_state_name(RuleState state);  // "met", "not met", "untested"
+Text rule_state_text(RuleState state);
+
+struct RuleEntry {
+  AssessRule rule;
+  std::string_view id;  // "one-primary": in reports, JSON and the rubric
+  ClusterClass needed;  // by this class and those above it
+  bool breaks = false;  // not met: the cluster is unsafe, whatever else is met
+  Msg title;            // what has to hold
+  Msg how;              // how a run shows it
+};
+const std::vector<RuleEntry>& assessment_rules();
+const RuleEntry& rule_entry(AssessRule rule);
+
+// --- what has to be tested ---
+
+enum class NeedKind {
+  node_lost,       // off, crashed or cut off from everyone
+  data_power,      // the node that holds the data loses its power or crashes
+  data_isolated,   // ... is cut off from everyone
+  data_hang,       // ... hangs
+  restart,         // a node with data restarts
+  link,            // two nodes do not see each other
+  disk,            // a disk below DRBD fails
+  process_dies,    // the service's processes die
+  process_hangs,   // the service hangs
+  stale_failover,  // pair: the holder of the data is lost while the replica is behind
+  quorum_pair      // pair: replica and diskless quorum member are lost together
+};
+
+struct NeedEntry {
+  NeedKind kind;
+  std::string_view id;
+  Msg title;           // of one need, {0} and {1} its nodes
+  Msg about;           // for the rubric: which nodes it applies to
+  FaultTraits faults;  // matches a fault with any of these
+};
+const std::vector<NeedEntry>& assessment_needs();
+
+// The service is a pod on a volume that its nodes share: there are no replicas that could differ,
+// and the node to lose is the one running the pod.
+bool is_moving_pod(const Cluster& cluster);
+bool holds_data(const Cluster& cluster, const Node& node);
+
+// One fault, or pair of faults, that the class rests on.
+struct FaultNeed {
+  NeedKind kind;
+  std::string node;  // or kServiceNode
+  std::string peer;  // of a link or a pair
+  bool is_pair() const { return kind == NeedKind::stale_failover || kind == NeedKind::quorum_pair; }
+  std::string id() const;  // "link:prod:mirror"
+  Text title() const;
+};
+// Errc::usage: the cluster file does not say which node holds the data.
+Result<std::vector<FaultNeed>> needs_of(const Cluster& cluster);
+
+enum class EverydayKind : std::uint8_t {
+  line_drops,
+  reboots,
+  daemon_restarts,
+  large_upload,
+  primary_cuts,
+  third_member_cuts,
+  standby_away
+};
+
+// --- the runs ---
+
+struct AssessedRun {
+  StoredRun run;  // `problem` says why it cannot be read
+  Cluster cluster;
+  Scenario scenario;
+};
+// As read_runs(). Errc::usage also: runs of more than one cluster, or a duplicate run.
+Result<std::vector<AssessedRun>> read_assessed(const std::vector<std::filesystem::path>& paths,
+                                               const Catalogue& catalogue);
+bool is_run_of(const AssessedRun& run, const FaultNeed& need);
+
+// --- the answer ---
+
+// One piece of evidence. Without a run: why nothing is known.
+struct Statement {
+  RuleState state = RuleState::untested;
+  std::optional<std::size_t> need;  // index in Assessment::needs
+  Text text;
+  std::optional<RunRef> run;
+};
+
+struct RuleResult {
+  AssessRule rule;
+  RuleState state = RuleState::untested;
+  std::vector<Statement> statements;  // not met first, then untested, then met
+  bool is_waived = false;             // untested, and the class stands without it
+};
+
+// One row of the matrix: the outcome of one fault's runs. Best to worst.
+enum class NeedOutcome { untested, served, by_itself, by_operator, unclear, by_undo, not_back };
+std::string_view need_outcome_name(NeedOutcome outcome);  // "served", "by-itself" ...
+Text need_outcome_text(NeedOutcome outcome);
+struct NeedResult {
+  FaultNeed need;
+  NeedOutcome outcome = NeedOutcome::untested;   // worst of the unattended runs
+  NeedOutcome attended = NeedOutcome::untested;  // worst of the attended ones
+  std::vector<RunRef> runs;                      // that count
+  std::vector<LeftOutRun> left_out;              // that do not
+  OutageValue worst;                             // the longest outage, unattended
+  double worst_scatter_ms = 0;                   // see timer_scatter_ms()
+  OutageValue best;                              // the shortest
+  std::optional<OutageValue> with_operator;      // the longest, attended
+  std::uint64_t acknowledged = 0;                // writes, over all runs
+  std::uint64_t lost = 0;
+  bool safe = true;  // no invariant was seen broken
+};
+
+struct EverydayResult {
+  EverydayKind kind;
+  std::vector<RunRef> runs = {};  // none: not tested
+  std::uint64_t steps = 0;
+  OutageValue downloads = {};  // the longest of any step
+  OutageValue uploads = {};
+  std::map<std::string, std::uint64_t> resets = {};  // by node
+  Text harm = {};                                    // to the node that served
+  std::uint64_t lost = 0;
+};
+
+// What cannot fail without users noticing for longer than allowed.
+struct SinglePoint {
+  std::size_t need = 0;
+  std::string component;  // "load", "load - prod"
+  Text why;
+  bool operator_helps = false;
+  RunRef run;
+};
+
+struct GapOption {
+  Text what;
+  Text trade_off;
+};
+// What stands between the cluster and a class.
+struct Gap {
+  AssessRule rule;
+  RuleState state;
+  Text missing;
+  std::vector<GapOption> options;
+  std::vector<std::size_t> evidence;  // indices in the statements of the rule
+};
+struct NextClass {
+  ClusterClass value;
+  std::vector<Gap> gaps;
+};
+
+struct AssessSettings {
+  std::optional<double> target_ms;      // users cut off at most; none: each scenario's own rto_max
+  std::optional<YearConfig> year = {};  // none: that of the newest run's cluster file
+  std::vector<JournalCount> journals = {};
+};
+
+struct Assessment {
+  int schema_version = 1;
+  std::string cluster;
+  std::string from_utc;  // start of the first and of the last run
+  std::string to_utc;
+  AssessSettings settings;
+  ClusterClass cluster_class = ClusterClass::unknown;
+  // No better class is possible with what was seen; unsafe ... ha.
+  ClusterClass at_most = ClusterClass::ha;
+  std::vector<Text> why;  // of the class, in a few sentences
+  std::size_t counted = 0;
+  std::size_t loss_known = 0;  // of these: every acknowledged write was read back
+  std::vector<NeedResult> needs;
+  std::vector<EverydayResult> everyday;
+  Year year;
+  std::vector<RuleResult> rules;  // in the order of assessment_rules()
+  std::vector<SinglePoint> single_points;
+  std::vector<NextClass> next;  // from the nearest class to `ha`
+  std::vector<LeftOutRun> left_out;
+  std::vector<RunRef> other_runs;  // counted, but their faults do not affect the class
+  std::vector<EnvironmentDifference> differences;  // of versions and cluster file, between the runs
+};
+
+// Pure. `runs` belong to one cluster, as from read_assessed(); the newest defines the cluster.
+Result<Assessment> assess_runs(const std::vector<AssessedRun>& runs,
+                               const AssessSettings& settings);
+ExitCode exit_code_for(const Assessment& assessment);
+
+}  // namespace ernstfall

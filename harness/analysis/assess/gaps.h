@@ -1,0 +1,14 @@
+// gaps: single points of failure, and what would close the gap to the next class. Internal
+// to the assessment.
+#pragma once
+
+#include "harness/analysis/assess/rules.h"
+
+namespace ernstfall {
+
+void find_single_points(Assessment& assessment, const Cluster& cluster,
+                        const std::vector<std::vector<const AssessedRun*>>& runs_of_need);
+void find_gaps(Assessment& assessment, const Cluster& cluster,
+               const std::vector<const AssessedRun*>& runs);
+
+}  // namespace ernstfall

@@ -1,0 +1,42 @@
+#!/bin/sh
+# drbd: what `check` wants to know of the resource $1 on a node that runs it.
+. ../../foundation/node_scripts/sections.sh
+. ../../foundation/node_scripts/any_drbd.sh
+. ./kernels.sh
+. ./secure_boot.sh
+. ../../foundation/node_scripts/secret.sh
+
+options() { said=$($sudo drbdsetup show --show-defaults "$1") && printf '%s\n' "$said" | without_secret; }
+# With --dry-run also what the resource has from `common`.
+config() { said=$($sudo drbdadm --dry-run dump "$1") && printf '%s\n' "$said" | without_secret; }
+# What the kernel would be told if the file was applied now.
+adjust() { said=$($sudo drbdadm --dry-run adjust "$1") && printf '%s\n' "$said" | without_secret; }
+events2() { $sudo drbdsetup events2 --now --statistics "$1"; }
+boot_service() { systemctl is-enabled drbd.service || true; } # it is who waits for the peer
+version() { grep '^version:' /proc/drbd; }
+# The newest first. DRBD 8.4 logs by device, not by resource.
+role_log() {
+  minor=$(events2 "$1" | sed -n 's/.* minor:\([0-9]*\).*/\1/p' | head -n 1)
+  timeout 5 journalctl -k -r -q -o short-unix --no-pager |
+    grep -E -e "(drbd $1[ :/]|block drbd$minor:).*(role|peer|pdsk)\(" \
+      -e "Aborting journal on device drbd$minor-|EXT4-fs \(drbd$minor\): mounted" |
+    head -n 200
+}
+generations() { $sudo drbdadm get-gi "$1"; }
+boot_wait() { pgrep -f "^[^ ]*drbdsetup[^ ]* wait-connect" || [ $? = 1 ]; }
+
+tell version version
+[ -e /proc/drbd ] || tell unloaded true
+tell events2 events2 "$1"
+tell generations generations "$1"
+tell boot-wait boot_wait
+tell options options "$1"
+tell config config "$1"
+tell adjust adjust "$1"
+tell modules next_kernel
+! needs_signed_modules || tell signature module_signature
+tell astray files_astray yes
+tell boot-service boot_service
+tell managers managers
+tell log role_log "$1"
+whole

@@ -1,0 +1,17 @@
+// drbd_advice: commands that fix DRBD, depending on what manages the resource. LINSTOR regenerates
+// its files, so options go through LINSTOR; Pacemaker and drbd-reactor promote automatically, so
+// the commands show why they did not. See also set_drbd_option() in rule.h.
+#pragma once
+
+#include <string>
+
+#include "harness/analysis/check/facts.h"
+
+namespace ernstfall {
+
+std::string fence_drbd_peer(const DrbdFacts& drbd);
+std::string add_diskless_member(const DrbdFacts& drbd);
+std::string replicate_in_vpn(const DrbdFacts& drbd);
+std::string promote_drbd(const DrbdFacts& drbd);
+
+}  // namespace ernstfall

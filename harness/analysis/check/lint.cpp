@@ -1,0 +1,222 @@
+// lint: asks each rule, and sums up.
+#include "harness/analysis/check/lint.h"
+
+#include <algorithm>
+#include <functional>
+
+#include "harness/analysis/check/outage_state.h"
+#include "harness/analysis/remedy/advice.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/input/config/yaml_decoder.h"
+
+namespace ernstfall {
+namespace {
+
+struct Asking {
+  const LintFacts& facts;
+  Look& look;
+
+  void operator()(void (*judge)(const HostFacts&, Look&)) const { each(facts.hosts, judge); }
+  void operator()(void (*judge)(const DrbdFacts&, Look&)) const {
+    each(facts.drbd, judge);
+    for (const DrbdFacts& further : facts.further_drbd) {
+      look.at(further.node, further.resource);
+      judge(further, look);
+    }
+  }
+  void operator()(void (*judge)(const K8sFacts&, Look&)) const {
+    const K8sFacts* k8s = facts.k8s_that_answers();
+    if (k8s == nullptr) return;
+    look.at(k8s->node);
+    judge(*k8s, look);
+  }
+  void operator()(void (*judge)(const ServiceFacts&, Look&)) const {
+    if (facts.service) judge(*facts.service, look);
+  }
+  void operator()(void (*judge)(const LintFacts&, Look&)) const { judge(facts, look); }
+
+  template <typename T>
+  void each(const std::vector<T>& all, void (*judge)(const T&, Look&)) const {
+    for (const T& one : all) {
+      look.at(one.node);
+      judge(one, look);
+    }
+  }
+};
+
+bool is_forbidden(const Restarts& restarts, Forbids forbids, const std::string& node,
+                  const Cluster& cluster) {
+  if (forbids == Forbids::restart_of_any_member)
+    return std::ranges::any_of(restarts.nodes,
+                               [&cluster](const auto& name) { return cluster.runs_drbd(name); });
+  return contains(restarts.nodes, node) &&
+         (forbids == Forbids::restart ||
+          (forbids == Forbids::unattended_restart && !restarts.is_attended) ||
+          (forbids == Forbids::restart_without_peer && restarts.peer_is_away));
+}
+
+}  // namespace
+
+void Look::settle() {
+  if (has_fact_ && lacking_.empty()) judged_ = true;
+  if (has_fact_) unknown_.insert(unknown_.end(), lacking_.begin(), lacking_.end());
+  has_fact_ = false;
+  lacking_.clear();
+}
+
+LintOutcome::LintOutcome(const LintRule& judged, Look look, const LintFacts& facts)
+    : rule(&judged) {
+  look.settle();
+  remedy_is_in_place = look.remedy_is_in_place_;
+  found = std::move(look.found_);
+  unknown = std::move(look.unknown_);
+  ignore(found, facts);
+  ignore(unknown, facts);
+  if (!found.empty())
+    state = State::found;
+  else if (!unknown.empty())
+    state = State::unknown;
+  else if (!ignored.empty())
+    state = State::ignored;
+  else if (look.judged_)
+    state = State::passed;
+}
+
+namespace {
+
+// An `ignore` entry may quote a finding as an earlier release worded it.
+bool says_or_said(const Text& finding, const std::string& quoted) {
+  const std::string today = finding.english();
+  std::string earlier = replace_all(today, "if the link has", "if the line has");
+  earlier = replace_all(earlier, "the entry point at", "the entry at");
+  earlier = replace_all(earlier, "users' network path to", "users' way to");
+  return today.find(quoted) != std::string::npos || earlier.find(quoted) != std::string::npos;
+}
+
+}  // namespace
+
+void LintOutcome::ignore(std::vector<LintPlace>& places, const LintFacts& facts) {
+  for (const IgnoredFinding& by : facts.cluster.ignored) {
+    if (by.rule != rule->id) continue;
+    const auto is_meant = [&by](const LintPlace& place) {
+      return (by.node.empty() || by.node == place.node) && says_or_said(place.what, by.what);
+    };
+    const auto meant = std::stable_partition(places.begin(), places.end(), std::not_fn(is_meant));
+    if (meant == places.end()) continue;
+    if (by.until <= facts.today) {
+      no_longer_ignored.push_back(by);
+      continue;
+    }
+    for (auto place = meant; place != places.end(); ++place) ignored.emplace_back(*place, by);
+    places.erase(meant, places.end());
+  }
+}
+
+std::vector<const LintRule*> lint_rules() {
+  std::vector<const LintRule*> all;
+  for (const auto table :
+       {host_rules(), host_recovery_rules(), host_boot_rules(), drbd_state_rules(),
+        drbd_option_rules(), drbd_version_rules(), ha_lint_rules(), k8s_rules(), k8s_pod_rules(),
+        k8s_service_rules(), path_rules(), service_rules(), upgrade_lint_rules()})
+    for (const LintRule& rule : table) all.push_back(&rule);
+  return all;
+}
+
+Text LintRule::explanation() const {
+  if (remedy.empty()) return why;
+  const RemedyAdvice advice = advice_of(remedy);
+  return sentences(why, {Msg::plan_advice_sentence, {inner(advice.change), inner(advice.cost)}});
+}
+
+const LintRule* find_lint_rule(std::string_view id) {
+  return find_by(lint_rules(), &LintRule::id, id);
+}
+
+Status check_ignored_rules(const Cluster& cluster) {
+  std::vector<std::string> known;
+  for (const LintRule* rule : lint_rules()) known.emplace_back(rule->id);
+  for (const IgnoredFinding& ignored : cluster.ignored)
+    if (find_lint_rule(ignored.rule) == nullptr)
+      return fail_at(Errc::usage, ignored.place, "ignore: there is no rule \"{}\"{}", ignored.rule,
+                     yaml::suggestion(ignored.rule, known));
+  return {};
+}
+
+std::string_view lint_severity_name(LintSeverity severity) {
+  return severity == LintSeverity::error     ? "error"
+         : severity == LintSeverity::warning ? "warning"
+                                             : "notice";
+}
+
+std::string_view lint_state_name(LintOutcome::State state) {
+  switch (state) {
+    case LintOutcome::State::found:
+      return "found";
+    case LintOutcome::State::unknown:
+      return "unknown";
+    case LintOutcome::State::ignored:
+      return "ignored";
+    case LintOutcome::State::passed:
+      return "passed";
+    case LintOutcome::State::skipped:
+      return "skipped";
+  }
+  return "unknown";
+}
+
+LintReport lint(const LintFacts& facts, const LintChoice& choice) {
+  LintReport report;
+  report.cluster = facts.cluster.name;
+  report.for_upgrade = choice.for_upgrade;
+  for (const HostFacts& host : facts.hosts) report.nodes.push_back(host.node);
+  for (const Node& node : facts.cluster.nodes)
+    if (node.is_in_docker()) report.nodes.push_back(node.name);
+  for (const LintRule* rule : lint_rules()) {
+    if (choice.for_upgrade && !rule->blocks_upgrade) continue;
+    if (!choice.rules.empty() && !contains(choice.rules, rule->id)) continue;
+    Look look;
+    std::visit(Asking{facts, look}, rule->judge);
+    report.outcomes.emplace_back(*rule, std::move(look), facts);
+  }
+  if (choice.for_upgrade || !choice.rules.empty()) return report;
+  report.situation = situation_of(facts);
+  report.path = facts.path().value_or(UserPath());
+  take_todays_copies(report.path, report.situation.state);
+  for (const Node& node : facts.cluster.nodes)
+    if (!report.path.hops.empty())
+      report.losses.push_back(forecast_loss(report.path, facts.cluster, node.name));
+  return report;
+}
+
+Argv findings_against(const Restarts& restarts, const LintFacts& facts) {
+  LintChoice choice;
+  for (const LintRule* rule : lint_rules())
+    if (rule->forbids != Forbids::nothing) choice.rules.emplace_back(rule->id);
+  Argv lines;
+  for (const LintOutcome& outcome : lint(facts, choice).outcomes)
+    for (const LintPlace& place : outcome.found)
+      if (is_forbidden(restarts, outcome.rule->forbids, place.node, facts.cluster))
+        lines.push_back(fmt::format("{} on {}: {}", outcome.rule->id, place.node,
+                                    with_note(outcome.rule->title, place.what).english()));
+  return lines;
+}
+
+std::size_t LintReport::count(LintOutcome::State state) const {
+  return static_cast<std::size_t>(std::ranges::count(outcomes, state, &LintOutcome::state));
+}
+
+std::size_t LintReport::count(LintOutcome::State state, LintSeverity severity) const {
+  return static_cast<std::size_t>(std::ranges::count_if(outcomes, [&](const LintOutcome& outcome) {
+    return outcome.state == state && outcome.rule->severity == severity;
+  }));
+}
+
+LintOutcome::State LintReport::verdict() const {
+  for (const auto state : {LintOutcome::State::found, LintOutcome::State::unknown})
+    for (const auto severity : {LintSeverity::error, LintSeverity::warning})
+      if (count(state, severity) > 0) return state;
+  return LintOutcome::State::passed;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,159 @@
+// outage_state: the service's answer, the entry point and stranded pods; member_state.cpp has the rest.
+#include "harness/analysis/check/outage_state.h"
+
+#include "harness/analysis/check/lint.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/roles.h"
+
+namespace ernstfall {
+namespace outage_state {
+namespace {
+
+using outage::Member;
+using outage::Presence;
+
+// An ignored finding does not serve anybody.
+std::optional<bool> service_answers(const LintFacts& facts) {
+  const LintOutcome outcome = lint(facts, {.rules = {"service.answers"}}).outcomes.front();
+  if (outcome.state == LintOutcome::State::found) return false;
+  if (outcome.state != LintOutcome::State::passed || !facts.service) return std::nullopt;
+  // The status page answers without the volume, and the user's files do not.
+  constexpr int kServerError = 500;
+  const Result<int>& files = facts.service->login;
+  return files ? *files < kServerError : files.error().code != Errc::unreachable;
+}
+
+std::optional<Presence> absence_of(const LintFacts& facts, const std::string& node) {
+  const HostFacts* const host = find_by(facts.hosts, &HostFacts::node, node);
+  if (host == nullptr || host->answered) return std::nullopt;
+  return contains(facts.switched_off, node) ? Presence::off : Presence::silent;
+}
+
+void add_entry(const LintFacts& facts, outage::State& state) {
+  state.entry = separate_entry_point(facts.cluster);
+  // Any status of HTTP shows that the entry point runs, even if SSH fails.
+  if (!facts.service || !facts.service->page)
+    state.entry_presence = absence_of(facts, state.entry).value_or(Presence::unread);
+  Argv named;
+  for (const Member& member : state.members)
+    for (const std::string& address : facts.cluster.find_node(member.node)->addresses())
+      if (member.has_copy && contains(facts.entry.named, address)) add_once(named, member.node);
+  if (named.size() == 1 && !facts.cluster.serves_from_pods()) state.users_sent_to = named.front();
+}
+
+void add_stranded_pods(const LintFacts& facts, outage::State& state) {
+  const K8sFacts* const api = facts.k8s_that_answers();
+  if (api == nullptr) return;
+  for (const Hop& hop : api->hops)
+    if (hop.has_pods() && !hop.on_volume && !hop.nodes.empty() &&
+        !hop.workload.name.starts_with("daemonset/") && hop.is_only_on(hop.nodes.front()) &&
+        absence_of(facts, hop.nodes.front()))
+      state.stranded.push_back({hop.workload.name, hop.nodes.front(), hop.workload.pods});
+}
+
+outage::State state_of(const LintFacts& facts) {
+  outage::State state;
+  for (const DrbdFacts& drbd : facts.drbd) state.members.push_back(member_of(facts, drbd.node));
+  state.preferred = preferred_primary(facts.cluster);
+  state.service_answers = service_answers(facts);
+  for (const HostFacts& host : facts.hosts) {
+    if (state.find(host.node) == nullptr && !host.answered) state.others_away.push_back(host.node);
+    if (host.node == facts.primary() && host.off_volume && !host.off_volume->empty())
+      state.service_is_off_volume = true;
+  }
+  add_entry(facts, state);
+  add_stranded_pods(facts, state);
+  return state;
+}
+
+Text line_of(const LintFacts& facts, const Member& member) {
+  if (member.is_away()) return member.presence == Presence::off ? Msg::now_off : Msg::now_silent;
+  const DrbdFacts& drbd = *find_by(facts.drbd, &DrbdFacts::node, member.node);
+  Text line = drbd.state ? drbd.state->summary() : drbd.state.error().what;
+  for (const outage::Link& link : member.links)
+    if (link.connection != outage::Connection::connected && link.unshared_bytes > 0U)
+      return clauses(
+          line, {Msg::now_unshared, {FigureValue{format_bytes(link.unshared_bytes.value_or(0))}}});
+  return line;
+}
+
+// The peers whose loss would leave the Primary without its data or its quorum.
+Argv needed_peers(const Member& primary) {
+  Argv connected;
+  Argv current;
+  bool has_other_voter = false;
+  for (const outage::Link& link : primary.links) {
+    if (link.connection == outage::Connection::connected) {
+      connected.push_back(link.peer);
+      if (link.peer_disk == outage::Disk::up_to_date) current.push_back(link.peer);
+    } else {
+      has_other_voter = has_other_voter || link.peer_disk != outage::Disk::outdated;
+    }
+  }
+  if (primary.disk != outage::Disk::up_to_date && current.size() == 1) return current;
+  return primary.uses_quorum && has_other_voter && connected.size() == 1 ? connected : Argv();
+}
+
+}  // namespace
+}  // namespace outage_state
+
+EntryFacts entry_facts(const std::string& node, const Answers& answers) {
+  EntryFacts facts{node, {}, {}};
+  for (const std::string& line : answers.lines("backends").value_or(Argv()))
+    add_once(facts.named, line.substr(line.rfind(' ') + 1));
+  for (const std::string& line : answers.lines("pings").value_or(Argv()))
+    facts.pinged[line.substr(0, line.find(' '))] = line.ends_with(" yes");
+  return facts;
+}
+
+std::string separate_entry_point(const Cluster& cluster) {
+  const UserPath path = path_of(cluster);
+  const Hop* const entry = path.find(HopKind::entry);
+  if (entry == nullptr || entry->nodes.size() != 1) return {};
+  const Node& node = *cluster.find_node(entry->nodes.front());
+  return node.has_copy() || node.is_in_docker() ? "" : node.name;
+}
+
+Situation situation_of(const LintFacts& facts) {
+  using namespace outage_state;
+  Situation now;
+  now.state = state_of(facts);
+  now.advice = outage::advise(now.state);
+  now.primary = facts.primary();
+  now.moved_from = facts.cluster.moved_from;
+  const DrbdFacts* const primary = find_by(facts.drbd, &DrbdFacts::node, now.primary);
+  if (primary != nullptr && primary->log.promoted_s)
+    now.primary_since_utc =
+        format_utc(std::chrono::system_clock::from_time_t(*primary->log.promoted_s));
+  std::vector<outage::Replica> replicas;
+  for (const Member& member : now.state.members) {
+    std::ranges::move(replicas_of(facts, member.node), std::back_inserter(replicas));
+    if (now.is_outage() && (member.has_copy || !member.is_up()))
+      now.nodes.push_back(labelled(member.node, line_of(facts, member)));
+  }
+  now.procedures = procedures_of(now, facts.cluster, replicas);
+  return now;
+}
+
+void take_todays_copies(UserPath& path, const outage::State& state) {
+  using namespace outage_state;
+  const Member* const primary = state.find(path.primary);
+  if (primary == nullptr || !primary->is_up() || !primary->is_primary) return;
+  const auto lacks_copy = [primary](const std::string& node) {
+    const outage::Link* const link = find_by(primary->links, &outage::Link::peer, node);
+    return link != nullptr && (link->connection != outage::Connection::connected ||
+                               link->peer_disk != outage::Disk::up_to_date);
+  };
+  std::erase_if(path.standbys, lacks_copy);
+  for (Hop& hop : path.hops)
+    if (hop.on_volume) std::erase_if(hop.spares, lacks_copy);
+  const Hop* const drbd = path.find(HopKind::drbd);
+  for (const std::string& node : drbd != nullptr ? needed_peers(*primary) : Argv()) {
+    std::erase(path.standbys, node);
+    path.add({HopKind::drbd, drbd->name, {node}});
+  }
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,199 @@
+// upgrade: what stands in the way of the next version.
+#include <limits>
+
+#include "harness/analysis/check/rule.h"
+#include "harness/foundation/core/lists.h"
+
+namespace ernstfall {
+namespace upgrade_rules {
+namespace {
+
+constexpr VersionNumbers kFirstK3sWithTraefik3{1, 32, 2};
+using MinorVersion = std::pair<int, int>;
+constexpr std::array<MinorVersion, 4> kOpenCloudProductionReleases{
+    {{2, 0}, {4, 0}, {7, 2}, {9, 1}}};
+constexpr int kOpenCloudWithNewIndex = 8;
+constexpr const char* kRebuildIndex =
+    "opencloud search index --all-spaces --force-rescan --insecure";
+
+// Pods keep running while K3s is stopped. The token is needed to read the datastore.
+constexpr const char* kBackUpSqlite =
+    "(umask 077; mkdir -p /var/backups/kubernetes && cd /var/backups && systemctl stop k3s && "
+    "tar -czf k3s.part -C /var/lib/rancher/k3s/server db token && "
+    "mv k3s.part kubernetes/k3s-$(date +%s).tgz; systemctl start k3s)";
+
+// nullptr: no new Kubernetes was named, or there is no API, which is noted.
+const K8sFacts* api_to_upgrade(const LintFacts& facts, Look& look) {
+  if (!facts.target.kubernetes) return nullptr;
+  const K8sFacts* api = facts.k8s_that_answers();
+  if (api == nullptr || (!api->nodes && api->nodes.error().code == Errc::unsupported)) {
+    look.unknown("no node has a key for the API of Kubernetes");
+    return nullptr;
+  }
+  look.at(api->node);
+  return look.need(api->nodes) != nullptr ? api : nullptr;
+}
+
+void judge_kubernetes_path(const LintFacts& facts, Look& look) {
+  const K8sFacts* api = api_to_upgrade(facts, look);
+  if (api == nullptr) return;
+  const TargetVersion& to = facts.target.kubernetes.value();
+  for (const K8sNode& node : *api->nodes) {
+    const auto now = version_numbers(node.version);
+    if (!now) {
+      look.unknown(node.name + ": version " + node.version);
+      continue;
+    }
+    const std::pair from{(*now)[0], (*now)[1]};
+    const std::pair next{from.first, from.second + 1};
+    const std::pair wanted{to.numbers[0], to.numbers[1]};
+    if (wanted < from)
+      look.found_on(node.name, {Msg::lint_upgrade_older, {node.version, to.text}});
+    else if (wanted > next)
+      look.found_on(node.name,
+                    {Msg::lint_upgrade_skips,
+                     {node.version, to.text, fmt::format("{}.{}", next.first, next.second)}});
+  }
+}
+
+void judge_opencloud_path(const std::string& version, const VersionNumbers& now,
+                          const TargetVersion& to, Look& look) {
+  const auto* next =
+      std::ranges::upper_bound(kOpenCloudProductionReleases, MinorVersion{now[0], now[1]});
+  if (next == kOpenCloudProductionReleases.end()) {
+    if (to.numbers[0] > now[0] + 1)
+      look.unknown("the production releases after " + version +
+                   " are not known; see OpenCloud's upgrade guide");
+    return;
+  }
+  // A major version alone stands for its production release.
+  const bool names_minor = to.numbers[1] != std::numeric_limits<int>::max();
+  if (MinorVersion{to.numbers[0], names_minor ? to.numbers[1] : 0} > *next)
+    look.found({Msg::lint_upgrade_skips,
+                {version, to.text, fmt::format("{}.{}", next->first, next->second)}});
+}
+
+void judge_service_path(const LintFacts& facts, Look& look) {
+  if (!facts.target.service) return;
+  const ServiceFacts service = facts.service.value_or(ServiceFacts());
+  const auto now = version_numbers(service.version);
+  if (!now || now->front() == 0)
+    return look.unknown("the service's status.php does not tell its version");
+  const TargetVersion& to = *facts.target.service;
+  look.judged();
+  if (to.numbers < *now) return look.found({Msg::lint_upgrade_older, {service.version, to.text}});
+  if (service.product == kOpenCloudProduct)
+    return judge_opencloud_path(service.version, *now, to, look);
+  if (const int next = now->front() + 1; to.numbers.front() > next)
+    look.found({Msg::lint_upgrade_skips, {service.version, to.text, std::to_string(next)}});
+}
+
+void judge_search_index(const LintFacts& facts, Look& look) {
+  if (!facts.target.service || !facts.service || facts.service->product != kOpenCloudProduct)
+    return;
+  const auto now = version_numbers(facts.service->version);
+  if (!now) return look.unknown("the service's status.php does not tell its version");
+  look.judged();
+  if (now->front() < kOpenCloudWithNewIndex &&
+      facts.target.service->numbers.front() >= kOpenCloudWithNewIndex)
+    look.found(Msg::lint_upgrade_reindex, kRebuildIndex);
+}
+
+void report_missing_backup(const HostFacts& host, Look& look) {
+  look.at(host.node);
+  for (const auto* age : {&host.etcd_snapshot, &host.datastore_backup})
+    if (!*age && age->error().code != Errc::unsupported) return look.unknown(age->error().what);
+  if (host.etcd_snapshot)
+    look.found(Msg::lint_upgrade_no_snapshot,
+               host.kubernetes.value_or("k3s") + " etcd-snapshot save");
+  else
+    look.found(Msg::lint_upgrade_no_backup, host.kubernetes == "k3s" ? kBackUpSqlite : "");
+}
+
+void judge_datastore_backup(const LintFacts& facts, Look& look) {
+  const K8sFacts* api = api_to_upgrade(facts, look);
+  if (api == nullptr) return;
+  // Once a control node has the new version, a backup no longer leads back.
+  for (const K8sNode& node : *api->nodes)
+    if (node.control && version_numbers(node.version) >= facts.target.kubernetes.value().numbers)
+      return;
+  for (const HostFacts& host : facts.hosts)
+    if (host.etcd_snapshot == "0" || host.datastore_backup == "0") return;
+  report_missing_backup(*find_by(facts.hosts, &HostFacts::node, api->node), look);
+}
+
+void judge_traefik(const LintFacts& facts, Look& look) {
+  const K8sFacts* api = api_to_upgrade(facts, look);
+  if (api == nullptr || facts.target.kubernetes.value().numbers < kFirstK3sWithTraefik3) return;
+  if (const auto* objects = look.need(api->outdated_traefik))
+    for (const std::string& object : *objects) look.found(object);
+}
+
+void judge_signature(const LintFacts& facts, Look& look) {
+  for (const DrbdFacts& drbd : facts.drbd) {
+    look.at(drbd.node);
+    const auto* lines = look.need(drbd.signature);
+    if (lines == nullptr || lines->empty() || lines->front().ends_with(" trusted")) continue;
+    const std::string kernel = split(lines->front(), ' ').front();
+    look.found({lines->front().ends_with(" unsigned") ? Msg::lint_upgrade_unsigned
+                                                      : Msg::lint_upgrade_not_enrolled,
+                {kernel}},
+               "modinfo -k " + shell_quote_word(kernel) + " -F signer drbd");
+  }
+}
+
+const LintRule kRules[] = {
+    {.id = "upgrade.kubernetes-path",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_k8s,
+     .why = Msg::lint_upgrade_k8s_why,
+     .source = "https://docs.k3s.io/upgrades/manual",
+     .judge = judge_kubernetes_path},
+    {.id = "upgrade.service-path",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_service,
+     .why = Msg::lint_upgrade_service_why,
+     .source =
+         "https://github.com/opencloud-eu/docs: Upgrade 9.1.x; Nextcloud's manual: How to upgrade",
+     .judge = judge_service_path},
+    {.id = "upgrade.search-index",
+     .severity = LintSeverity::notice,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_index,
+     .why = Msg::lint_upgrade_index_why,
+     .source = "https://github.com/opencloud-eu/docs: Upgrading to OpenCloud 8.x.x",
+     .judge = judge_search_index},
+    {.id = "upgrade.datastore-backup",
+     .severity = LintSeverity::warning,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_backup,
+     .why = Msg::lint_upgrade_backup_why,
+     .source = "https://docs.k3s.io/upgrades/roll-back",
+     .judge = judge_datastore_backup},
+    {.id = "upgrade.traefik",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .title = Msg::lint_upgrade_traefik,
+     .why = Msg::lint_upgrade_traefik_why,
+     .source = "https://github.com/k3s-io/k3s/issues/12586",
+     .judge = judge_traefik},
+    {.id = "upgrade.secure-boot",
+     .severity = LintSeverity::error,
+     .blocks_upgrade = true,
+     .forbids = Forbids::restart,
+     .title = Msg::lint_upgrade_signature,
+     .why = Msg::lint_upgrade_signature_why,
+     .source = "https://github.com/LINBIT/drbd/issues/98",
+     .judge = judge_signature},
+};
+
+}  // namespace
+}  // namespace upgrade_rules
+
+std::span<const LintRule> upgrade_lint_rules() {
+  return upgrade_rules::kRules;
+}
+
+}  // namespace ernstfall

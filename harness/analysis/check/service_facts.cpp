@@ -1,0 +1,125 @@
+// service_facts: what a user would get who came now.
+#include "harness/analysis/check/service_facts.h"
+
+#include "harness/foundation/core/threads.h"
+#include "harness/input/kubernetes/objects.h"
+#include "probes/client_engine.h"
+#include "probes/http_judgement.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos timeout,
+                               const std::stop_token& stop) {
+  request.timeout = timeout;
+  ERNSTFALL_TRY(HttpResponse response, http.perform(std::move(request), stop));
+  if (!response.completed())
+    return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
+                response.error);
+  return response;
+}
+
+Result<int> days_until(const Result<HttpResponse>& page) {
+  if (!page) return tl::unexpected(page.error());
+  if (page->certificate_ends_s == 0) return fail(Errc::unsupported, "there is no certificate");
+  return static_cast<int>((page->certificate_ends_s - unix_now_s()) / 86'400);
+}
+
+// A page for people instead of an answer, as a form that asks for a password; empty: it is none.
+std::string page_for_people(const HttpResponse& answer) {
+  constexpr int kOk = 200;
+  const std::string place = answer.header("Location");
+  // What follows the path may be a secret.
+  if (answer.status / 100 == 3)
+    return fmt::format("{}, to {}", answer.status, elide(place.substr(0, place.find('?')), 80));
+  const bool form = answer.body.find("type=\"password\"") != std::string::npos;
+  return answer.status == kOk && form ? "200, a login form" : "";
+}
+
+// OpenCloud, ownCloud and Nextcloud have this page; where it is another one, there is no such mode.
+Result<bool> maintenance_of(const Result<HttpResponse>& status, const HealthRequest& health) {
+  if (!status) return tl::unexpected(status.error());
+  if (const auto said = says_maintenance(status->body)) return *said;
+  const std::string seen = page_for_people(*status);
+  if (!seen.empty() && health.path == HealthRequest().path)
+    return fail(Errc::protocol, "status.php: {}", seen);
+  return fail(Errc::unsupported, "it has no such mode");
+}
+
+int status_of(const HttpResponse& response) {
+  return response.status;
+}
+
+// Who answers with a page has not said whether the user gets in.
+Result<int> files_status(const HttpResponse& answer) {
+  constexpr int kOk = 200;
+  if (const std::string seen = page_for_people(answer); !seen.empty())
+    return fail(Errc::protocol, "PROPFIND: {}", seen);
+  if (answer.status == kOk)
+    return fail(Errc::protocol, "PROPFIND: 200, {}", elide(answer.header("Content-Type"), 40));
+  return answer.status;
+}
+
+}  // namespace
+
+ServiceFacts ask_service(const ServiceConfig& service, Nanos timeout, const std::stop_token& stop,
+                         const World& world) {
+  ServiceFacts facts;
+  facts.config = service;
+  const auto http = world.http(RunClock{});
+  if (!http) {
+    facts.page = facts.login = facts.certificate_days = tl::unexpected(http.error());
+    facts.maintenance = tl::unexpected(http.error());
+    facts.health = tl::unexpected(http.error());
+    return facts;
+  }
+  if (service.has_client()) {
+    const auto no_web = fail(Errc::unsupported, "it is no web service");
+    facts.login = facts.certificate_days = facts.health = no_web;
+    facts.maintenance = no_web;
+    facts.page =
+        webdav_request(service, "GET", run_folder("check") + "/key")
+            .and_then([&](const HttpRequest& get) { return answer_to(**http, get, timeout, stop); })
+            .map(status_of);
+    return facts;
+  }
+  const auto ask = [&](Result<HttpRequest> request) {
+    return Task([&, request = std::move(request)] {
+      return request ? answer_to(**http, *request, timeout, stop)
+                     : Result<HttpResponse>(tl::unexpected(request.error()));
+    });
+  };
+  HttpRequest first = service_request(service, "");
+  first.want_certificate = true;
+  Result<HttpRequest> files = fail(Errc::unsupported, "the cluster file names no user");
+  if (!service.user.empty()) files = webdav_request(service, "PROPFIND", "");
+  if (files) files->headers = {"Depth: 0"};
+  auto page = ask(std::move(first));
+  auto login = ask(std::move(files));
+  auto status = ask(service_request(service, "status.php"));
+  auto health = ask(service_request(service, service.health.path));
+  const Result<HttpResponse> answered = page.get();
+  facts.page = answered.map(status_of);
+  facts.certificate_days = days_until(answered);
+  const Result<HttpResponse> files_answer = login.get();
+  facts.login = files_answer.and_then(files_status);
+  if (files_answer) facts.login_took = Nanos(files_answer->ended - files_answer->started);
+  const Result<HttpResponse> status_page = status.get();
+  facts.maintenance = maintenance_of(status_page, service.health);
+  if (status_page) {
+    const auto said = nlohmann::json::parse(status_page->body, nullptr, false);
+    facts.product = json_text_at(said, {"productname"});
+    // OpenCloud's "versionstring" is a constant, for old clients.
+    facts.version = json_text_at(
+        said, {facts.product == kOpenCloudProduct ? "productversion" : "versionstring"});
+  }
+  const Result<HttpResponse> health_page = health.get();
+  facts.health = health_page.map(status_of);
+  if (!health_page) return facts;
+  facts.unhealthy = judge_page(*health_page, service.health.contains, service.health.json).detail;
+  facts.passed_flush_proxy = !health_page->header("X-Flush-Proxy").empty();
+  return facts;
+}
+
+}  // namespace ernstfall

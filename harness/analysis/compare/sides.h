@@ -1,0 +1,25 @@
+// sides: nothing may be on both sides of a comparison: against itself a candidate is never worse,
+// and the gate before an upgrade would open. Nor may anything appear twice: repeats are used to
+// estimate chance.
+#pragma once
+
+#include <vector>
+
+#include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/compare/thresholds.h"
+#include "harness/foundation/core/result.h"
+
+namespace ernstfall {
+
+struct ComparedSide {
+  std::vector<StoredRun> runs;
+  std::vector<ComparedThreshold> thresholds;
+};
+
+// Errc::usage, with both paths: a run or search appears twice, itself or as a copy.
+Status check_each_once(const ComparedSide& side);
+// Checks each side as above. Also Errc::usage, with both paths, if the same run or threshold search
+// is on both sides, by any path (a link, a bind mount) or as a copy.
+Status check_sides_differ(const ComparedSide& base, const ComparedSide& candidate);
+
+}  // namespace ernstfall

@@ -1,0 +1,58 @@
+// gate: is a cluster at least as good after an upgrade as it was before? Says which runs apply, and
+// which are still needed. Before and after are told apart by the versions that runs record.
+//
+//   plan_gate -> the missing runs -> plan_gate -> judge_gate -> reports/render.h
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/analysis/archive/proof.h"
+#include "harness/analysis/check/lint.h"
+#include "harness/analysis/compare/comparison.h"
+
+namespace ernstfall {
+
+// Run folders that count, the newest last, at most kMaxGateRuns of each.
+struct GateScenario {
+  std::string name;
+  std::vector<std::string> before;  // with the last versions that differ from today's
+  std::vector<std::string> now;     // with today's
+};
+constexpr std::size_t kMaxGateRuns = 20;
+
+struct GatePlan {
+  std::vector<SettingChange> changes;  // empty: nothing was upgraded since the oldest run
+  std::vector<GateScenario> scenarios;
+
+  bool upgraded() const { return !changes.empty(); }
+  // The scenario with the fewest runs, if it needs more.
+  std::optional<std::string> next_missing(std::size_t repeats) const;
+};
+
+// Pure. `past`: the runs of this cluster, the oldest first.
+GatePlan plan_gate(const std::vector<Scenario>& scenarios, const std::vector<RunSummary>& past,
+                   const Versions& today, const std::string& primary = {});
+
+// shut: not now, or worse than before. unknown is never taken for open.
+enum class GateOutcome { open, shut, unknown };
+std::string_view gate_outcome_name(GateOutcome outcome);
+ExitCode exit_code_for(GateOutcome outcome);
+
+struct GateReport {
+  std::string cluster;
+  std::size_t repeats = 0;           // wanted per scenario
+  LintReport check;                  // whether the cluster may be touched now
+  std::optional<TrialResult> trial;  // none: no new version was named
+  GatePlan plan;
+  std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
+  GateOutcome outcome = GateOutcome::unknown;
+
+  bool is_held_by_trial() const { return trial && trial->verdict != Verdict::pass; }
+};
+// Judges a cluster that passed its check: by the comparison, or by having enough runs to compare
+// with later.
+void judge_gate(GateReport& gate);
+
+}  // namespace ernstfall

@@ -1,0 +1,176 @@
+// rule_sources: every request is a GET, and none goes to a server that the cluster file does not name.
+#include "harness/analysis/limits/rule_sources.h"
+
+#include "harness/analysis/limits/grafana_rules.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/http/url.h"
+#include "probes/prometheus.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+// A new Grafana has one contact point, with this address or, in later versions, none.
+bool leads_somewhere(const nlohmann::json& contact_point) {
+  return json_text_at(contact_point, {"type"}) != "email" ||
+         !contains(Argv{"", "<example@email.com>", "<example@example.com>"},
+                   json_text_at(contact_point, {"settings", "addresses"}));
+}
+
+class RuleFetcher {
+ public:
+  RuleFetcher(const Cluster& cluster, HttpEngine& http, Nanos longest, const std::stop_token& stop)
+      : cluster_(cluster), http_(http), longest_(longest), stop_(stop) {}
+
+  OwnersRules fetch() && {
+    note_gap(add_prometheus());
+    if (cluster_.grafana) note_gap(add_grafana(*cluster_.grafana));
+    if (!rules_.has_gaps && rules_.untranslated.empty() && !has_alerts_) {
+      rules_.has_gaps = true;
+      rules_.notes.emplace_back(Msg::lim_no_rules);
+    }
+    return std::move(rules_);
+  }
+
+ private:
+  void note_gap(const Status& read) {
+    if (read) return;
+    rules_.has_gaps = true;
+    rules_.problems.push_back({Msg::lim_not_judged, {to_string(read.error())}});
+  }
+
+  void add(std::vector<PrometheusRule> rules, Delivery delivery, Msg if_nobody, Msg if_unknown) {
+    const bool has_alerts = contains(rules, &PrometheusRule::is_alert, true);
+    has_alerts_ = has_alerts_ || has_alerts;
+    if (delivery == Delivery::nobody) rules_.notes.emplace_back(if_nobody);
+    if (delivery == Delivery::unknown && has_alerts) rules_.notes.emplace_back(if_unknown);
+    for (PrometheusRule& rule : rules) rule.delivery = delivery;
+    std::ranges::move(rules, std::back_inserter(rules_.seen));
+  }
+
+  static Delivery delivery_by(const nlohmann::json& ways, bool (*works)(const nlohmann::json&)) {
+    if (!ways.is_array()) return Delivery::unknown;
+    return std::ranges::any_of(ways, works) ? Delivery::somebody : Delivery::nobody;
+  }
+
+  Status add_prometheus() {
+    const auto ask = [this](const std::string& what) {
+      return ask_prometheus(http_, cluster_.prometheus.value(), what, longest_, stop_);
+    };
+    ERNSTFALL_TRY(const nlohmann::json groups, ask("rules"));
+    const nlohmann::json managers = ask("alertmanagers").value_or(nlohmann::json());
+    add(parse_rules(groups),
+        delivery_by(json_at(managers, {"activeAlertmanagers"}),
+                    [](const nlohmann::json&) { return true; }),
+        Msg::lim_no_alertmanager, Msg::lim_alertmanager_unknown);
+    return {};
+  }
+
+  Result<nlohmann::json> ask_grafana(const GrafanaConfig& grafana, std::string_view path) const {
+    ERNSTFALL_TRY(HttpRequest request, request_with_login(grafana, join_url(grafana.url, path)));
+    ERNSTFALL_TRY(const std::string token, read_secret(grafana.token));
+    if (!token.empty()) request.headers.push_back("Authorization: Bearer " + token);
+    request.timeout = longest_;
+    request.max_body_bytes = 16U << 20U;
+    ERNSTFALL_TRY(const HttpResponse response, http_.perform(std::move(request), stop_));
+    if (!response.completed())
+      return fail_at(Errc::unreachable, grafana.url, "Grafana did not answer: {}", response.error);
+    if (response.status == 401 || response.status == 403)
+      return fail_at(
+          Errc::refused, grafana.url,
+          "HTTP {}: expected a `token` or `user` under `grafana` that may read alert rules",
+          response.status);
+    auto answer = nlohmann::json::parse(response.body, nullptr, false);
+    // Some versions answer a list of rules with 202.
+    if (response.status / 100 != 2 || !answer.is_structured())
+      return fail_at(Errc::protocol, grafana.url, "HTTP {} to {}, expected 200 with Grafana's JSON",
+                     response.status, path);
+    return answer;
+  }
+
+  // Of several Prometheus servers, ours is the one with our URL, or else Grafana's default.
+  Labels read_source_types(const GrafanaConfig& grafana) {
+    Labels types;
+    int best_rank = -1;
+    for (const auto& source : ask_grafana(grafana, "/api/datasources").value_or(nlohmann::json())) {
+      const std::string uid = json_text_at(source, {"uid"});
+      types[uid] = json_text_at(source, {"type"});
+      const bool is_ours = join_url(json_text_at(source, {"url"}), "") ==
+                           join_url(cluster_.prometheus.value().url, "");
+      const int rank = is_ours ? 2 : static_cast<int>(flag_of(source, "isDefault"));
+      if (types[uid] != "prometheus" || rank <= best_rank) continue;
+      best_rank = rank;
+      rules_.grafana.source_uid = uid;
+    }
+    return types;
+  }
+
+  // A rule goes to its own contact point, or else by the notification policy.
+  void follow_routing(std::span<PrometheusRule> rules, const Json& contact_points,
+                      const Json& policy) {
+    Argv working;
+    for (const Json& one : contact_points)
+      if (leads_somewhere(one)) working.push_back(text_of(one, "name"));
+    const auto delivery_to = [&working](const std::string& name) {
+      return contains(working, name) ? Delivery::somebody : Delivery::nobody;
+    };
+    Delivery by_policy = delivery_to(text_of(policy, "receiver"));
+    if (!policy.contains("receiver") ||
+        (by_policy == Delivery::nobody && !json_at(policy, {"routes"}).empty()))
+      by_policy = Delivery::unknown;
+    std::string usual = working.front();
+    for (PrometheusRule& rule : rules) {
+      rule.delivery = rule.contact_point.empty() ? by_policy : delivery_to(rule.contact_point);
+      if (contains(working, rule.contact_point)) usual = rule.contact_point;
+      if (rule.delivery != Delivery::somebody)
+        add_once(rules_.notes,
+                 Text(rule.delivery == Delivery::nobody ? Msg::lim_dead_contact_point
+                                                        : Msg::lim_contact_point_unknown));
+    }
+    if (by_policy != Delivery::somebody) rules_.grafana.contact_point = usual;
+  }
+
+  Status add_grafana(const GrafanaConfig& grafana) {
+    ERNSTFALL_TRY(const nlohmann::json folders,
+                  ask_grafana(grafana, "/api/ruler/grafana/api/v1/rules"));
+    GrafanaRules found = translate_grafana_rules(folders, read_source_types(grafana));
+    const nlohmann::json contact_points =
+        ask_grafana(grafana, "/api/v1/provisioning/contact-points").value_or(nlohmann::json());
+    const std::size_t first = rules_.seen.size();
+    add(std::move(found.translated), delivery_by(contact_points, leads_somewhere),
+        Msg::lim_no_contact_point, Msg::lim_contact_point_unknown);
+    if (delivery_by(contact_points, leads_somewhere) == Delivery::somebody)
+      follow_routing(std::span(rules_.seen).subspan(first), contact_points,
+                     ask_grafana(grafana, "/api/v1/provisioning/policies").value_or(Json()));
+    rules_.untranslated = std::move(found.untranslated);
+    if (!rules_.untranslated.empty())
+      rules_.notes.push_back(
+          {Msg::lim_untranslated,
+           {elide(join(pluck(rules_.untranslated, &PrometheusRule::name), ", "), 300)}});
+    return {};
+  }
+
+  const Cluster& cluster_;
+  HttpEngine& http_;
+  Nanos longest_;
+  const std::stop_token& stop_;
+  OwnersRules rules_;
+  bool has_alerts_ = false;
+};
+
+}  // namespace
+
+bool OwnersRules::may_hide_alert_for(Resource resource) const {
+  if (has_gaps || contains(untranslated, &PrometheusRule::query, "")) return true;
+  std::vector<PrometheusRule> hidden = untranslated;
+  std::ranges::copy_if(seen, std::back_inserter(hidden),
+                       [](const PrometheusRule& rule) { return !rule.is_alert; });
+  return !rules_about(metrics_of(resource), hidden).empty();
+}
+
+OwnersRules fetch_rules(const Cluster& cluster, HttpEngine& http, Nanos longest,
+                        const std::stop_token& stop) {
+  return RuleFetcher(cluster, http, longest, stop).fetch();
+}
+
+}  // namespace ernstfall

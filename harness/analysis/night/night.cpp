@@ -1,0 +1,222 @@
+// night: compares each run with its predecessor, and judges the night as a whole.
+#include "harness/analysis/night/night.h"
+
+#include <algorithm>
+#include <set>
+
+#include "harness/analysis/compare/comparison.h"
+
+namespace ernstfall {
+namespace {
+
+NightOutcome outcome_of_run(const RunSummary& run) {
+  if (is_accepted(run.accepted)) return NightOutcome::good;
+  switch (run.verdict) {
+    case RunVerdict::dirty:
+      return NightOutcome::dirty;
+    case RunVerdict::violated:
+      return NightOutcome::violated;
+    case RunVerdict::pass:
+      return run.counts ? NightOutcome::good : NightOutcome::inconclusive;
+    case RunVerdict::inconclusive:
+      break;
+  }
+  return NightOutcome::inconclusive;
+}
+
+bool came_out_alike(const RunSummary& one, const RunSummary& other) {
+  return one.verdict == other.verdict && is_accepted(one.accepted) == is_accepted(other.accepted);
+}
+
+// A newly accepted outcome is not news; one that is no longer accepted is.
+NightNews news_of(const RunSummary& run, const RunSummary* before) {
+  if (!run.counts) return NightNews::unclear;
+  if (before == nullptr) return NightNews::first;
+  if (came_out_alike(run, *before)) return NightNews::same;
+  if (run.verdict == RunVerdict::pass) return NightNews::repaired;
+  return is_accepted(run.accepted) ? NightNews::same : NightNews::broke;
+}
+
+// A run that passes may outlast its fault by chance, so it has to wait clearly longer than before.
+bool has_waited_longer(const RunSummary& run, const RunSummary& before) {
+  constexpr double kMarginMs = 5000;
+  const auto waited_ms = run.outage.upper_ms ? run.outage.ended_by_test_ms : run.outage.lower_ms;
+  return waited_ms > before.outage.upper_ms.value_or(0) + kMarginMs;
+}
+
+// It stays news for as long as the run is violated. Once that is allowed or accepted, it is told once.
+std::string last_survived_utc(const RunSummary& run, const std::vector<RunSummary>& past) {
+  if (run.survived != false) return {};
+  const bool is_violated = outcome_of_run(run) == NightOutcome::violated;
+  for (auto old = past.rbegin(); old != past.rend(); ++old) {
+    if (old->scenario != run.scenario || !old->survived) continue;
+    if (*old->survived)
+      return is_violated || (run.counts && has_waited_longer(run, *old)) ? old->started_utc : "";
+    if (!is_violated) break;
+  }
+  return {};
+}
+
+bool was_unfit_for_tests(const NightReport& night) {
+  return night.ended_by == NotRun::unwell || night.ended_by == NotRun::unreachable ||
+         night.ended_by == NotRun::postponed;
+}
+
+// Left idle, a cluster that is only ever rehearsed would go untested without anyone being told.
+bool could_not_even_rehearse(const NightReport& night) {
+  return night.runs.empty() &&
+         std::ranges::any_of(night.passed_over, [](const NightPassedOver& one) {
+           return one.scenario == kNightRehearsal && one.reason == NotRun::not_possible;
+         });
+}
+
+}  // namespace
+
+std::string_view night_outcome_name(NightOutcome outcome) {
+  return named(kNightOutcomes, outcome).name;
+}
+
+NightRun night_run(RunSummary run, std::vector<RunSummary> past) {
+  std::erase_if(past, [primary = primary_of_run(run)](const RunSummary& old) {
+    return !had_primary(old, primary);
+  });
+  NightRun result;
+  const RunSummary* before = newest_proof(past, run.scenario);
+  result.news = news_of(run, before);
+  if (before != nullptr) result.outage_before = before->outage;
+  result.last_survived_utc = last_survived_utc(run, past);
+  if (run.counts) result.since_utc = run.started_utc;
+  for (auto old = past.rbegin(); old != past.rend() && run.counts; ++old) {
+    if (old->scenario != run.scenario || !old->counts) continue;
+    if (!came_out_alike(*old, run)) break;
+    result.since_utc = old->started_utc;
+  }
+  result.run = std::move(run);
+  return result;
+}
+
+std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
+                                         const std::vector<RunSummary>& past) {
+  const auto known = std::find_if(past.rbegin(), past.rend(), [](const RunSummary& run) {
+    return !run.settings->values.empty();
+  });
+  if (runs.empty() || known == past.rend()) return {};
+  return setting_changes(*known->settings, *runs.back().run.settings);
+}
+
+bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
+                    const std::string& now_utc) {
+  if (allowed == NightsConfig::Faults::nightly) return true;
+  if (allowed == NightsConfig::Faults::never) return false;
+  // Half a day short, because nights do not begin at the same minute.
+  const double days = allowed == NightsConfig::Faults::weekly ? 6.5 : 29.5;
+  const double since_s = parse_utc(now_utc).value_or(0) - days * 86'400;
+  for (const NightReport& night : nights)
+    for (const NightRun& one : night.runs)
+      if (one.run.scenario != kNightRehearsal && parse_utc(night.started_utc).value_or(0) > since_s)
+        return false;
+  return true;
+}
+
+bool standby_failed(const NightReport& night) {
+  return std::ranges::any_of(night.runs, [](const NightRun& one) {
+    return one.run.rehearsal && one.run.rehearsal->could_take_over == false;
+  });
+}
+
+bool is_night_off(const NightReport& night) {
+  return night.runs.empty() && !night.passed_over.empty() &&
+         std::ranges::all_of(night.passed_over, [](const NightPassedOver& one) {
+           return one.reason == NotRun::not_due;
+         });
+}
+
+void judge_night(NightReport& night) {
+  night.outcome = NightOutcome::idle;
+  const auto take = [&night](NightOutcome outcome) {
+    night.outcome = std::max(night.outcome, outcome);
+  };
+  for (const NightRun& run : night.runs) take(outcome_of_run(run.run));
+  const bool all_good =
+      !night.runs.empty() && std::ranges::all_of(night.runs, [](const NightRun& run) {
+        return outcome_of_run(run.run) == NightOutcome::good;
+      });
+  if (all_good)
+    night.outcome = slower_scenarios(night).empty() && no_longer_survived(night).empty()
+                        ? NightOutcome::good
+                        : NightOutcome::slower;
+  if (was_unfit_for_tests(night)) take(NightOutcome::unwell);
+  if (night.ended_by == NotRun::left_dirty) take(NightOutcome::dirty);
+  if (night.ended_by == NotRun::not_begun || could_not_even_rehearse(night))
+    take(NightOutcome::inconclusive);
+  // An unfit cluster has errors by nature, and keeps its own outcome.
+  if (!was_unfit_for_tests(night) && !rules_with_errors(night).empty())
+    take(NightOutcome::violated);
+  if (standby_failed(night)) take(NightOutcome::violated);
+}
+
+std::vector<std::string> slower_scenarios(const NightReport& night) {
+  std::set<std::string> names;
+  for (const NightRun& run : night.runs)
+    if (!run.longer_since_utc.empty()) names.insert(run.run.scenario);
+  for (const NightDoubt& doubt : night.doubts)
+    if (doubt.answer == compare_outcome_name(CompareOutcome::regression))
+      names.insert(doubt.scenario);
+  return {names.begin(), names.end()};
+}
+
+std::vector<std::string> no_longer_survived(const NightReport& night) {
+  std::vector<std::string> names;
+  for (const NightRun& run : night.runs)
+    if (!run.last_survived_utc.empty()) names.push_back(run.run.scenario);
+  return names;
+}
+
+// A space would make it news of a scenario.
+std::string NightShortage::news() const {
+  return join(words_of(fmt::format("{}{} {} {}", kShortageNews, node, resource, place)), ":");
+}
+
+std::vector<std::string> bad_news(const NightReport& night) {
+  std::vector<std::string> news;
+  for (const std::string& scenario : slower_scenarios(night)) news.push_back(scenario + " slower");
+  for (const std::string& scenario : no_longer_survived(night))
+    news.push_back(scenario + " not-survived");
+  for (const NightRun& run : night.runs)
+    if (const NightOutcome outcome = outcome_of_run(run.run); outcome != NightOutcome::good)
+      news.push_back(run.run.scenario + " " + std::string(night_outcome_name(outcome)));
+  if (was_unfit_for_tests(night) || night.ended_by == NotRun::left_dirty ||
+      night.ended_by == NotRun::not_begun)
+    news.emplace_back(not_run_name(*night.ended_by));
+  if (standby_failed(night)) news.push_back(std::string(kNightRehearsal) + " no-standby");
+  if (could_not_even_rehearse(night))
+    news.push_back(std::string(kNightRehearsal) + " not-possible");
+  for (const NightShortage& one : night.shortages) news.push_back(one.news());
+  for (const NightFinding& one : night.findings) news.push_back(one.news());
+  if (!night.move.empty()) news.push_back("primary:" + night.primary);
+  std::ranges::sort(news);
+  return news;
+}
+
+ExitCode exit_code_for(const NightReport& night) {
+  switch (night.outcome) {
+    case NightOutcome::good:
+    case NightOutcome::slower:
+      return ExitCode::pass;
+    case NightOutcome::violated:
+      return ExitCode::violated;
+    case NightOutcome::inconclusive:
+      return ExitCode::inconclusive;
+    case NightOutcome::dirty:
+      return ExitCode::dirty;
+    case NightOutcome::unwell:
+      return ExitCode::unreachable;
+    case NightOutcome::idle:
+      break;
+  }
+  if (is_night_off(night)) return ExitCode::pass;
+  // As a run that a guard refuses.
+  return night.ended_by == NotRun::busy ? ExitCode::unreachable : ExitCode::usage;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,150 @@
+// night: a night's result: what ran, what is new since the previous night, what did not run.
+//
+//   runs one after the other -> NightReport -> night.json, night.html, console, notifications
+//
+// A night's folder, RUNS/TIME-night, is written before its first run, so that even for a night that
+// was killed it says how far it got.
+#pragma once
+
+#include <array>
+#include <filesystem>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/analysis/archive/results.h"
+#include "harness/analysis/night/plan.h"
+#include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/lang/named.h"
+
+namespace ernstfall {
+
+// Covers all runs; one that is no worse than the owner accepted is good. `slower`: as expected, but
+// recoveries take longer than they used to, or now wait for the test. `unwell`: the cluster was not
+// fit for a test, which is not a test failure. `idle`: nothing ran, for a reason that says nothing
+// about the cluster. Ordered from best to worst.
+enum class NightOutcome { good, slower, idle, inconclusive, unwell, violated, dirty };
+inline constexpr std::array<Named<NightOutcome>, 7> kNightOutcomes{{
+    {NightOutcome::good, "good", Msg::ni_word_good},
+    {NightOutcome::slower, "slower", Msg::trend_word_slower},
+    {NightOutcome::idle, "idle", Msg::ni_word_idle},
+    {NightOutcome::inconclusive, "inconclusive", Msg::verdict_inconclusive},
+    {NightOutcome::unwell, "unwell", Msg::ni_word_unwell},
+    {NightOutcome::violated, "violated", Msg::verdict_violated},
+    {NightOutcome::dirty, "dirty", Msg::verdict_dirty},
+}};
+std::string_view night_outcome_name(NightOutcome outcome);
+
+// How a run compares with its scenario's last run that counts.
+enum class NightNews { first, same, broke, repaired, unclear };
+inline constexpr std::array<Named<NightNews>, 5> kNightNews{{
+    {NightNews::first, "first"},
+    {NightNews::same, "same"},
+    {NightNews::broke, "broke"},
+    {NightNews::repaired, "repaired"},
+    {NightNews::unclear, "unclear"},
+}};
+
+struct NightRun {
+  RunSummary run;
+  NightNews news = NightNews::unclear;
+  std::string since_utc;                     // same outcome since then
+  std::optional<OutageValue> outage_before;  // of the last one that counts
+  // Since when outages have been longer, if this run confirmed it; else empty.
+  std::string longer_since_utc;
+  bool can_be_accepted = false;  // it is news, and to_accept() has an entry for it
+  // When the cluster last survived this fault, if it no longer does; else empty.
+  std::string last_survived_utc = {};
+};
+// A scenario's last two nights were its slowest, so it was rerun and compared.
+struct NightDoubt {
+  std::string scenario;
+  std::size_t runs = 0;  // number of extra runs
+  std::string answer;    // "regression", "no-regression", "unknown"
+};
+struct NightPassedOver {
+  std::string scenario;
+  NotRun reason = NotRun::not_begun;
+  std::string detail;  // message from a node or program; may be empty
+};
+// A resource that `limits` calls tight or exceeded.
+struct NightShortage {
+  std::string node;
+  std::string resource;
+  std::string place;
+
+  std::string news() const;
+};
+inline constexpr std::string_view kShortageNews = "headroom:";
+
+// An error or a warning of `check`.
+struct NightFinding {
+  std::string rule;
+  std::string node;  // empty: the whole cluster
+  bool is_error = false;
+  Text what;
+  bool is_new = true;
+  bool is_stale = false;  // an earlier night found it, and this one could not look
+  std::string key = {};   // tells it from the rule's other findings there; empty before 1.4.0
+
+  std::string news() const;
+};
+inline constexpr std::string_view kFindingNews = "check:";
+
+struct NightReport {
+  int schema_version = 1;
+  std::string night_id;  // the folder's name
+  std::string cluster;
+  std::string started_utc;
+  std::string ended_utc;                              // empty: running, or killed
+  NightOutcome outcome = NightOutcome::inconclusive;  // until it has ended
+  // Why nothing ran, or why it ended early: one reason for all remaining runs.
+  std::optional<NotRun> ended_by;
+  Text why;  // details from a node or the program
+  int nights_for_all = 1;
+  std::vector<NightRun> runs;  // in run order
+  std::vector<NightDoubt> doubts;
+  std::vector<NightShortage> shortages;  // bad news, though they leave `outcome` alone
+  std::vector<NightShortage> with_room;  // seen to have enough; not stored
+  std::string primary;                   // as last seen, perhaps by an earlier night
+  Text move;                             // only in the first night that sees another Primary
+  bool was_checked = false;
+  std::vector<NightFinding> findings;
+  std::vector<std::string> unknown_rules;
+  std::vector<NightPassedOver> passed_over;
+  std::vector<SettingChange> changes;  // since the last run before this night
+  std::string night_before;            // empty: there is none
+  bool night_before_cut = false;       // it was killed, or the machine went down
+  std::vector<std::string> finished;   // runs whose pending rest this night has done
+  // Recipient -> the bad news that it has received, in this night or an earlier one.
+  std::map<std::string, std::vector<std::string>> told;
+  std::vector<std::string> not_told;  // recipients that could not be reached
+};
+
+inline constexpr const char* kNightFile = "night.json";
+
+// `past`: the runs before this one, the oldest first.
+NightRun night_run(RunSummary run, std::vector<RunSummary> past);
+std::vector<SettingChange> night_changes(const std::vector<NightRun>& runs,
+                                         const std::vector<RunSummary>& past);
+// Whether a night that begins now may run more than the rehearsal.
+bool faults_are_due(NightsConfig::Faults allowed, const std::vector<NightReport>& nights,
+                    const std::string& now_utc);
+// The night's rehearsal found that the standby could not take over.
+bool standby_failed(const NightReport& night);
+// The rules of `check` that found an error in this night.
+std::vector<std::string> rules_with_errors(const NightReport& night);
+// Nothing ran because nothing was due.
+bool is_night_off(const NightReport& night);
+// Sets `outcome` by what ran and what ended it.
+void judge_night(NightReport& night);
+// Scenarios that this night confirmed to be slower.
+std::vector<std::string> slower_scenarios(const NightReport& night);
+// Those whose fault the cluster used to survive, and no longer does.
+std::vector<std::string> no_longer_survived(const NightReport& night);
+// "kill-prod violated", "unwell" ...: equal for the same bad news in two nights.
+std::vector<std::string> bad_news(const NightReport& night);
+ExitCode exit_code_for(const NightReport& night);
+
+}  // namespace ernstfall

@@ -1,0 +1,150 @@
+// plan: what each scenario costs, and a budget spent on them in turn.
+#include "harness/analysis/night/plan.h"
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+
+#include "harness/analysis/archive/proof.h"
+#include "harness/execution/suite/shortest_run.h"
+#include "harness/foundation/lang/named.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr int kRunsToLearnFrom = 5;
+// For a scenario that never ran: reading the nodes, settling and reading back come on top of what
+// its file says, and a resync may take minutes.
+constexpr Nanos kAroundRun = std::chrono::minutes(3);
+
+Nanos nanos_of_ms(double ms) {
+  return Nanos(static_cast<std::int64_t>(ms * 1e6));
+}
+
+Nanos holds_of(const Scenario& scenario) {
+  Nanos all{};
+  for (const FaultStep& step : scenario.faults) all += step.hold * step.repeat;
+  return all;
+}
+
+bool is_nightly(const Scenario& scenario) {
+  if (is_night_rehearsal(scenario)) return true;
+  return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
+}
+
+// A runbook fits only one cluster, a soak takes hours and a ramp slows everybody down, so they need the tag.
+bool takes_turns(const Scenario& scenario) {
+  return is_nightly(scenario) || (!scenario.attended && !scenario.soak && !scenario.capacity &&
+                                  scenario.touches_anything());
+}
+
+int nights_at(Nanos all, const std::optional<Nanos>& budget) {
+  if (!budget || budget->count() <= 0) return 1;
+  return static_cast<int>(
+      std::ceil(static_cast<double>(all.count()) / static_cast<double>(budget->count())));
+}
+
+constexpr std::array<Named<NotRun>, 13> kNotRun{{
+    {NotRun::over_budget, "over-budget", Msg::ni_why_over_budget},
+    {NotRun::never_fits, "never-fits", Msg::ni_why_never_fits},
+    {NotRun::not_due, "not-due", Msg::ni_why_not_due},
+    {NotRun::no_standby, "no-standby", Msg::ni_why_no_standby},
+    {NotRun::window, "window", Msg::ni_why_window},
+    {NotRun::stopped, "stopped", Msg::ni_why_stopped},
+    {NotRun::busy, "busy", Msg::ni_why_busy},
+    {NotRun::unwell, "unwell", Msg::ni_why_unwell},
+    {NotRun::postponed, "postponed", Msg::ni_why_postponed},
+    {NotRun::unreachable, "unreachable", Msg::ni_why_unreachable},
+    {NotRun::left_dirty, "left-dirty", Msg::ni_why_left_dirty},
+    {NotRun::not_possible, "not-possible", Msg::ni_why_not_possible},
+    {NotRun::not_begun, "not-begun", Msg::ni_why_not_begun},
+}};
+
+}  // namespace
+
+std::string_view not_run_name(NotRun reason) {
+  return named(kNotRun, reason).name;
+}
+
+Text not_run_text(NotRun reason) {
+  return named(kNotRun, reason).words;
+}
+
+std::optional<NotRun> not_run_named(std::string_view name) {
+  return value_named(kNotRun, name);
+}
+
+NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past) {
+  NightTurn turn;
+  turn.scenario = &scenario;
+  turn.cost = {shortest_run(scenario) + kAroundRun,
+               scenario.expect.rto_max.value_or(holds_of(scenario))};
+  if (turn.rehearses()) turn.cost.outage = {};
+  int learned = 0;
+  for (auto run = past.rbegin(); run != past.rend() && learned < kRunsToLearnFrom; ++run) {
+    if (!run->counts || run->scenario != scenario.name) continue;
+    if (learned++ == 0) {
+      turn.cost = {};
+      turn.measured = true;
+    }
+    // The longest, so that a night ends in time.
+    turn.cost.time = std::max(turn.cost.time, nanos_of_ms(run->duration_s * 1000));
+    turn.cost.outage = std::max(turn.cost.outage, nanos_of_ms(run->cost_ms().value_or(0)));
+  }
+  return turn;
+}
+
+std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
+                                   const std::vector<RunSummary>& past, const NightBudget& budget) {
+  const Versions today = newest_versions(past);
+  const Proofs proofs(past, today);
+  std::vector<NightTurn> turns;
+  for (const Scenario& scenario : scenarios)
+    if (!scenario.threshold && (budget.is_set() ? takes_turns(scenario) : is_nightly(scenario)))
+      turns.push_back(turn_of(scenario, past));
+  // All runs inform the cost, but only those with today's scenario and versions are proof.
+  for (NightTurn& turn : turns)
+    if (const auto proven = proofs.of(*turn.scenario); !proven.empty())
+      turn.last_proof = proven.back()->started_utc;
+  // Rehearsals come first, then what was never proven, then the oldest proof.
+  std::ranges::stable_sort(turns, [](const NightTurn& a, const NightTurn& b) {
+    return a.rehearses() != b.rehearses() ? a.rehearses() : a.last_proof < b.last_proof;
+  });
+  return turns;
+}
+
+// Earlier runs may have met a nearly empty activity log, so they do not count for less than a full one.
+NightTurn with_resync(NightTurn turn, const Price& price) {
+  if (!price.resync_max || price.resync_bytes == 0) return turn;
+  turn.cost.time = turn.measured
+                       ? std::max(turn.cost.time, shortest_run(*turn.scenario) + price.resync_min)
+                       : turn.cost.time + *price.resync_max;
+  return turn;
+}
+
+std::optional<NotRun> why_not_now(const NightTurn& turn, const NightBudget& budget,
+                                  const NightCost& spent, const std::optional<Nanos>& open_for) {
+  if (open_for && turn.cost.time > *open_for) return NotRun::window;
+  if (turn.rehearses()) return std::nullopt;
+  const auto over = [](Nanos cost, const std::optional<Nanos>& limit) {
+    return limit && cost > *limit;
+  };
+  if (over(turn.cost.time, budget.time) || over(turn.cost.outage, budget.outage))
+    return NotRun::never_fits;
+  if (over(spent.time + turn.cost.time, budget.time) ||
+      over(spent.outage + turn.cost.outage, budget.outage))
+    return NotRun::over_budget;
+  return std::nullopt;
+}
+
+int nights_for_all(const std::vector<NightTurn>& turns, const NightBudget& budget) {
+  NightCost all;
+  for (const NightTurn& turn : turns) {
+    if (turn.rehearses()) continue;
+    all.time += turn.cost.time;
+    all.outage += turn.cost.outage;
+  }
+  return std::max({1, nights_at(all.time, budget.time), nights_at(all.outage, budget.outage)});
+}
+
+}  // namespace ernstfall

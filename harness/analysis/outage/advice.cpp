@@ -1,0 +1,143 @@
+// advice: asks first whether users are served, and then which branch can help them.
+#include "harness/analysis/outage/advice.h"
+
+#include <algorithm>
+
+#include "harness/analysis/outage/parts.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall::outage {
+namespace {
+
+using MemberList = std::vector<const Member*>;
+
+template <typename Wanted>
+MemberList members_that(const State& state, const Wanted& wanted) {
+  MemberList found;
+  for (const Member& member : state.members)
+    if (std::invoke(wanted, member)) found.push_back(&member);
+  return found;
+}
+
+bool takes_writes(const Member& member) {
+  return member.can_write() && (!member.is_mounted() || member.volume == Volume::writable);
+}
+
+// The nodes from which the service's answer may have come.
+MemberList possible_servers(const State& state) {
+  MemberList all = members_that(state, [&state](const Member& member) {
+    return (member.is_up() && (member.is_primary || member.is_mounted())) ||
+           state.may_write_unseen(member);
+  });
+  const auto narrow = [&all](const auto& is_unlikely) {
+    if (!std::ranges::all_of(all, is_unlikely)) std::erase_if(all, is_unlikely);
+  };
+  narrow([](const Member* one) { return one->service == Service::stopped; });
+  narrow([](const Member* one) { return one->volume == Volume::unmounted; });
+  narrow([&state](const Member* one) { return one->node != state.users_sent_to; });
+  narrow([](const Member* one) { return one->is_reached_by_entry == false; });
+  narrow([](const Member* one) { return one->service != Service::running; });
+  narrow([](const Member* one) { return !one->is_up(); });
+  return all;
+}
+
+// Every other member is seen to be without it.
+bool lacks_quorum_unseen(const State& state, const Member& silent) {
+  const auto is_known = [&silent](const Member& other) {
+    return &other == &silent ||
+           (other.presence != Presence::silent && other.presence != Presence::unread);
+  };
+  return contains(state.members, &Member::uses_quorum, true) &&
+         state.sighting_of(silent) == nullptr && std::ranges::all_of(state.members, is_known);
+}
+
+std::optional<bool> serves_users(const State& state, const Member& server) {
+  if (!server.is_up())
+    return lacks_quorum_unseen(state, server) ? std::nullopt : state.service_answers;
+  if (!takes_writes(server)) return false;
+  // The cluster file may not say where the volume is mounted.
+  return server.volume == Volume::unmounted ? std::nullopt : state.service_answers;
+}
+
+std::optional<bool> are_users_served(const State& state, const MemberList& servers) {
+  if (state.service_answers == false || state.service_is_off_volume) return false;
+  if (state.members.empty()) return state.service_answers;
+  if (servers.empty()) return false;
+  const std::optional<bool> first = serves_users(state, *servers.front());
+  const bool all_agree = std::ranges::all_of(
+      servers, [&](const Member* server) { return serves_users(state, *server) == first; });
+  return all_agree ? first : std::nullopt;
+}
+
+// The members are not asked at the same moment, and DRBD needs some seconds to notice a loss.
+bool note_change(const State& state, Advice& advice) {
+  for (const Member& one : state.members)
+    for (const Member& other : state.members) {
+      const bool is_told = other.presence != Presence::silent && other.presence != Presence::unread;
+      if (!is_told || !one.is_connected_to(other) || other.is_connected_to(one)) continue;
+      advice.which = Case::changing;
+      advice.reasons.push_back({Msg::now_changing, {one.node, other.node}});
+      if (advice.users_served != true && !contains(state.members, &Member::can_write, true)) {
+        advice.promotion = Promotion::only_if;
+        advice.candidate = one.has_copy ? one.node : "";
+      }
+      return true;
+    }
+  return false;
+}
+
+void help_with_writer(const State& state, const Member& writer, Advice& advice) {
+  for (const Member* other : other_copies(state, writer)) {
+    if (!other->has_data() || other->is_connected_to(writer)) continue;
+    const DataAge age = age_of(*other, writer);
+    if (age == DataAge::newer && reachable_instead(state, *other) == nullptr)
+      return take_over(state, advice);
+    if (age == DataAge::diverged && (other->can_write() || other->node == state.users_sent_to) &&
+        reachable_instead(state, *other) == nullptr)
+      return choose_side(state, writer, *other, advice);
+  }
+  walk_hops(state, writer, advice);
+}
+
+void bring_users_back(const State& state, Advice& advice) {
+  if (!state.entry.empty() && state.entry_presence <= Presence::silent) {
+    advice.which = Case::entry_down;
+    advice.reasons = {{Msg::now_entry_down, {state.entry}},
+                      describe_absence(state.entry, state.entry_presence)};
+    advice.options.push_back(bring_back(state.entry, state.entry_presence));
+    return;
+  }
+  if (state.members.empty() || note_change(state, advice)) return;
+  MemberList writers = members_that(state, &Member::can_write);
+  std::ranges::stable_sort(writers, std::greater(), [&state](const Member* one) {
+    return std::pair(one->is_reached_by_entry != false, one->node == state.users_sent_to);
+  });
+  if (writers.empty()) return take_over(state, advice);
+  help_with_writer(state, *writers.front(), advice);
+}
+
+}  // namespace
+
+Advice advise(const State& state) {
+  Advice advice;
+  MemberList servers = possible_servers(state);
+  advice.users_served = are_users_served(state, servers);
+  // Where it is open whether users are served, a Primary that can write is left alone.
+  if (!advice.users_served)
+    std::erase_if(servers, [&state](const Member* one) {
+      return one->is_up() ? !takes_writes(*one) : state.sighting_of(*one) == nullptr;
+    });
+  const bool is_unread = contains(state.members, &Member::presence, Presence::unread) &&
+                         !contains(state.members, &Member::is_away, true);
+  if (advice.users_served.value_or(!servers.empty() || state.members.empty() || is_unread)) {
+    if (!note_change(state, advice))
+      keep_serving(state, servers.size() == 1 ? servers.front() : nullptr, advice);
+    return advice;
+  }
+  bring_users_back(state, advice);
+  if (!advice.users_served) advice.reasons.insert(advice.reasons.begin(), Msg::now_try_upload);
+  return advice;
+}
+
+}  // namespace ernstfall::outage

@@ -1,0 +1,109 @@
+// advice: the one decision of what to do in an outage, as a pure function of the cluster's state.
+// docs/how-to/outage.md has the cases as a table.
+//
+// The advice goes one step at a time: whoever follows it asks again. So every state that a command
+// can leave behind, also by failing, needs advice of its own.
+#pragma once
+
+#include <string_view>
+
+#include "harness/analysis/outage/state.h"
+#include "harness/foundation/lang/text.h"
+
+namespace ernstfall::outage {
+
+enum class Case : std::uint8_t {
+  healthy,
+  degraded,
+  split_brain,
+  changing,
+  entry_down,
+  no_copy,
+  drbd_down,
+  disconnected,
+  suspended,
+  no_quorum,
+  no_primary,
+  failover,
+  forced_promotion,
+  network,
+  not_mounted,
+  read_only,
+  full,
+  kubelet_stopped,
+  service_stopped,
+  pod_not_ready,
+  pods_stranded,
+  wrong_backend,
+  unexplained
+};
+inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;
+
+// From the best to the worst. `only_if`: a person has to do or make sure of something first.
+enum class Promotion : std::uint8_t { not_needed, safe, only_if, unsafe, split_brain };
+
+// commands.cpp says how each is done. A person has to find out how to do the first three.
+enum class Act : std::uint8_t {
+  reach_node,
+  repair_link,
+  free_space,
+  start_node,
+  switch_off,
+  show_drbd,
+  bring_up,
+  attach,
+  use_new_disk,
+  connect,
+  discard,
+  resume,
+  end_boot_wait,
+  outdate,
+  force,
+  drop_quorum,
+  restore_quorum,
+  release,
+  serve,
+  open_for_reading,
+  close_after_reading,
+  remount,
+  repair_volume,
+  start_kubelet,
+  start_parts,
+  show_pods,
+  replace_pods,
+  send_users,
+  restart_service
+};
+inline constexpr std::size_t kActs = static_cast<std::size_t>(Act::restart_service) + 1;
+
+struct Action {
+  Act act;
+  std::string node;
+  std::string other = {};  // the peer, or the name of the pods
+
+  bool operator==(const Action&) const = default;
+};
+
+struct Option {
+  Text title;
+  std::vector<Action> actions = {};
+  Text may_lose = {};                              // empty: it loses nothing that was flushed
+  std::optional<std::int64_t> loses_after_s = {};  // if only later writes are at risk
+};
+
+struct Advice {
+  Case which = Case::healthy;
+  std::optional<bool> users_served;
+  Promotion promotion = Promotion::not_needed;
+  std::string candidate;  // for a promotion
+  std::vector<Text> reasons;
+  std::vector<Option> options;  // the most harmless first
+};
+
+Advice advise(const State& state);
+
+std::string_view name_of(Case which);
+std::string_view name_of(Promotion promotion);
+std::string_view name_of(Act act);
+
+}  // namespace ernstfall::outage

@@ -1,0 +1,53 @@
+// commands: those that need no member of DRBD, and the order of all.
+#include "harness/analysis/outage/commands.h"
+
+#include "harness/analysis/outage/script.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall::outage {
+namespace {
+
+// Empty for a control that only Ernstfall or its own web page can work.
+Argv power_command(const Node& node, bool on) {
+  const PowerConfig& power = node.power;
+  if (power.kind == PowerConfig::Kind::command) return on ? power.on : power.off;
+  if (power.kind == PowerConfig::Kind::lab)
+    return {"ernstfall", "lab", "power", node.name, on ? "on" : "off", "--lab", power.lab};
+  if (power.kind == PowerConfig::Kind::libvirt)
+    return {"virsh", "--connect", power.uri, on ? "start" : "destroy", power.domain};
+  return {};
+}
+
+void add_power_command(Script& script, const Action& action) {
+  const Node* const node = script.cluster.find_node(action.node);
+  if (node == nullptr || (action.act != Act::start_node && action.act != Act::switch_off)) return;
+  if (Argv command = power_command(*node, action.act == Act::start_node); !command.empty())
+    script.add({}, std::move(command));
+  else if (action.act == Act::switch_off)
+    script.commands.note =
+        sentences(script.commands.note, {Msg::now_switch_off_by_hand, {action.node}});
+}
+
+// Without force a pod would stay until its silent node has ended it.
+void replace_stranded_pods(Script& script, const Action& action) {
+  if (action.act != Act::replace_pods) return;
+  const StrandedPods& stranded = *find_by(script.state.stranded, &StrandedPods::name, action.other);
+  script.on_pods({"delete", "--force", "--wait=false"}, stranded.pods, stranded.node);
+}
+
+}  // namespace
+
+Commands commands_for(const std::vector<Action>& actions, const State& state,
+                      const Cluster& cluster, const std::vector<Replica>& replicas) {
+  Script script{state, cluster, actions, replicas};
+  for (const Action& action : actions) {
+    add_power_command(script, action);
+    replace_stranded_pods(script, action);
+    add_drbd_commands(script, action);
+    add_service_commands(script, action);
+  }
+  return script.commands;
+}
+
+}  // namespace ernstfall::outage

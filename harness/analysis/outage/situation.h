@@ -1,0 +1,38 @@
+// situation: what a person needs first in an outage, and on the day after: the advice, with the
+// commands that carry it out on this cluster. Pure.
+#pragma once
+
+#include "harness/analysis/outage/advice.h"
+#include "harness/analysis/outage/commands.h"
+
+namespace ernstfall {
+
+struct Procedure {
+  Text title;
+  std::vector<OperatorStep> steps = {};  // without a node: on the machine that runs Ernstfall
+  Text note = {};                        // before the steps, or instead of them
+  outage::Option option = {};            // that it carries out, if any
+};
+
+struct Situation {
+  outage::State state;
+  outage::Advice advice;
+  std::string primary;  // empty unless exactly one node says that it is
+  std::string primary_since_utc;
+  std::string moved_from;   // the file's Primary, if another node is
+  std::vector<Text> nodes;  // a line for each copy, and for each silent node
+  std::vector<Procedure> procedures;
+
+  bool is_outage() const { return advice.which != outage::Case::healthy; }
+  Text move() const;  // "The service has been on mirror since ..."
+};
+
+// A procedure for each option of the advice. On a healthy cluster that has moved, the failback.
+std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,
+                                     const std::vector<outage::Replica>& replicas);
+
+// Each says why, if the runbook cannot do it. `gone` begins with the Primary.
+Procedure failover_procedure(const Cluster& cluster, const Argv& gone, const std::string& standby);
+Procedure failback_procedure(const Cluster& cluster, const std::string& from);
+
+}  // namespace ernstfall

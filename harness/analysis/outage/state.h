@@ -1,0 +1,115 @@
+// state: all that the advice in an outage rests on. Several volumes or resources count as one, with
+// the worst state of any.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/foundation/drbd/generations.h"
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall::outage {
+
+// `off`: its power control says so. `unread`: it answers, but does not tell DRBD's state.
+enum class Presence : std::uint8_t { off, silent, unread, drbd_down, drbd_up };
+// From the worst to the best.
+enum class Disk : std::uint8_t {
+  unknown,
+  diskless,
+  inconsistent,
+  outdated,
+  consistent,
+  up_to_date
+};
+enum class Connection : std::uint8_t { stand_alone, connecting, connected };
+// `failed`: the file system has stopped itself after an error.
+enum class Volume : std::uint8_t { unknown, unmounted, failed, read_only, full, writable };
+// `starting`: a pod is there, and not Ready.
+enum class Service : std::uint8_t { unknown, stopped, starting, running };
+enum class Kubelet : std::uint8_t { fine, stopped, not_ready, disk_pressure };
+
+// One end of a DRBD connection.
+struct Link {
+  std::string peer;
+  Connection connection = Connection::connected;
+  bool peer_is_primary = false;
+  Disk peer_disk = Disk::unknown;
+  bool is_resyncing = false;
+  std::optional<std::uint64_t> unshared_bytes = {};  // written here, and not sent to the peer
+  std::optional<std::int64_t> lost_s = {};           // when it last saw the peer's copy as current
+};
+
+struct Member {
+  std::string node;
+  bool has_copy = true;  // false: a tiebreaker
+  Presence presence = Presence::drbd_up;
+
+  bool is_primary = false;
+  Disk disk = Disk::unknown;
+  bool has_quorum = true;
+  bool is_suspended = false;
+  std::vector<Link> links = {};
+  std::vector<DrbdGeneration> generations = {};  // empty: not known
+
+  bool uses_quorum = false;           // by the options in its kernel
+  bool quorum_is_overridden = false;  // only its file has a quorum
+  bool is_synchronous = true;
+  bool waits_at_boot = false;  // for a peer; what is ordered after DRBD cannot start meanwhile
+  bool can_be_demoted = true;
+  std::string manager = {};  // "drbd-reactor", "pacemaker"
+
+  Volume volume = Volume::unknown;
+  Service service = Service::unknown;
+  Argv stopped_parts = {};  // units or containers
+  Kubelet kubelet = Kubelet::fine;
+  std::optional<bool> is_reached_by_entry = {};
+
+  bool is_up() const { return presence == Presence::drbd_up; }
+  bool is_away() const { return presence == Presence::off || presence == Presence::silent; }
+  bool has_data() const { return is_up() && disk >= Disk::outdated; }
+  bool is_mounted() const { return volume > Volume::unmounted; }
+  // As far as DRBD is concerned.
+  bool can_write() const;
+  const Link* link_to(const Member& peer) const;
+  bool is_connected_to(const Member& peer) const;
+};
+
+// Pods that users need, and that are all on a node which is away.
+struct StrandedPods {
+  std::string name;
+  std::string node;
+  PodSelection pods = {};
+};
+
+struct State {
+  std::vector<Member> members;
+  std::string preferred;                  // the cluster file's Primary
+  std::optional<bool> service_answers{};  // to a read
+  bool service_is_off_volume = false;
+  std::string entry{};  // the node where users arrive, if it is one without a copy
+  Presence entry_presence = Presence::unread;
+  std::string users_sent_to{};  // the only copy that the entry point's configuration names
+  Argv others_away{};           // nodes that are neither members nor the entry point
+  std::vector<StrandedPods> stranded{};
+
+  const Member* find(const std::string& node) const;
+  // A connection that another member has to it, or nullptr.
+  const Link* sighting_of(const Member& member) const;
+  // Whether it may be Primary without our seeing it.
+  bool may_write_unseen(const Member& member) const;
+};
+
+std::string_view name_of(Presence presence);
+std::string_view name_of(Disk disk);
+std::string_view name_of(Connection connection);
+std::string_view name_of(Volume volume);
+std::string_view name_of(Service service);
+std::string_view name_of(Kubelet kubelet);
+
+// How the data of `one` stands to that of `other`. A side that has written nothing alone is older
+// or the same, whatever its generation.
+DataAge age_of(const Member& one, const Member& other);
+
+}  // namespace ernstfall::outage

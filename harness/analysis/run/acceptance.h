@@ -1,0 +1,33 @@
+// acceptance: compares a run with its scenario's accepted outcome (`accept` in the cluster file).
+// It decides whether the run is news, and never changes its verdict.
+#pragma once
+
+#include <nlohmann/json_fwd.hpp>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall {
+
+struct Acceptance {
+  enum class State {
+    holds,  // the run passes under the accepted limits
+    worse,  // it does not, or that is unknown: `worse` lists the checks
+    ended   // the run was made on its last day or later
+  };
+  State state = State::worse;
+  AcceptedOutcome by;
+  std::vector<std::string> worse;
+};
+inline bool is_accepted(const std::optional<Acceptance>& acceptance) {
+  return acceptance && acceptance->state == Acceptance::State::holds;
+}
+std::string_view acceptance_state_name(Acceptance::State state);
+
+// As in result.json, night.json and the memory of runs; null: there was none.
+nlohmann::ordered_json acceptance_json(const std::optional<Acceptance>& acceptance);
+std::optional<Acceptance> acceptance_from(const nlohmann::json& json, const std::string& scenario);
+
+}  // namespace ernstfall

@@ -1,0 +1,148 @@
+// other_steps: what happens in some recoveries only, and explains how long they took: a person who
+// acts, power that comes back, a node that starts.
+#include <algorithm>
+
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/lang/messages.h"
+#include "probes/probe.h"
+
+namespace ernstfall {
+namespace {
+
+std::vector<Milestone> operator_begins(const StepSearch& search) {
+  for (const OperatorFacts& fact : search.run.facts.operator_steps)
+    if (!fact.restore)
+      return {{&step::kOperatorBegins,
+               fact.begin,
+               fact.begin,
+               fact.begin,
+               {Msg::proof_first_step, {fact.step}}}};
+  return {};
+}
+
+std::vector<Milestone> operator_done(const StepSearch& search) {
+  const OperatorFacts* last = nullptr;
+  const bool fails_back = search.run.rto.followed == OutageOrigin::failback;
+  for (const OperatorFacts& fact : search.run.facts.operator_steps)
+    if (fact.restore == fails_back && (!fails_back || fact.begin < search.answered_at()))
+      last = &fact;
+  if (last == nullptr || !last->end) return {};
+  const Msg proof = last->failed ? Msg::proof_last_step_failed : Msg::proof_last_step;
+  return {{&step::kOperatorDone, *last->end, *last->end, *last->end, {proof, {last->step}}}};
+}
+
+std::vector<Milestone> repair_begins(const StepSearch& search) {
+  const RtoMeasurement& rto = search.run.rto;
+  if (rto.recovered_by != RecoveredBy::repair || !rto.ended_by_test_at) return {};
+  const TimeNs at = *rto.ended_by_test_at;
+  return {{&step::kRepairBegins, at, at, at, Msg::proof_repair}};
+}
+
+std::vector<Milestone> power_back(const StepSearch& search) {
+  std::vector<Milestone> found;
+  for (const FaultFacts& fault : search.run.facts.faults)
+    if (const auto at = fault.undo_begin_at; at && fault.node_fate == NodeFate::off)
+      found.push_back({&step::kPowerBack, *at, *at, *at, {Msg::proof_power_on, {fault.node}}});
+  return found;
+}
+
+std::vector<Milestone> node_reachable(const StepSearch& search) {
+  std::vector<Milestone> found;
+  for (const FaultFacts& fault : search.run.facts.faults)
+    if (auto back = reachable_again(search.run.history, fault.node,
+                                    fault.effect_from.value_or(search.effect)))
+      found.push_back(std::move(*back));
+  return found;
+}
+
+Text hold_of(const RecoveryInput& run) {
+  if (run.scenario.faults.empty()) return {};
+  Nanos hold = run.scenario.faults.front().hold;
+  // Waiting for a failover or a runbook lengthens it.
+  if (!run.facts.faults.empty()) {
+    const FaultFacts& fault = run.facts.faults.front();
+    if (fault.confirmed_at && fault.undo_begin_at)
+      hold = std::max<Nanos>(hold, std::chrono::floor<std::chrono::seconds>(
+                                       Nanos(*fault.undo_begin_at - *fault.confirmed_at)));
+  }
+  return {Msg::gov_hold, {duration_value(hold)}};
+}
+
+// A node that was only cut off answers as soon as the fault ends.
+bool a_node_started(const RecoveryInput& run) {
+  return std::ranges::any_of(run.facts.faults,
+                             [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
+}
+
+}  // namespace
+
+std::optional<Milestone> reachable_again(const History& history, const std::string& node,
+                                         TimeNs since) {
+  std::optional<Milestone> back;
+  TimeNs last_bad = since;
+  bool away = false;
+  for (const Sample& sample : history.samples) {
+    if (sample.source >= history.sources.size()) continue;
+    const Source& source = history.sources[sample.source];
+    if (source.kind != kNodeReach.name || source.node != node || sample.scheduled < since) continue;
+    if (sample.outcome == Outcome::missed) continue;
+    if (!is_available(sample.outcome)) {
+      away = true;
+      last_bad = std::max(last_bad, sample.started);
+    } else if (away && !back) {
+      back = Milestone{&step::kNodeReachable,
+                       sample.ended,
+                       std::min(last_bad, sample.ended),
+                       sample.ended,
+                       {Msg::proof_answers_again, {source.name}},
+                       node};
+    }
+  }
+  return back;
+}
+
+const StepType step::kOperatorBegins{
+    .name = "operator begins",
+    .words = Msg::step_operator_begins,
+    .waited_for = Msg::wait_reaction,
+    .happened = operator_begins,
+    .governed_by = [](const RecoveryInput& run) -> Text {
+      if (!run.scenario.attended) return {};
+      return {Msg::gov_reaction, {duration_value(run.scenario.attended->reaction)}};
+    },
+};
+
+const StepType step::kOperatorDone{
+    .name = "operator done",
+    .words = Msg::step_operator_done,
+    .waited_for = Msg::wait_steps,
+    .happened = operator_done,
+    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_runbook; },
+};
+
+const StepType step::kRepairBegins{
+    .name = "repair begins",
+    .words = Msg::step_repair_begins,
+    .happened = repair_begins,
+    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_repair_after; },
+};
+
+const StepType step::kPowerBack{
+    .name = "power back",
+    .words = Msg::step_power_back,
+    .waited_for = Msg::wait_power,
+    .happened = power_back,
+    .governed_by = [](const RecoveryInput& run) -> Text { return hold_of(run); },
+};
+
+const StepType step::kNodeReachable{
+    .name = "node reachable",
+    .words = Msg::step_reachable,
+    .waited_for = Msg::wait_node,
+    .happened = node_reachable,
+    .governed_by = [](const RecoveryInput& run) -> Text {
+      return a_node_started(run) ? Text(Msg::gov_node_start) : hold_of(run);
+    },
+};
+
+}  // namespace ernstfall

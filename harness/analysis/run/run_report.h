@@ -1,0 +1,418 @@
+// run_report: a run's result, as plain structs. Assembled from a run folder by assemble(), written
+// as pages by reports/pages and for machines by reports/json, which compute nothing.
+#pragma once
+
+#include <compare>
+#include <cstdint>
+#include <map>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/analysis/compare/statistics.h"
+#include "harness/analysis/run/acceptance.h"
+#include "harness/analysis/run/environment.h"
+#include "harness/analysis/run/impact.h"
+#include "harness/analysis/run/outage_result.h"
+#include "harness/analysis/run/path/result.h"
+#include "harness/analysis/verdict/capacity.h"
+#include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/household.h"
+#include "harness/analysis/verdict/latency.h"
+#include "harness/analysis/verdict/node_time.h"
+#include "harness/analysis/verdict/outage_figures.h"
+#include "harness/analysis/verdict/rehearsal.h"
+#include "harness/analysis/verdict/run_facts.h"
+#include "harness/analysis/verdict/upgrade_trial.h"
+#include "harness/execution/inject/journal.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/history/history.h"
+#include "harness/foundation/lang/text.h"
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall {
+
+enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
+std::optional<RunVerdict> run_verdict_named(std::string_view name);
+std::string_view run_verdict_name(RunVerdict verdict);
+Text verdict_text(RunVerdict verdict);  // "PASS", "VIOLATED" ...
+ExitCode exit_code_for(RunVerdict verdict);
+
+enum class ClusterClass { ha, data_ha, backup_like, unsafe, unknown };
+std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "backup-like" ...
+ClusterClass cluster_class_named(std::string_view name);
+Text class_text(ClusterClass value);  // what it means, one sentence
+
+Text check_text(Verdict verdict);  // "pass", "fail", "unknown"
+
+// The fault's own outage, or the proof that it caused none, and what else the recovery took.
+struct RtoResult : OutageResult {
+  // From the fault's effect; upper 0: it was never lost.
+  std::optional<Bounds> redundancy_ms;
+  std::optional<OutageValue> failback;  // the runbook's; none: it was not taken
+};
+
+inline OutageValue time_value(const Bounds& ms) {
+  return {ms.lower, ms.upper, true, ms.ended_by_test};
+}
+
+struct RpoResult {
+  std::uint64_t acknowledged = 0;
+  std::uint64_t lost = 0;           // acknowledged, and lost, unreadable or wrong at the end
+  std::uint64_t indeterminate = 0;  // never answered; may or may not exist
+  std::uint64_t stuck = 0;          // acknowledged, still 425
+  std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
+  // Effect of the fault minus acknowledgement of the oldest lost write.
+  std::optional<double> seconds;
+  double rate_hz = 0;           // combined rate of all ledgers; 0: no ledger
+  bool is_lower_bound = false;  // the oldest write is lost too: a longer ledger may have lost more
+  std::uint64_t broken = 0;     // still listed, but stuck, unreadable, empty or altered
+  std::string kept_in = {};     // the folder of the service in which they were kept
+  std::uint64_t stuck_for_good = 0;  // of `stuck`: for long, while other files were delivered
+
+  // To users, a file that stays unreadable is as bad as one that is gone.
+  std::uint64_t unusable() const { return lost + stuck_for_good; }
+};
+
+// The block canary: the replicated volume itself, without the service above it.
+struct BlockResult {
+  std::uint64_t acknowledged = 0;
+  std::uint64_t lost = 0;           // acknowledged, but missing or altered; includes torn blocks
+  std::uint64_t torn = 0;           // only some of its sectors are there
+  std::uint64_t indeterminate = 0;  // there, but its acknowledgement never arrived
+  std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
+  bool went_back = false;           // all of out_of_order: the later blocks are a later writer's
+  std::uint64_t out_of_order = 0;   // lost, while a block issued after its acknowledgement is there
+  std::optional<double>
+      last_before_ms;           // effect of the fault minus the last acknowledgement before
+  double longest_write_ms = 0;  // by the node's clock
+};
+
+enum class FaultOutcome {
+  held,
+  skipped,
+  not_seen,  // to take effect, or for its whole time
+  dirty,
+  cut_short,  // the run ended before its undo was proven
+};
+std::string_view fault_outcome_name(FaultOutcome outcome);  // "held", "not seen" ...
+Text held_text(FaultOutcome outcome);
+
+struct FaultResult {
+  std::string fault;
+  std::string node;
+  NodeFate node_fate = NodeFate::stays;
+  FaultTraits traits;
+  Text intended;
+  std::optional<TimeNs> applied_at;
+  std::optional<TimeNs> confirmed_at;
+  std::optional<TimeNs> effect_at;  // earliest moment of effect: RTO counts from here
+  std::optional<TimeNs> undo_begin_at;
+  std::optional<TimeNs> undone_at;
+  Text confirmed_by;
+  FaultOutcome outcome = FaultOutcome::not_seen;
+  bool dirty = false;
+  Text problem;
+  // When the node began to boot, if the fault left it running and had not been undone by then.
+  std::optional<TimeNs> reset_at;
+};
+
+// A line of the timeline.
+struct Lane {
+  enum class Kind { drbd, fault, node, operator_steps, run };
+  Kind kind = Kind::run;
+  std::string node = {};  // of drbd and node
+
+  std::string name() const;  // "drbd prod", "fault": the same in every language
+  auto operator<=>(const Lane&) const = default;
+};
+Text lane_text(const Lane& lane);
+enum class Severity { info, good, warn, bad };
+std::string_view severity_name(Severity severity);
+struct TimelineMark {
+  TimeNs at = 0;
+  Lane lane;
+  Text text;
+  Severity severity = Severity::info;
+};
+
+// One step of a recovery, in the order in which they are expected.
+struct Boundary {
+  const StepType* step = nullptr;
+  std::optional<TimeNs> at;  // none: `gap` says why
+  TimeNs lower = 0;          // it happened between these
+  TimeNs upper = 0;
+  Text proof;  // the event that proves it
+  Text gap;
+  std::vector<const StepType*> unordered_with;  // others that it may have come before or after
+};
+
+struct RecoverySteps {
+  std::vector<Boundary> boundaries;  // from "effect" to "redundancy restored"
+  // Within the outage or, without one, the time until redundancy; null: there is none.
+  const StepType* largest = nullptr;  // the step ending the largest phase
+  Text largest_governed_by;           // see PhaseSpan
+  // Others that may be the largest, within the bounds.
+  std::vector<const StepType*> or_largest;
+};
+
+// A time predicted from the cluster's settings, and the measured one. See predict.h.
+struct Prediction {
+  struct Input {
+    Text name;   // "ping-int"
+    Text value;  // "10 s"
+    Text from;   // "prod: drbdsetup show", "default (drbd.conf-9.0(5))"
+  };
+  enum class Verdict { as_predicted, sooner, later, not_measured, not_predicted };
+  Text name;  // "DRBD notices"
+  std::optional<double> lower_ms;
+  std::optional<double> upper_ms;  // none: without limit
+  std::optional<double> measured_lower_ms;
+  std::optional<double> measured_upper_ms;
+  Text formula;
+  std::string source;  // of the formula
+  std::vector<Input> inputs;
+  Verdict verdict = Verdict::not_predicted;
+  Text finding;  // a deviation beyond all bounds, in words; empty: none
+  Text why;      // there is no prediction, or no measurement
+};
+
+// One probe's requests and answers over the whole run.
+struct ProbeSummary {
+  std::string name;
+  std::string node;  // empty: the service as users reach it
+  double period_ms = 0;
+  std::uint64_t good = 0;
+  std::uint64_t bad = 0;
+  std::uint64_t held_back = 0;  // slots skipped because the service was unresponsive
+  std::uint64_t missed = 0;
+  double p50_ms = 0;  // of good answers, from the scheduled time
+  double p99_ms = 0;
+  double max_ms = 0;
+};
+
+std::string_view prediction_verdict_name(Prediction::Verdict verdict);  // "as predicted" ...
+Text prediction_verdict_text(Prediction::Verdict verdict);
+
+// One line of the "what stands between this cluster and the next class" list.
+struct ClassReason {
+  Text rule;
+  bool holds = false;
+  Text evidence;
+  bool known = true;  // false: there is no evidence either way
+};
+
+// What nights and trends keep of a rehearsal.
+struct PastRehearsal {
+  std::optional<bool> could_take_over;  // none: unknown
+  std::string summary;                  // in English
+  std::optional<double> mounted_ms;
+  std::optional<double> service_up_ms;
+  std::optional<double> pause_ms;
+  std::optional<double> predicted_outage_ms;
+  // Of the comparison of the disks, as in DiskCoverage.
+  std::optional<double> compared_share;
+  std::optional<double> round_ms;
+  std::optional<double> differing_bytes;
+};
+
+// A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.
+// Fields that its source does not hold keep their defaults, which mean "unknown".
+struct RunSummary {
+  std::string run_id;  // the folder's name; a repeat's includes that of its suite
+  std::string folder;  // empty: deleted since
+  std::string cluster;
+  std::string scenario;
+  std::string started_utc;
+  double duration_s = 0;
+  RunVerdict verdict = RunVerdict::inconclusive;
+  bool counts = false;                       // it ran to its end and the checks reached a verdict
+  Text aborted;                              // why it ended early
+  std::string why;                           // in English
+  OutageValue outage;                        // the fault's own
+  std::optional<OutageValue> longer_outage;  // the longest that is judged, if that is another
+  std::optional<OutageValue> all_outages;    // their sum; older releases did not store it
+  std::optional<bool> survived;              // see RunReport::survived()
+  std::optional<double> way_back_ms;         // the second outage of an attended run, at most
+  std::optional<double> outage_allowed_ms;
+  std::optional<double> latency_before_ms;  // median, of the probe that runs are compared by
+  std::optional<double> latency_during_ms;
+  std::uint64_t lost = 0;        // acknowledged writes
+  std::uint64_t unreadable = 0;  // likewise, and not among the lost
+  std::optional<Acceptance> accepted;
+  std::optional<PastRehearsal> rehearsal;
+  // If another node took over from a killed Primary: the outage without the wait for an operator.
+  std::optional<double> takeover_ms;
+  SharedSettings settings = make_settings({});
+
+  // In result.json, but not in memory.sqlite.
+  bool attended = false;
+  ClusterClass cluster_class = ClusterClass::unknown;
+  RecoveredBy recovered_by = RecoveredBy::nobody;
+  std::vector<std::string> not_judged;  // checks whose verdict is unknown
+
+  // Only when recomputed from the history.
+  bool readable = true;
+  bool has_page = true;             // report.html
+  Text why_not;                     // why it does not count
+  std::uint64_t acknowledged = 0;   // writes; 0: nothing is known about lost ones
+  std::uint64_t not_read_back = 0;  // acknowledged, but stuck or never read: possibly lost
+  std::optional<Bounds> redundancy_ms;
+  bool whole_at_end = false;  // for a soak, which has no redundancy time
+
+  const OutageValue& longest_outage() const { return longer_outage ? *longer_outage : outage; }
+  // What the run cost its users at most; none: an outage has no known end.
+  std::optional<double> cost_ms() const;
+};
+
+// How a node's power can be switched: what a cluster manager could fence it with.
+struct NodePower {
+  std::string node;
+  std::string kind;  // as in the cluster file; "none": it cannot
+};
+
+// Trouble with the data volume: a node without quorum may not write, and a file system whose
+// writes failed may not recover from it.
+struct StorageTrouble {
+  struct Volume {
+    std::string node;
+    std::string what;              // "/srv/cloud: Input/output error"
+    bool journal_aborted = false;  // the node's kernel said so
+  };
+  std::vector<std::string> without_quorum;  // nodes that were Primary and lost it
+  std::vector<Volume> refusing;             // still, after the run
+};
+
+// How long after the fault's effect the first alarm came.
+struct AlarmResult {
+  std::optional<Bounds> after_ms;  // none: none came in `watched_ms`, or it is not known
+  double watched_ms = 0;           // from the effect
+  std::string problem;             // why it is not known; empty: it is
+};
+
+// Another way to what some of a report's next steps achieve.
+struct Alternative {
+  std::size_t first = 0;  // the steps that it replaces, counted from 1
+  std::size_t last = 0;
+  std::vector<Text> steps = {};
+};
+
+struct RunReport {
+  int schema_version = 1;
+  std::string run_id;
+  std::string cluster;
+  std::string scenario;
+  std::string title;
+  std::string cause;
+  std::string effect;
+  bool attended = false;
+  std::string started_utc;
+  double duration_s = 0;
+  double watched_s = 0;  // until the probes were stopped; cleaning up follows
+  std::uint64_t seed = 0;
+  std::map<std::string, std::string> versions;
+  bool in_docker = false;        // so durability was not tested
+  std::optional<TwinOf> twin;    // for a lab that copies a real cluster
+  std::vector<NodePower> power;  // every node, in the order of the cluster file
+  std::string evidence_level;    // "E0" | "E5"
+
+  RunVerdict verdict = RunVerdict::inconclusive;
+  ClusterClass cluster_class = ClusterClass::unknown;
+  std::vector<ClassReason> class_reasons;
+  Text why;                      // one or two plain sentences
+  std::vector<Text> next_steps;  // what would close the gap
+  std::size_t outage_step = 0;   // the first against the outage, if steps against a loss precede it
+  Alternative alternative;
+  bool steps_seek_verdict = false;  // they lead to a conclusive run, not to a better cluster
+
+  // None: the cluster file accepts nothing for this scenario, or the run passed.
+  std::optional<Acceptance> accepted;
+
+  std::vector<FaultResult> faults;
+  std::vector<StartSkew> start_skews;  // per step with two or more nodes
+  bool soak = false;
+  SeriesFacts series;
+  std::vector<Impact> impacts;  // one for each step that took effect; none in a soak
+  RtoResult rto;
+  std::vector<OutageResult> outages;  // all of them, in order of time
+  std::size_t longest_number = 0;     // see longest_outage()
+  // These two and `phases` are about the fault's own outage or, without one, the longest.
+  std::optional<PastIngress> past_ingress;
+  PathResult path;
+  std::optional<double> rto_allowed_ms;
+  std::optional<double> back_after_allowed_ms;
+  std::optional<Survival> survival;
+  bool has_replica = true;
+  // One per service probe. Runs are compared by the first.
+  std::vector<ProbeLatency> latencies;
+  std::optional<double> latency_allowed_ms;  // of p99
+  std::uint64_t lost_allowed = 0;
+  std::optional<double> redundancy_allowed_ms;
+  RpoResult rpo;
+  std::optional<BlockResult> blocks;  // none: no block canary was running
+  std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
+  std::vector<RehearsalResult> rehearsals;
+  std::optional<TrialResult> trial;  // in their place
+  std::vector<KindResult> household;
+  std::vector<CapacityResult> capacity;
+  std::vector<CheckResult> checks;
+  std::vector<PhaseSpan> phases;
+  RecoverySteps recovery;
+  std::vector<Prediction> predictions;
+  std::vector<NodeClockSummary> clocks;  // per node with queries or readings
+  std::vector<ProbeSummary> probes;
+  std::optional<RateFacts> rates;  // none: no service requests, or an older run
+  std::vector<TimelineMark> marks;
+  std::optional<RunSummary> sibling;
+  std::vector<Text> not_measured;  // stated, so that silence is not read as pass
+  bool history_truncated = false;
+  std::vector<BlindStretch> blind;
+  std::string product;  // as the service names itself: "OpenCloud"; empty: it does not
+  StorageTrouble storage;
+  Aftermath aftermath;
+  std::vector<Text> pending;  // not empty if all that is owed only waits for a resync
+  std::optional<AcceptedResidue> accepted_residue;
+  Text journal_problem;  // undo still pending on a node; empty if none
+  Text aborted;          // why the run ended early; empty when it did not
+
+  // The longest outage that the scenario's limit is about; `rto` if there is no other.
+  const OutageResult& longest_outage() const;
+  // The one that shows best how much help the cluster needed; `rto` if no other needed more.
+  const OutageResult& worst_ended_outage() const;
+  // Whether users were served again while each fault lasted; none: that is not known.
+  std::optional<bool> survived() const;
+  // All outages added up.
+  OutageValue all_outages() const;
+  // The same without the fault's own and those that are not judged.
+  OutageValue later_outages() const;
+
+  bool is_series() const { return series.planned > 0; }
+  // There is no one moment from which a recovery could be counted.
+  bool has_many_faults() const { return soak || is_series(); }
+  bool is_rehearsal() const {
+    return trial || (!faults.empty() && rehearsals.size() == faults.size());
+  }
+};
+
+struct AssembleInput {
+  const History& history;
+  const Cluster& cluster;
+  const Scenario& scenario;
+  std::uint64_t seed = 0;
+  bool journal_dirty = false;  // the journal holds an undo that was never proven
+  Text journal_problem;
+  std::optional<RunSummary> sibling;
+  std::map<std::string, std::string> settings = {};  // see environment.h; empty: not recorded
+};
+
+// Pure: the same input gives the same report, byte for byte once rendered.
+RunReport assemble(const AssembleInput& input);
+// Check `converged` passed.
+bool is_whole_at_end(const RunReport& report);
+// Check `observer` did not.
+bool was_blind_in_fault(const RunReport& report);
+// nullptr unless that check has failed.
+const CheckResult* failed_check(const RunReport& report, const CheckType& type);
+
+}  // namespace ernstfall

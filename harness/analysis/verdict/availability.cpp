@@ -1,0 +1,167 @@
+// availability: how much of the time each service probe got an answer, and the worst gap. Its first
+// job is to distrust: without a good baseline and enough samples there is nothing to judge.
+#include <algorithm>
+
+#include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/outage_course.h"
+#include "harness/analysis/verdict/run_parts.h"
+#include "harness/analysis/verdict/samples.h"
+#include "harness/analysis/verdict/test_limits.h"
+#include "harness/foundation/lang/messages.h"
+#include "probes/probe.h"
+
+namespace ernstfall {
+namespace availability_check {
+namespace {
+
+constexpr double kMinBaselineShare = 0.99;  // good answers among answers, before the fault
+constexpr double kMaxMissedShare = 0.05;    // missed slots, before and after the fault
+
+struct Tally {
+  std::size_t good = 0;
+  std::size_t bad = 0;
+  std::size_t missed = 0;
+  std::size_t slots() const { return good + bad + missed; }
+  double share_good() const {
+    return good + bad == 0 ? 0 : static_cast<double>(good) / static_cast<double>(good + bad);
+  }
+  double share_missed() const {
+    return slots() == 0 ? 1 : static_cast<double>(missed) / static_cast<double>(slots());
+  }
+  void add(Outcome outcome) {
+    if (outcome == Outcome::missed)
+      ++missed;
+    else if (is_available(outcome))
+      ++good;
+    else
+      ++bad;
+  }
+};
+
+struct Judged {
+  Verdict verdict = Verdict::unknown;
+  Text text;
+  std::vector<Evidence> evidence;
+};
+
+// Slots that should exist but were never recorded (the harness died, or never asked).
+std::size_t absent_slots(const std::vector<const Sample*>& samples, const Source& source) {
+  if (source.period_ns <= 0 || samples.size() < 2) return 0;
+  TimeNs first = samples.front()->scheduled;
+  TimeNs last = first;
+  for (const Sample* sample : samples) {
+    first = std::min(first, sample->scheduled);
+    last = std::max(last, sample->scheduled);
+  }
+  const auto expected = static_cast<std::size_t>((last - first) / source.period_ns) + 1;
+  return expected > samples.size() ? expected - samples.size() : 0;
+}
+
+Text distrust(const Tally& before, const Tally& whole) {
+  if (before.good + before.bad < kFewestAnswers)
+    return {Msg::av_few_answers,
+            {plain_number(before.good + before.bad), plain_number(kFewestAnswers)}};
+  if (before.share_good() < kMinBaselineShare)
+    return {Msg::av_bad_baseline,
+            {NumberValue{100 * before.share_good(), 2}, NumberValue{100 * kMinBaselineShare, 0}}};
+  if (before.share_missed() > kMaxMissedShare || whole.share_missed() > kMaxMissedShare)
+    return {Msg::av_missed,
+            {plain_number(whole.missed), plain_number(whole.slots()),
+             NumberValue{100 * kMaxMissedShare, 0}}};
+  return {};
+}
+
+// The check `rto` holds such an outage against expect.back_after_max.
+bool is_limited_after_undo(const Outage& outage, const RunFacts& facts, const Scenario& scenario) {
+  return scenario.expect.back_after_max && outage.ended_by &&
+         undone_between(facts, outage.began_after, *outage.ended_by) != nullptr;
+}
+
+Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Source& source,
+                   const std::vector<const Sample*>& samples) {
+  Tally before;
+  Tally whole;
+  const RunPart baseline = baseline_part(facts, context.scenario.baseline, source.period_ns);
+  const TimeNs until = recovery_until(facts);
+  for (const auto& [sample, outcome] : slots_in_order(samples)) {
+    if (sample->scheduled < baseline.from || sample->scheduled > until) continue;
+    if (facts.is_between_steps(sample->scheduled)) continue;
+    whole.add(outcome);
+    if (sample->ended <= baseline.until) before.add(outcome);
+  }
+  whole.missed += absent_slots(samples, source);
+  Judged judged;
+  if (const Text why = distrust(before, whole); !why.empty()) {
+    judged.text = {Msg::labelled, {source.name, inner(why)}};
+    return judged;
+  }
+  const ProbeOutages found = find_outages(samples, source, facts.effect_at(), context.scenario);
+  const Outage* worst = nullptr;
+  for (const Outage& outage : found.outages)
+    if (!after_recovery(outage, facts) &&
+        (worst == nullptr || outage.lower_ns() > worst->lower_ns()))
+      worst = &outage;
+  judged.verdict = Verdict::pass;
+  judged.text = {Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}};
+  if (worst == nullptr) return judged;
+  judged.text = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
+                 {inner(judged.text), duration_value(Nanos(worst->lower_ns()))}};
+  if (worst->first_bad != nullptr)
+    judged.evidence.push_back({worst->first_bad->started,
+                               source.name,
+                               {Msg::av_gap_begins, {inner(describe_sample(*worst->first_bad))}}});
+  const auto& limit = context.scenario.expect.rto_max;
+  const bool too_long = limit && worst->lower_ns() > limit->count() &&
+                        !is_limited_after_undo(*worst, facts, context.scenario);
+  const bool stays_down =
+      !worst->ended_by && !worst->answers_at_end && !is_cut(context.history) && facts.undone_at() &&
+      worst->ended_after >= found.observed_until - 2 * context.scenario.stable.count();
+  if (too_long || stays_down)
+    judged.verdict = Verdict::fail;
+  else if (!worst->ended_by)
+    judged.verdict = Verdict::unknown;  // its full length was not observed
+  if (too_long)
+    judged.text = {Msg::check_with_allowed, {inner(judged.text), duration_value(*limit)}};
+  return judged;
+}
+
+bool applies(const Cluster& cluster, const Scenario&) {
+  return cluster.service.has_value();
+}
+
+CheckResult judge(const CheckContext& context) {
+  const RunFacts facts = read_facts(context.history);
+  const auto by_source = samples_by_source(context.history);
+  CheckResult result;
+  result.verdict = Verdict::pass;
+  std::size_t judged_probes = 0;
+  for (const Source& source : context.history.sources) {
+    if (service_rank(source) == 0) continue;
+    ++judged_probes;
+    Judged judged = judge_probe(context, facts, source, by_source[source.id]);
+    result.verdict = merge(result.verdict, judged.verdict);
+    result.message = clauses(result.message, judged.text);
+    for (Evidence& evidence : judged.evidence) result.evidence.push_back(std::move(evidence));
+  }
+  if (judged_probes == 0) {
+    result.verdict = Verdict::unknown;
+    result.message = Msg::av_no_probe;
+  } else if (facts.baseline_ok && !*facts.baseline_ok) {
+    result.verdict = merge(result.verdict, Verdict::unknown);
+    result.message = {Msg::av_no_baseline, {inner(facts.baseline_why), inner(result.message)}};
+  }
+  return result;
+}
+
+}  // namespace
+}  // namespace availability_check
+
+const CheckType kAvailability{
+    .name = "availability",
+    .summary =
+        "every service probe was good before the fault, and no gap was longer than expect.rto_max",
+    .applies = availability_check::applies,
+    .judge = availability_check::judge,
+};
+
+}  // namespace ernstfall

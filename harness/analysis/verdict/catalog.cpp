@@ -1,0 +1,67 @@
+// catalog: the list of all checks, and the guard around running one.
+#include <exception>
+
+#include "harness/analysis/verdict/check.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall {
+namespace {
+
+void take_worst_resource(const CheckType& check, const CheckContext& context, CheckResult& worst) {
+  std::string resources = context.cluster.drbd->resource;
+  for (const Cluster& view : context.cluster.further_resources()) {
+    CheckResult other = check.judge({context.history, view, context.scenario});
+    if (other.verdict == Verdict::pass && worst.verdict == Verdict::pass)
+      resources += ", " + view.drbd->resource;
+    if (other.verdict <= worst.verdict) continue;
+    worst = std::move(other);
+    resources = view.drbd->resource;
+  }
+  worst.message = labelled(resources, worst.message);
+}
+
+}  // namespace
+
+std::span<const CheckType* const> all_checks() {
+  return kAllChecks;
+}
+
+const CheckType* find_check(std::string_view name) {
+  return find_by(all_checks(), &CheckType::name, name);
+}
+
+Invariant invariant_of(std::string_view check) {
+  const CheckType* const type = find_check(check);
+  return type == nullptr ? Invariant::none : type->invariant;
+}
+
+std::string_view verdict_name(Verdict verdict) {
+  switch (verdict) {
+    case Verdict::pass:
+      return "pass";
+    case Verdict::unknown:
+      return "unknown";
+    case Verdict::fail:
+      return "fail";
+  }
+  return "unknown";
+}
+
+CheckResult run_check(const CheckType& check, const CheckContext& context) {
+  CheckResult result;
+  try {
+    result = check.judge(context);
+    if (check.per_resource && context.cluster.drbd && !context.cluster.drbd->also.empty())
+      take_worst_resource(check, context, result);
+  } catch (const std::exception& error) {
+    result.verdict = Verdict::unknown;
+    result.message = {Msg::check_itself_failed, {error.what()}};
+  }
+  result.name = std::string(check.name);
+  if (result.evidence.size() > CheckResult::kMaxEvidence)
+    result.evidence.resize(CheckResult::kMaxEvidence);
+  return result;
+}
+
+}  // namespace ernstfall

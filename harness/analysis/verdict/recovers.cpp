@@ -1,0 +1,63 @@
+// recovers: after every step, users were served again without a repair.
+#include "harness/analysis/verdict/rto.h"
+#include "harness/analysis/verdict/undisturbed.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall {
+namespace recovers_check {
+namespace {
+
+// Empty if nothing shows that the cluster needed help.
+Text why_not(const RunFacts& facts) {
+  const Text& ended = facts.series.ended_because;
+  if (ended.id == Msg::rec_off_volume) return ended;
+  // What the failback breaks is not the fault's doing.
+  const std::optional<TimeNs> failback = facts.first_restore_at();
+  const bool was_repaired =
+      std::ranges::any_of(facts.aftermath.repairs, [&](const OperatorFacts& repair) {
+        return !facts.is_between_steps(repair.begin) && (!failback || repair.begin < *failback);
+      });
+  const bool stayed_down = !failback && !facts.aftermath.emergency.empty();
+  if (ended.id == Msg::rec_not_stable_again || was_repaired || stayed_down)
+    return Msg::recovers_not;
+  return {};
+}
+
+CheckResult judge(const CheckContext& context) {
+  const RunFacts facts = read_facts(context.history);
+  const std::vector<Disturbance> steps = disturbances(context.history, context.cluster, facts, {});
+  CheckResult result;
+  result.message = Msg::rto_nothing;
+  if (steps.empty()) return result;
+  const RtoMeasurement rto = measure_rto(context.history, context.scenario, facts);
+  const Text& ended = facts.series.ended_because;
+  if (const Text why = why_not(facts); !why.empty()) {
+    result.verdict = Verdict::fail;
+    result.message = labelled(steps.back().title(), why);
+    result.evidence.push_back({steps.back().from, steps.back().title(), why});
+  } else if (!ended.empty()) {
+    result.message = {Msg::recovers_cut_short, {inner(ended)}};
+  } else if (!rto.upper_ms) {
+    result.message = rto.problem.empty() ? Text(Msg::recovers_unseen) : rto.problem;
+  } else {
+    result.verdict = Verdict::pass;
+    result.message = {Msg::recovers_held, {CountValue{steps.size()}}};
+  }
+  return result;
+}
+
+bool applies(const Cluster& cluster, const Scenario& scenario) {
+  return cluster.service && scenario.expect.recovers;
+}
+
+}  // namespace
+}  // namespace recovers_check
+
+const CheckType kRecovers{
+    .name = "recovers",
+    .summary = "users were served again after every step without a repair, with expect.recovers",
+    .applies = recovers_check::applies,
+    .judge = recovers_check::judge,
+};
+
+}  // namespace ernstfall

@@ -1,0 +1,237 @@
+// rpo: folds the ledger entry by entry, and judges the losses against expect.lost_max.
+#include "harness/analysis/verdict/rpo.h"
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <utility>
+
+#include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/samples.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/messages.h"
+
+namespace ernstfall {
+namespace {
+
+struct Entry {
+  std::optional<TimeNs> acknowledged_at;
+  bool refused = false;
+  std::optional<LedgerStep> audit;  // the last one wins: the audit reads again until it is sure
+  TimeNs audited_at = 0;
+};
+
+void take(Entry& entry, const LedgerRecord& record) {
+  switch (record.step) {
+    case LedgerStep::acknowledged:
+      if (!entry.acknowledged_at) entry.acknowledged_at = record.at;
+      break;
+    case LedgerStep::refused:
+      entry.refused = true;
+      break;
+    case LedgerStep::invoked:
+    case LedgerStep::indeterminate:
+      break;
+    default:
+      entry.audit = record.step;
+      entry.audited_at = record.at;
+  }
+}
+
+void sort_by_age(std::vector<LostWrite>& writes) {
+  std::ranges::stable_sort(writes, {}, &LostWrite::acknowledged_at);
+}
+
+std::optional<TimeNs> cut_of(const RunFacts& facts, const std::vector<LostWrite>& lost) {
+  std::optional<TimeNs> nearest = facts.effect_at();
+  if (lost.empty()) return nearest;
+  const auto distance = [last = lost.back().acknowledged_at](TimeNs at) {
+    return at > last ? at - last : last - at;
+  };
+  for (const FaultFacts& fault : facts.faults)
+    if (fault.effect_from && distance(*fault.effect_from) < distance(*nearest))
+      nearest = fault.effect_from;
+  return nearest;
+}
+
+}  // namespace
+
+RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
+  std::map<std::pair<SourceId, std::uint64_t>, Entry> entries;
+  for (const LedgerRecord& record : history.ledger)
+    if (kinds::counts_as_writes(history.sources.at(record.source).kind))
+      take(entries[{record.source, record.seq}], record);
+  RpoMeasurement result;
+  std::set<SourceId> writers;
+  for (const auto& [key, entry] : entries) writers.insert(key.first);
+  for (const SourceId writer : writers)
+    if (const TimeNs period_ns = history.sources.at(writer).period_ns; period_ns > 0)
+      result.rate_hz += 1e9 / static_cast<double>(period_ns);
+  std::optional<TimeNs> oldest_kept;
+  for (const auto& [key, entry] : entries) {
+    if (!entry.acknowledged_at) {
+      ++(entry.refused ? result.refused : result.indeterminate);
+      continue;
+    }
+    ++result.acknowledged;
+    if (facts.effect_at() && *entry.acknowledged_at <= *facts.effect_at())
+      ++result.acknowledged_before_effect;
+    if (entry.audit == LedgerStep::found)
+      oldest_kept = std::min(oldest_kept.value_or(*entry.acknowledged_at), *entry.acknowledged_at);
+    if (entry.audit == LedgerStep::stuck &&
+        entry.audited_at - *entry.acknowledged_at >= kProcessingMaxNs)
+      ++result.stuck_for_good;
+    // A failed file system still answers from memory.
+    const bool from_disk = facts.refusing_volumes.empty();
+    if (!entry.audit || (*entry.audit == LedgerStep::found && !from_disk))
+      ++result.unaudited;
+    else if (*entry.audit != LedgerStep::found)
+      (*entry.audit == LedgerStep::stuck ? result.stuck_writes : result.lost)
+          .push_back({key.first, key.second, *entry.acknowledged_at, *entry.audit});
+  }
+  result.stuck = result.stuck_writes.size();
+  sort_by_age(result.lost);
+  sort_by_age(result.stuck_writes);
+  result.cut_at = cut_of(facts, result.lost);
+  if (!oldest_kept) result.stuck_for_good = 0;
+  result.is_lower_bound =
+      !result.lost.empty() && !(oldest_kept && *oldest_kept < result.lost.front().acknowledged_at);
+  if (!result.lost.empty() && result.cut_at)
+    result.seconds =
+        std::max(0.0, to_seconds(*result.cut_at - result.lost.front().acknowledged_at));
+  else if (result.lost.empty() && result.unaudited == 0 && result.acknowledged > 0)
+    result.seconds = 0;
+  return result;
+}
+
+std::vector<LostWrite> RpoMeasurement::broken() const {
+  std::vector<LostWrite> all = stuck_for_good > 0 ? stuck_writes : std::vector<LostWrite>();
+  std::ranges::copy_if(lost, std::back_inserter(all),
+                       [](const LostWrite& write) { return is_broken_file(write.found_as); });
+  sort_by_age(all);
+  return all;
+}
+
+Text found_text(LedgerStep found_as) {
+  switch (found_as) {
+    case LedgerStep::lost:
+      return Msg::found_lost;
+    case LedgerStep::unreadable:
+      return Msg::found_unreadable;
+    case LedgerStep::stuck:
+      return Msg::found_stuck;
+    case LedgerStep::empty:
+      return Msg::found_empty;
+    default:
+      return Msg::found_wrong;
+  }
+}
+
+Evidence evidence_for(const History& history, const LostWrite& write,
+                      std::optional<TimeNs> effect) {
+  Text text(Msg::rpo_write, {std::to_string(write.seq), inner(found_text(write.found_as))});
+  if (effect && write.acknowledged_at <= *effect) {
+    text.id = Msg::rpo_write_before;
+    text.values.emplace_back(duration_value(Nanos(*effect - write.acknowledged_at)));
+  } else if (effect) {
+    text.id = Msg::rpo_write_after;
+    text.values.emplace_back(duration_value(Nanos(write.acknowledged_at - *effect)));
+  }
+  return {write.acknowledged_at, source_name(history, write.source), std::move(text)};
+}
+
+namespace rpo_check {
+namespace {
+
+bool applies(const Cluster& cluster, const Scenario& scenario) {
+  return cluster.service.has_value() && scenario.writes_to_service();
+}
+
+// "all 37 lost writes were acknowledged in the last 4.8 s before the cut"
+Text window_in_words(const RpoMeasurement& rpo) {
+  const std::optional<TimeNs> effect = rpo.cut_at;
+  if (!effect) return Msg::rpo_when_unknown;
+  const TimeNs oldest = rpo.lost.front().acknowledged_at;
+  const TimeNs youngest = rpo.lost.back().acknowledged_at;
+  const auto acknowledged = [&rpo](Text when) -> Text {
+    return {rpo.lost.size() == 1 ? Msg::rpo_one : Msg::rpo_all, {inner(std::move(when))}};
+  };
+  const DurationValue after = duration_value(Nanos(youngest - *effect));
+  if (oldest > *effect) return acknowledged({Msg::rpo_after_cut, {after}});
+  const DurationValue before = duration_value(Nanos(*effect - oldest));
+  const Text window =
+      acknowledged(youngest <= *effect ? Text(Msg::rpo_before_cut, {before})
+                                       : Text(Msg::rpo_around_cut, {before, after}));
+  return rpo.is_lower_bound ? with_note(window, Msg::rpo_ledger_young) : window;
+}
+
+std::vector<Evidence> evidence_of(const History& history, const RpoMeasurement& rpo) {
+  std::vector<LostWrite> writes = rpo.lost;
+  writes.insert(writes.end(), rpo.stuck_writes.begin(), rpo.stuck_writes.end());
+  sort_by_age(writes);
+  std::vector<Evidence> evidence;
+  const std::size_t half = CheckResult::kMaxEvidence / 2;
+  for (std::size_t i = 0; i < writes.size(); ++i)
+    if (i < half || i + half >= writes.size())
+      evidence.push_back(evidence_for(history, writes[i], rpo.cut_at));
+  return evidence;
+}
+
+// What is as bad for users, and not counted as lost.
+Text with_the_rest(Text text, const RpoMeasurement& rpo) {
+  if (rpo.stuck > 0) text = {Msg::rpo_and_stuck, {inner(text), CountValue{rpo.stuck}}};
+  if (rpo.unaudited > 0) text = {Msg::rpo_and_unread, {inner(text), CountValue{rpo.unaudited}}};
+  return text;
+}
+
+CheckResult judge(const CheckContext& context) {
+  const RunFacts facts = read_facts(context.history);
+  const RpoMeasurement rpo = measure_rpo(context.history, facts);
+  const std::uint64_t allowed = context.scenario.expect.lost_max.value_or(0);
+  CheckResult result;
+  const CountValue lost{rpo.lost.size()};
+  const CountValue acknowledged{rpo.acknowledged};
+  result.evidence = evidence_of(context.history, rpo);
+  if (rpo.lost.size() > allowed) {
+    result.verdict = Verdict::fail;
+    result.message = {Msg::rpo_lost_when, {lost, acknowledged, inner(window_in_words(rpo))}};
+    result.message = with_the_rest(std::move(result.message), rpo);
+    if (allowed > 0)
+      result.message = {Msg::check_allowed_is, {inner(result.message), CountValue{allowed}}};
+  } else if (rpo.lost.size() + rpo.stuck_for_good > allowed) {
+    result.verdict = Verdict::fail;
+    result.message = rpo.lost.empty() && rpo.unaudited == 0
+                         ? Text(Msg::rpo_only_stuck, {CountValue{rpo.stuck}, acknowledged})
+                         : with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
+  } else if (!facts.effect_at()) {
+    result.message = Msg::rpo_nothing;
+  } else if (const auto needed = fewest_acknowledged_writes(rpo.rate_hz);
+             rpo.acknowledged_before_effect < needed) {
+    result.message = {Msg::rpo_few,
+                      {plain_number(rpo.acknowledged_before_effect), plain_number(needed)}};
+  } else if (rpo.unaudited > 0) {
+    result.message = {facts.refusing_volumes.empty() ? Msg::rpo_unread : Msg::rpo_from_memory,
+                      {CountValue{rpo.unaudited}, acknowledged}};
+  } else if (rpo.stuck > rpo.stuck_for_good) {
+    result.message = {Msg::rpo_stuck, {CountValue{rpo.stuck}, acknowledged}};
+  } else {
+    result.verdict = Verdict::pass;
+    result.message = with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
+    if (!rpo.lost.empty())
+      result.message = {Msg::rpo_lost_allowed,
+                        {inner(result.message), CountValue{allowed}, inner(window_in_words(rpo))}};
+  }
+  return result;
+}
+
+}  // namespace
+}  // namespace rpo_check
+
+const CheckType kRpo{
+    .name = "rpo",
+    .summary = "no more acknowledged writes lost than expect.lost_max (default 0)",
+    .applies = rpo_check::applies,
+    .judge = rpo_check::judge,
+};
+
+}  // namespace ernstfall

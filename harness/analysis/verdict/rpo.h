@@ -1,0 +1,52 @@
+// rpo: which acknowledged writes were lost, counted from the ledger that is kept off the cluster.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "harness/analysis/verdict/check.h"
+#include "harness/analysis/verdict/run_facts.h"
+#include "harness/foundation/history/history.h"
+
+namespace ernstfall {
+
+// An acknowledged write that is missing or altered.
+struct LostWrite {
+  SourceId source = 0;
+  std::uint64_t seq = 0;
+  TimeNs acknowledged_at = 0;
+  LedgerStep found_as = LedgerStep::lost;  // lost, unreadable, wrong or empty; or stuck
+};
+
+struct RpoMeasurement {
+  std::uint64_t acknowledged = 0;
+  std::uint64_t acknowledged_before_effect = 0;
+  std::uint64_t indeterminate = 0;  // no answer; may or may not exist
+  std::uint64_t refused = 0;
+  std::uint64_t stuck = 0;              // acknowledged, still 425 at the audit's end
+  std::uint64_t unaudited = 0;          // acknowledged, never read back
+  std::vector<LostWrite> lost;          // by time of acknowledgement
+  std::vector<LostWrite> stuck_writes;  // likewise; not lost yet, and no user can read them
+  // When the fault took effect; if several, the one nearest the last lost write.
+  std::optional<TimeNs> cut_at;
+  // cut_at minus acknowledgement of the oldest lost write, never negative; 0 when nothing is lost and
+  // everything was audited; nullopt when that is not known.
+  std::optional<double> seconds;
+  double rate_hz = 0;  // combined rate of all writers
+  // No older write has survived, so the loss may reach back further than the ledger does.
+  bool is_lower_bound = false;
+  // Stuck for long, while the service delivered other files: for users these are as good as lost.
+  std::uint64_t stuck_for_good = 0;
+
+  // Still listed, but of no use.
+  std::vector<LostWrite> broken() const;
+};
+
+Text found_text(LedgerStep found_as);  // "lost", "empty" ...
+Evidence evidence_for(const History& history, const LostWrite& write, std::optional<TimeNs> effect);
+
+RpoMeasurement measure_rpo(const History& history, const RunFacts& facts);
+
+}  // namespace ernstfall

@@ -1,0 +1,396 @@
+// run_facts: decodes the run's own events; an unreadable one is counted, never fatal.
+#include "harness/analysis/verdict/run_facts.h"
+
+#include <algorithm>
+
+#include "harness/analysis/verdict/node_time.h"
+#include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/stored.h"
+
+namespace ernstfall {
+namespace {
+
+// Older runs did not record a fault's traits; those come from the catalogue.
+void take_nature(FaultFacts& fault, const Json& json) {
+  if (const auto fate = node_fate_from(json_text_at(json, {"node_fate"}))) fault.node_fate = *fate;
+  const auto traits = json.find("traits");
+  if (traits == json.end() || !traits->is_array()) return;
+  fault.traits = {};
+  for (const Json& trait : *traits)
+    if (trait.is_string()) fault.traits.add(trait.get<std::string>());
+}
+
+FaultFacts& fault_of(RunFacts& facts, const Json& json) {
+  const int index = static_cast<int>(json_integer_at(json, {"index"}).value_or(0));
+  auto it = std::ranges::find(facts.faults, index, &FaultFacts::index);
+  if (it == facts.faults.end()) {
+    facts.faults.push_back({});
+    it = std::prev(facts.faults.end());
+    it->index = index;
+  }
+  if (it->fault.empty()) {
+    it->fault = json_text_at(json, {"fault"});
+    if (const FaultType* known = find_fault(it->fault)) {
+      it->node_fate = known->node_fate;
+      it->traits = known->traits;
+    }
+  }
+  take_nature(*it, json);
+  if (it->node.empty()) it->node = json_text_at(json, {"node"});
+  if (const auto step = json_integer_at(json, {"step"})) it->step = static_cast<int>(*step);
+  return *it;
+}
+
+bool take_fault(RunFacts& facts, const Event& event, const Json& json) {
+  if (!event.kind.starts_with("fault.")) return false;
+  FaultFacts& fault = fault_of(facts, json);
+  if (event.kind == kinds::kFaultIntended) {
+    fault.intended_at = event.at;
+    fault.intended = message_at(json, "intended");
+  } else if (event.kind == kinds::kFaultApplied) {
+    fault.applied_at = event.at;
+    fault.begun_from = json_integer_at(json, {"begun_from_ns"});
+    fault.begun_until = json_integer_at(json, {"begun_until_ns"});
+    fault.begun_by_node = json_text_at(json, {"begun_by"}) == "node";
+    fault.begun_node_ns = json_integer_at(json, {"begun_node_ns"});
+  } else if (event.kind == kinds::kFaultSkipped) {
+    fault.skipped = true;
+    fault.problem = message_at(json, "why");
+  } else if (event.kind == kinds::kFaultConfirmed) {
+    fault.confirmed_at = event.at;
+    fault.effect_from = json_integer_at(json, {"effect_from_ns"}).value_or(event.at);
+    fault.confirmed_by = message_at(json, "by");
+  } else if (event.kind == kinds::kFaultNotConfirmed) {
+    fault.not_confirmed = true;
+    fault.problem = message_at(json, "why");
+  } else if (event.kind == kinds::kFaultUndoBegin) {
+    if (!fault.undo_begin_at) fault.undo_begin_at = event.at;
+  } else if (event.kind == kinds::kFaultUndone) {
+    fault.undone_at = event.at;
+    fault.undone_by = message_at(json, "by");
+    if (fault.dirty) fault.problem = {};
+    fault.dirty = false;  // a later proof beats an earlier doubt
+  } else if (event.kind == kinds::kFaultDirty) {
+    fault.dirty = true;
+    fault.problem = message_at(json, "why");
+  }
+  return true;
+}
+
+void take_moved_pod(RunFacts& facts, const Event& event) {
+  for (FaultFacts& fault : facts.faults) {
+    if (!fault.undo_begin_at || fault.undone_at || fault.dirty) continue;
+    const Json pod = Json::parse(event.text, nullptr, false);
+    if (flag_of(pod, "service") && flag_of(pod, "leaving") && !flag_of(pod, "ready") &&
+        !flag_of(pod, "gone") && text_of(pod, "node") != fault.node)
+      fault.undo_moved_pod = true;
+  }
+}
+
+bool take_operator(RunFacts& facts, const Event& event, const Json& json) {
+  const bool restore = event.kind == kinds::kOperatorRestore;
+  const bool repair = event.kind == kinds::kOperatorRepair;
+  if (!restore && !repair && event.kind != kinds::kOperatorStep) return false;
+  std::vector<OperatorFacts>& steps = repair ? facts.aftermath.repairs : facts.operator_steps;
+  const std::string step = json_text_at(json, {"step"});
+  const std::string node = json_text_at(json, {"node"});
+  const std::string state = json_text_at(json, {"state"});
+  if (state == "begin") {
+    steps.push_back({step, node, event.at, std::nullopt, false, restore, {}});
+    return true;
+  }
+  for (auto it = steps.rbegin(); it != steps.rend(); ++it) {
+    if (it->step != step || it->node != node || it->end) continue;
+    it->end = event.at;
+    it->failed = state == "failed";
+    it->detail = json_text_at(json, {"detail"});
+    break;
+  }
+  return true;
+}
+
+// A longer gap starts a new stretch.
+constexpr TimeNs kPowerUnasked = 12 * kNsPerSecond;
+
+// The answer was true at some time between request and response.
+void take_power(RunFacts& facts, const Event& event, const Json& json) {
+  const auto on = json.find("on");
+  const auto asked = json_integer_at(json, {"asked_ns"});
+  if (on == json.end() || !on->is_boolean() || !asked) return;
+  const std::string node = json_text_at(json, {"node"});
+  const auto last = std::find_if(facts.powers_off.rbegin(), facts.powers_off.rend(),
+                                 [&](const PowerOffFact& off) { return off.node == node; });
+  const bool goes_on = last != facts.powers_off.rend() && !last->ended;
+  if (on->get<bool>()) {
+    if (goes_on) last->ended = true;
+  } else if (goes_on && *asked - last->to <= kPowerUnasked) {
+    last->to = std::max(last->to, *asked);
+  } else {
+    facts.powers_off.push_back({node, event.at, event.at, false});
+  }
+}
+
+RateFacts rates_of(const Json& json) {
+  RateFacts facts;
+  facts.known = json_text_at(json, {"carries"}) != "unknown";
+  for (const Json& rate : json.value("rates", Json::array()))
+    facts.rates.push_back({json_text_at(rate, {"source"}), rate.value("rate_hz", 0.0),
+                           rate.value("wanted_hz", 0.0), rate.value("fixed", false)});
+  if (const auto limit = json.find("limit"); limit != json.end())
+    facts.limit = RateFacts::Limit{
+        json_text_at(*limit, {"source"}), json_text_at(*limit, {"trouble"}) == "late",
+        json_text_at(*limit, {"said"}), limit->value("took_ns", TimeNs{}),
+        limit->value("alone_ns", TimeNs{})};
+  return facts;
+}
+
+void take_aftermath(Aftermath& aftermath, const Event& event, const Json& json) {
+  if (event.kind == kinds::kNote) {
+    aftermath.notes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"section"}),
+                               json_text_at(json, {"was"}), json_text_at(json, {"is"})});
+  } else if (event.kind == kinds::kEmergency) {
+    aftermath.emergency = message_at(json, "why");
+  } else if (event.kind == kinds::kResync) {
+    aftermath.resync_bytes = json_integer_at(json, {"bytes"}).value_or(0);
+    aftermath.resync_took_ns = json_integer_at(json, {"took_ns"}).value_or(0);
+  } else if (event.kind == kinds::kPrice) {
+    const auto ms = [&json](const char* key) {
+      const Json& value = json_at(json, {key});
+      return value.is_number() ? std::optional(value.get<double>()) : std::nullopt;
+    };
+    aftermath.price_json = event.text;
+    aftermath.one_copy_min_ms = ms("one_copy_min_ms");
+    aftermath.one_copy_max_ms = ms("one_copy_max_ms");
+  }
+}
+
+void take_series(RunFacts& facts, const Event& event, const Json& json) {
+  SeriesFacts& series = facts.series;
+  if (event.kind == kinds::kSeries) {
+    series.planned = static_cast<std::size_t>(json_integer_at(json, {"steps"}).value_or(0));
+    for (const Json& one : json_at(json, {"timeouts"}))
+      if (const Json& ms = json_at(one, {"ms"}); ms.is_number())
+        series.timeouts.push_back({json_text_at(one, {"name"}), ms.get<double>()});
+  } else if (event.kind == kinds::kSeriesStep) {
+    auto& step = series.steps[static_cast<int>(json_integer_at(json, {"step"}).value_or(0))];
+    if (const auto length = json_integer_at(json, {"length_ns"})) step.length_ms = to_ms(*length);
+    step.unit = json_text_at(json, {"unit"});
+  } else if (event.kind == kinds::kSeriesEnded) {
+    series.ended_because = message_at(json, "why");
+  } else if (event.kind == kinds::kBoots) {
+    facts.boots.push_back({event.at, {}});
+    for (const auto& [node, id] : json.items())
+      if (id.is_string()) facts.boots.back().ids[node] = id.get<std::string>();
+  }
+}
+
+void take_run(RunFacts& facts, const Event& event, const Json& json) {
+  if (event.kind == kinds::kPhase) {
+    facts.phases.push_back({json_text_at(json, {"phase"}), event.at});
+  } else if (event.kind == kinds::kBaseline) {
+    facts.baseline_ok = json_at(json, {"ok"}) == true;
+    facts.baseline_why = message_at(json, "why");
+    facts.baseline_since = json_integer_at(json, {"since_ns"});
+    facts.baseline_until = event.at;
+  } else if (event.kind == kinds::kRates) {
+    facts.rates = rates_of(json);
+  } else if (event.kind == kinds::kSurvival) {
+    facts.survival = {flag_of(json, "expected"), message_at(json, "means")};
+  } else if (event.kind == kinds::kProduct) {
+    facts.product = json_text_at(json, {"name"});
+  } else if (event.kind == kinds::kEvidenceKept) {
+    facts.evidence_folder = json_text_at(json, {"folder"});
+  } else if (event.kind == kinds::kRedundancy) {
+    facts.redundancy_at = event.at;
+  } else if (event.kind == kinds::kResidue) {
+    if (json_text_at(json, {"section"}) == kinds::kRefusedWrites)
+      facts.refusing_volumes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"is"})});
+  } else if (event.kind == kinds::kAborted) {
+    facts.aborted = message_at(json, "why");
+  } else if (event.kind == kinds::kWatchEnded) {
+    facts.watched_until = event.at;
+  } else if (event.kind == kinds::kPowerSeen) {
+    take_power(facts, event, json);
+  } else if (event.kind == kinds::kAlarms) {
+    facts.alarms.push_back({event.at, json_integer_at(json, {"since_ns"}).value_or(event.at),
+                            json_integer_at(json, {"alarms"}), json_text_at(json, {"why"})});
+  } else if (event.kind == kinds::kMetric) {
+    if (json_at(json, {"known"}) == false) {
+      ++facts.metric_unknown;
+      facts.metric_unknown_why = json_text_at(json, {"why"});
+    }
+  } else if (event.kind == kinds::kVersions || event.kind == kinds::kSettings) {
+    auto& known = event.kind == kinds::kVersions ? facts.versions : facts.settings;
+    for (const auto& [key, value] : json.items())
+      known[key] = value.is_string() ? value.get<std::string>() : value.dump();
+  }
+}
+
+// A script has no effect during its initial checks: the start time the node reports, if its clock
+// is known, is later than the command.
+void place_begins(RunFacts& facts, const History& history) {
+  const auto told = [](const FaultFacts& fault) {
+    return fault.begun_node_ns && fault.begun_from && fault.begun_until && !fault.begun_by_node;
+  };
+  if (std::ranges::none_of(facts.faults, told)) return;
+  const NodeTimes times(history);
+  for (FaultFacts& fault : facts.faults) {
+    if (!told(fault)) continue;
+    const auto placed =
+        times.place(fault.node, *fault.begun_node_ns, *fault.begun_from, *fault.begun_until);
+    if (!placed) continue;
+    fault.begun_from = placed->lower;
+    fault.begun_until = placed->upper;
+    fault.begun_by_node = true;
+    if (fault.effect_from) fault.effect_from = std::max(*fault.effect_from, placed->lower);
+  }
+}
+
+TimeNs last_time(const History& history) {
+  TimeNs end = 0;
+  for (const Sample& sample : history.samples) end = std::max({end, sample.ended, sample.started});
+  for (const Event& event : history.events) end = std::max(end, event.at);
+  for (const LedgerRecord& record : history.ledger) end = std::max(end, record.at);
+  return end;
+}
+
+// For runs that did not record when the probes stopped: they all ran until the read-back ended. A
+// run that never got that far was watched to its end.
+TimeNs last_watched(const History& history, const RunFacts& facts) {
+  const auto collect = std::ranges::find(facts.phases, "collect", &PhaseFact::name);
+  if (collect == facts.phases.end() || history.samples.empty()) return facts.end;
+  TimeNs last = collect->at;
+  for (const Sample& sample : history.samples) last = std::max(last, sample.ended);
+  return last;
+}
+
+}  // namespace
+
+std::optional<TimeNs> RunFacts::effect_at() const {
+  std::optional<TimeNs> earliest;
+  const auto take = [&earliest](std::optional<TimeNs> at) {
+    if (at && (!earliest || *at < *earliest)) earliest = at;
+  };
+  for (const FaultFacts& fault : faults) take(fault.effect_from);
+  if (earliest) return earliest;
+  for (const FaultFacts& fault : faults)
+    take(fault.intended_at ? fault.intended_at : fault.applied_at);
+  return earliest;
+}
+
+bool RunFacts::all_confirmed() const {
+  bool any = false;
+  for (const FaultFacts& fault : faults) {
+    if (fault.skipped) continue;
+    if (!fault.held()) return false;
+    any = true;
+  }
+  return any;
+}
+
+std::optional<TimeNs> RunFacts::undo_begin_at() const {
+  std::optional<TimeNs> earliest;
+  for (const FaultFacts& fault : faults)
+    if (fault.undo_begin_at && (!earliest || *fault.undo_begin_at < *earliest))
+      earliest = fault.undo_begin_at;
+  return earliest;
+}
+
+std::optional<TimeNs> RunFacts::undone_at() const {
+  std::optional<TimeNs> latest;
+  for (const FaultFacts& fault : faults) {
+    if (fault.skipped) continue;
+    if (!fault.undone_at) return std::nullopt;
+    latest = std::max(latest.value_or(*fault.undone_at), *fault.undone_at);
+  }
+  return latest;
+}
+
+std::optional<TimeNs> RunFacts::first_operator_step_at() const {
+  for (const OperatorFacts& step : operator_steps)
+    if (!step.restore) return step.begin;
+  return std::nullopt;
+}
+
+std::optional<TimeNs> RunFacts::first_restore_at() const {
+  for (const OperatorFacts& step : operator_steps)
+    if (step.restore && !is_between_steps(step.begin)) return step.begin;
+  return std::nullopt;
+}
+
+bool RunFacts::is_between_steps(TimeNs at) const {
+  if (series.planned == 0) return false;
+  std::optional<TimeNs> failback;
+  for (const OperatorFacts& step : operator_steps)
+    if (step.restore && step.begin <= at) failback = step.begin;
+  if (!failback) return false;
+  for (const FaultFacts& fault : faults)
+    if (fault.effect_from > failback) return fault.effect_from > at;
+  return false;
+}
+
+std::optional<TimeNs> RunFacts::judged_until() const {
+  for (const PhaseFact& phase : phases)
+    if (phase.name == "verify" || phase.name == "collect") return phase.at;
+  return std::nullopt;
+}
+
+std::vector<StartSkew> start_skews(const RunFacts& facts) {
+  std::map<int, std::vector<const FaultFacts*>> steps;
+  for (const FaultFacts& fault : facts.faults)
+    if (fault.step && fault.begun_from && fault.begun_until) steps[*fault.step].push_back(&fault);
+  std::vector<StartSkew> skews;
+  for (const auto& [step, targets] : steps) {
+    if (targets.size() < 2) continue;
+    StartSkew skew;
+    skew.step = step;
+    skew.fault = targets.front()->fault;
+    skew.by_nodes = true;
+    std::optional<TimeNs> least;
+    std::optional<TimeNs> most;
+    for (const FaultFacts* target : targets) {
+      skew.nodes.push_back(target->node);
+      skew.by_nodes = skew.by_nodes && target->begun_by_node;
+      for (const FaultFacts* other : targets) {
+        if (other == target) continue;
+        least = std::max(least.value_or(0), *target->begun_from - *other->begun_until);
+        most = std::max(most.value_or(0), *target->begun_until - *other->begun_from);
+      }
+    }
+    skew.skew_ns = *least + (*most - *least) / 2;
+    skew.uncertainty_ns = *most - skew.skew_ns;
+    skews.push_back(std::move(skew));
+  }
+  return skews;
+}
+
+RunFacts read_facts(const History& history) {
+  RunFacts facts;
+  for (const Event& event : history.events) {
+    if (event.kind == kinds::kKubernetesPod) take_moved_pod(facts, event);
+    const bool ours = event.kind.starts_with("run.") || event.kind.starts_with("fault.") ||
+                      event.kind.starts_with("operator.") || event.kind == kinds::kPowerSeen;
+    if (!ours) continue;
+    const Json json = Json::parse(event.text, nullptr, false);
+    if (!json.is_object()) {
+      if (event.kind == kinds::kRedundancy)
+        facts.redundancy_at = event.at;  // has no fields
+      else
+        ++facts.unreadable_events;
+      continue;
+    }
+    if (!take_fault(facts, event, json) && !take_operator(facts, event, json))
+      take_run(facts, event, json);
+    take_aftermath(facts.aftermath, event, json);
+    take_series(facts, event, json);
+  }
+  std::ranges::sort(facts.faults, {}, &FaultFacts::index);
+  place_begins(facts, history);
+  facts.end = last_time(history);
+  if (facts.watched_until == 0) facts.watched_until = last_watched(history, facts);
+  return facts;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,128 @@
+// upgrade_trial: only a defect of the new version stops an upgrade. One before it leaves the answer open.
+#include "harness/analysis/verdict/upgrade_trial.h"
+
+#include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall {
+namespace trial_check {
+namespace {
+
+struct StepKind {
+  const char* name;
+  std::optional<Msg> defect = {};
+  bool is_downtime = false;
+};
+constexpr std::array<StepKind, 11> kSteps{{
+    {"copy"},
+    {"mount"},
+    {"fetch"},
+    {"old"},
+    {"stock"},
+    {"stop", {}, true},
+    {"prepare", Msg::try_bad_prepare, true},
+    {"new", Msg::try_bad_new, true},
+    {"migration", Msg::try_bad_migration},
+    {"contents", Msg::try_bad_contents},
+    {"upload", Msg::try_bad_upload},
+}};
+constexpr double kNoticeableMigrationMs = 3000;
+
+// False at the first step that did not pass.
+bool take_steps(TrialResult& result, const nlohmann::json& steps, const RunFacts& facts) {
+  std::vector<StepKind> kinds(kSteps.begin(), kSteps.end());
+  if (json_at(steps, {"generation", "verdict"}) == "fail") kinds = {{"generation"}};
+  if (steps.contains("ahead")) kinds = {{"ahead", Msg::try_bad_new}};
+  for (const StepKind& kind : kinds) {
+    auto& step = result.steps.emplace_back(rehearsal_step(kind.name, json_at(steps, {kind.name})));
+    if (step.verdict == Verdict::pass) continue;
+    if (!steps.contains(kind.name) && facts.aborted) step.what = *facts.aborted;
+    result.summary = {Msg::try_open, {inner(step.title), inner(step.what)}};
+    if (step.verdict == Verdict::fail && kind.defect) {
+      result.verdict = Verdict::fail;
+      result.summary = {*kind.defect, {inner(step.what)}};
+    }
+    return false;
+  }
+  return true;
+}
+
+void go_ahead(TrialResult& result, const nlohmann::json& steps) {
+  const auto took_ms = [&steps](const char* name) {
+    return to_ms(json_integer_at(steps, {name, "took_ns"}).value_or(0));
+  };
+  double downtime_ms = 0;
+  for (const StepKind& kind : kSteps)
+    if (kind.is_downtime) downtime_ms += took_ms(kind.name);
+  const double migration_ms = took_ms("migration");
+  result.verdict = Verdict::pass;
+  result.downtime_ms = downtime_ms;
+  result.migration_ms = migration_ms;
+  result.rollback =
+      result.steps.emplace_back(rehearsal_step("rollback", json_at(steps, {"rollback"}))).verdict;
+  result.summary = {result.all_users ? Msg::try_works : Msg::try_works_for_one,
+                    {DurationValue{downtime_ms}}};
+  if (migration_ms >= kNoticeableMigrationMs)
+    result.summary =
+        sentences(result.summary, {Msg::try_leave_running, {DurationValue{migration_ms}}});
+  result.summary =
+      sentences(result.summary, result.rollback == Verdict::pass   ? Msg::try_way_back
+                                : result.rollback == Verdict::fail ? Msg::try_no_way_back
+                                                                   : Msg::try_way_back_open);
+  if (!result.not_tried.empty())
+    result.summary =
+        sentences(result.summary, {Msg::try_not_tried, {join(result.not_tried, ", ")}});
+  if (!result.all_users) result.notes.emplace_back(Msg::try_only_test_user);
+  result.notes.emplace_back(Msg::try_limits);
+}
+
+CheckResult judge(const CheckContext& context) {
+  if (!is_upgrade_trial(context.scenario)) return {{}, Verdict::unknown, Msg::try_not_run, {}};
+  const TrialResult trial =
+      judge_trial(context.history, read_facts(context.history), context.scenario.faults.front());
+  return {{}, trial.verdict, trial.summary, {}};
+}
+
+}  // namespace
+}  // namespace trial_check
+
+TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step) {
+  TrialResult result;
+  result.node = step.on;
+  // A trial that ends at its first look has no fault.
+  FaultFacts unmade;
+  unmade.node = step.on;
+  const nlohmann::json steps =
+      rehearsal_steps(history, facts.faults.empty() ? unmade : facts.faults.front());
+  result.not_tried = texts_of(json_at(steps, {"fetch"}), "not_tried");
+  result.all_users = json_at(steps, {"stock", "all_users"}) == true;
+  for (const auto& count : json_at(steps, {"contents", "counts"}).items())
+    result.counts[count.key()] = json_integer_at(count.value(), {}).value_or(0);
+  if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);
+  if (result.verdict == Verdict::pass && facts.product == kOpenCloudProduct)
+    result.notes.emplace_back(Msg::try_search_index);
+  const Text& last = result.steps.back().what;
+  if (result.verdict == Verdict::fail && last.has(Msg::try_lost) && !last.has(Msg::with_note))
+    result.notes.emplace_back(Msg::try_names_hint);
+  const auto setting = [&step](const char* name) {
+    return param_of(*find_fault(step.fault), step, name).value_or(ParamValue()).text;
+  };
+  const bool was_stopped = facts.aborted && !steps.contains(result.steps.back().name);
+  const bool has_limits =
+      result.steps.back().name != "ahead" && result.steps.back().name != "fetch";
+  if (result.steps.back().verdict == Verdict::unknown && !was_stopped && has_limits)
+    result.notes.push_back(
+        {Msg::try_settings, {setting("room"), result.node, setting("start_max")}});
+  return result;
+}
+
+const CheckType kUpgradeTrial{
+    .name = "new-version",
+    .summary = "a new version starts on a copy of the data, and keeps every file",
+    .applies = [](const Cluster&, const Scenario& scenario) { return is_upgrade_trial(scenario); },
+    .judge = trial_check::judge,
+};
+
+}  // namespace ernstfall

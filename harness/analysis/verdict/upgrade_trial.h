@@ -1,0 +1,26 @@
+// upgrade_trial: whether an upgrade may go ahead, from the steps that its trial recorded. Pure.
+#pragma once
+
+#include <map>
+
+#include "harness/analysis/verdict/rehearsal.h"
+
+namespace ernstfall {
+
+struct TrialResult {
+  std::string node;
+  Verdict verdict = Verdict::unknown;
+  Text summary;
+  std::vector<RehearsalResult::Step> steps;  // up to the first that did not pass
+  std::optional<double> downtime_ms;         // only if it may go ahead
+  std::optional<double> migration_ms;        // after the start
+  Verdict rollback = Verdict::unknown;
+  bool all_users = false;
+  std::map<std::string, std::int64_t> counts;  // of files, users and losses
+  std::vector<std::string> not_tried;          // fields of the new pod
+  std::vector<Text> notes;                     // what to raise, and what it did not see
+};
+
+TrialResult judge_trial(const History& history, const RunFacts& facts, const FaultStep& step);
+
+}  // namespace ernstfall

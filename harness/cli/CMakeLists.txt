@@ -1,6 +1,0 @@
-ernstfall_module(cli ernstfall_analysis ernstfall_config ernstfall_faults ernstfall_history
-                 ernstfall_lab ernstfall_launch ernstfall_lint ernstfall_probes ernstfall_remedy ernstfall_reports
-                 ernstfall_workflows)
-add_executable(ernstfall ../main.cpp)
-ernstfall_use_precompiled(ernstfall precompiled_libraries)
-target_link_libraries(ernstfall PRIVATE ernstfall_cli)

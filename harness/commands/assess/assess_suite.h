@@ -1,0 +1,40 @@
+// assess_suite: makes the runs that an assessment still needs.
+#pragma once
+
+#include <filesystem>
+#include <string>
+#include <vector>
+
+#include "harness/commands/run/one_run.h"
+#include "harness/foundation/core/exit_code.h"
+
+namespace ernstfall {
+
+// How many runs per scenario are taken from other folders.
+inline constexpr std::size_t kMostRunsElsewhere = 20;
+
+// A scenario that already has a run that counts (proof.h), in `runs` or `folder`, is not run again.
+struct AssessSuite : RunRequest {
+  std::string folder;  // for the new runs and the report
+};
+
+struct SuiteRuns {
+  ExitCode code = ExitCode::pass;
+  std::vector<std::filesystem::path> elsewhere;  // runs outside `folder` that count
+  YearConfig year;                               // of today's cluster file
+  std::vector<JournalCount> journals;
+};
+
+// Runs what is missing, one scenario after the other. Ends early when stopped, or when a run is
+// dirty (exit code 3 then); otherwise pass, whatever the verdicts. With dry_run: prints the
+// list and how long it takes at least, and changes nothing. Errc::usage: nothing fits the cluster.
+Result<SuiteRuns> run_assess_suite(const AssessSuite& suite);
+
+struct AssessRequest : AssessSuite {
+  std::vector<std::string> paths;  // of runs that are there; with a cluster there are none
+  std::optional<Nanos> target;
+};
+// The whole of `ernstfall assess`. Call while the process still has one thread.
+Result<ExitCode> assess_cluster(AssessRequest request);
+
+}  // namespace ernstfall

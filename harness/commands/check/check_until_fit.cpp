@@ -1,0 +1,54 @@
+// check_until_fit: asks again while a rule of `check` finds something.
+#include "harness/commands/check/check_until_fit.h"
+
+#include "harness/analysis/check/gather.h"
+#include "harness/foundation/core/units.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kBetweenChecks = std::chrono::seconds(10);
+
+// The reasons for waiting, in one line: "drbd.busy on mirror, k8s.node-ready on load".
+std::string in_the_way(const LintReport& report) {
+  std::string text;
+  for (const LintOutcome& outcome : report.outcomes)
+    for (const auto* places : {&outcome.found, &outcome.unknown})
+      for (const LintPlace& place : *places) {
+        const std::string one =
+            fmt::format("{}{}{}", outcome.rule->id, place.node.empty() ? "" : " on ", place.node);
+        if (text.find(one) == std::string::npos) text += (text.empty() ? "" : ", ") + one;
+      }
+  return text;
+}
+
+}  // namespace
+
+ExitCode exit_code_for(const LintReport& report) {
+  switch (report.verdict()) {
+    case LintOutcome::State::found:
+      return ExitCode::violated;
+    case LintOutcome::State::unknown:
+      return ExitCode::inconclusive;
+    default:
+      return ExitCode::pass;
+  }
+}
+
+Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
+                                   const std::stop_token& stop, const World& world) {
+  // Its scripts call sudo themselves, for a short list of commands.
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, world, Sudo::never));
+  const Deadline until = Deadline::after(wait);
+  std::string said;
+  while (true) {
+    LintReport report = check_cluster_now(*nodes, choice, stop);
+    if (exit_code_for(report) == ExitCode::pass || until.expired()) return report;
+    if (const std::string why = in_the_way(report); why != std::exchange(said, why))
+      fmt::print(stderr, "waiting for up to {}: {}\n", format_duration(until.remaining()), why);
+    if (!sleep_until(until.at_most(kBetweenChecks), stop))
+      return fail(Errc::cancelled, "stopped while waiting");
+  }
+}
+
+}  // namespace ernstfall

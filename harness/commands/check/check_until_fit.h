@@ -1,0 +1,15 @@
+// check_until_fit: what `check` does, for every command that needs a fit cluster.
+#pragma once
+
+#include "harness/analysis/check/lint.h"
+#include "harness/execution/inject/world.h"
+#include "harness/foundation/core/exit_code.h"
+
+namespace ernstfall {
+
+// Asks the nodes, again and again for up to `wait` while something is wrong.
+Result<LintReport> check_until_fit(const Cluster& cluster, const LintChoice& choice, Nanos wait,
+                                   const std::stop_token& stop, const World& world = real_world());
+ExitCode exit_code_for(const LintReport& report);
+
+}  // namespace ernstfall

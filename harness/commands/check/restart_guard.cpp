@@ -1,0 +1,58 @@
+// restart_guard: finds the nodes that a run may restart, and asks the rules about them.
+#include "harness/commands/check/restart_guard.h"
+
+#include "harness/analysis/check/gather.h"
+#include "harness/foundation/core/lists.h"
+
+namespace ernstfall {
+namespace {
+
+// Both reset a node that hangs or has lost its quorum.
+bool fences_itself(const NodeState& node) {
+  const auto units = node.sections.find("units");
+  return units != node.sections.end() &&
+         std::ranges::any_of(split(units->second, '\n'), [](const std::string& line) {
+           return starts_with_any(line, {"sbd.service", "drbd-reactor.service"});
+         });
+}
+
+Restarts restarts_in(const Cluster& cluster, const Scenario& scenario,
+                     const PreflightResult& plan) {
+  // The owner's own automation starts the service as an operator would, and a lab has no users.
+  Restarts restarts{.is_attended = scenario.attended || cluster.takeover_after > Nanos() ||
+                                   cluster.disposable};
+  for (const PlannedStep& planned : plan.faults)
+    for (const FaultPlan& fault : planned.plans) {
+      if (cluster.find_node(fault.node)->is_in_docker()) continue;
+      const bool cuts_link = fault.traits.has_any({FaultTrait::link_cut, FaultTrait::quorum_lost});
+      for (const auto& [name, node] : plan.state.nodes)
+        if (fences_itself(node) && (cuts_link || fault.node_fate == NodeFate::away))
+          add_once(restarts.nodes, name);
+      if (loses_memory(fault.node_fate)) add_once(restarts.nodes, fault.node);
+      if (cluster.runs_drbd(fault.node) && (planned.step.at || planned.plans.size() > 1))
+        restarts.peer_is_away = true;
+    }
+  return restarts;
+}
+
+}  // namespace
+
+Status check_restarts(const NodeSet& nodes, const Scenario& scenario, const PreflightResult& plan,
+                      const std::stop_token& stop) {
+  const Restarts restarts = restarts_in(nodes.cluster(), scenario, plan);
+  if (restarts.nodes.empty()) return {};
+  const LintFacts facts = gather_node_facts(nodes, stop);
+  for (const HostFacts& host : facts.hosts)
+    if (contains(restarts.nodes, host.node) && !host.answered)
+      return fail_at(Errc::unreachable, host.node,
+                     "guard restart: cannot ask about its next boot: {}",
+                     host.answered.error().what);
+  const Argv findings = findings_against(restarts, facts);
+  if (findings.empty()) return {};
+  return fail(Errc::refused,
+              "guard restart: a node might not come back whole.\n  {}\n"
+              "Fix that, or list the finding under `ignore` in the cluster file",
+              join(findings, "\n  "));
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,120 @@
+// list_scenarios: titles and costs, for people and as JSON.
+#include "harness/commands/cli/list_scenarios.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/analysis/night/plan.h"
+#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/results/remembered.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/units.h"
+
+namespace ernstfall::cli {
+namespace {
+
+OrderedJson scenario_json(const Scenario& scenario) {
+  OrderedJson faults = OrderedJson::array();
+  for (const FaultStep& step : scenario.faults) faults.push_back(step.fault + " on " + step.on);
+  return {{"name", scenario.name},
+          {"file", scenario.source.string()},
+          {"title", in_general(scenario.title)},
+          {"cause", in_general(scenario.cause)},
+          {"effect", in_general(scenario.effect)},
+          {"attended", scenario.is_attended()},
+          {"tags", scenario.tags},
+          {"faults", faults}};
+}
+
+void print_json(const OrderedJson& scenarios) {
+  fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"scenarios", scenarios}}.dump(2));
+}
+
+constexpr const char* kCostColumns = "{:<{}}  {:>11}  {:>10}  {:>18}  {:>10}  {}\n";
+
+// How many runs a search takes is not known before, nor what a soak does to users.
+void print_cost(const Scenario& scenario, const NightTurn& turn, const Price& price,
+                std::size_t width) {
+  const bool is_known = !scenario.is_suite() && (turn.measured || turn.cost.outage.count() > 0);
+  const bool has_time = turn.measured || price.resync_max;
+  fmt::print(
+      kCostColumns, scenario.name, width,
+      is_known ? (turn.measured ? "" : "limit ") + format_roughly(turn.cost.outage) : "unknown",
+      scenario.is_suite() ? "many runs"
+      : has_time          ? format_roughly(turn.cost.time)
+                          : "unknown",
+      one_copy_words(price), price.line_bytes > 0 ? format_bytes(price.line_bytes) : "-",
+      scenario.title + (price.loses_unflushed_writes ? " (*)" : ""));
+}
+
+}  // namespace
+
+Status list_scenarios(bool json, Context& context) {
+  OrderedJson all = OrderedJson::array();
+  for (const std::filesystem::path& file : scenario_files()) {
+    const auto scenario = load_scenario(file, catalogue());
+    if (!scenario)
+      report_error(context, scenario.error());
+    else if (json)
+      all.push_back(scenario_json(*scenario));
+    else
+      fmt::print("{}\n    {}{}\n", file.string(), in_general(scenario->title),
+                 scenario->is_attended() ? " (attended)" : "");
+  }
+  if (json) print_json(all);
+  return {};
+}
+
+Status list_scenarios_for(const ClusterOption& option, const std::filesystem::path& runs,
+                          bool json) {
+  ERNSTFALL_TRY(const Cluster cluster, read_cluster(option));
+  std::vector<Misfit> misfits;
+  ERNSTFALL_TRY(std::vector<Scenario> fitting, load_scenarios_for(cluster, {}, &misfits));
+  set_aside_without_login(cluster, fitting, misfits);
+  ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
+  const PriceList prices(runs, cluster);
+  std::size_t width = 0;
+  for (const Scenario& scenario : fitting) width = std::max(width, scenario.name.size());
+  for (const Misfit& misfit : misfits) width = std::max(width, misfit.scenario.name.size());
+  OrderedJson all = OrderedJson::array();
+  if (!json) {
+    fmt::print("{} of {} scenarios fit {}\n", fitting.size(), fitting.size() + misfits.size(),
+               cluster.name);
+    fmt::print(kCostColumns, "", width, "cut off", "takes", "only one copy", "over link", "");
+  }
+  for (const Scenario& scenario : fitting) {
+    const Price price = prices.of(scenario);
+    const NightTurn turn = with_resync(turn_of(scenario, known.runs), price);
+    if (!json) {
+      print_cost(scenario, turn, price, width);
+      continue;
+    }
+    all.push_back(scenario_json(scenario));
+    all.back().update({{"fits", true},
+                       {"outage_ms", to_ms(turn.cost.outage.count())},
+                       {"duration_ms", to_ms(turn.cost.time.count())},
+                       {"measured", turn.measured},
+                       {"price", price_to_json(price)}});
+  }
+  if (!json && !fitting.empty())
+    fmt::print(
+        "\n\"limit\" is what the scenario allows: the outage is unknown until it has run.\n"
+        "(*) also takes what real users wrote and was not flushed yet.\n{}",
+        prices.caveats());
+  if (!json && !misfits.empty()) fmt::print("\nThese do not:\n");
+  for (const Misfit& misfit : misfits) {
+    if (!json) {
+      fmt::print("{:<{}}  {}\n", misfit.scenario.name, width, reasons_of(misfit));
+      continue;
+    }
+    all.push_back(scenario_json(misfit.scenario));
+    all.back().update({{"fits", false}, {"why", reasons_of(misfit)}});
+  }
+  if (json) print_json(all);
+  if (!fitting.empty()) return {};
+  return fail_at(Errc::usage, cluster.source.string(), "no scenario fits this cluster");
+}
+
+}  // namespace ernstfall::cli

@@ -1,0 +1,89 @@
+// gate: chooses the scenarios of a gate, and reports it.
+#include "harness/analysis/night/plan.h"
+#include "harness/commands/gate/gate_run.h"
+#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/launch/signals.h"
+#include "harness/commands/none_fits.h"
+#include "harness/commands/run/awake.h"
+#include "harness/execution/run/guards/expected_targets.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Those named, or else those tagged nightly.
+Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
+  ERNSTFALL_TRY(std::vector<Scenario> all, load_scenarios_for(cluster, settings.scenarios));
+  std::vector<std::string> wanted = settings.wanted;
+  for (std::string& file : wanted) {
+    if (std::error_code ec; !fs::is_regular_file(file, ec)) continue;
+    ERNSTFALL_TRY(const Scenario written, read_scenario(file));
+    ERNSTFALL_TRY(Scenario fitted, scenario_for(written, cluster));
+    std::erase_if(all, [&written](const Scenario& one) { return one.name == written.name; });
+    all.push_back(std::move(fitted));
+    file = written.name;
+  }
+  const auto none = [&cluster, &settings, fitting = all] {
+    return tl::unexpected(
+        none_fits(cluster, fitting, settings.scenarios,
+                  "has the tag \"nightly\" and is run once (--scenario names one)"));
+  };
+  if (all.empty()) return none();
+  std::vector<std::string> names = pluck(all, &Scenario::name);
+  for (const std::string& name : wanted) {
+    if (contains(names, name)) continue;
+    const auto nearest = nearest_name(name, names);
+    return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
+                cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
+  }
+  std::erase_if(all, [&wanted](const Scenario& scenario) {
+    const auto& list = wanted.empty() ? scenario.tags : wanted;
+    const std::string& one = wanted.empty() ? kNightlyTag : scenario.name;
+    return scenario.is_suite() || !contains(list, one);
+  });
+  if (all.empty()) return none();
+  return all;
+}
+
+// After a move, the gate goes on with the scenarios that hit the same machines as before.
+Status leave_out_turned(std::vector<Scenario>& scenarios, const Cluster& cluster,
+                        const GateSettings& settings) {
+  Status refusal;
+  Argv names;
+  std::erase_if(scenarios, [&](const Scenario& scenario) {
+    const Status expected = check_expected_targets(scenario, cluster, settings.consent.primary);
+    if (expected) return false;
+    refusal = expected;
+    names.push_back(scenario.name);
+    return true;
+  });
+  if (refusal || scenarios.empty() || !settings.wanted.empty()) return refusal;
+  fmt::print(stderr, "!  without {}: {}\n", join(names, ", "), refusal.error().what);
+  return {};
+}
+
+}  // namespace
+
+Result<ExitCode> gate_on_cluster(const GateSettings& settings) {
+  ERNSTFALL_TRY(const Cluster cluster, open_as_it_stands(settings));
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, gate_scenarios(settings, cluster));
+  ERNSTFALL_CHECK(leave_out_turned(scenarios, cluster, settings));
+  if (!settings.dry_run) ERNSTFALL_CHECK(check_consent(cluster, settings.consent));
+  const std::stop_token stop = stop_on_signals();
+  const auto awake = stay_awake();
+  ERNSTFALL_TRY(const auto report, run_gate(cluster, std::move(scenarios), settings, stop));
+  if (!report) return ExitCode::dirty;
+  settings.output.print(*report);
+  if (settings.dry_run) return exit_code_for(report->outcome);
+  const std::string stem = format_utc_compact(wall_now()) + "-gate";
+  ERNSTFALL_TRY(const fs::path folder, make_unique_folder(settings.runs, stem));
+  ERNSTFALL_TRY(const fs::path page,
+                write_report(folder, "gate", *report, settings.output.language));
+  settings.output.print_path(page);
+  return exit_code_for(report->outcome);
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,81 @@
+// night_plan: whose turn it is and what that costs, in the hours that the cluster allows.
+#include <fmt/core.h>
+
+#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/commands/night/night_run.h"
+#include "harness/commands/results/remembered.h"
+#include "harness/execution/run/guards/expected_targets.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/core/units.h"
+#include "harness/input/cluster/window.h"
+
+namespace ernstfall {
+namespace {
+
+std::string outage_words(Nanos outage) {
+  return outage == Nanos() ? "nobody is cut off" : "users cut off for " + format_duration(outage);
+}
+
+}  // namespace
+
+Result<std::optional<Nanos>> open_for(const Cluster& cluster) {
+  if (cluster.guards.windows.empty()) return std::optional<Nanos>();
+  std::vector<Window> windows;
+  for (const std::string& text : cluster.guards.windows) {
+    ERNSTFALL_TRY(Window window, parse_window(text));
+    windows.push_back(window);
+  }
+  const std::time_t now = unix_now_s();
+  return std::optional<Nanos>(std::chrono::seconds(open_until(windows, now) - now));
+}
+
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices) {
+  for (NightTurn& turn : turns) turn = with_resync(turn, prices.of(*turn.scenario));
+  return turns;
+}
+
+Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                        const NightSettings& settings) {
+  ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
+  const PriceList prices(settings.runs, cluster);
+  const std::vector<NightTurn> turns =
+      with_resyncs(night_turns(scenarios, known.runs, settings.budget), prices);
+  ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
+  const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
+  NightCost spent;
+  NightCost rehearsal;  // outside the budget
+  for (const NightTurn& turn : turns) {
+    auto why =
+        why_not_now(turn, settings.budget, spent,
+                    open ? std::optional(*open - spent.time - rehearsal.time) : std::nullopt);
+    if (!check_expected_targets(*turn.scenario, cluster, settings.consent.primary))
+      why = NotRun::not_possible;
+    if (!due && !turn.rehearses()) why = NotRun::not_due;
+    fmt::print("{:<34} {:<12} last verdict: {}\n    takes {}{}; {}\n", turn.scenario->name,
+               why ? not_run_name(*why) : "runs",
+               turn.last_proof.empty() ? "never" : split(turn.last_proof, 'T').front(),
+               turn.measured ? "" : "about ", format_duration(turn.cost.time),
+               outage_words(turn.cost.outage));
+    if (const Price price = prices.of(*turn.scenario);
+        price.one_copy_max != Nanos() || price.loses_unflushed_writes)
+      fmt::print("    without a second copy: {}{}{}\n", one_copy_words(price),
+                 price.line_bytes > 0
+                     ? "; up to " + format_bytes(price.line_bytes) + " over the link"
+                     : "",
+                 price.loses_unflushed_writes ? "; takes users' unflushed writes" : "");
+    if (why) continue;
+    NightCost& sum = turn.rehearses() ? rehearsal : spent;
+    sum.time += turn.cost.time;
+    sum.outage += turn.cost.outage;
+  }
+  fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
+             outage_words(spent.outage + rehearsal.outage));
+  if (due && settings.budget.is_set())
+    fmt::print("each scenario has its turn within {} nightly runs\n",
+               nights_for_all(turns, settings.budget));
+  fmt::print("{}", prices.caveats());
+  return {};
+}
+
+}  // namespace ernstfall

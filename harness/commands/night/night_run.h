@@ -1,0 +1,36 @@
+// night_run: one night on a real cluster: the runs that are due, one after the other.
+#pragma once
+
+#include <stop_token>
+#include <vector>
+
+#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/analysis/night/night.h"
+#include "harness/commands/run/one_run.h"
+
+namespace ernstfall {
+
+struct NightSettings : RunRequest {
+  std::string metrics;  // folder of the node exporter; empty: nothing is written
+  NightBudget budget;
+  NightsConfig::Faults faults = NightsConfig::Faults::nightly;
+  bool on_twin = false;
+};
+
+// Until the hours end in which the cluster allows runs; none: they never end.
+Result<std::optional<Nanos>> open_for(const Cluster& cluster);
+std::vector<NightTurn> with_resyncs(std::vector<NightTurn> turns, const PriceList& prices);
+// Prints what would run now and what it would cost. Only reads files.
+Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                        const NightSettings& settings);
+
+// Ends early when stopped, when a run leaves something on a node, and when the cluster is not fit
+// for a test, which is a result and no error. Errors: no night was begun; Errc::unreachable: another
+// one is in progress on this cluster.
+Result<NightReport> run_night(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                              const NightSettings& settings, const std::stop_token& stop);
+
+// The whole of `ernstfall night`. Call while the process still has one thread.
+Result<ExitCode> night_on_cluster(NightSettings settings);
+
+}  // namespace ernstfall

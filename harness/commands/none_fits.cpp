@@ -1,0 +1,72 @@
+// none_fits: the scenario with the fewest objections is the nearest.
+#include "harness/commands/none_fits.h"
+
+#include <algorithm>
+
+#include "harness/analysis/night/plan.h"
+#include "harness/commands/launch/scenario_check.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/input/config/yaml_decoder.h"
+#include "lab/store.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+struct Objection {
+  std::string scenario;
+  std::string why;  // with ";" between two
+  bool nightly = false;
+
+  auto rank() const { return std::pair(std::count(why.begin(), why.end(), ';'), !nightly); }
+};
+
+std::vector<Objection> objections(const Cluster& cluster, const fs::path& folder) {
+  std::vector<Misfit> misfits;
+  (void)load_scenarios_for(cluster, folder, &misfits);
+  std::vector<Objection> all;
+  for (const Misfit& misfit : misfits) {
+    const auto& tags = misfit.scenario.tags;
+    all.push_back({misfit.scenario.name, reasons_of(misfit), contains(tags, kNightlyTag)});
+  }
+  return all;
+}
+
+}  // namespace
+
+Error none_fits(const Cluster& cluster, const std::vector<Scenario>& fitting,
+                const std::string& scenarios, const std::string& wanted) {
+  const std::string list =
+      "`ernstfall list scenarios --cluster " + shell_quote_word(cluster.source.string()) + "`";
+  if (!fitting.empty())
+    return {Errc::usage,
+            fmt::format("nothing to run: none of the {} scenarios that fit cluster {} {}; {} says "
+                        "which they are",
+                        fitting.size(), cluster.name, wanted, list),
+            {}};
+  const fs::path folder = scenario_folder(cluster, scenarios);
+  const std::vector<Objection> all = objections(cluster, folder);
+  const auto nearest = std::ranges::min_element(all, {}, &Objection::rank);
+  std::string why;
+  if (nearest != all.end())
+    why = fmt::format("; {} comes nearest: {}", nearest->scenario, nearest->why);
+  return {Errc::usage,
+          fmt::format("nothing to run: none of {} scenarios in {} fits cluster {}{}; {} says why "
+                      "of each",
+                      all.size(), folder.string(), cluster.name, why, list),
+          {}};
+}
+
+Status check_accepted_scenarios(const Cluster& cluster, const std::string& scenarios) {
+  std::vector<std::string> known;
+  for (const fs::path& folder : {scenario_folder(cluster, scenarios), data_folder() / "scenarios"})
+    for (const fs::path& file : yaml_files(folder)) known.push_back(file.stem().string());
+  for (const AcceptedOutcome& accepted : cluster.accepted)
+    if (!contains(known, accepted.scenario))
+      return fail_at(Errc::usage, accepted.place, "accept: there is no scenario \"{}\"{}",
+                     accepted.scenario, yaml::suggestion(accepted.scenario, known));
+  return {};
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,48 @@
+// show_trends: reads the memory of runs, and writes one page for each cluster.
+#include "harness/commands/results/show_trends.h"
+
+#include "harness/commands/results/remembered.h"
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/text.h"
+
+namespace ernstfall {
+namespace {
+
+// The clusters that are asked for.
+Result<std::vector<std::string>> clusters_asked_for(const TrendRequest& arguments, Memory& memory) {
+  ERNSTFALL_TRY(std::vector<std::string> names, memory.clusters());
+  if (names.empty())
+    return fail_at(Errc::usage, arguments.runs, "holds no finished run or nightly run");
+  const std::string known = join(names, ", ");
+  if (!arguments.name.empty()) {
+    if (std::find(names.begin(), names.end(), arguments.name) == names.end())
+      return fail_at(Errc::usage, arguments.runs, "no results for cluster {}; found {}",
+                     arguments.name, known);
+    names = {arguments.name};
+  }
+  if (names.size() > 1 && !arguments.writes_page())
+    return fail_at(Errc::usage, arguments.runs, "expected --name with one of {}", known);
+  return names;
+}
+
+}  // namespace
+
+Status show_trends(const TrendRequest& arguments) {
+  std::error_code ec;
+  if (!fs::is_directory(arguments.runs, ec))
+    return fail_at(Errc::usage, arguments.runs, "no such folder");
+  ERNSTFALL_TRY(Memory memory, open_memory(arguments.runs));
+  ERNSTFALL_TRY(const std::vector<std::string> names, clusters_asked_for(arguments, memory));
+  for (const std::string& name : names) {
+    ERNSTFALL_TRY(const TrendReport trend, trend_in(memory, arguments.runs, name));
+    arguments.output.print(trend);
+    if (!arguments.writes_page()) continue;
+    ERNSTFALL_TRY(const fs::path page,
+                  write_trend_page(arguments.runs, trend, arguments.output.language));
+    fmt::print(stderr, "{}\n", page.string());
+  }
+  return {};
+}
+
+}  // namespace ernstfall

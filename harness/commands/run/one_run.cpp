@@ -1,0 +1,113 @@
+// one_run: run, read back, report.
+#include "harness/commands/run/one_run.h"
+
+#include <algorithm>
+
+#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/commands/check/check_until_fit.h"
+#include "harness/commands/check/restart_guard.h"
+#include "harness/commands/launch/catalogue.h"
+#include "harness/commands/launch/console_progress.h"
+#include "harness/commands/night/night_tell.h"
+#include "harness/execution/run/guards/expected_targets.h"
+#include "harness/execution/run/run_folder.h"
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/core/json.h"
+#include "harness/input/cluster/roles.h"
+#include "harness/input/config/yaml_decoder.h"
+
+namespace ernstfall {
+namespace {
+
+// Something was left on a node, or the copies are not whole: a run says that it is so, and `check` why.
+bool is_worse_than_before(const RunReport& report) {
+  if (!report.pending.empty()) return false;
+  return report.verdict == RunVerdict::dirty ||
+         std::ranges::any_of(report.checks, [](const CheckResult& check) {
+           return check.name == kConverged.name && check.verdict == Verdict::fail;
+         });
+}
+
+}  // namespace
+
+RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) const {
+  RunOptions made = run_options(runs, dead_man, seed);
+  made.world = world;
+  made.dry_run = dry_run;
+  made.rehearser = make_rehearser(rehearsal);
+  made.outage_left = outage_left;
+  made.earlier = PriceList(runs, on).earlier(scenario.name);
+  made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
+    tell_emergency(on, folder, why, language);
+  };
+  made.last_guard = [named = consent.primary](const NodeSet& nodes, const Scenario& fitted,
+                                              const PreflightResult& plan,
+                                              const std::stop_token& stop) -> Status {
+    ERNSTFALL_CHECK(check_expected_targets(fitted, nodes.cluster(), named));
+    return check_restarts(nodes, fitted, plan, stop);
+  };
+  return made;
+}
+
+Result<Cluster> with_roles_now(const Cluster& cluster, const RunRequest& request) {
+  const std::string& named = request.consent.primary;
+  if (!named.empty() && !cluster.runs_drbd(named))
+    return fail(Errc::usage, "--primary {}: expected a node of `drbd.nodes`{}", named,
+                yaml::suggestion(named, cluster.drbd.value_or(DrbdConfig()).nodes));
+  // A run that has moved the service itself still owes the way back.
+  if (!cluster.drbd || !find_unhealed_run(request.runs, cluster.name).empty()) return cluster;
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *request.world));
+  const std::string primary = primary_in(observe_replicas(*nodes, drbd_nodes(cluster, {}), {}));
+  if (!named.empty() && !primary.empty() && named != primary)
+    return fail(Errc::unreachable, "--primary {}, but the DRBD Primary is {}", named, primary);
+  return with_primary(cluster, primary);
+}
+
+Result<Cluster> open_as_it_stands(const RunRequest& request) {
+  ERNSTFALL_TRY(Cluster cluster, vetted(open_cluster(request.cluster), request));
+  // Without consent the command is about to end, and needs no node.
+  if (!request.dry_run && !check_consent(cluster, request.consent)) return cluster;
+  return with_roles_now(cluster, request);
+}
+
+Result<Cluster> vetted(Result<Cluster> cluster, const RunRequest& request) {
+  if (!cluster) return cluster;
+  ERNSTFALL_CHECK(check_cluster(*cluster));
+  ERNSTFALL_CHECK(confirm_destruction(*cluster, request.consent));
+  return cluster;
+}
+
+Result<std::string> plan_once(const Cluster& cluster, const Scenario& scenario,
+                              const RunRequest& request, const std::stop_token& stop) {
+  RunOptions options = request.options(cluster, scenario);
+  options.dry_run = true;
+  const auto progress = make_console_progress();
+  ERNSTFALL_TRY(const RunOutcome outcome,
+                run_scenario(cluster, scenario, options, *progress, stop));
+  return outcome.plan_text;
+}
+
+Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
+                         const RunRequest& request, const std::stop_token& stop) {
+  const auto progress = make_console_progress();
+  ERNSTFALL_TRY(
+      const RunOutcome outcome,
+      run_scenario(cluster, scenario, request.options(cluster, scenario), *progress, stop));
+  progress->phase("report", outcome.folder.string());
+  ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
+  ERNSTFALL_CHECK(
+      write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
+  MadeRun made{outcome.folder, std::move(loaded)};
+  if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
+  progress->phase("check", "what is wrong with the cluster now");
+  if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {
+    ERNSTFALL_CHECK(write_file_atomic(made.folder / "check.html",
+                                      render(*found, {Format::html, request.output.language})));
+    made.found = std::move(*found);
+  } else {
+    progress->warn("check: " + to_string(found.error()));
+  }
+  return made;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,13 @@
+// run_and_print: one scenario, be it a run, a suite or a dry run, with its report on the console.
+#pragma once
+
+#include "harness/commands/run/one_run.h"
+
+namespace ernstfall {
+
+Result<ExitCode> run_and_print(const Cluster& cluster, const Scenario& scenario,
+                               const RunRequest& request, const std::stop_token& stop);
+// The worse of two outcomes: 3 > 1 > 2 > 0; an error that kept a run from starting beats a pass.
+ExitCode worse(ExitCode a, ExitCode b);
+
+}  // namespace ernstfall

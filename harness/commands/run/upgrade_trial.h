@@ -1,0 +1,35 @@
+// upgrade_trial: from the options that name a new version to the rehearsal that tries it.
+#pragma once
+
+#include "harness/commands/run/one_run.h"
+
+namespace ernstfall {
+
+struct UpgradeOptions : TrialRequest {
+  std::string manifest_file;
+  std::string room;  // empty, like the next: as in the rehearsal's scenario
+  std::string start_max;
+
+  bool names_version() const {
+    return !image.empty() || !manifest_file.empty() || !command.empty();
+  }
+  bool is_given() const {
+    return names_version() || all_users || !before_start.empty() || !after_start.empty();
+  }
+};
+
+struct PlannedTrial {
+  Scenario scenario;
+  RunRequest request;
+};
+// Asks no node. Errc::usage if the options do not fit the cluster.
+Result<PlannedTrial> plan_trial(const Cluster& cluster, const UpgradeOptions& upgrade,
+                                const RunRequest& request);
+
+struct TrialSettings : RunRequest {
+  UpgradeOptions upgrade;
+};
+// The whole of `ernstfall try-upgrade`. Call while the process still has one thread.
+Result<ExitCode> try_upgrade_on_cluster(const TrialSettings& settings);
+
+}  // namespace ernstfall

@@ -1,0 +1,8 @@
+add_subdirectory(notify)
+add_subdirectory(suite)
+add_subdirectory(load)
+add_subdirectory(faults)
+add_subdirectory(inject)
+add_subdirectory(path)
+add_subdirectory(run)
+add_subdirectory(rehearsal)

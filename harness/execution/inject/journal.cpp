@@ -1,0 +1,226 @@
+// journal: appends flushed JSON lines, and folds them into what is still open.
+#include "harness/execution/inject/journal.h"
+
+#include <fcntl.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/lang/stored.h"
+
+namespace ernstfall {
+
+using nlohmann::json;
+
+namespace {
+
+std::filesystem::path journal_path(const std::filesystem::path& run_folder) {
+  return run_folder / "journal.jsonl";
+}
+
+// A crash may leave half a line. It is cut off before more is appended, so that the next record
+// does not run into it.
+Status drop_cut_line(const std::filesystem::path& path, int fd) {
+  auto content = read_file(path);
+  if (!content) return tl::unexpected(content.error());
+  if (content->empty() || content->back() == '\n') return {};
+  const std::size_t end = content->rfind('\n');
+  const auto keep = end == std::string::npos ? 0 : static_cast<off_t>(end + 1);
+  if (::ftruncate(fd, keep) != 0 || ::fsync(fd) != 0)
+    return tl::unexpected(errno_error(path, "cannot cut the incomplete last line"));
+  return {};
+}
+
+Result<UndoEntry::Stage> stage_from(const std::string& name) {
+  for (const auto stage :
+       {UndoEntry::Stage::fault, UndoEntry::Stage::restore, UndoEntry::Stage::residue})
+    if (stage_name(stage) == name) return stage;
+  return fail(Errc::corrupt, "unknown stage \"{}\"", name);
+}
+
+// The older form, "canary_path" with one of them, is in run folders that are still to be healed.
+std::vector<std::string> planned_canaries(const json& line) {
+  if (line.contains("canary_path")) return {line.at("canary_path").get<std::string>()};
+  return line.value("canary_paths", std::vector<std::string>{});
+}
+
+// The entry stays even if its steps cannot be read: it is owed all the same.
+Status take_planned_undo(JournalState& state, const json& line) {
+  const int id = line.at("id").get<int>();
+  std::erase_if(state.undos, [id](const UndoEntry& old) { return old.id == id; });
+  UndoEntry& entry = state.undos.emplace_back();
+  entry.id = id;
+  entry.last_kind = "undo-planned";
+  entry.what = json_text_at(line, {"what"});
+  entry.applied = json_text_at(line, {"stage"}) != stage_name(UndoEntry::Stage::fault);
+  entry.has_dead_man = line.contains("disarm");
+  ERNSTFALL_TRY(entry.stage, stage_from(line.at("stage").get<std::string>()));
+  entry.node = line.at("node").get<std::string>();
+  ERNSTFALL_TRY(entry.undo, actions_from_json(line.at("undo")));
+  ERNSTFALL_TRY(entry.undone, observations_from_json(line.at("undone")));
+  if (!entry.has_dead_man) return {};
+  ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
+  ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
+  return {};
+}
+
+Status apply_line(JournalState& state, const json& line) {
+  const auto kind = line.at("kind").get<std::string>();
+  if (kind == "run-begin") {
+    state.run_id = line.at("run_id").get<std::string>();
+    state.cluster = line.at("cluster").get<std::string>();
+  } else if (kind == "initial-state") {
+    state.initial_state = line.at("state").get<std::string>();
+  } else if (kind == "service-answered") {
+    state.service = {line.value("health", false), line.value("uploads", false)};
+  } else if (kind == "run-end") {
+    state.ended = true;
+  } else if (kind == "lock-planned" || kind == "lock-released") {
+    state.lock_owner = kind == "lock-planned" ? line.at("owner").get<std::string>() : "";
+    state.reboots_locked = line.value("reboots", false);
+  } else if (kind == "files-planned" || kind == "files-removed") {
+    state.files_left = kind == "files-planned";
+    state.canary_paths = state.files_left ? planned_canaries(line) : std::vector<std::string>{};
+  } else if (kind == "undo-planned") {
+    return take_planned_undo(state, line);
+  } else if (kind == "accepted") {
+    state.accepted = {line.value("at", ""), line.value("reason", ""),
+                      line.value("differences", std::vector<std::string>{})};
+  } else if (line.contains("id")) {
+    const int id = line.at("id").get<int>();
+    const auto entry = std::find_if(state.undos.begin(), state.undos.end(),
+                                    [id](const UndoEntry& e) { return e.id == id; });
+    if (entry == state.undos.end())
+      return fail(Errc::corrupt, "record \"{}\" names undo {}, which was never planned", kind, id);
+    entry->last_kind = kind;
+    entry->pending = line.value("pending", false);
+    if (kind == "applying" || kind == "applied" || kind == "confirmed") entry->applied = true;
+    if (kind == "confirmed") entry->confirmed = true;
+    if (kind == "clean") {
+      entry->clean = true;
+      entry->problem = {};
+    }
+    if (kind == "dirty") entry->problem = message_at(line, "why");
+  }
+  return {};
+}
+
+Status apply_text(JournalState& state, const std::string& text) {
+  try {
+    return apply_line(state, json::parse(text));
+  } catch (const json::exception& error) {
+    return fail(Errc::corrupt, "this line cannot be read: {}", error.what());
+  }
+}
+
+Result<JournalState> fold_journal(const std::filesystem::path& path, bool skips_damage) {
+  ERNSTFALL_TRY(const std::string content, read_file(path));
+  const std::vector<std::string> lines = split(content, '\n');
+  JournalState state;
+  state.cut_line = !content.empty() && !content.ends_with('\n');
+  for (std::size_t i = 0; i + 1 < lines.size(); ++i)
+    if (const Status applied = apply_text(state, lines[i]); !applied && !skips_damage)
+      return fail_at(Errc::corrupt, fmt::format("{}:{}", path.string(), i + 1), "{}",
+                     applied.error().what);
+  return state;
+}
+
+}  // namespace
+
+Result<Journal> Journal::open(const std::filesystem::path& run_folder) {
+  const std::filesystem::path path = journal_path(run_folder);
+  Fd fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644));
+  if (!fd.valid()) return tl::unexpected(errno_error(path, "cannot open the journal"));
+  ERNSTFALL_CHECK(drop_cut_line(path, fd.get()));
+  ERNSTFALL_CHECK(fsync_directory(run_folder));
+  return Journal(path, std::move(fd));
+}
+
+Status Journal::record(std::string_view kind, const json& fields) {
+  json line = fields;
+  line["kind"] = kind;
+  line["at"] = format_utc(wall_now());
+  return write_durably(fd_, path_, dump_json(line) + "\n");
+}
+
+UndoEntry residue_undo() {
+  UndoEntry entry;
+  entry.id = kResidueUndoId;
+  entry.stage = UndoEntry::Stage::residue;
+  entry.what = "residue";
+  return entry;
+}
+
+UndoEntry service_undo() {
+  UndoEntry entry = residue_undo();
+  entry.id = kServiceUndoId;
+  entry.what = "service";
+  return entry;
+}
+
+Status Journal::leave_open(const UndoEntry& entry, const Text& why, bool pending) {
+  if (entry.stage == UndoEntry::Stage::residue)
+    ERNSTFALL_CHECK(record("undo-planned", undo_to_json(entry)));
+  return record("dirty", put_message("why", why, {{"id", entry.id}, {"pending", pending}}));
+}
+
+const UndoEntry* JournalState::open(UndoEntry::Stage stage) const {
+  const auto found = std::ranges::find_if(
+      undos, [stage](const UndoEntry& entry) { return !entry.clean && entry.stage == stage; });
+  return found == undos.end() ? nullptr : &*found;
+}
+
+bool JournalState::is_pending() const {
+  return has_open_undo() && std::ranges::all_of(undos, [](const UndoEntry& entry) {
+           return entry.clean || entry.pending;
+         });
+}
+
+json JournalState::before() const {
+  const json state = json::parse(initial_state, nullptr, false);
+  return state.is_object() ? state : json::object();
+}
+
+bool JournalState::has_open_undo() const {
+  return std::any_of(undos.begin(), undos.end(), [](const UndoEntry& e) { return !e.clean; });
+}
+
+Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
+  return fold_journal(journal_path(run_folder), false);
+}
+
+Result<JournalState> read_journal_leniently(const std::filesystem::path& run_folder) {
+  if (std::error_code ec; !std::filesystem::exists(journal_path(run_folder), ec)) return {};
+  return fold_journal(journal_path(run_folder), true);
+}
+
+std::string_view stage_name(UndoEntry::Stage stage) {
+  switch (stage) {
+    case UndoEntry::Stage::fault:
+      return "fault";
+    case UndoEntry::Stage::restore:
+      return "restore";
+    case UndoEntry::Stage::residue:
+      return "residue";
+  }
+  return "fault";
+}
+
+json undo_to_json(const UndoEntry& entry) {
+  json line{{"id", entry.id},
+            {"stage", stage_name(entry.stage)},
+            {"what", entry.what},
+            {"node", entry.node},
+            {"undo", actions_to_json(entry.undo)},
+            {"undone", observations_to_json(entry.undone)}};
+  if (!entry.disarm.empty()) {
+    line["disarm"] = actions_to_json(entry.disarm);
+    line["disarmed"] = observations_to_json(entry.disarmed);
+  }
+  return line;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,67 @@
+// power: one implementation per kind of power control. Each confirms the state that it set.
+//
+//   NodeSet -> Power <- LabNodePower, CommandPower
+//                    <- ConfirmedPower -> PowerSwitch <- libvirt, netcup, amt, redfish, ipmi, docker
+//
+// Adding one: a file power_KIND.cpp with a PowerSwitch, a PowerConfig::Kind, and a line in
+// make_power().
+#pragma once
+
+#include <memory>
+#include <stop_token>
+#include <string>
+
+#include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/result.h"
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall {
+
+class Power {
+ public:
+  virtual ~Power() = default;
+  // Both return only after the power control itself reports the new state; both are idempotent, and
+  // send nothing once `stop` was requested. Off is a power cut, never a shutdown.
+  virtual Status on(Deadline deadline, const std::stop_token& stop) = 0;
+  virtual Status off(Deadline deadline, const std::stop_token& stop) = 0;
+  virtual Result<bool> is_on(Deadline deadline, const std::stop_token& stop) = 0;
+  // Identifies the control, without secrets.
+  virtual std::string describe() const = 0;
+};
+
+// Errc::unsupported for a node without power control. Does not connect and reads no secret.
+Result<std::unique_ptr<Power>> make_power(const Node& node, double time_scale = 1);
+
+std::unique_ptr<Power> make_lab_power(const std::string& lab, const std::string& node);
+std::unique_ptr<Power> make_command_power(const Node& node);
+
+enum class PowerState {
+  on,
+  off,
+  changing,  // in transition or currently unknown: polled again
+};
+
+// The primitives of a power control: one query and one command. The error code says whether to
+// retry: unreachable, timeout and protocol are retryable; auth, host_key, usage (no such machine),
+// refused, unsupported and io are not.
+class PowerSwitch {
+ public:
+  virtual ~PowerSwitch() = default;
+  virtual Result<PowerState> state(Deadline deadline, const std::stop_token& stop) = 0;
+  // Returns once the command is accepted, which may be before it takes effect.
+  virtual Status order(bool on, Deadline deadline, const std::stop_token& stop) = 0;
+  virtual std::string describe() const = 0;
+};
+
+std::unique_ptr<PowerSwitch> make_libvirt_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_netcup_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_amt_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_redfish_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_ipmi_switch(const PowerConfig& config);
+std::unique_ptr<PowerSwitch> make_docker_switch(const std::string& container);
+
+// Switches only if needed, and polls until done. Errors name the node and the control.
+std::unique_ptr<Power> confirm_power(std::string node, std::unique_ptr<PowerSwitch> power_switch,
+                                     double time_scale = 1);
+
+}  // namespace ernstfall

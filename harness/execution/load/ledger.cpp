@@ -1,0 +1,194 @@
+// ledger: a schedule that sends writes, a book that records them, and the audit that reads them back.
+#include "harness/execution/load/ledger.h"
+
+#include <cmath>
+
+#include "harness/execution/load/ledger_audit.h"
+#include "harness/execution/load/ledger_book.h"
+#include "probes/http_judgement.h"
+#include "probes/restraint.h"
+#include "probes/schedule.h"
+#include "probes/service_folder.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr double kMaxWritesHz = 1000;
+// A service that is written to so seldom cannot take two reads beside the probes.
+constexpr double kSlowWritesHz = 0.5;
+constexpr std::uint64_t kMaxFileBytes = 16U << 20U;
+constexpr Nanos kLastWriteMargin = std::chrono::seconds(2);
+// A quarter of the engine: the probes must find room while this load hangs.
+constexpr std::size_t kMaxWritesInFlight = HttpEngine::kMaxInFlight / 4;
+
+Status check_spec(const LoadSpec& spec) {
+  if (!(spec.rate_hz > 0) || spec.rate_hz > kMaxWritesHz)
+    return fail(Errc::usage, "{}: the rate must be above 0 and at most {} Hz", spec.load,
+                kMaxWritesHz);
+  if (spec.timeout <= Nanos::zero())
+    return fail(Errc::usage, "{}: the timeout must be above 0", spec.load);
+  if (spec.size_bytes > kMaxFileBytes)
+    return fail(Errc::usage, "{}: entries are at most 16 MiB", spec.load);
+  return {};
+}
+
+class WebdavLedger final : public Ledger {
+ public:
+  WebdavLedger(HistoryWriter& history, HttpEngine& http, const Cluster& cluster, std::string run_id,
+               std::string writer, const LoadSpec& spec, SourceId source, Nanos period,
+               HttpRequest request, ServiceTurn turn)
+      : history_(history),
+        http_(http),
+        service_(*cluster.service),
+        run_id_(std::move(run_id)),
+        writer_(std::move(writer)),
+        spec_(spec),
+        source_(source),
+        request_(std::move(request)),
+        read_max_(*retry_limits(cluster, spec.timeout).request),
+        patience_(cluster.scaled(LedgerAudit::kPatience)),
+        book_(std::make_shared<LedgerBook>(
+            history, source, most_in_flight(spec.timeout, spec.rate_hz, kMaxWritesInFlight))),
+        restraint_(std::make_shared<Restraint>(period, spec.timeout)),
+        turn_(std::move(turn)) {}
+  WebdavLedger(const WebdavLedger&) = delete;
+  WebdavLedger& operator=(const WebdavLedger&) = delete;
+  ~WebdavLedger() override {
+    if (schedule_) schedule_->stop();
+    (void)book_->close();
+  }
+
+  Status begin(Nanos period) {
+    ERNSTFALL_CHECK(book_->start());
+    std::vector<ScheduledTask> tasks;
+    tasks.push_back({period, [this](TimeNs slot) { write(slot); },
+                     [this](TimeNs slot, TimeNs) {
+                       book_->missed(slot, "this machine was late by more than a period");
+                     }});
+    ERNSTFALL_TRY(schedule_, Schedule::start(history_.clock(), std::move(tasks)));
+    return {};
+  }
+
+  void stop_writing() override { schedule_->stop(); }
+
+  void stop() override {
+    stop_writing();
+    (void)book_->wait_until_idle(Deadline::after(spec_.timeout + kLastWriteMargin));
+  }
+
+  Status audit(Deadline deadline, const std::stop_token& stop, const Say& say) override {
+    const auto request = [this](std::uint64_t seq) {
+      HttpRequest get = request_for("GET", seq);
+      get.fresh_connection = false;  // the audit is about files, not about what users meet
+      get.max_body_bytes = spec_.size_bytes + (64U << 10U);  // an error page in its place, too
+      return get;
+    };
+    LedgerAudit audit{history_,  http_,   source_,
+                      read_max_, request, [this](std::uint64_t seq) { return body_of(seq); }};
+    audit.patience = patience_;
+    audit.say = say;
+    if (spec_.spares_service || spec_.rate_hz < kSlowWritesHz) audit.in_flight_max = 1;
+    audit.is_strained = [this] { return turn_.is_strained(history_.clock().now()); };
+    const Status read_back = audit.run(book_->entries_to_audit(), deadline, stop);
+    // A record of a write that the history could not take is as bad as one that was not audited.
+    const Status recorded = book_->close();
+    return recorded ? read_back : recorded;
+  }
+
+  Status cleanup(Deadline deadline, const std::stop_token& stop) override {
+    return remove_service_folder(http_, service_, run_id_, deadline, stop);
+  }
+
+ private:
+  std::string body_of(std::uint64_t seq) const {
+    return ledger_body(run_id_, writer_, seq, spec_.size_bytes);
+  }
+
+  HttpRequest request_for(std::string_view method, std::uint64_t seq) const {
+    HttpRequest request = request_;
+    request.method = method;
+    request.url = webdav_url(service_, fmt::format("{}/{}-{}", run_folder(run_id_), writer_, seq));
+    return request;
+  }
+
+  void forget(TimeNs slot) {
+    restraint_->forget(slot);
+    turn_.forget(slot);
+  }
+
+  void write(TimeNs slot) {
+    if (!turn_.take(slot)) return;
+    if (!restraint_->may_ask(slot, turn_.longest_pause())) return turn_.forget(slot);
+    const auto seq = book_->begin();
+    if (!seq) {
+      forget(slot);
+      return book_->missed(slot, seq.error().what);
+    }
+    HttpRequest put = request_for("PUT", *seq);
+    put.body = body_of(*seq);
+    put.timeout = spec_.timeout;
+    const bool sent =
+        http_.submit(std::move(put), [book = book_, restraint = restraint_, turn = turn_, slot,
+                                      number = *seq](const HttpResponse& response) {
+          restraint->take(slot, response);
+          turn.end(slot, judge_stored(response).outcome, response);
+          book->end(number, step_of_answer(response), response.ended, code_of(response),
+                    elide(response.error, kMaxDetailBytes));
+        });
+    if (sent) return;
+    forget(slot);
+    constexpr std::string_view kFull = "too many HTTP requests are in flight";
+    book_->end(*seq, LedgerStep::refused, history_.clock().now(), 0, std::string(kFull));
+    book_->missed(slot, kFull);
+  }
+
+  HistoryWriter& history_;
+  HttpEngine& http_;
+  const ServiceConfig& service_;
+  const std::string run_id_;
+  const std::string writer_;
+  const LoadSpec spec_;
+  const SourceId source_;
+  const HttpRequest request_;  // with credentials
+  // Of the audit, which measures nothing: for one answer, and with a file that is refused.
+  const Nanos read_max_;
+  const Nanos patience_;
+  const std::shared_ptr<LedgerBook> book_;
+  const std::shared_ptr<Restraint> restraint_;
+  const ServiceTurn turn_;
+  std::unique_ptr<Schedule> schedule_;
+};
+
+}  // namespace
+
+const CatalogueEntry kLedgerWebdav{
+    "ledger.webdav",
+    "unique files of the user; each acknowledged one is read back at the end",
+    {},
+    false};
+
+Result<std::unique_ptr<Ledger>> Ledger::start(HistoryWriter& history, HttpEngine& http,
+                                              const Cluster& cluster, const std::string& run_id,
+                                              const std::string& writer, const LoadSpec& spec,
+                                              const std::stop_token& stop, ServiceTurn turn) {
+  if (!cluster.service)
+    return fail(Errc::usage, "{} needs a `service:` in the cluster file", spec.load);
+  ERNSTFALL_CHECK(check_spec(spec));
+  ERNSTFALL_TRY(HttpRequest request, webdav_request(*cluster.service, "PUT", ""));
+  ERNSTFALL_CHECK(make_service_folder(http, *cluster.service, run_id,
+                                      retry_limits(cluster, spec.timeout), stop));
+  Source described;
+  described.name = writer;
+  described.kind = std::string(kLedgerWebdav.name);
+  described.period_ns = std::llround(1e9 / spec.rate_hz);
+  described.timeout_ns = spec.timeout.count();
+  const Nanos period(described.period_ns);
+  ERNSTFALL_TRY(const SourceId source, history.define_source(std::move(described)));
+  auto ledger = std::make_unique<WebdavLedger>(history, http, cluster, run_id, writer, spec, source,
+                                               period, std::move(request), std::move(turn));
+  ERNSTFALL_CHECK(ledger->begin(period));
+  return ledger;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,66 @@
+// rehearsal: what a run does around the fault drbd.rehearse, which only makes the copy and removes
+// it. Each step is recorded; harness/analysis/verdict/rehearsal.h judges them.
+#pragma once
+
+#include "harness/execution/rehearsal/companions.h"
+#include "harness/execution/rehearsal/owed_files.h"
+#include "harness/execution/rehearsal/pod.h"
+#include "harness/execution/rehearsal/trial/trial.h"
+#include "harness/execution/run/context.h"
+
+namespace ernstfall {
+
+void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
+                           const Result<Text>& result, nlohmann::json numbers);
+
+// In compare_phase.cpp.
+void compare_standby_disks(RunContext& run, bool every_block);
+
+class Rehearsal final : public CopyExamination {
+ public:
+  Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<TrialRequest> trial,
+            std::stop_token stop);
+  bool look_ahead();  // see Rehearser
+  void examine_replicas();
+  Text refusal() const override;
+  void flush_primary() override;
+  void examine_copy(const std::stop_token& stop) override;
+
+ private:
+  NodeCall on(const std::string& node) const;
+  Result<Argv> on_copy(std::string_view script, Argv call, const Argv& more = {}) const;
+  ParamValue param(std::string_view name) const;
+  void record(std::string_view step, const Result<Text>& result, nlohmann::json numbers = {});
+  Result<std::int64_t> unreplicated_bytes(const std::stop_token& stop) const;
+  void take_steps();
+  void try_way();  // in way_phase.cpp
+  Status search_storage(OwedFiles& files) const;
+  Result<std::vector<ConfinedContainer>> read_containers();
+  Result<Nanos> start_others() const;
+  Result<Text> with_image_compared(Result<Text> started) const;
+  Status prepare_service() const;
+  Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
+  trial::Site trial_site(const TrialRequest& request, NodeCall copy);
+  Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
+  bool start_service(const OwedFiles& files);
+  Status ask_service(OwedFiles& files) const;
+
+  RunContext& run_;
+  const FaultStep& step_;
+  const std::optional<TrialRequest> trial_;
+  const std::string standby_;
+  const std::string token_;
+  const std::string primary_;
+  std::stop_token stop_;
+  Deadline deadline_;
+  Result<std::vector<ConfinedContainer>> containers_;
+  Cluster cluster_ = run_.cluster;  // with the container that answers users first
+  std::vector<Companion> companions_;
+  std::vector<ConfinedContainer> all_containers_;  // theirs too
+  Argv secrets_;
+  Result<Argv> volume_;  // describe_volume() in replicas.sh
+  Result<Argv> flushed_;
+  TimeNs flushed_at_ = 0;
+};
+
+}  // namespace ernstfall

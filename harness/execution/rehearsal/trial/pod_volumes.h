@@ -1,0 +1,16 @@
+// pod_volumes: gives a pod its volumes on the standby.
+#pragma once
+
+#include "harness/execution/rehearsal/trial/pod_settings.h"
+#include "harness/execution/rehearsal/trial/trial.h"
+
+namespace ernstfall::trial {
+
+// Returns ContainerParts::volumes. Host paths and claims keep what earlier rounds wrote; the others are new.
+// Like the kubelet, it passes over those that no container mounts. `former_group` is the fsGroup
+// of the pod that had the volumes last.
+Result<Settings> make_volumes(const Site& site, const Pod& pod, int round,
+                              std::optional<std::int64_t> former_group);
+std::optional<std::int64_t> fs_group_of(const nlohmann::json& pod);
+
+}  // namespace ernstfall::trial

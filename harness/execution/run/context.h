@@ -1,0 +1,103 @@
+// context: everything that the phases of one run share. Members are destroyed bottom up, so each may
+// use those above it.
+#pragma once
+
+#include <atomic>
+
+#include "harness/execution/inject/cluster_lock.h"
+#include "harness/execution/inject/injector.h"
+#include "harness/execution/inject/reboot_lock.h"
+#include "harness/execution/load/user_files.h"
+#include "harness/execution/run/preflight.h"
+#include "harness/execution/run/recovery/redundancy.h"
+#include "harness/execution/run/recovery/service_care.h"
+#include "harness/execution/run/run_folder.h"
+#include "harness/execution/run/runner.h"
+#include "harness/execution/run/traffic/traffic.h"
+#include "harness/execution/run/watchers/clock.h"
+#include "harness/execution/run/watchers/metric.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/parallel.h"
+
+namespace ernstfall {
+
+struct RunContext {
+  NodeSet& nodes;
+  const Scenario& scenario;
+  const RunOptions& options;
+  Progress& progress;
+  const std::stop_token stop;  // the user's
+  const PreflightResult plan;
+  const Cluster& cluster = nodes.cluster();
+  const Say say = [this](std::string_view text) { progress.note(text); };
+
+  // Set by open_run().
+  std::optional<FileLock> cluster_lock = {};  // against other runs from this machine
+  std::optional<FileLock> run_lock = {};
+  const RunClock clock = {};
+  std::filesystem::path folder = {};
+  std::optional<Journal> journal = {};
+  std::unique_ptr<HistoryWriter> history = {};
+  std::optional<LiveBoard> board = {};
+  SourceId source = 0;
+
+  // Set by prepare_run().
+  std::optional<ClusterLock> nodes_lock = {};  // against runs from any machine
+  std::optional<RebootLock> reboot_lock = {};
+  std::unique_ptr<Keeper> keeper = {};
+  Executor executor{nodes};
+  NodeDeadMen dead_men{nodes, options.dead_man};
+  std::optional<Injector> injector = {};
+  Scenario fitted = scenario;  // with rates the service can sustain
+  std::unique_ptr<Traffic> traffic = {};
+  std::optional<ClockWatch> clocks = {};
+  std::unique_ptr<MetricWatch> metric = {};
+  Threads watchers = {};
+  Threads streams = {};  // the watchers that keep a command running on a node
+  std::optional<ServiceCare> care = {};
+
+  // What has happened so far.
+  TimeNs traffic_began_at = 0;
+  TimeNs steady_at = 0;  // when the baseline ended
+  std::atomic<int> next_fault_id = 0;
+  std::atomic<int> next_step = 0;
+  std::atomic<bool> touched = false;
+  std::atomic<bool> aborted = false;
+  std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
+  bool owes_failback = false;
+  bool runbook_begun = false;
+  std::atomic<bool> runbook_failed = false;
+  bool volume_is_dead = false;
+  Redundancy redundancy = {};   // when the wait for it ended
+  SteadyTime last_served = {};  // or last disturbed by us, if that was later
+  bool emergency = false;
+  Mutex unproven_mutex = {};
+  std::vector<std::function<Status(Deadline)>> unproven =
+      {};                     // each repeats an undo that has failed
+  MountedVolume volume = {};  // only with a `household` or `capacity`
+
+  ~RunContext() { progress.watch(nullptr); }
+
+  std::string id() const { return folder.filename().string(); }
+  bool stopped() const { return stop.stop_requested(); }
+  std::uint64_t undo_requests() const {
+    return options.undo_requests ? options.undo_requests() : 0;
+  }
+  Deadline within(Nanos unscaled) const { return Deadline::after(cluster.scaled(unscaled)); }
+  // Also true if no probe watches the service: there is nothing to wait for.
+  bool service_stable() const;
+  bool wait_until_stable(Deadline deadline, const std::stop_token& end) const;
+
+  void event(std::string_view kind, const nlohmann::json& fields = nlohmann::json::object());
+  // These report to the user and the history.
+  void phase(std::string_view name, const std::string& text);
+  void abort(const Text& why);
+  void report_residue(const StateDifference& difference);
+  StepReport step_report(std::string_view kind);  // records steps as events of `kind`
+};
+
+// How often a waiting phase looks at the board.
+inline constexpr Nanos kLookPeriod = std::chrono::milliseconds(100);
+inline constexpr Nanos kAuditMax = std::chrono::minutes(3);  // scaled
+
+}  // namespace ernstfall

@@ -1,0 +1,259 @@
+// fault_step: one step of a scenario. All its targets are prepared (journal, dead-man) before the first
+// is touched; then they begin together and end together.
+#include "harness/execution/run/guards/bad_moment.h"
+#include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/phases.h"
+#include "harness/execution/suite/fault_reach.h"
+#include "harness/foundation/core/parallel.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/lang/stored.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kConfirmMax = std::chrono::seconds(60);  // scaled
+constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
+constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
+constexpr Nanos kAcknowledgementMax = std::chrono::seconds(3);
+constexpr int kClockQuestions = 10;
+// Lead time from preparing the last target to the common start: every script must be waiting by
+// then. Never longer than a script will wait (node_script).
+constexpr Nanos kLeadMin = std::chrono::milliseconds(200);
+constexpr Nanos kLeadMax = std::chrono::seconds(5);
+
+struct Target {
+  int id = 0;
+  FaultPlan plan;
+  InjectOutcome outcome;
+  std::optional<NodeClock> clock;  // where several targets begin together
+  Text withdrawn_because;          // prepared, and not applied
+};
+
+// Why the fault must end now; empty: it may go on.
+Text guard_trouble(const RunContext& run) {
+  if (const std::string lost = run.nodes_lock->lost(); !lost.empty()) return lost;
+  if (const std::string wrong = run.metric ? run.metric->trouble() : ""; !wrong.empty())
+    return wrong;
+  return stop_condition(run.scenario.stop_when, *run.board, run.clock.now());
+}
+
+// An unconfirmed fault proves nothing. A soak continues: it has many.
+void not_seen(RunContext& run, const Text& why) {
+  if (run.scenario.soak)
+    run.progress.warn(why.english());
+  else
+    run.abort(why);
+}
+
+// None if the query fails: the skew is then bounded only by the command and its return.
+std::optional<NodeClock> clock_of(RunContext& run, const std::string& node,
+                                  const std::stop_token& stop) {
+  Remote* remote = run.nodes.remote(node);
+  if (remote == nullptr) return std::nullopt;
+  const Deadline deadline = run.within(kAskClockMax);
+  const auto clock = measure_node_clock(*remote, kClockQuestions, deadline, stop);
+  if (clock) return *clock;
+  run.progress.note("the clock of " + node + " is not known: " + to_string(clock.error()));
+  return std::nullopt;
+}
+
+// The first step begins only if the service is still as in the baseline. Preparing asks a lot of
+// the nodes, and on slow ones that alone can disturb the service.
+Status steady_still(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  if (!watches_service(run.scenario) || run.scenario.soak) return {};
+  const TimeNs now = run.clock.now();
+  if (run.board->service_stable(now, now - run.steady_at)) return {};
+  run.progress.note("what was asked of the nodes disturbed the service: once more");
+  const auto changes = run.board->drbd_changes();
+  if (!hold_baseline(run))
+    return fail(Errc::refused, "the service did not come back to its steady state");
+  // That took a while, and DRBD may have changed meanwhile.
+  if (changes && run.board->drbd_changes() == changes)
+    return check_no_package_manager(run.nodes, planned, stop);
+  return check_guards_now(run, planned, stop);
+}
+
+// Journals and arms every target before touching any. Then rechecks what may have changed since
+// planning, which can be minutes ago on a slow cluster. Errc::cancelled if the user or a guard ends
+// the run; after any error nothing may be applied.
+Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector<Target>& targets,
+                        int step, const std::stop_token& stop) {
+  in_parallel(targets, [&](Target& target) {
+    target.outcome = run.injector->prepare(target.id, target.plan, stop);
+    if (targets.size() > 1 && target.outcome.problem.empty())
+      target.clock = clock_of(run, target.plan.node, stop);
+  });
+  const auto ready = [&]() -> Status {
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was prepared");
+    for (const Target& target : targets)
+      if (!target.outcome.problem.empty())
+        return fail(Errc::refused, "it could not be prepared: {}",
+                    target.outcome.problem.english());
+    if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
+    if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
+      return fail(Errc::cancelled, "{}", to_string(locked.error()));
+    if (const Text why = guard_trouble(run); !why.empty())
+      return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
+    return {};
+  }();
+  if (!ready)
+    for (Target& target : targets)
+      if (target.outcome.problem.empty()) target.withdrawn_because = message_of(ready.error());
+  return ready;
+}
+
+// All begin at one stated moment: their scripts are on the nodes by then and wait for it.
+void apply_together(RunContext& run, std::vector<Target>& targets, int step,
+                    const std::stop_token& stop) {
+  std::optional<SteadyTime> at;
+  if (targets.size() > 1) {
+    Nanos slowest{};
+    for (const Target& target : targets)
+      if (target.clock) slowest = std::max(slowest, target.clock->command_time);
+    at = steady_now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
+  }
+  const Deadline confirm_by = run.within(kConfirmMax);
+  in_parallel(targets, [&](Target& target) {
+    run.injector->apply(target.id, target.plan, target.outcome, {step, at, target.clock},
+                        confirm_by, stop);
+  });
+}
+
+// While users are cut off, pods that do not become Ready need a repair more than further patience.
+Status undo_applied(RunContext& run, const Target& target, Deadline by) {
+  const bool awaits_pods = run.care && target.plan.traits.has(FaultTrait::pods_deleted);
+  const auto again = [&run, target](Deadline deadline) {
+    return run.injector->finish_undo(target.id, target.plan, target.outcome.confirmed, deadline);
+  };
+  Status undone = run.injector->undo(target.id, target.plan, target.outcome.confirmed,
+                                     awaits_pods ? by.at_most(run.care->grace()) : by);
+  if (!undone && awaits_pods && run.service_stable()) undone = again(by);
+  if (undone) return undone;
+  const std::lock_guard lock(run.unproven_mutex);
+  run.unproven.emplace_back(again);
+  return undone;
+}
+
+bool undo_together(RunContext& run, std::vector<Target>& targets) {
+  std::atomic<bool> clean = true;
+  in_parallel(targets, [&](Target& target) {
+    const Deadline by = run.within(run.scenario.node_back_max);
+    const auto undone = target.outcome.begun ? undo_applied(run, target, by)
+                                             : run.injector->withdraw(target.id, target.plan,
+                                                                      target.withdrawn_because, by);
+    if (undone) return;
+    clean = false;
+    run.progress.warn("not proven undone: " + to_string(undone.error()));
+  });
+  return clean;
+}
+
+}  // namespace
+
+bool while_guarded(RunContext& run, const std::stop_token& stop,
+                   const std::function<void(const std::stop_token&)>& work) {
+  std::stop_source end;
+  const std::stop_callback forward(stop, [&end] { end.request_stop(); });
+  bool ended = false;
+  Thread guard([&](const std::stop_token& done) {
+    while (sleep_until(Deadline::after(kGuardPeriod), done)) {
+      const Text why = guard_trouble(run);
+      if (why.empty()) continue;
+      ended = true;
+      run.abort(Text(Msg::rec_guard, {inner(why)}));
+      end.request_stop();
+      return;
+    }
+  });
+  work(end.get_token());
+  guard.request_stop();
+  guard.join();
+  return !ended;
+}
+
+Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
+  ERNSTFALL_CHECK(check_standpoint(planned, run.plan.standpoint));
+  ERNSTFALL_CHECK(check_no_package_manager(run.nodes, planned, stop));
+  if (!endangers_copies(planned)) return {};
+  std::set<std::string> asked = drbd_nodes(run.cluster, state_to_json(run.plan.state));
+  for (const FaultPlan& plan : planned.plans) asked.insert(plan.node);
+  const ClusterState seen = observe_replicas(run.nodes, asked, stop);
+  // An interrupted query has seen only some of the nodes.
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while the replicas were asked");
+  return check_last_copy(planned, seen, run.cluster);
+}
+
+// After a stop nothing is recorded: the user, or the lane that ended the others, knows why.
+void not_applied(RunContext& run, const std::string& fault, const Error& why,
+                 const std::stop_token& stop) {
+  const Text text(Msg::rec_not_applied, {fault, inner(message_of(why))});
+  if (stop.stop_requested())
+    run.progress.note("stopped before " + fault + " was applied");
+  else if (why.code == Errc::postponed && !run.touched)
+    run.abort(Text(Msg::rec_postponed, {inner(message_of(why))}));
+  else if (why.code == Errc::cancelled)
+    run.abort(text);
+  else
+    not_seen(run, text);
+}
+
+StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
+                  const std::stop_token& stop) {
+  std::vector<Target> targets;
+  std::string intended;
+  for (const FaultPlan& plan : planned.plans) {
+    targets.push_back({run.next_fault_id++, plan, {}, {}, {}});
+    intended += (intended.empty() ? "" : "; ") + plan.intended.english();
+  }
+  std::unique_ptr<CopyExamination> rehearsal;
+  if (rehearses(planned.step)) rehearsal = run.options.rehearser->begin(run, planned, stop);
+  run.phase("inject", intended);
+  const int step = run.next_step++;
+  StepEnd end = StepEnd::held;
+  if (const auto ready = prepare_together(run, planned, targets, step, stop); !ready) {
+    not_applied(run, planned.step.fault, ready.error(), stop);
+    end = ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
+  } else if (const Text why = rehearsal ? rehearsal->refusal() : Text(); !why.empty()) {
+    // The run goes on, because the disks can still be compared.
+    targets.front().withdrawn_because = why;
+    end = StepEnd::not_seen;
+  } else {
+    if (rehearsal) rehearsal->flush_primary();
+    // A service may flush just after it answers, so only then does a crash find a write in memory.
+    if (run.scenario.writes_to_service() && reach_of(planned.step).crashes)
+      run.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop);
+    apply_together(run, targets, step, stop);
+    for (const Target& target : targets) {
+      if (target.outcome.confirmed) continue;
+      end = StepEnd::not_seen;
+      if (!stop.stop_requested())
+        not_seen(run, Text(Msg::rec_not_seen, {inner(target.outcome.problem)}));
+      else
+        run.progress.note(fmt::format("stopped before {} was {}", planned.step.fault,
+                                      target.outcome.begun ? "seen to take effect" : "applied"));
+    }
+  }
+  if (end == StepEnd::held) {
+    run.progress.note(rehearsal ? "confirmed: the copy is there"
+                                : "confirmed: the fault is in effect");
+    const auto hold = [&](const std::stop_token& over) {
+      rehearsal ? rehearsal->examine_copy(over) : hold_fault(run, planned, lane, over);
+    };
+    if (!while_guarded(run, stop, hold)) end = StepEnd::stopped;
+    for (const Target& target : targets)
+      if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
+        not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));
+  }
+  const bool touched = std::any_of(targets.begin(), targets.end(),
+                                   [](const Target& target) { return target.outcome.touched; });
+  if (touched) {
+    run.touched = true;
+    run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
+  }
+  if (!undo_together(run, targets)) return StepEnd::dirty;
+  if (touched)
+    run.progress.note(rehearsal ? "confirmed: the copy is gone" : "confirmed: the fault is undone");
+  return stop.stop_requested() ? StepEnd::stopped : end;
+}
+
+}  // namespace ernstfall

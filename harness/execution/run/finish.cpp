@@ -1,0 +1,154 @@
+// finish: proves that the cluster is as it was before the run, and collects the evidence.
+#include "harness/execution/run/phases.h"
+#include "harness/execution/run/state/footprint.h"
+#include "harness/execution/run/watchers/mounts.h"
+#include "harness/foundation/core/parallel.h"
+#include "harness/foundation/core/threads.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/stored.h"
+#include "harness/foundation/process/docker.h"
+#include "probes/service_folder.h"
+#include "probes/service_request.h"
+
+namespace ernstfall {
+namespace {
+
+using nlohmann::json;
+using std::chrono::minutes;
+using std::chrono::seconds;
+
+constexpr Nanos kKubernetesBackMax = minutes(1);  // scaled
+constexpr Nanos kStartStateMax = minutes(3);      // scaled
+constexpr Nanos kProveAgainMax = minutes(1);      // scaled
+constexpr Nanos kLastOutageMax = seconds(10);     // scaled
+constexpr Nanos kCollectMax = seconds(30);        // scaled
+
+// Into RUN/nodes/NAME/. Best effort: missing.txt there names what could not be collected.
+void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder, Deadline deadline,
+                  const std::stop_token& stop) {
+  static const std::vector<std::pair<std::string, Argv>> kLogs{
+      {"dmesg.txt", {"dmesg"}},
+      {"journal.txt", {"journalctl", "-b", "--no-pager", "-n", "3000", "-o", "short-iso-precise"}},
+      {"drbd-status.txt", {"drbdsetup", "status", "--verbose", "--statistics"}}};
+  in_parallel(nodes.cluster().nodes, [&](const Node& node) {
+    const std::filesystem::path folder = run_folder / "nodes" / node.name;
+    if (!make_directories(folder)) return;
+    // A container has no journal, and its kernel's messages are the host's.
+    if (node.is_in_docker()) {
+      const auto log = container_log(node.ssh.host, deadline, stop);
+      (void)write_file_atomic(folder / (log ? "container.txt" : "missing.txt"),
+                              log ? *log : to_string(log.error()));
+      return;
+    }
+    std::string missing;
+    for (const auto& [file, argv] : kLogs) {
+      const auto result = nodes.remote(node.name)->exec({argv, {}, 4U << 20U}, deadline, stop);
+      if (!result || !result->ok())
+        missing += file + ": " + (result ? result->summary() : to_string(result.error())) + "\n";
+      else if (const auto written = write_file_atomic(folder / file, result->out); !written)
+        missing += file + ": " + to_string(written.error()) + "\n";
+    }
+    if (!missing.empty()) (void)write_file_atomic(folder / "missing.txt", missing);
+  });
+}
+
+void keep_evidence(RunContext& run, Deadline deadline) {
+  if (const Status kept = run.traffic->keep_as_evidence(deadline); !kept)
+    return run.progress.warn("the broken files cannot be kept: " + to_string(kept.error()));
+  run.event(kinds::kEvidenceKept, {{"folder", run_folder(kEvidence)}});
+  run.progress.note("some files are broken, and stay in the folder " + run_folder(kEvidence));
+}
+
+void end_watch(RunContext& run) {
+  // Reading every file back may have slowed the service, and an outage needs an end to be measured.
+  if (run.touched && !run.emergency && !run.aborted)
+    (void)run.wait_until_stable(run.within(kLastOutageMax + run.scenario.stable), run.stop);
+  run.clocks->ask_all("the run ends", run.within(seconds(10)), run.stop);
+  // The watch may not have found its way back to a node that has just booted.
+  for (const json& look : look_at_mounts(run.nodes, run.stop)) run.event(kinds::kMounts, look);
+  run.event(kinds::kWatchEnded);
+  run.traffic->stop_probes();
+  run.streams.stop();
+  run.progress.watch(nullptr);
+}
+
+}  // namespace
+
+// What is left is journalled as an undo of its own: the run is dirty until `heal` finds no difference
+// any more.
+void verify(RunContext& run) {
+  if (!run.touched) return;
+  for (const auto& undo_again : run.unproven)
+    if (!run.emergency && undo_again(run.within(kProveAgainMax)))
+      run.progress.note("confirmed after all: the fault is undone");
+  const auto leave = [&run](const Text& why) {
+    (void)run.journal->leave_open(residue_undo(), why, run.redundancy.pending);
+  };
+  const auto journal = read_journal(run.folder);
+  if (!journal) return leave(message_of(journal.error()));
+  if (run.redundancy.pending) return leave(run.redundancy.trouble);
+  if (journal->open(UndoEntry::Stage::restore) != nullptr)
+    return leave(clauses(run.redundancy.trouble, Msg::end_not_compared));
+  run.phase("verify", "comparing every node with its state before the run");
+  // Users may be served before the API is up again, or before the watch next tries it.
+  const Deadline heard = run.within(run.emergency ? Nanos() : kKubernetesBackMax);
+  while (run.board->misses_kubernetes() && !heard.expired())
+    if (!sleep_until(heard.at_most(kLookPeriod), run.stop)) break;
+  const std::vector<StateDifference> differences =
+      wait_until_same(run.nodes, journal->before(), Footprint(run.cluster, journal->undos),
+                      run.within(run.emergency ? Nanos() : kStartStateMax), {}, run.say);
+  std::vector<std::string> ours;
+  for (const StateDifference& difference : differences) {
+    if (difference.ours) ours.push_back(difference.text());
+    run.report_residue(difference);
+  }
+  if (!ours.empty()) return leave(join(ours, "; "));
+  if (!run.emergency)
+    run.progress.note(differences.empty() ? "every node is as it was before the run"
+                                          : "the run has left nothing on any node");
+}
+
+void collect(RunContext& run) {
+  run.phase("collect", "reading every recorded write back");
+  run.traffic->stop_load();
+  // Under a rate limit the probes would use up what the read-back needs.
+  run.traffic->ease_probes(std::ranges::any_of(run.board->views(), &SourceView::was_turned_away));
+  // Beside the probes, the read-back would overload a slow service that a rehearsal is to spare.
+  const bool reads_alone = run.traffic->spares_service();
+  if (reads_alone) end_watch(run);
+  if (const auto audit = run.traffic->audit(run.within(kAuditMax), run.stop, run.say); !audit)
+    run.progress.warn("audit: " + to_string(audit.error()));
+  if (!reads_alone) end_watch(run);
+  const Thread logs(
+      [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });
+  // Files cannot be removed from a dead volume: try once, leave the rest to heal.
+  Nanos cleanup_max = run.volume_is_dead ? Nanos(seconds(1)) : kCollectMax;
+  // A long run has written many files, and on a durable volume each removal crosses the line.
+  if (!run.volume_is_dead && !run.emergency) cleanup_max += Nanos(run.clock.now()) / 3;
+  if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
+  const auto removed =
+      may_leave_files(run) ? run.traffic->cleanup(run.within(cleanup_max)) : Status();
+  if (removed)
+    (void)run.journal->record("files-removed", json::object());
+  else
+    run.progress.warn("the run's files are still there: " + to_string(removed.error()));
+}
+
+Status close_run(RunContext& run) {
+  // Everything that writes into the history ends before it is closed.
+  run.watchers.stop();
+  run.metric.reset();
+  run.clocks.reset();
+  run.traffic.reset();
+  if (const Status back = run.reboot_lock ? run.reboot_lock->release({}) : Status(); !back)
+    run.progress.warn("kured's lock was not given back, and runs out: " + to_string(back.error()));
+  if (const std::string left = run.nodes_lock->release(); !left.empty())
+    run.progress.warn("the lock of the cluster was not given back everywhere, and runs out: " +
+                      left);
+  ERNSTFALL_CHECK(run.journal->record("lock-released", json::object()));
+  ERNSTFALL_CHECK(run.board->close());
+  ERNSTFALL_CHECK(run.journal->record("run-end", json::object()));
+  return run.keeper->disarm(run.within(seconds(10)));
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,16 @@
+// bad_moment: work on a healthy cluster that a fault must not interrupt. Both checks only read, and
+// return Errc::postponed with the reason.
+#pragma once
+
+#include "harness/execution/run/preflight.h"
+
+namespace ernstfall {
+
+inline constexpr Nanos kAskForBetterMomentEvery = std::chrono::seconds(10);
+
+Status check_no_maintenance(const NodeSet& nodes, const std::stop_token& stop);
+// Asks only the targets of a step that stops a node or its disk, or fills the disk.
+Status check_no_package_manager(const NodeSet& nodes, const PlannedStep& planned,
+                                const std::stop_token& stop);
+
+}  // namespace ernstfall

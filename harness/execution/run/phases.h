@@ -1,0 +1,61 @@
+// phases: the phases of a run, in the order in which run_scenario() goes through them.
+#pragma once
+
+#include "harness/execution/run/context.h"
+
+namespace ernstfall {
+
+// setup.cpp. On error, no fault was injected.
+Status open_run(RunContext& run);                     // folder, journal and history
+Status prepare_run(RunContext& run);                  // locks, dead-man, watchers, probes and load
+void abandon_run(RunContext& run, const Error& why);  // unless prepare_run() has succeeded
+bool may_leave_files(const RunContext& run);
+
+// baseline.cpp. False: there is no steady state, or the run was stopped.
+bool hold_baseline(RunContext& run);
+
+// injection.cpp. Returns when every applied fault has been undone or found dirty.
+void inject_faults(RunContext& run);
+
+// One step with its repetitions; ends the other lanes if it fails. `planned` is left as last taken.
+void run_step(RunContext& run, PlannedStep& planned, int lane, std::stop_source& end);
+
+// series.cpp
+void run_series(RunContext& run, std::stop_source& end);
+void note_boots(RunContext& run, const std::stop_token& stop);  // waits for nodes that are booting
+
+// fault_step.cpp. Prepares, applies, holds and undoes one step. `held` means held in full, then
+// undone; the others are worse, `dirty` worst of all.
+enum class StepEnd { held, not_seen, stopped, dirty };
+StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
+                  const std::stop_token& stop);
+Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop);
+// Stops `work` when a stop condition of the scenario is met, and returns false then.
+bool while_guarded(RunContext& run, const std::stop_token& stop,
+                   const std::function<void(const std::stop_token&)>& work);
+void not_applied(RunContext& run, const std::string& fault, const Error& why,
+                 const std::stop_token& stop);
+
+// hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
+void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
+
+// user_load.cpp. The scenario's `household`, until `until`, or its `capacity`. False: it ended early.
+bool prepare_user_load(RunContext& run);  // before the fault
+bool apply_user_load(RunContext& run, const Argv& targets, Deadline until,
+                     const std::stop_token& stop);
+
+// settle.cpp
+// Journals the restore steps before they can become due. False: it cannot, and the run is aborted.
+bool plan_failback(RunContext& run);
+bool has_moved(const RunContext& run);  // the DRBD Primary is not the one from before the run
+void settle(RunContext& run);           // until the service is stable and redundancy is back
+void restore(RunContext& run);          // the runbook's failback, if that is safe
+bool fail_back(RunContext& run);        // its steps; the canary stays paused. False: one has failed
+void serve_users(RunContext& run);      // repairs the service if need be, or declares an emergency
+
+// finish.cpp
+void verify(RunContext& run);
+void collect(RunContext& run);
+Status close_run(RunContext& run);
+
+}  // namespace ernstfall

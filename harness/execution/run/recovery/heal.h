@@ -1,0 +1,60 @@
+// heal: finishes the undo of a run after any crash, from its run folder alone.
+#pragma once
+
+#include <filesystem>
+#include <functional>
+#include <stop_token>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "harness/execution/inject/executor.h"
+#include "harness/foundation/core/result.h"
+#include "harness/foundation/core/say.h"
+
+namespace ernstfall {
+
+struct HealReport {
+  std::vector<std::string> done;      // what was undone, in words and in order
+  std::vector<std::string> problems;  // what could not be proven; empty = clean
+  std::vector<std::string> notes;     // changes that the run cannot have caused
+  bool may_be_accepted = false;       // the only problems are differences that the owner can accept
+  bool was_clean = false;             // there was nothing to do
+
+  bool clean() const { return problems.empty(); }
+};
+
+struct HealOptions {
+  std::string by = "heal";  // or "keeper"
+  // A keeper heals even if a hung harness still holds the run's lock.
+  bool ignore_lock = false;
+  // For heal_cluster(): where to look for older runs of the cluster whose pending undo blocks the
+  // next run. Empty: nowhere.
+  std::filesystem::path runs_root = {};
+  Deadline lock_deadline = Deadline::after(std::chrono::minutes(15));
+  Say say = [](std::string_view) {};
+  // The owner's reason for accepting what still differs; empty: nothing is accepted.
+  std::string accept = {};
+  // Asked during a long resync; false leaves the rest pending.
+  std::function<bool()> may_wait = [] { return true; };
+  const World* world = &real_world();
+};
+
+// Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
+// then the runbook's failback; then sees to it that users are served, and compares
+// the cluster with its state before the run.
+// Errc::refused when the run is still in progress.
+Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
+                            const std::stop_token& stop);
+
+// What the keeper does when the heartbeat is missing.
+Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say);
+
+// Without a journal: powers on every node that is off, undoes every fault whose marks are found on
+// a node, and waits for redundancy. That proves the undo of every fault of the older runs below
+// `runs_root`, and closes it in their journals. It proves neither a runbook's failback nor that the
+// cluster is as it was before a run: those stay open, and are problems.
+Result<HealReport> heal_cluster(const Cluster& cluster, const HealOptions& options,
+                                const std::stop_token& stop);
+
+}  // namespace ernstfall

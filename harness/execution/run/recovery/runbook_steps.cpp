@@ -1,0 +1,238 @@
+// runbook_steps: the failover, the failback and the repair.
+#include "harness/execution/run/recovery/runbook_steps.h"
+
+#include <algorithm>
+
+#include "harness/execution/run/run_folder.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/stored.h"
+#include "harness/input/scenario/scenario.h"
+#include "probes/probe.h"
+
+namespace ernstfall {
+namespace {
+
+constexpr Nanos kLookAgain = std::chrono::milliseconds(500);
+
+const DrbdNodeState* replica_on(const ClusterState& state, const std::string& name) {
+  const auto node = state.nodes.find(name);
+  return node == state.nodes.end() || !node->second.drbd ? nullptr : &*node->second.drbd;
+}
+
+tl::unexpected<Error> not_current(const std::string& node, const DrbdNodeState* replica) {
+  return fail_with(
+      Errc::refused,
+      Text(Msg::end_not_current, {node, inner(replica != nullptr ? Text(replica->summary())
+                                                                 : Text(Msg::end_not_observed))}));
+}
+
+bool forces_promotion(const RemoteAction& step) {
+  const std::string line = join(step.argv, " ");
+  return line.find("--force") != std::string::npos ||
+         line.find("--overwrite-data-of-peer") != std::string::npos;
+}
+
+std::string former_primary(const nlohmann::json& before) {
+  for (const auto& [node, sections] : before.items())
+    if (json_text_at(sections, {"drbd"}).starts_with("Primary")) return node;
+  return {};
+}
+
+// DRBD 8.4 calls a disconnected copy UpToDate however much the Primary has written since.
+Status check_may_return(const ClusterState& state, const std::string& home) {
+  const DrbdNodeState* replica = replica_on(state, home);
+  if (replica == nullptr || !(replica->up_to_date() || replica->diskless_on_purpose()))
+    return not_current(home, replica);
+  const std::string primary = primary_in(state);
+  if (primary == home) return {};
+  const bool follows = std::ranges::any_of(
+      replica->connections, [](const auto& peer) { return peer.second.peer_role == "Primary"; });
+  if (follows || (primary.empty() && state.unreachable.empty())) return {};
+  return not_current(home, replica);
+}
+
+Status check_all_may_return(const Cluster& cluster, const ClusterState& state,
+                            const std::string& home) {
+  for (const Cluster& view : cluster.each_resource())
+    ERNSTFALL_CHECK(check_may_return(seen_for(view, state), home));
+  return {};
+}
+
+bool holds_all(const Cluster& cluster, const ClusterState& state, const std::string& node) {
+  return std::ranges::all_of(cluster.each_resource(), [&](const Cluster& view) {
+    return primary_in(seen_for(view, state)) == node;
+  });
+}
+
+// `mount` and `umount` fail if their work is done already: after a lost answer, when the failback
+// begins again after a crash, or when the failover never got as far as mounting.
+bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::stop_token& stop) {
+  const Argv& argv = step.argv;
+  const std::string program = std::filesystem::path(argv.front()).filename();
+  if ((program != "mount" && program != "umount") || !argv.back().starts_with('/') ||
+      join(argv, " ").find("remount") != std::string::npos)
+    return false;
+  Argv find{"findmnt", argv.back()};
+  const bool names_device =
+      program == "mount" && argv.size() > 2 && argv.end()[-2].starts_with("/dev/");
+  if (names_device) find = {"findmnt", "--source", argv.end()[-2], "--mountpoint", argv.back()};
+  const auto found = nodes.remote(step.node)->exec(
+      {find}, Deadline::after(nodes.cluster().scaled(step.timeout)), stop);
+  return found && found->signal.empty() && found->exit_code == (program == "mount" ? 0 : 1);
+}
+
+Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::string home,
+                           Nanos patience, const StepReport& report) {
+  const std::set<std::string> members = drbd_nodes(nodes.cluster(), {});
+  if (const std::string trouble =
+          redundancy_trouble(observe_replicas(nodes, members, {}), nodes.cluster());
+      !trouble.empty())
+    return fail_with(Errc::refused, Text(Msg::end_no_way_back, {trouble}));
+  for (const Action& action : entry.undo) {
+    for (const Deadline deadline = Deadline::after(patience); !home.empty();) {
+      const ClusterState state = observe_replicas(nodes, members, {});
+      Status allowed = check_all_may_return(nodes.cluster(), state, home);
+      // From here on, the remaining steps only bring users to the good copy.
+      if (allowed && holds_all(nodes.cluster(), state, home)) home.clear();
+      if (allowed) break;
+      if (deadline.expired()) return allowed;
+      sleep_until(deadline.at_most(kLookAgain), {});
+    }
+    const auto* step = std::get_if<RemoteAction>(&action);
+    if (step == nullptr) return fail(Errc::corrupt, "no step of a runbook: {}", describe(action));
+    ERNSTFALL_CHECK(take_steps(nodes, {*step}, report, {}));
+  }
+  return {};
+}
+
+bool has_mounted(const nlohmann::json& state, const std::string& node, const std::string& path) {
+  return json_text_at(state, {node.c_str(), "mounts"}).find(" " + path + " ") != std::string::npos;
+}
+
+// A service that starts without its volume would serve an empty folder.
+Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
+                     const ClusterState& state, const std::string& primary) {
+  const std::string home = former_primary(before);
+  const nlohmann::json now = state_to_json(state);
+  for (const Cluster& view : cluster.each_resource()) {
+    const std::string& volume = view.drbd->mount;
+    if (!volume.empty() && has_mounted(before, home, volume) && !has_mounted(now, primary, volume))
+      return fail_with(Errc::refused, Text(Msg::end_not_mounted, {volume, primary}));
+  }
+  return {};
+}
+
+Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::string& primary) {
+  ERNSTFALL_TRY(const auto steps, fit_repair(cluster, primary));
+  return runbook_actions(steps, cluster);
+}
+
+// The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
+// on `home`, are meant for a node that has failed.
+std::vector<RemoteAction> rest_of_failover(const Cluster& cluster, const std::string& home,
+                                           const std::string& primary) {
+  if (!cluster.runbook || primary == home) return {};
+  const auto fitted = fit_steps(cluster.runbook->steps, cluster, home);
+  if (!fitted) return {};
+  auto steps = runbook_actions(*fitted, cluster).value_or(std::vector<RemoteAction>());
+  steps.erase(steps.begin(), std::ranges::find(steps, primary, &RemoteAction::node));
+  std::erase_if(steps, [&home](const RemoteAction& step) { return step.node == home; });
+  return steps;
+}
+
+}  // namespace
+
+Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
+                                                  const Cluster& cluster) {
+  std::vector<RemoteAction> actions;
+  for (const OperatorStep& step : steps) {
+    const auto resolved = resolve_targets(step.on, cluster);
+    if (!resolved) return fail_at(Errc::usage, step.place, "{}", resolved.error().what);
+    const std::vector<std::string>& nodes = *resolved;
+    if (nodes.size() != 1)
+      return fail(Errc::usage, R"(operator step "{}": "{}" names {} nodes; expected one)",
+                  step.name, step.on, nodes.size());
+    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false});
+  }
+  return actions;
+}
+
+Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+                  const StepReport& report, const std::stop_token& stop) {
+  Executor executor(nodes);
+  for (const RemoteAction& step : steps) {
+    report(step, "begin", "");
+    auto status = executor.perform(step, stop);
+    if (!status && is_done_already(nodes, step, stop)) status = "";
+    report(step, status ? "done" : "failed", status ? std::string() : to_string(status.error()));
+    ERNSTFALL_CHECK(status);
+  }
+  return {};
+}
+
+Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
+                      const std::set<std::string>& except, const std::stop_token& stop) {
+  std::set<std::string> standbys;
+  for (const RemoteAction& step : steps)
+    if (nodes.cluster().runs_drbd(step.node) && !except.contains(step.node))
+      standbys.insert(step.node);
+  // With fencing, a standby is Consistent until its promotion has fenced the peer.
+  const bool drbd_decides = std::ranges::none_of(steps, forces_promotion);
+  const auto is_good = [drbd_decides](const auto& volume) {
+    const std::string& disk = volume.second.disk;
+    return disk == "UpToDate" || volume.second.client == true ||
+           (drbd_decides && disk == "Consistent");
+  };
+  const ClusterState all = observe_replicas(nodes, standbys, stop);
+  for (const Cluster& view : nodes.cluster().each_resource()) {
+    const ClusterState state = seen_for(view, all);
+    for (const std::string& node : standbys) {
+      const DrbdNodeState* replica = replica_on(state, node);
+      if (replica == nullptr || !replica->observed() ||
+          !std::ranges::all_of(replica->volumes, is_good))
+        return not_current(node + resource_suffix(*view.drbd), replica);
+    }
+  }
+  return {};
+}
+
+Status take_failback(const NodeSet& nodes, const std::filesystem::path& run_folder,
+                     Journal& journal, Nanos patience, const StepReport& report,
+                     const std::stop_token& stop) {
+  // The keeper and a `heal` may have waited for the same resync.
+  std::optional<FileLock> lock;
+  for (const Deadline deadline = Deadline::after(patience); !lock;) {
+    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before it was begun");
+    ERNSTFALL_TRY(lock, FileLock::try_lock(run_folder / "way-back.lock"));
+    if (!lock && deadline.expired()) return fail(Errc::busy, "another process is taking it");
+    if (!lock) sleep_until(deadline.at_most(kLookAgain), stop);
+  }
+  ERNSTFALL_TRY(const JournalState state, read_journal(run_folder));
+  const UndoEntry* entry = state.open(UndoEntry::Stage::restore);
+  if (entry == nullptr) return {};
+  ERNSTFALL_CHECK(journal.record("undoing", {{"id", entry->id}}));
+  Status back =
+      return_step_by_step(nodes, *entry, former_primary(state.before()), patience, report);
+  if (back) return journal.record("clean", {{"id", entry->id}});
+  (void)journal.leave_open(*entry, message_of(back.error()), false);
+  return back;
+}
+
+Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const JournalState& run,
+                                              const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  if (!cluster.drbd) return repair_on(cluster, {});
+  const ClusterState state = observe_cluster(nodes, StateDepth::proof, stop);
+  const std::string primary = primary_in(state);
+  if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
+  ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
+  const Status mounted = check_mounted(cluster, run.before(), state, primary);
+  if (!mounted && run.open(UndoEntry::Stage::restore) != nullptr)
+    if (auto rest = rest_of_failover(cluster, former_primary(run.before()), primary); !rest.empty())
+      return rest;
+  ERNSTFALL_CHECK(mounted);
+  return repair_on(cluster, primary);
+}
+
+}  // namespace ernstfall

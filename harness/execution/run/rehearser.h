@@ -1,0 +1,39 @@
+// rehearser: what a run asks of harness/execution/rehearsal. That module uses the run's context, so the run
+// knows it only through these interfaces.
+#pragma once
+
+#include <memory>
+#include <stop_token>
+
+#include "harness/foundation/lang/text.h"
+
+namespace ernstfall {
+
+struct PlannedStep;
+struct RunContext;
+
+// The work around one fault drbd.rehearse, which itself only makes the copy and removes it.
+class CopyExamination {
+ public:
+  virtual ~CopyExamination() = default;
+  // Why no copy may be made; empty if one may.
+  virtual Text refusal() const = 0;
+  // Called right before the copy is made, which has to hold all that was acknowledged until now.
+  virtual void flush_primary() = 0;
+  // Called while the copy exists. Returns at once when something happens to the Primary.
+  virtual void examine_copy(const std::stop_token& stop) = 0;
+};
+
+class Rehearser {
+ public:
+  virtual ~Rehearser() = default;
+  // False, with the reason recorded, if a trial cannot succeed. It only reads, before anything else is done.
+  virtual bool look_ahead(RunContext& run, const PlannedStep& planned) const = 0;
+  // Reads everything from the nodes that needs no copy.
+  virtual std::unique_ptr<CopyExamination> begin(RunContext& run, const PlannedStep& planned,
+                                                 const std::stop_token& stop) const = 0;
+  // Records what is known about the disks of each rehearsed standby, even if it may read nothing.
+  virtual void compare_disks(RunContext& run) const = 0;
+};
+
+}  // namespace ernstfall

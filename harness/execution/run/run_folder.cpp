@@ -1,0 +1,111 @@
+// run_folder: creates run folders, keeps their locks, and finds runs that still owe an undo.
+#include "harness/execution/run/run_folder.h"
+
+#include <fcntl.h>
+#include <sys/file.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <nlohmann/json.hpp>
+
+#include "harness/execution/inject/journal.h"
+#include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/text.h"
+
+namespace ernstfall {
+
+namespace fs = std::filesystem;
+using nlohmann::json;
+
+Result<fs::path> create_run_folder(const fs::path& runs_root, const Cluster& cluster,
+                                   const Scenario& scenario, std::uint64_t seed,
+                                   const RunClock& clock) {
+  const std::string stem = format_utc_compact(clock.wall_base) + "-" + scenario.name;
+  ERNSTFALL_TRY(const fs::path folder, make_unique_folder(runs_root, stem));
+  const json meta{{"schema_version", 1},
+                  {"run_id", folder.filename().string()},
+                  {"scenario", scenario.name},
+                  {"cluster", cluster.name},
+                  {"seed", seed},
+                  {"started", format_utc(clock.wall_base)},
+                  {"program_version", ERNSTFALL_VERSION}};
+  ERNSTFALL_CHECK(write_file_atomic(folder / "scenario.yaml", dump_scenario(scenario)));
+  ERNSTFALL_CHECK(write_file_atomic(folder / "cluster.yaml", dump_cluster(cluster)));
+  ERNSTFALL_CHECK(write_file_atomic(folder / "meta.json", meta.dump(2) + "\n"));
+  ERNSTFALL_CHECK(point_latest(folder));
+  return folder;
+}
+
+Result<std::optional<FileLock>> FileLock::try_lock(const fs::path& path) {
+  Fd fd(::open(path.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644));
+  if (!fd.valid()) return tl::unexpected(errno_error(path, "cannot open the lock"));
+  if (::flock(fd.get(), LOCK_EX | LOCK_NB) == 0)
+    return std::optional<FileLock>(FileLock(std::move(fd)));
+  if (errno == EWOULDBLOCK) return std::optional<FileLock>();
+  return tl::unexpected(errno_error(path, "cannot lock"));
+}
+
+Status FileLock::note(std::string_view text) const {
+  if (::ftruncate(fd_.get(), 0) == 0 &&
+      ::pwrite(fd_.get(), text.data(), text.size(), 0) == static_cast<ssize_t>(text.size()))
+    return {};
+  return tl::unexpected(errno_error("", "cannot write to a lock"));
+}
+
+fs::path run_lock_path(const fs::path& run_folder) {
+  return run_folder / "lock";
+}
+
+Result<fs::path> cluster_lock_path(const Cluster& cluster, std::string_view what) {
+  ERNSTFALL_TRY(const fs::path cache, cache_folder());
+  const fs::path folder = cache / "locks";
+  ERNSTFALL_CHECK(make_directories(folder));
+  std::string file;
+  for (const char c : cluster.name) file += c == '/' ? '_' : c;
+  std::vector<std::string> addresses;
+  for (const Node& node : cluster.nodes) addresses.push_back(node.address);
+  std::sort(addresses.begin(), addresses.end());
+  return folder /
+         fmt::format("{}-{}{}.lock", file, sha256_hex(join(addresses, "\n")).substr(0, 8), what);
+}
+
+namespace {
+
+void add_unhealed(const fs::path& root, const std::string& cluster, std::vector<fs::path>& runs) {
+  std::error_code ec;
+  for (const fs::directory_entry& entry : fs::directory_iterator(root, ec)) {
+    if (entry.is_symlink() || !entry.is_directory()) continue;
+    if (is_suite_folder(entry.path())) {
+      add_unhealed(entry.path(), cluster, runs);
+      continue;
+    }
+    const auto state = read_journal(entry.path());
+    if (state && state->cluster == cluster && state->has_open_undo()) runs.push_back(entry.path());
+  }
+}
+
+}  // namespace
+
+std::vector<fs::path> unhealed_runs(const fs::path& runs_root, const std::string& cluster) {
+  const fs::path root = fs::absolute(runs_root);
+  std::vector<fs::path> runs;
+  add_unhealed(is_suite_folder(root) ? root.parent_path() : root, cluster, runs);
+  return runs;
+}
+
+std::string find_unhealed_run(const fs::path& runs_root, const std::string& cluster) {
+  const std::vector<fs::path> runs = unhealed_runs(runs_root, cluster);
+  return runs.empty() ? std::string() : runs.front().string();
+}
+
+std::filesystem::path run_to_heal(const std::filesystem::path& folder, const Cluster& cluster) {
+  if (!is_suite_folder(folder)) return folder;
+  const std::string owed = find_unhealed_run(folder, cluster.name);
+  std::error_code ec;
+  const auto latest = std::filesystem::canonical(folder / "latest", ec);
+  return !owed.empty() ? std::filesystem::path(owed) : ec ? folder : latest;
+}
+
+}  // namespace ernstfall

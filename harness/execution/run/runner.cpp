@@ -1,0 +1,151 @@
+// runner: one run, from top to bottom. phases.h names the file of each phase.
+#include "harness/execution/run/runner.h"
+
+#include "harness/execution/run/guards/bad_moment.h"
+#include "harness/execution/run/guards/guards.h"
+#include "harness/execution/run/phases.h"
+#include "harness/execution/run/timing/means.h"
+#include "harness/execution/run/timing/wait_times.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/stored.h"
+
+namespace ernstfall {
+namespace {
+
+// The service is asked what it is only where that changes the estimate.
+EarlierRuns with_product(EarlierRuns earlier, const Scenario& scenario, const NodeSet& nodes,
+                         const std::stop_token& stop) {
+  const auto fills = [&nodes](const FaultStep& step) {
+    return fills_service_volume(step, nodes.cluster());
+  };
+  if (std::ranges::any_of(scenario.faults, fills))
+    earlier.product = text_of(ask_product(nodes, stop), "name");
+  return earlier;
+}
+
+// A fault that awaits a failover or a recovery is priced by its longest hold.
+Price price_with_failover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
+                          const RunOptions& options, const EarlierRuns& earlier) {
+  const FailoverWait wait = failover_wait(plan, cluster, options.outage_left);
+  const bool is_promoted = !wait.by.empty() || scenario.attended;
+  const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
+  std::vector<std::string> notes;
+  const Nanos to_decide = wait.limited(time_to_decide_survival(scenario, plan.survival));
+  for (FaultStep& step : scenario.faults) {
+    if (step.await_takeover && is_promoted && longest > step.hold) {
+      notes.push_back(fmt::format("{} on {} stays until {} has moved the service, for up to {}",
+                                  step.fault, step.on, wait.by.empty() ? "the runbook" : wait.by,
+                                  format_roughly(longest)));
+      step.hold = longest;
+      step.end_when_recovered = true;
+    } else if (to_decide > step.hold) {
+      const std::string means = plan.survival.means.english();
+      notes.push_back(fmt::format("{} on {} stays until users are served again, for up to {}{}",
+                                  step.fault, step.on, format_roughly(to_decide),
+                                  means.empty() ? "" : ", because " + means));
+      step.hold = to_decide;
+      step.end_when_recovered = true;
+    }
+  }
+  for (const PlannedStep& planned : plan.faults)
+    for (const std::string& note : planned.price_notes) add_once(notes, note);
+  if (is_rehearsal(scenario) && !is_upgrade_trial(scenario) && cluster.serves_from_pods() &&
+      cluster.guards.test_pod)
+    notes.emplace_back("the standby gets a test pod, which starts nothing but may pull an image");
+  Price price = price_of(scenario, cluster, crash_costs(plan.state, cluster), earlier);
+  if (price.is_rehearsal && std::ranges::all_of(plan.faults, &PlannedStep::keeps_replicating))
+    price.one_copy_max = Nanos();
+  price.side_effects.insert(price.side_effects.end(), notes.begin(), notes.end());
+  return price;
+}
+
+// Everything is read anew after a wait, because an upgrade changes the nodes.
+Result<PreflightResult> preflight_at_good_moment(const NodeSet& nodes, const Scenario& scenario,
+                                                 const RunOptions& options, Progress& progress,
+                                                 const std::stop_token& stop) {
+  const Nanos patience = nodes.cluster().scaled(scenario.settle_max);
+  const Deadline deadline = Deadline::after(patience);
+  for (bool first = true;; first = false) {
+    auto plan = preflight(nodes, scenario, options.runs_root, options.seed, stop);
+    if (plan || plan.error().code != Errc::postponed) return plan;
+    if (first && !options.dry_run)
+      progress.note(fmt::format("waiting for up to {}, because {}", format_roughly(patience),
+                                plan.error().what));
+    if (options.dry_run || deadline.expired() ||
+        !sleep_until(deadline.at_most(kAskForBetterMomentEvery), stop) ||
+        !check_window_now(nodes.cluster()))
+      return fail_with(Errc::postponed,
+                       Text(Msg::rec_postponed, {inner(message_of(plan.error()))}));
+  }
+}
+
+Result<RunOutcome> go_through_phases(RunContext& run) {
+  ERNSTFALL_CHECK(open_run(run));
+  run.progress.folder(run.folder.string());
+  for (const PlannedStep& planned : run.plan.faults)
+    if (rehearses(planned.step) && !run.options.rehearser->look_ahead(run, planned)) {
+      ERNSTFALL_CHECK(run.board->close());
+      abandon_run(run, Error{Errc::refused, "the trial cannot succeed", {}});
+      return RunOutcome{run.folder, {}, false};
+    }
+  if (const Status prepared = prepare_run(run); !prepared) {
+    abandon_run(run, prepared.error());
+    if (run.stopped()) return fail(Errc::cancelled, "stopped before a fault was made");
+    return tl::unexpected(prepared.error());
+  }
+  if (hold_baseline(run)) {
+    inject_faults(run);
+    // A stopped run that touched nothing has no recovery to wait for.
+    if (run.touched || !run.stopped() || run.owes_failback) {
+      settle(run);
+      restore(run);
+      serve_users(run);
+      verify(run);
+    }
+    if (run.options.rehearser) run.options.rehearser->compare_disks(run);
+  }
+  collect(run);
+  const bool interrupted = run.stopped();
+  if (interrupted) run.event(kinds::kAborted, put_message("why", Msg::rec_stopped_by_user, {}));
+  if (const Status closed = close_run(run); !closed) run.progress.warn(to_string(closed.error()));
+  return RunOutcome{run.folder, {}, interrupted};
+}
+
+}  // namespace
+
+Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario,
+                                const RunOptions& options, Progress& progress,
+                                const std::stop_token& stop) {
+  ERNSTFALL_TRY(const Scenario resolved, fit_scenario(scenario, cluster));
+  progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
+  auto plan = preflight_at_good_moment(*nodes, resolved, options, progress, stop);
+  const Status allowed =
+      plan && options.last_guard ? options.last_guard(*nodes, resolved, *plan, stop) : Status();
+  // An interrupted preflight says nothing about the cluster.
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
+  if (!plan) return tl::unexpected(plan.error());
+  ERNSTFALL_CHECK(allowed);
+  for (const PlannedStep& planned : plan->faults)
+    if (rehearses(planned.step) && !options.rehearser)
+      return fail(Errc::internal, "this run was started without a rehearser");
+  if (const auto& metric = resolved.stop_when.metric)
+    ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
+                                 cluster.scaled(kAskPrometheusMax)));
+  plan->survival = survival_of(resolved, cluster, *plan, options.earlier);
+  plan->price = price_with_failover(resolved, cluster, *plan, options,
+                                    with_product(options.earlier, resolved, *nodes, stop));
+  const std::vector<std::string> price = describe_price(plan->price);
+  if (options.dry_run)
+    return RunOutcome{{},
+                      describe_plan(*plan, resolved, options.dead_man) +
+                          fmt::format("impact on {}:\n  {}\n", cluster.name, join(price, "\n  "))};
+  progress.phase("impact", "on " + cluster.name);
+  for (const std::string& line : price) progress.note(line);
+  RunContext run{*nodes, resolved, options, progress, stop, std::move(*plan)};
+  return go_through_phases(run);
+}
+
+}  // namespace ernstfall

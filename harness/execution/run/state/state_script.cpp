@@ -1,0 +1,142 @@
+// state_script: parses the sections that state.sh prints.
+#include "harness/execution/run/state/state_script.h"
+
+#include <algorithm>
+#include <set>
+
+#include "harness/foundation/core/text.h"
+
+namespace ernstfall {
+namespace {
+
+using Sections = std::map<std::string, std::string>;
+
+void add(Sections& sections, const std::string& name, std::string_view line) {
+  sections[name].append(line).append("\n");
+}
+
+bool is_own_table(const std::vector<std::string>& words) {
+  return words.size() > 2 && words[0] == "table" && words[2].starts_with("ernstfall_");
+}
+
+// Units of sessions and devices come and go by themselves.
+bool is_lasting(const std::string& unit) {
+  return !starts_with_any(unit, {"ernstfall-", "user@", "session-", "systemd-", "run-", "modprobe@",
+                                 "dev-", "sys-", "dm-event."});
+}
+
+void add_unit(Sections& sections, const std::vector<std::string>& words) {
+  if (words.size() < 4) return;
+  const std::string& unit = words[0];
+  if (words[2] == "failed") add(sections, "failed-units", unit);
+  if (unit.starts_with("ernstfall-")) add(sections, "marks", unit);
+  const bool is_compared = unit.ends_with(".service") || unit.ends_with(".mount");
+  if (!is_compared || !is_lasting(unit)) return;
+  if (words[2] == "active") add(sections, "units", unit + " " + words[3]);
+  if (words[2] == "activating") add(sections, "units", unit + " " + std::string(kStartingUnit));
+}
+
+// "k3s k3s version v1.30.1 (abc)", "kubelet Kubernetes v1.31.4", "k0s v1.31.1+k0s.0": what runs Kubernetes here.
+void add_kubernetes(Sections& sections, const std::vector<std::string>& words) {
+  const auto version = std::find_if(words.begin(), words.end(), [](const std::string& word) {
+    return word.size() > 1 && word[0] == 'v' && word[1] >= '0' && word[1] <= '9';
+  });
+  if (version == words.end()) return;
+  if (words[0] == "k3s") add(sections, "k3s", *version);
+  if (words[0] == "rke2" || words[0] == "k0s" || words[0] == "kubelet")
+    add(sections, "kubernetes-version", *version);
+}
+
+// "2: eth0: <UP> mtu 1500 qlen 1000": the index and queue length are not settings.
+std::string link(std::string_view line) {
+  const std::size_t name = line.find(": ");
+  if (name != std::string_view::npos) line.remove_prefix(name + 2);
+  return std::string(line.substr(0, line.find(" qlen ")));
+}
+
+// What tc shows of a filter whose cookie is "ernstfall" and a token, in hex digits.
+void add_own_filter(Sections& sections, const std::string& line) {
+  constexpr std::string_view kCookie = "cookie 65726e737466616c6c";
+  const std::size_t at = line.find(kCookie);
+  if (at == std::string::npos) return;
+  const std::vector<std::string> words = split(line, ' ');
+  add(sections, "marks",
+      fmt::format("a filter of tc on {} {}: {}", words[0], words.size() > 1 ? words[1] : "",
+                  line.substr(at + kCookie.size())));
+}
+
+std::string once_each(const std::string& text) {
+  std::set<std::string> lines;
+  for (const std::string& line : split(text, '\n'))
+    if (!line.empty()) lines.insert(line);
+  std::string all;
+  for (const std::string& line : lines) all += line + "\n";
+  return all;
+}
+
+// Its lines go to other sections.
+bool is_raw(const std::string& section) {
+  return section == "unit-list" || section == "nft-tables" || section == "drbdadm" ||
+         section == "k3s-version";
+}
+
+void add_line(Sections& sections, const std::string& section, const std::string& line) {
+  const std::vector<std::string> words = split(line, ' ');
+  if (section == "unit-list") {
+    add_unit(sections, words);
+  } else if (section == "marks" && line.find("/.ernstfall-canary-") != std::string::npos) {
+    // Belongs to the current run, so it is not residue of a fault.
+    add(sections, "canaries", line);
+  } else if (section == "nft-tables" || section == "nft") {
+    if (is_own_table(words)) add(sections, "marks", words[0] + " " + words[1] + " " + words[2]);
+    if (section == "nft") add(sections, section, line);
+  } else if (section == "drbdadm") {
+    constexpr std::string_view kVersion = "DRBDADM_VERSION=";
+    if (line.starts_with(kVersion)) add(sections, "drbd-utils", line.substr(kVersion.size()));
+  } else if (section == "k3s-version") {
+    add_kubernetes(sections, words);
+  } else if (section == "links") {
+    add(sections, section, link(line));
+  } else if (section != "dm" || !line.starts_with("No devices")) {
+    if (section == "filters") add_own_filter(sections, line);
+    add(sections, section, line);
+  }
+}
+
+}  // namespace
+
+std::string_view depth_name(StateDepth depth) {
+  switch (depth) {
+    case StateDepth::replicas:
+      return "replicas";
+    case StateDepth::writes:
+      return "writes";
+    case StateDepth::health:
+      return "health";
+    case StateDepth::fingerprint:
+      return "fingerprint";
+    case StateDepth::proof:
+      return "proof";
+  }
+  return "health";
+}
+
+std::map<std::string, std::string> state_sections(const std::string& answer) {
+  Sections sections;
+  std::string section;
+  for (const std::string& line : split(answer, '\n')) {
+    if (line.starts_with("== ")) {
+      section = line.substr(3);
+      // An empty section is compared; one that was not requested is not.
+      if (!is_raw(section)) sections[section];
+    } else if (!section.empty() && !line.empty()) {
+      add_line(sections, section, line);
+    }
+  }
+  for (const char* name : {"marks", "canaries"})
+    if (const auto found = sections.find(name); found != sections.end())
+      found->second = once_each(found->second);
+  return sections;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,92 @@
+// price_text: a price in words, and as JSON.
+#include "harness/execution/suite/price.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/units.h"
+
+namespace ernstfall {
+namespace {
+
+std::string outage_words(const Price& price) {
+  if (const auto& outage = price.earlier.outage)
+    return outage->count() == 0 ? "no outage in earlier runs"
+                                : fmt::format("up to {} in earlier runs", format_roughly(*outage));
+  if (price.is_rehearsal || price.faults_last.count() == 0) return "not expected";
+  return fmt::format("unknown before the first run; the fault lasts up to {}",
+                     format_roughly(price.faults_last));
+}
+
+std::string line_words(const Price& price) {
+  if (price.resync_bytes == 0) return "only what is written during the run";
+  const std::string what =
+      price.line_bytes < price.resync_bytes
+          ? fmt::format("about {} to compare up to {} of", format_bytes(price.line_bytes),
+                        format_bytes(price.resync_bytes))
+          : fmt::format("up to {} to resync", format_bytes(price.line_bytes));
+  const std::string time =
+      price.resync_max ? fmt::format("{} to {} for all of it", format_roughly(price.resync_min),
+                                     format_roughly(*price.resync_max))
+                       : "set drbd.line_rate to learn how long that takes";
+  return fmt::format("{} {} ({})", what, join(price.resources, ", "), time);
+}
+
+nlohmann::json ms_or_null(const std::optional<Nanos>& time) {
+  return time ? nlohmann::json(to_ms(time->count())) : nlohmann::json();
+}
+
+}  // namespace
+
+std::string one_copy_words(const Price& price) {
+  if (!price.one_copy_max) return "unknown";
+  if (price.one_copy_max->count() == 0) return "none";
+  if (price.is_rehearsal) return "moments at most";
+  return fmt::format("{} to {}",
+                     price.one_copy_min.count() > 0 ? format_roughly(price.one_copy_min) : "up",
+                     format_roughly(*price.one_copy_max));
+}
+
+std::vector<std::string> describe_price(const Price& price) {
+  std::vector<std::string> lines;
+  const auto add = [&lines](std::string_view label, const std::string& text) {
+    lines.push_back(fmt::format("{:<23}{}", label, text));
+  };
+  std::string one_copy = one_copy_words(price);
+  if (price.earlier.one_copy > Nanos() && price.one_copy_max > Nanos())
+    one_copy += fmt::format("; up to {} in earlier runs", format_roughly(*price.earlier.one_copy));
+  add("users cut off", outage_words(price));
+  add("without a second copy", one_copy);
+  add("over the slowest link", line_words(price));
+  for (const std::string& effect : price.side_effects) add("also", effect);
+  return lines;
+}
+
+nlohmann::json price_to_json(const Price& price) {
+  nlohmann::json costs = nlohmann::json::array();
+  for (const CrashCost& cost : price.crash_costs)
+    costs.push_back({{"node", cost.node},
+                     {"resource", cost.resource},
+                     {"bytes", cost.resync.bytes},
+                     {"by_checksums", cost.resync.by_checksums},
+                     {"max_bytes_per_s", static_cast<std::int64_t>(cost.resync.max_bytes_per_s)}});
+  return {{"outage_ms", ms_or_null(price.earlier.outage)},
+          {"one_copy_min_ms", ms_or_null(price.one_copy_min)},
+          {"one_copy_max_ms", ms_or_null(price.one_copy_max)},
+          {"resync_bytes", price.resync_bytes},
+          {"line_bytes", price.line_bytes},
+          {"loses_unflushed_writes", price.loses_unflushed_writes},
+          {"side_effects", price.side_effects},
+          {"crash_resyncs", costs}};
+}
+
+std::vector<CrashCost> crash_costs_from(const nlohmann::json& price) {
+  std::vector<CrashCost> costs;
+  for (const nlohmann::json& cost : json_at(price, {"crash_resyncs"}))
+    costs.push_back(
+        {json_text_at(cost, {"node"}),
+         json_text_at(cost, {"resource"}),
+         {static_cast<std::uint64_t>(json_integer_at(cost, {"bytes"}).value_or(0)),
+          json_at(cost, {"by_checksums"}) == true,
+          static_cast<double>(json_integer_at(cost, {"max_bytes_per_s"}).value_or(0))}});
+  return costs;
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,52 @@
+// whole_price: the price of one run, times the most runs.
+#include "harness/execution/suite/whole_price.h"
+
+#include "harness/execution/suite/levels.h"
+#include "harness/execution/suite/search.h"
+#include "harness/foundation/core/units.h"
+
+namespace ernstfall {
+namespace {
+
+// To read the nodes, apply and undo the fault, and read the writes back.
+constexpr Nanos kAroundEachRun = std::chrono::minutes(1);
+
+}  // namespace
+
+WholePrice& WholePrice::operator+=(const WholePrice& more) {
+  runs += more.runs;
+  time += more.time;
+  outage += more.outage;
+  bytes += more.bytes;
+  return *this;
+}
+
+std::string WholePrice::words(bool on_twin) const {
+  const std::string duration =
+      fmt::format("{} in about {}", runs == 1 ? "one run" : fmt::format("up to {} runs", runs),
+                  format_roughly(time));
+  if (on_twin) return duration;
+  return fmt::format("{}; users may be cut off for {} of that; up to {} are sent", duration,
+                     format_roughly(outage), format_bytes(bytes));
+}
+
+Result<WholePrice> whole_price(const Scenario& scenario, const Price& each) {
+  auto runs = static_cast<std::size_t>(scenario.repeat.at_most);
+  const Nanos outage = std::max(each.faults_last, each.earlier.outage.value_or(Nanos()));
+  Nanos time = scenario.baseline + outage + scenario.stable + kAroundEachRun;
+  std::uint64_t bytes = each.line_bytes + each.user_load_bytes;
+  for (const LoadSpec& load : scenario.loads)
+    bytes += load.size_bytes * static_cast<std::uint64_t>(load.rate_hz * to_seconds(time.count()));
+  time += each.resync_max.value_or(each.resync_min);
+  // What a ramp uploads during a fault has to cross the line again afterwards.
+  if (scenario.capacity) time += each.faults_last / 2;
+  if (const auto& threshold = scenario.threshold) {
+    ERNSTFALL_TRY(const std::vector<ParamValue> levels, threshold_levels(*threshold));
+    runs = ThresholdSearch(levels.size(), threshold->repeat).most_trials();
+    time += threshold->settle;
+  }
+  return WholePrice{runs, time * static_cast<int>(runs), outage * static_cast<int>(runs),
+                    bytes * runs};
+}
+
+}  // namespace ernstfall

@@ -1,0 +1,20 @@
+// whole_price: what all runs of a scenario cost together, if each takes its longest.
+#pragma once
+
+#include "harness/execution/suite/price.h"
+
+namespace ernstfall {
+
+struct WholePrice {
+  std::size_t runs = 0;
+  Nanos time{};
+  Nanos outage{};  // how long faults are in effect
+  std::uint64_t bytes = 0;
+
+  WholePrice& operator+=(const WholePrice& more);
+  std::string words(bool on_twin = false) const;  // a twin has no users to cut off
+};
+// `each` is the price of one run.
+Result<WholePrice> whole_price(const Scenario& scenario, const Price& each);
+
+}  // namespace ernstfall

@@ -1,0 +1,7 @@
+add_subdirectory(core)
+add_subdirectory(lang)
+add_subdirectory(drbd)
+add_subdirectory(process)
+add_subdirectory(http)
+add_subdirectory(remote)
+add_subdirectory(history)

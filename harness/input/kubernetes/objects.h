@@ -1,0 +1,38 @@
+// objects: reads nodes and pods of the Kubernetes API, and matches them with the cluster file.
+// Pure: no I/O.
+#pragma once
+
+#include "harness/foundation/core/json.h"
+#include "harness/input/cluster/cluster.h"
+
+namespace ernstfall {
+
+// "True", "False" or "Unknown".
+std::string kubernetes_condition(const nlohmann::json& object, std::string_view type);
+// Kubernetes may call a node by another name than its owner does; `addresses` are the API's.
+std::string own_node_name(const Cluster& cluster, const std::string& name,
+                          const nlohmann::json& addresses);
+// The nodes that may hold API credentials: the control nodes, or all if none has that role.
+std::vector<std::string> nodes_with_api_key(const Cluster& cluster);
+bool selects(const PodSelection& selection, const nlohmann::json& pod);
+// Whether a pod is one of those that answer users.
+bool serves_users(const Cluster& cluster, const nlohmann::json& pod);
+// "deployment/cloud"; empty if it has none that can be named.
+std::string controller_of(const nlohmann::json& pod);
+// Seconds that a pod stays on a node that is NotReady; none: for ever.
+std::optional<double> stays_for(const nlohmann::json& pod);
+// Whether the step pod-follows-volume moves it.
+bool follows_volume_label(const nlohmann::json& pod);
+bool uses_cluster_dns(const nlohmann::json& pod);
+std::vector<const nlohmann::json*> all_containers(const nlohmann::json& pod);
+// The kubelet skips a volume that no container mounts, even if its source does not exist.
+bool is_mounted_in(const nlohmann::json& pod_spec, const nlohmann::json& volume);
+// When, on average, the probes notice a container that serves this long after its start.
+Nanos until_ready(const nlohmann::json& container, Nanos serving);
+
+// As containerd lists it: "opencloudeu/opencloud" is "docker.io/opencloudeu/opencloud:latest".
+std::string full_image_name(std::string name);
+std::optional<std::uint64_t> kubernetes_bytes(
+    const std::string& quantity);  // "512Mi", "1G", "1024"
+
+}  // namespace ernstfall

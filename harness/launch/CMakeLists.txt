@@ -1,2 +1,0 @@
-ernstfall_module(launch ernstfall_cluster ernstfall_scenario ernstfall_faults ernstfall_probes ernstfall_checks
-                 ernstfall_load ernstfall_remote ernstfall_run ernstfall_lab)

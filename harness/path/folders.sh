@@ -1,9 +1,0 @@
-#!/bin/sh
-# folders: which of the paths in its arguments this node lacks. One that this user may not look at is not among them.
-. ../node_scripts/sections.sh
-
-echo '== missing'
-for path in "$@"; do
-  [ -e "$path" ] || case $(ls -dL "$path" 2>&1) in *'No such file'*) printf '%s\n' "$path" ;; esac
-done
-whole

@@ -1,5 +1,0 @@
-#!/bin/sh
-# bad_moment: names the package manager that is at work here, if any.
-. ../../node_scripts/packages.sh
-
-package_manager

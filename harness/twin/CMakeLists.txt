@@ -1,1 +1,0 @@
-ernstfall_module(twin ernstfall_drbd ernstfall_lint ernstfall_lab ernstfall_config ernstfall_path)

@@ -1,0 +1,227 @@
+// situation_test: from what the nodes said to the commands. tests/unit/analysis/outage tests the decision.
+#include <gmock/gmock.h>
+
+#include "harness/analysis/check/outage_state.h"
+#include "harness/input/cluster/command_line.h"
+#include "harness/input/cluster/roles.h"
+#include "tests/unit/analysis/check/lint_worlds.h"
+
+namespace ernstfall::situation_test {
+namespace {
+
+using testing::AllOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+using testing_support::LintWorld;
+
+constexpr const char* kCommon =
+    "6AAAD03CD68D5486:0000000000000000:0000000000000000:0000000000000000";
+constexpr const char* kLater =
+    "AC0E9B54ED788801:6AAAD03CD68D5486:0000000000000000:0000000000000000";
+constexpr const char* kOther =
+    "3D777629559FCA53:6AAAD03CD68D5486:0000000000000000:0000000000000000";
+
+// Two copies and a tiebreaker, with a unit as the service and the labs' runbook.
+class RealOutage : public testing::Test {
+ public:
+  RealOutage() {
+    Cluster& cluster = world.cluster();
+    cluster.nodes[0].roles = {"drbd-primary"};
+    cluster.nodes[1].roles = {"drbd-secondary"};
+    cluster.nodes[2].roles = {"ingress", "control"};
+    cluster.service.emplace().url = "https://cloud.example/";
+    cluster.service->units = {"cloud.service"};
+    cluster.runbook = usual_runbook();
+    world.service().page = 503;
+  }
+
+  void plant(const char* node, const std::string& from, const std::string& to,
+             const char* family = "drbd") {
+    ASSERT_TRUE(world.plant(node, family, from, to)) << from;
+  }
+  void tell(const char* node, const std::string& section, const char* family = "drbd") {
+    plant(node, "== end", "== " + section + "\n== end", family);
+  }
+  void part(const char* node, const std::string& peer, const std::string& state = "Connecting") {
+    plant(node, peer + " connection:Connected", peer + " connection:" + state);
+  }
+  void cut_off_prod(const std::string& state = "Connecting") {
+    for (const char* other : {"mirror", "load"}) {
+      part(other, "prod", state);
+      part("prod", other, state);
+    }
+  }
+  void promote_mirror() {
+    plant("mirror", "r0 role:Secondary", "r0 role:Primary");
+    plant("mirror", "== mounts\n", "== mounts\n/dev/drbd0 /srv/cloud ext4 rw 0 0\n", "host");
+  }
+
+  LintFacts facts(const Argv& off = {}) const {
+    LintFacts facts = world.facts();
+    facts.switched_off = off;
+    facts.cluster = with_primary(facts.cluster, facts.primary());
+    return facts;
+  }
+  Situation now(const Argv& off = {}) const { return situation_of(facts(off)); }
+  Situation without_prod(const Argv& off = {"prod"}) {
+    cut_off_prod();
+    world.lose("prod", {Errc::unreachable, "no route", {}});
+    return now(off);
+  }
+
+  static std::string verdict(const Situation& seen) {
+    return fmt::format("{} {}", name_of(seen.advice.which), name_of(seen.advice.promotion));
+  }
+  static Argv typed(const Procedure& procedure) {
+    Argv lines;
+    for (const OperatorStep& step : procedure.steps)
+      lines.push_back(step.on + ": " + as_typed(step.run));
+    return lines;
+  }
+
+  LintWorld world{"home"};
+};
+
+TEST_F(RealOutage, SafeNamesItsConditionWithTheTimeOfTheLatestLoss) {
+  tell("mirror",
+       "log\n7205.1 mirror kernel: drbd r0/0 drbd0 prod: pdsk( UpToDate -> DUnknown )\n"
+       "60.1 mirror kernel: drbd r0/0 drbd0 prod: pdsk( UpToDate -> DUnknown )");
+  const Situation seen = without_prod();
+  EXPECT_EQ(verdict(seen), "failover safe");
+  EXPECT_THAT(seen.procedures.at(0).note.english(),
+              AllOf(HasSubstr("1970-01-01 02:00:05"), HasSubstr("quorum off")));
+  EXPECT_THAT(typed(seen.procedures.at(0)),
+              ElementsAre("mirror: drbdadm primary r0", "mirror: systemctl start srv-cloud.mount",
+                          "mirror: systemctl start cloud.service",
+                          "load: /usr/local/sbin/point-ingress mirror"));
+}
+
+TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
+  const LintWorld before = world;
+  for (const auto& [node, from, to, expected] : std::vector<std::array<const char*, 4>>{
+           {"mirror", " disk:UpToDate", " disk:Outdated", "forced-promotion unsafe"},
+           {"mirror", " disk:UpToDate", " disk:Inconsistent", "forced-promotion unsafe"},
+           {"mirror", " disk:UpToDate", " disk:Consistent", "forced-promotion unsafe"},
+           {"mirror", "quorum:yes", "quorum:no", "forced-promotion unsafe"},
+           {"mirror", "\tmajority", "\toff", "failover only-if"},
+           {"load", "\tmajority", "\toff", "failover only-if"},
+           {"mirror", "protocol        \tC", "protocol A", "failover only-if"},
+           {"mirror", "exists -", "", "no-copy unsafe"}}) {
+    world = before;
+    plant(node, from, to);
+    EXPECT_EQ(verdict(without_prod()), expected) << to;
+  }
+  world = before;
+  EXPECT_EQ(verdict(without_prod({})), "failover only-if");
+}
+
+TEST_F(RealOutage, ASilentPrimaryThatServesUsersIsLeftAlone) {
+  world.service().page = 200;
+  part("mirror", "prod");
+  world.lose("prod", {Errc::unreachable, "no route", {}});
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "degraded not-needed");
+  EXPECT_THAT(typed(seen.procedures.at(0)), IsEmpty());
+}
+
+TEST_F(RealOutage, AQuorumFailoverIsNoSplitBrainAndEveryMemberIsConnectedAgain) {
+  world.service().page = 200;
+  cut_off_prod("StandAlone");
+  plant("prod", "suspended:no", "suspended:quorum");
+  plant("prod", "quorum:yes", "quorum:no");
+  promote_mirror();
+  tell("prod", std::string("generations\n") + kCommon);
+  tell("mirror", std::string("generations\n") + kLater);
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "degraded not-needed");
+  const Argv lines = typed(seen.procedures.at(0));
+  EXPECT_EQ(lines.front(), "prod: drbdadm secondary --force r0");
+  EXPECT_THAT(lines, AllOf(Contains("load: drbdadm connect r0:prod"),
+                           Contains("mirror: drbdadm connect r0:prod"),
+                           Not(Contains(HasSubstr("discard")))));
+}
+
+TEST_F(RealOutage, ASplitBrainKeepsTheSideThatServesAndDiscardsLast) {
+  world.service().page = 200;
+  cut_off_prod("StandAlone");
+  promote_mirror();
+  tell("prod", "stopped-service\ncloud.service", "host");
+  tell("prod", std::string("generations\n") + kOther);
+  tell("mirror", std::string("generations\n") + kLater);
+  const LintWorld without_writes = world;
+  for (const char* node : {"prod", "prod", "mirror", "mirror"})
+    plant(node, "out-of-sync:0", "out-of-sync:8");
+  const Situation seen = now();
+  EXPECT_EQ(verdict(seen), "split-brain split-brain");
+  EXPECT_THAT(typed(seen.procedures.at(0)), Contains("prod: mount -o remount,ro /srv/cloud"));
+  EXPECT_THAT(typed(seen.procedures.at(1)),
+              Contains("prod: drbdadm connect --discard-my-data r0:mirror"));
+  world = without_writes;
+  EXPECT_EQ(verdict(now()), "degraded not-needed");
+}
+
+TEST_F(RealOutage, TheFirstBrokenHopGetsTheSmallestFix) {
+  const LintWorld before = world;
+  for (const auto& [from, to, expected, command] : std::vector<std::array<const char*, 4>>{
+           {"== end", "== stopped-service\ncloud.service\n== end", "service-stopped",
+            "systemctl start cloud.service"},
+           {"/srv/cloud ext4 rw", "/srv/cloud ext4 ro", "read-only",
+            "mount -o remount,rw /srv/cloud"},
+           {"/srv/cloud ext4 rw", "/srv/cloud ext4 rw,emergency_ro", "read-only", "fsck -p"},
+           {"/srv/cloud ext4 rw", "/srv/other ext4 rw", "not-mounted",
+            "systemctl start cloud.service"},
+           {"== end", "== end", "unexplained", "point-ingress prod"}}) {
+    world = before;
+    plant("prod", from, to, "host");
+    const Situation seen = now();
+    EXPECT_EQ(verdict(seen), std::string(expected) + " not-needed");
+    EXPECT_THAT(typed(seen.procedures.at(0)),
+                AllOf(Contains(HasSubstr(command)), Not(Contains(HasSubstr("drbdadm")))));
+  }
+}
+
+TEST_F(RealOutage, AnAbortedJournalCountsUntilTheNextMount) {
+  world.service().page = 200;
+  tell("prod", "log\n60.1 prod kernel: Aborting journal on device drbd0-8.");
+  EXPECT_EQ(now().advice.users_served, false);
+  plant("prod", "== log\n", "== log\n90.1 prod kernel: EXT4-fs (drbd0): mounted filesystem\n");
+  EXPECT_EQ(now().advice.users_served, true);
+}
+
+TEST_F(RealOutage, TheForecastKnowsWhichNodeHasTheOnlyCopy) {
+  const auto loss_of_mirror = [this] { return lint(facts(), {}).losses.at(1); };
+  EXPECT_THAT(loss_of_mirror().hops, IsEmpty());
+  plant("prod", " disk:UpToDate", " disk:Diskless");
+  EXPECT_FALSE(loss_of_mirror().has_second_copy);
+  EXPECT_EQ(loss_of_mirror().hops.at(0).until, HopLoss::Until::node_back);
+}
+
+TEST_F(RealOutage, AMoveHasTheTimeOfTheLastPromotion) {
+  promote_mirror();
+  tell("mirror",
+       "log\n7200.1 drbd r0: role( Secondary -> Primary )\n60.1 drbd r0: role( Secondary -> "
+       "Primary )");
+  EXPECT_THAT(without_prod().move().english(), HasSubstr("1970-01-01 02:00"));
+}
+
+TEST(RestartFindings, ForbidOnlyTheRestartsThatWouldGoWrong) {
+  LintWorld world("home");
+  world.plant("prod", "host", "== disabled-service\n", "== disabled-service\ncloud.service\n");
+  world.plant("mirror", "drbd", "wfc-timeout      120", "wfc-timeout 0");
+  const auto against = [&world](const Restarts& restarts) {
+    return findings_against(restarts, world.facts());
+  };
+  EXPECT_THAT(against({{"prod"}}), ElementsAre(HasSubstr("host.manual-start on prod")));
+  EXPECT_THAT(against({.nodes = {"prod"}, .is_attended = true}), IsEmpty());
+  EXPECT_THAT(against({{"mirror"}}), IsEmpty());
+  EXPECT_THAT(against({.nodes = {"mirror"}, .peer_is_away = true}),
+              ElementsAre(HasSubstr("drbd.boot-wait")));
+  world.cluster().ignored = {{"host.manual-start", "", "", "on purpose", "2099-01-01"}};
+  EXPECT_THAT(against({{"prod"}}), IsEmpty());
+}
+
+}  // namespace
+}  // namespace ernstfall::situation_test

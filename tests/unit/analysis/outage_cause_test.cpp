@@ -1,0 +1,96 @@
+// outage_cause_test: time after a pod's start that is slow or unexplained, and the share of pods in a prediction.
+#include <gmock/gmock.h>
+
+#include "harness/analysis/run/path/prediction.h"
+#include "harness/execution/path/forecast.h"
+#include "harness/foundation/core/json.h"
+#include "harness/foundation/lang/messages.h"
+#include "tests/mocks/synthetic_takeover.h"
+
+namespace ernstfall {
+namespace {
+
+// prod loses power at 20 s, a new pod is Ready on mirror at 35 s, and users are served at 80 s.
+class OutageCause : public testing::Test {
+ protected:
+  OutageCause() {
+    out_.history = std::move(run_.history);
+    out_.run_event(0.3, kinds::kVersions, R"({"k3s@load":"v1.36.3+k3s1"})");
+    ServiceConfig& service = run_.cluster.service.emplace();
+    service.url = "https://cloud.example/";
+    service.pods = PodSelection{"default", "app=cloud"};
+    for (const auto& [at_s, node] : {std::pair{1, "prod"}, {35, "mirror"}})
+      out_.event(
+          out_.source("k8s.pods"), at_s, kinds::kKubernetesPod,
+          fmt::format(
+              R"({{"pod":"default/{0}","uid":"{0}","node":"{0}","service":true,"phase":"Running","ready":true}})",
+              node));
+  }
+  void health_page_answers() {
+    for (int at_s = 1; at_s < 139; ++at_s)
+      out_.sample(out_.source("http.get", "", 1, 2), at_s * kNsPerSecond, kNsPerSecond / 10,
+                  at_s < 20 || at_s > 35 ? Outcome::ok : Outcome::failed);
+  }
+  AssembleInput input() {
+    run_.history = out_.finish();
+    return {run_.history, run_.cluster, run_.scenario, 71, false, "", std::nullopt};
+  }
+  RehearsalResult predicted(const PodFailover& pods) {
+    out_.run_event(0.2, kinds::kPath, Json{{"failover", pod_failover_to_json(pods)}}.dump());
+    RehearsalResult rehearsal;
+    rehearsal.verdict = Verdict::pass;
+    rehearsal.mounted_ms = 1000;
+    rehearsal.service_up_ms = 2000;
+    predict_failover(rehearsal, input());
+    return rehearsal;
+  }
+
+  mocks::SyntheticRun run_ = mocks::failover({.answers_s = 80});
+  mocks::HistoryBuilder out_;
+};
+
+TEST_F(OutageCause, ErrorsAfterEveryHopIsBackAreUnexplained) {
+  health_page_answers();
+  const RunReport report = assemble(input());
+  EXPECT_THAT(report.why.english(), testing::ContainsRegex("4[45]\\.. s that are unexplained"));
+  EXPECT_FALSE(report.path.slow_from);
+}
+
+TEST_F(OutageCause, TimeoutsBesideAHealthPageThatAnswersAreSlowness) {
+  for (Sample& sample : out_.history.samples)
+    if (sample.outcome == Outcome::failed) sample.ended = sample.scheduled + (2 * kNsPerSecond);
+  health_page_answers();
+  const RunReport report = assemble(input());
+  EXPECT_THAT(report.why.english(), testing::HasSubstr("the health page answered, while"));
+  EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("unexplained")));
+  EXPECT_NEAR(to_ms(report.path.slow_from.value_or(0)), 36'000, 1000);
+}
+
+TEST_F(OutageCause, TheStartEndsWithThePagesAnswerEvenIfNoPodIsReadyYet) {
+  Event ready = out_.history.events.back();
+  ready.at = 78 * kNsPerSecond;
+  std::string& running = out_.history.events.back().text;
+  running.replace(running.rfind("true"), 4, "false");
+  out_.history.events.push_back(ready);
+  health_page_answers();
+  const RunReport report = assemble(input());
+  for (const PhaseSpan& phase : report.phases)
+    EXPECT_TRUE(phase.governed_by.id != Msg::gov_application || phase.end < 37 * kNsPerSecond)
+        << to_ms(phase.end);
+  EXPECT_THAT(report.why.english(), testing::HasSubstr("unexplained"));
+}
+
+TEST_F(OutageCause, APredictionIncludesTheEviction) {
+  const RehearsalResult rehearsal = predicted({8000, 358'000, "Traefik"});
+  EXPECT_NEAR(rehearsal.predicted_outage_ms.value_or(0) + 15'000, 360'000, 1);
+  EXPECT_THAT(rehearsal.predicted_by.english(), testing::HasSubstr("gives up on Traefik"));
+}
+
+TEST_F(OutageCause, NothingIsPredictedForAFailoverThatCannotSucceed) {
+  const RehearsalResult rehearsal = predicted({.blocked = "the image is missing"});
+  EXPECT_FALSE(rehearsal.predicted_outage_ms);
+  EXPECT_THAT(rehearsal.predicted_by.english(), testing::HasSubstr("the image is missing"));
+}
+
+}  // namespace
+}  // namespace ernstfall

@@ -1,0 +1,109 @@
+// price_test: what shipped scenarios cost on a large volume behind a home line.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <nlohmann/json.hpp>
+
+#include "harness/analysis/archive/cost/price_list.h"
+#include "harness/analysis/night/plan.h"
+#include "harness/foundation/core/files.h"
+#include "tests/mocks/shipped_catalogue.h"
+#include "tests/mocks/temp_folder.h"
+
+namespace ernstfall {
+namespace {
+
+using namespace std::chrono_literals;
+
+class RunPrice : public ::testing::Test {
+ protected:
+  RunPrice() {
+    cluster_.drbd =
+        DrbdConfig{.resource = "r0", .nodes = {"prod", "mirror"}, .line_bits_per_s = 20e6};
+  }
+  Scenario shipped(const std::string& name) const {
+    const auto any =
+        load_scenario("scenarios/" + name + ".yaml", testing_support::shipped_catalogue());
+    return fit_scenario(any.value(), cluster_).value();
+  }
+  static CrashCost cost(const std::string& resource, const std::string& options,
+                        std::int64_t size_mib = 204800) {
+    DrbdNodeState primary;
+    primary.volumes[0].size_kib = size_mib * 1024;
+    return {"prod", resource, crash_resync(resource, primary, parse_drbd_options(options).value())};
+  }
+  Price price(const std::string& name,
+              const std::vector<CrashCost>& costs = {cost("r0", "")}) const {
+    return price_of(shipped(name), cluster_, costs, {});
+  }
+  Cluster cluster_ = usual_cluster();
+};
+
+// Measured on a lab with these settings: 48 minutes, and 4 min 34 s with checksums.
+TEST_F(RunPrice, APowerCutCostsTheActivityLog) {
+  const Price plain = price("kill-prod-attended");
+  EXPECT_EQ(plain.line_bytes, 4948ULL << 20U);
+  EXPECT_TRUE(plain.loses_unflushed_writes);
+  EXPECT_GT(plain.resync_min, 30min);
+  EXPECT_LT(plain.resync_min, 48min);
+  EXPECT_GT(plain.resync_max, 48min);
+  EXPECT_GT(plain.one_copy_max, plain.resync_max);
+  const Price cured =
+      price("kill-prod-attended",
+            {cost("r0", "resource r0 { net { csums-alg sha1; } disk { c-fill-target 2048s; } }")});
+  EXPECT_LT(cured.resync_min, 274s);
+  EXPECT_GT(cured.resync_max, 274s);
+  EXPECT_LT(cured.resync_max, 15min);
+  const CrashCost half_cured = cost("r0", "resource r0 { net { csums-alg sha1; } }");
+  EXPECT_GT(price("kill-prod", {half_cured}).resync_max, 50min);
+}
+
+TEST_F(RunPrice, EveryResourceCountsWithItsOwnSettingsAndSize) {
+  const std::string options = R"(resource "r0" { disk { al-extents 67; } } resource "db" { })";
+  const std::vector<CrashCost> costs{cost("r0", options), cost("db", options, 1000)};
+  EXPECT_EQ(price("kill-prod", costs).resync_bytes, 1268ULL << 20U);
+  EXPECT_EQ(price("detach-prod-disk", costs).resync_bytes, 268ULL << 20U);
+}
+
+TEST_F(RunPrice, OtherFaultsCostNoActivityLog) {
+  for (const char* name : {"reboot-mirror", "isolate-prod", "throttle-home-link"}) {
+    EXPECT_EQ(price(name).resync_bytes, 0U) << name;
+    EXPECT_GT(price(name).one_copy_max, 0s) << name;
+    EXPECT_FALSE(price(name).loses_unflushed_writes) << name;
+  }
+  for (const char* name : {"partition-load", "fill-disk-prod", "kill-service"})
+    EXPECT_EQ(one_copy_words(price(name)), "none") << name;
+}
+
+TEST_F(RunPrice, AnUnknownLineIsLearnedFromAnEarlierRun) {
+  cluster_ = usual_cluster();
+  const testing_support::TempFolder runs;
+  EXPECT_EQ(one_copy_words(PriceList(runs.path(), cluster_).of(shipped("kill-prod"))), "unknown");
+  const nlohmann::json result{{"cluster", cluster_.name},
+                              {"scenario", "kill-prod"},
+                              {"price", price_to_json(price("kill-prod", {cost("r0", "", 600)}))},
+                              {"resync", {{"bytes", 60 << 20}, {"took_ms", 60'000}}},
+                              {"rto", {{"upper_ms", 50'000}, {"outage_observed", true}}}};
+  ASSERT_TRUE(make_directories(runs.path() / "first"));
+  ASSERT_TRUE(write_file_atomic(runs.path() / "first" / "result.json", result.dump()));
+  const PriceList prices(runs.path(), cluster_);
+  EXPECT_EQ(prices.of(shipped("power-cycle-prod")).resync_min, 10min);
+  EXPECT_EQ(prices.earlier("kill-prod").outage, 50s);
+  EXPECT_EQ(prices.earlier("power-cycle-prod").outage, std::nullopt);
+}
+
+TEST_F(RunPrice, ANightBeginsNoRunWhoseResyncOutlastsItsWindow) {
+  const Scenario scenario = shipped("kill-prod");
+  const NightTurn turn = turn_of(scenario, {});
+  EXPECT_EQ(why_not_now(turn, {}, {}, 30min), std::nullopt);
+  EXPECT_EQ(why_not_now(with_resync(turn, price("kill-prod")), {}, {}, 30min), NotRun::window);
+}
+
+TEST_F(RunPrice, NoProbeOfTheServiceGivesUpBeforeItsUsers) {
+  cluster_.service.emplace().timeout = 8s;
+  for (const ProbeSpec& probe : shipped("kill-prod").probes)
+    EXPECT_EQ(probe.timeout == 8s, probe.on.empty()) << probe.probe;
+}
+
+}  // namespace
+}  // namespace ernstfall

@@ -1,0 +1,41 @@
+// Which lines of a service's log a failed rehearsal or upgrade trial quotes.
+#include <gtest/gtest.h>
+
+#include "harness/foundation/core/files.h"
+#include "harness/foundation/process/process.h"
+#include "tests/mocks/temp_folder.h"
+
+namespace ernstfall::log_reason_test {
+namespace {
+
+std::string reason_in(const std::string& log, const std::string& while_it_worked = "") {
+  const testing_support::TempFolder folder;
+  EXPECT_TRUE(write_file_atomic(folder.path() / "log", log));
+  EXPECT_TRUE(write_file_atomic(folder.path() / "harmless", while_it_worked));
+  ProcessSpec spec;
+  spec.argv = {"perl", "harness/execution/rehearsal/reason.pl", folder.path() / "log",
+               folder.path() / "harmless"};
+  return run_process(spec, Deadline::after(std::chrono::seconds(60)), {}).value().out;
+}
+
+TEST(LogReason, IsAFatalLineOrTheFirstErrorsOrTheEnd) {
+  EXPECT_EQ(reason_in("error: a\npanic: b\nc\n"), "panic: b\n");
+  EXPECT_EQ(reason_in("a\nerror: b\ncannot c\nd failed\n"), "error: b\ncannot c\n");
+  EXPECT_EQ(reason_in("a\nb\n\nc"), "b\nc\n");
+}
+
+TEST(LogReason, IsNothingThatTheWorkingVersionLoggedToo) {
+  EXPECT_EQ(reason_in("12:07 error: no mail for 4fe2\n12:08 unknown setting\n",
+                      "11:59 error: no mail for a71c\n"),
+            "12:08 unknown setting\n");
+}
+
+TEST(LogReason, IsThePlainEndOfAJsonLog) {
+  const std::string info = "{\"level\":\"info\",\"message\":\"panic handler is set\"}\n";
+  const std::string error = "{\"level\":\"error\",\"message\":\"retrying\"}\n";
+  EXPECT_EQ(reason_in("banner\n" + info + error + "No account is set.\n"), "No account is set.\n");
+  EXPECT_EQ(reason_in(info + "banner\n" + error + info), error);
+}
+
+}  // namespace
+}  // namespace ernstfall::log_reason_test
