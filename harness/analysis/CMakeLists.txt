@@ -1,6 +1,3 @@
-ernstfall_module(analysis ernstfall_lang ernstfall_history ernstfall_cluster ernstfall_drbd ernstfall_scenario ernstfall_suite
-                 ernstfall_faults ernstfall_probes ernstfall_verdict ernstfall_check ernstfall_inject ernstfall_remedy ernstfall_path)
-
 add_subdirectory(verdict)
 add_subdirectory(remedy)
 add_subdirectory(outage)
@@ -8,3 +5,6 @@ add_subdirectory(check)
 add_subdirectory(limits)
 add_subdirectory(init)
 add_subdirectory(twin)
+
+ernstfall_module(analysis ernstfall_lang ernstfall_history ernstfall_cluster ernstfall_drbd ernstfall_scenario ernstfall_suite
+                 ernstfall_faults ernstfall_probes ernstfall_verdict ernstfall_check ernstfall_inject ernstfall_remedy ernstfall_path)

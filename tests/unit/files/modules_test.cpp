@@ -116,6 +116,34 @@ TEST(Modules, TheCommandLineActsOnlyThroughWorkflows) {
                                                         "run", "suite", "init", "notify"))));
 }
 
+// The number of a folder's layer, from the bottom.
+std::size_t layer_of(const fs::path& folder) {
+  const std::vector<Argv> layers = {
+      {"harness/foundation"}, {"harness/input"}, {"harness/execution", "probes", "lab"},
+      {"harness/analysis"},   {"reports"},       {"harness/commands"}};
+  for (std::size_t layer = 0; layer < layers.size(); ++layer)
+    for (const std::string& top : layers[layer])
+      if (folder.string().starts_with(top)) return layer;
+  ADD_FAILURE() << folder << " is in no layer";
+  return 0;
+}
+
+Argv uses_of_higher_layers(Modules modules) {
+  Argv wrong;
+  for (const auto& [folder, name] : modules.names)
+    for (const auto& [other_folder, other] : modules.names)
+      if (modules.included[name].contains(other) && layer_of(other_folder) > layer_of(folder))
+        wrong.push_back(fmt::format("{} uses {}", name, other));
+  return wrong;
+}
+
+TEST(Modules, UseNoHigherLayer) {
+  Modules modules = read_modules();
+  EXPECT_THAT(uses_of_higher_layers(modules), testing::IsEmpty());
+  modules.included["probes"].insert("verdict");
+  EXPECT_THAT(uses_of_higher_layers(modules), testing::Contains("probes uses verdict"));
+}
+
 TEST(Modules, DependOnEachOtherOneWay) {
   Uses open = read_modules().included;
   // Who needs nobody that is left is taken away, until those remain that need each other.
