@@ -201,7 +201,7 @@ Status check_order(const fs::path& file, const Remedy& remedy, const Remedy& nee
 }  // namespace
 }  // namespace remedy_file
 
-Status check_remedy(const std::filesystem::path& file) {
+Status validate_remedy(const std::filesystem::path& file) {
   using namespace remedy_file;
   std::map<std::string, fs::path> folders;
   ERNSTFALL_CHECK(add_folders(data_folder() / "remedies", folders));

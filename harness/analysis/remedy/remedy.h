@@ -78,7 +78,7 @@ struct Remedies {
 // Errc::usage, with file, line and column.
 Result<Remedies> load_remedies(const std::filesystem::path& own = {});
 // One remedy.yaml with its scripts, and with the same errors.
-Status check_remedy(const std::filesystem::path& file);
+Status validate_remedy(const std::filesystem::path& file);
 FileFormat remedy_format();
 
 }  // namespace ernstfall

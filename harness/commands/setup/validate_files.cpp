@@ -81,7 +81,7 @@ FileFinding examine(const std::string& file, const std::string& as) {
       finding.status = tl::unexpected(kind.error());
   }
   if (finding.kind == "cluster") finding.status = examine_cluster(finding);
-  if (finding.kind == "remedy") finding.status = check_remedy(file);
+  if (finding.kind == "remedy") finding.status = validate_remedy(file);
   if (finding.kind == "topology")
     if (const auto topology = load_topology(file); !topology)
       finding.status = tl::unexpected(topology.error());
