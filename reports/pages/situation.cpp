@@ -114,8 +114,11 @@ void add_situation(const Situation& situation, const View& view, Document& page)
   for (const Procedure& one : situation.procedures)
     page.sections.push_back(
         procedure_section(one, view.brief() ? Secrets::shown : Secrets::masked));
+  const bool has_commands = std::ranges::any_of(
+      situation.procedures, [](const Procedure& one) { return !one.steps.empty(); });
   if (situation.is_outage() && !situation.procedures.empty())
-    page.sections.push_back({{}, {Paragraph{Msg::now_ask_again}}});
+    page.sections.push_back(
+        {{}, {Paragraph{has_commands ? Msg::now_ask_again : Msg::now_then_ask}}});
 }
 
 }  // namespace ernstfall

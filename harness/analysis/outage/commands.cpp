@@ -29,6 +29,16 @@ void add_power_command(Script& script, const Action& action) {
         sentences(script.commands.note, {Msg::now_switch_off_by_hand, {action.node}});
 }
 
+// Nothing can be changed on a node that is off, so the owner can only be warned.
+void warn_of_second_primary(Script& script, const Action& action) {
+  const Member* const returning = script.state.find(action.node);
+  if (action.act != Act::start_node || returning == nullptr || !returning->has_copy) return;
+  for (const Member& writer : script.state.members)
+    if (writer.can_write() && writer.node != script.state.preferred)
+      script.commands.note = sentences(script.commands.note,
+                                       {Msg::now_may_promote_itself, {action.node, writer.node}});
+}
+
 // Without force a pod would stay until its silent node has ended it.
 void replace_stranded_pods(Script& script, const Action& action) {
   if (action.act != Act::replace_pods) return;
@@ -43,6 +53,7 @@ Commands commands_for(const std::vector<Action>& actions, const State& state,
   Script script{state, cluster, actions, replicas};
   for (const Action& action : actions) {
     add_power_command(script, action);
+    warn_of_second_primary(script, action);
     replace_stranded_pods(script, action);
     add_drbd_commands(script, action);
     add_service_commands(script, action);

@@ -22,7 +22,8 @@ class Redundancy {
     if (advice_.reasons.empty()) return;
     if (advice_.which == Case::healthy) advice_.which = Case::degraded;
     if (serving_ != nullptr && !serving_->is_up() && advice_.users_served == true)
-      advice_.reasons.insert(advice_.reasons.begin(), {Msg::now_serves_unseen, {serving_->node}});
+      advice_.reasons.insert(advice_.reasons.begin(),
+                             Text(Msg::now_serves_unseen, {serving_->node}));
   }
 
  private:

@@ -12,6 +12,13 @@ bool needs_force(const Member& member) {
   return !member.has_quorum || member.disk != Disk::up_to_date;
 }
 
+// Then the owner cannot check whether the other copy has taken an upload since.
+bool parted_at_unknown_time(const Member& candidate, const Member& other) {
+  const Link* const link = candidate.link_to(other);
+  return !candidate.uses_quorum && link != nullptr && link->connection != Connection::connected &&
+         !link->lost_s;
+}
+
 // Among copies with the same data.
 auto preference(const State& state, const Member& member) {
   return std::array{member.is_reached_by_entry != false, !needs_force(member), member.is_primary,
@@ -74,9 +81,10 @@ class Takeover {
     const bool is_forced = needs_force(candidate);
     for (const Member* other : other_copies(state_, candidate)) {
       if (other->is_up() && other->disk > Disk::diskless) compare(candidate, *other);
-      offer_to_examine(*other, is_forced);
+      offer_to_examine(*other, is_forced || parted_at_unknown_time(candidate, *other));
     }
     offer_to_connect(candidate);
+    offer_way_from_entry(candidate);
     const bool comes_later = !advice_.options.empty();
     Option promotion;
     weigh_unseen_copies(state_, candidate, advice_, promotion);
@@ -172,6 +180,16 @@ class Takeover {
         advice_.options.push_back(repair_link(candidate.node, other->node));
       }
     }
+  }
+
+  // A promotion helps nobody who cannot get there. A firewall may drop the ping alone, so DRBD on
+  // the entry point has to agree.
+  void offer_way_from_entry(const Member& candidate) {
+    const Member* const entry = state_.find(state_.entry);
+    if (entry == nullptr || candidate.is_reached_by_entry != false || !is_cut(*entry, candidate))
+      return;
+    say(Msg::now_no_ping, {entry->node, candidate.node});
+    advice_.options.push_back(repair_link(entry->node, candidate.node));
   }
 
   Case case_of(const Member& candidate, const Option& promotion) const {

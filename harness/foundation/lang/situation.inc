@@ -126,7 +126,9 @@ MESSAGE(now_failover, "With {1} off, to move the service to {0}", "Wenn {1} aus 
 MESSAGE(now_failback, "To move back from {0} to {1}", "Um von {0} zurück auf {1} zu wechseln")
 
 // Notes on the commands.
+MESSAGE(now_then_ask, "Then run `check` again.", "Rufen Sie dann `check` erneut auf.")
 MESSAGE(now_ask_again, "Type the commands as root. Then run `check` again, also if one fails: it goes on from there.", "Geben Sie die Befehle als root ein. Rufen Sie dann `check` erneut auf, auch wenn einer fehlschlägt: Es macht dort weiter.")
+MESSAGE(now_may_promote_itself, "If {0} makes itself Primary at boot, it may do so beside {1}; only a quorum that nobody has overridden stops it. Keep users away from it, and run `check` as soon as it is up.", "Macht sich {0} beim Start selbst zum Primary, kann das neben {1} geschehen; nur ein Quorum, das niemand übergangen hat, hindert es daran. Halten Sie Benutzer davon fern, und rufen Sie `check` auf, sobald der Knoten läuft.")
 MESSAGE(now_managed, "{0} promotes and mounts, so these are its commands.", "{0} stuft hoch und hängt ein; dies sind also seine Befehle.")
 MESSAGE(now_switch_off_by_hand, "Switch {0} off before you type these.", "Schalten Sie {0} aus, bevor Sie dies eingeben.")
 MESSAGE(now_without_runbook, "These commands do not send users there: {0}.", "Diese Befehle leiten die Nutzer nicht dorthin: {0}.")

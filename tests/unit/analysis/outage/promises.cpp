@@ -168,6 +168,7 @@ class Judge {
 }  // namespace promises
 
 Argv broken_promises(const State& state, const Advice& advice) {
+  (void)describe(state, advice);  // throws if a sentence lacks one of its values
   return promises::Judge(state, advice).judge();
 }
 
