@@ -3,6 +3,7 @@
 # usage: advice_test PROGRAM --topology FILE [--lab NAME --output FOLDER] [with_reactor] CASE...
 #   "seeds FIRST LAST"     one to four random events each
 #   "story EVENT..."       these events, such as "story isolate:prod promote:mirror"
+#   known_stories          those for which an earlier release gave wrong advice
 # The states that it meets go to FOLDER/states.jsonl; tests/golden/outage/README.md says what for.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
@@ -20,7 +21,7 @@ cluster=$output/cluster.yaml
 . "$top/tests/e2e/advice/reasons.sh"
 . "$top/tests/e2e/advice/owner.sh"
 . "$top/tests/e2e/advice/reactor.sh"
-at_exit() { thaw_all; }
+at_exit() { if [ -n "$keep_lab" ]; then log=$work/reset.log reset_machines; else thaw_all; fi; }
 
 write_cluster_file() {
   [ ! -e "$cluster" ] || return 0
@@ -76,6 +77,18 @@ story() { # EVENT[:NODE[:NODE]]...
     let_it_settle
   done
   recover
+}
+
+known_stories() {
+  story isolate:prod move:mirror
+  story isolate:prod move:mirror plug:prod
+  story flap:prod:mirror shutdown:prod
+  story power_cut_for_good:prod power_cycle:mirror
+  story demote:prod
+  story unplug:prod
+  story cut:prod:mirror power_cut:prod
+  story cut:prod:mirror promote:mirror
+  [[ $topology != *quorum* ]] || story isolate:prod quorum_off:prod power_cut_for_good:prod
 }
 
 for case in "$@"; do $case; done

@@ -121,10 +121,14 @@ lab_test(entry 2400 entry fails_before take "control_off 600" k3s_restarts follo
 lab_test(owner_k3s 1800 owner_k3s LOAD machine COVERS remedies/durable-uploads/ lab/topologies/owner-k3s tests/e2e/owner_k3s/)
 lab_test(owner_k3s_nights 2800 owner_k3s "nights 1" take_all "nights 3" LOAD machine)
 lab_test(outage 800 outage bad_boots foreign_holder power_cut prod_returns day_after
-         turned_power_cut second_night failback split_brain behind cut_off
+         turned_power_cut second_night failback
          COVERS harness/analysis/outage/ harness/input/scenario/directions)
 lab_test(outage_k3s 1500 outage --topology stock-k3s power_cut prod_returns day_after
-         "trial --image lab/cloud:2" failback behind cut_off LOAD machine)
+         "trial --image lab/cloud:2" failback LOAD machine)
+lab_test(advice_stories 900 advice --topology homelab known_stories COVERS ${advice_code})
+lab_test(advice_stories_quorum 1100 advice --topology quorum known_stories COVERS ${advice_code})
+lab_test(advice_reactor 700 advice --topology quorum with_reactor "seeds 1 5" COVERS ${advice_code})
+lab_test(advice_k3s 1500 advice --topology stock-k3s "seeds 1 5" LOAD machine COVERS ${advice_code})
 lab_test(second_month 3000 second_month firewall_refuses allow_pods scan_refuses take every_kind_of_volume conditions_are_watched
          "reload_firewall prod mirror load dash" "reinstall_libc prod mirror load dash" "restart_units prod mirror load dash"
          power_cut LOAD machine COVERS remedies/ tests/e2e/owner_k3s/)

@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # outage_test: outages that Ernstfall did not cause, ended by pasting what it prints.
+# advice_test.sh has the other kinds of outage.
 # usage: outage_test PROGRAM [--topology FILE] [--lab NAME --output FOLDER] CASE...
 #   in this order:  power_cut (or taken_over)  prod_returns  day_after  "trial OPTION..."
 #                   turned_power_cut  second_night  failback
-#   on their own:   cut_off  behind  split_brain  bad_boots  foreign_holder
+#   on their own:   bad_boots  foreign_holder
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 . "$top/tests/e2e/as_owner.sh"
@@ -68,11 +69,11 @@ power_cut() {
   await_loss
   # Only a quorum proves that the standby has missed nothing.
   if on_node mirror 'drbdsetup show r0 | grep -w majority'; then
-    check_says 'SAFE TO PROMOTE mirror Users are not served' || return
+    check_says 'SAFE TO PROMOTE mirror ON ONE CONDITION Users are not served' || return
   else
-    check_says 'PROMOTE mirror YET Users are not served.*no data from prod since 2' || return
+    check_says 'PROMOTE mirror YET Users are not served.*without mirror since about 2' || return
   fi
-  paste_commands "$said" 'to move the service to mirror'
+  paste_commands "$said" '^Move the service to mirror'
   check "users are served again" eventually 240 is_served
 }
 taken_over() {
@@ -89,7 +90,7 @@ prod_returns() {
 
 day_after() {
   check "a night is good, and tells the move" \
-    answers 0 'GOOD.*mirror has been Primary since 2.*move back to prod' night --yes
+    answers 0 'GOOD.*mirror has been Primary since 2.*failback to prod' night --yes
   check "limits knows where the volume is" answers '[01]' /srv/cloud limits
   check "kill-prod is refused" answers 69 'Primary is mirror now' run kill-prod --yes
 }
@@ -110,36 +111,6 @@ second_night() {
 failback() {
   paste_commands "$runs/emergency-$lab.txt" '^(To move back from|Um von) mirror'
   check "prod has the volume" on_node prod 'mountpoint /srv/cloud'
-  is_whole
-}
-
-cut_off() {
-  plant prod 'ip route add blackhole 10.77.0.12/30'
-  await_loss
-  check_says 'DO NOT PROMOTE mirror Users are not served. prod is still Primary'
-  look_max=5 on_node prod 'ip route add blackhole 10.77.0.1'
-  check_says 'DO NOT PROMOTE mirror YET Users are not served. prod may still run'
-  power prod off
-  power prod on
-  is_whole
-}
-behind() {
-  plant mirror 'ip route add blackhole 10.77.0.11'
-  await_loss
-  check "prod takes an upload alone" eventually 60 is_served
-  power prod off
-  plant mirror 'ip route del blackhole 10.77.0.11'
-  check_says 'DO NOT PROMOTE mirror.*mirror (is|may be) behind'
-  power prod on
-  is_whole
-}
-split_brain() {
-  plant mirror 'drbdadm disconnect r0 && drbdadm primary r0 && mount /dev/drbd0 /srv/cloud &&
-    sleep 1 && echo new >/srv/cloud/only-on-mirror && sync'
-  plant prod 'echo new >/srv/cloud/only-on-prod && sync'
-  check_says 'SPLIT BRAIN.*prod: last written: only-on-prod.*mirror: last written: only-on-mirror'
-  plant mirror 'umount /srv/cloud'
-  paste_commands "$said" 'To keep prod'
   is_whole
 }
 

@@ -4,7 +4,7 @@
 # An event that stands here twice is twice as likely.
 events=(power_cut power_cut power_cut_for_good power_cut_for_good power_cycle blackout reboot
   shutdown freeze hang cut cut isolate isolate unplug flap lose_disk stop_service stop_drbd
-  disconnect fill read_only damage promote promote move quorum_off)
+  demote disconnect fill read_only damage promote promote move quorum_off)
 
 power_cut() { switch_off "$1"; }
 power_cut_for_good() {
@@ -77,10 +77,14 @@ stop_service() {
     run_on "$1" 'systemctl stop apache2'
   fi
 }
-stop_drbd() {
+demote() {
   [ -z "$has_pods" ] || ! is "$1" role Primary || limit_s=90 run_on $entry \
     'kubectl scale deployment/cloud --replicas=0 && kubectl wait --for=delete pod -l app=cloud'
-  run_on "$1" 'systemctl stop apache2; umount /srv/cloud; drbdadm down r0'
+  run_on "$1" 'systemctl stop apache2; umount /srv/cloud; drbdadm secondary r0'
+}
+stop_drbd() {
+  demote "$1"
+  run_on "$1" 'drbdadm down r0'
 }
 disconnect() { run_on "$1" 'drbdadm disconnect r0'; }
 fill() {

@@ -10,7 +10,15 @@ has_pods='' start_max_s=60 paste_max_s=90
 in_lab() { "$program" lab exec --lab "$lab" -- "$@"; }
 address_of() { awk -v node="$1" '$1 == node {print $2}' "$work/addresses"; }
 note() { printf '%s %s\n' "$(date -u +%T)" "$*" >>"$log"; }
-violation() { note "VIOLATION: $*"; bad "$story:$happened: $* (see $log)"; return 1; }
+violation() {
+  local node
+  note "VIOLATION: $*"
+  bad "$story:$happened: $* (see $log)"
+  for node in "${copies[@]}"; do
+    ! runs "$node" || run_on "$node" 'hostname; drbdadm status; dmesg | grep drbd | tail -n 40'
+  done >"${log%.log}.drbd" 2>&1
+  return 1
+}
 
 # A kept connection would outlive its node.
 run_on() { # NODE SHELL-TEXT
@@ -52,7 +60,7 @@ switch_on() {
   "$program" lab power --lab "$lab" "$1" on >>"$log" 2>&1
   has_booted "$1"
 }
-is_off() { "$program" lab power --lab "$lab" "$1" status | grep -qw off; }
+is_off() { "$program" lab power --lab "$lab" "$1" status | grep -w off >/dev/null; }
 
 break_disk() { # NODE
   broken_disk[$1]=yes
@@ -74,7 +82,7 @@ set_cable() { # add|delete ADDRESS ADDRESS
 }
 cut_link() { set_cable add "$(address_of "$1")" "$(address_of "$2")"; }
 repair_link() { set_cable delete "$(address_of "$1")" "$(address_of "$2")"; }
-is_cut() { cables list set bridge advice cut | grep -qF "$(address_of "$1") . $(address_of "$2")"; }
+is_cut() { [[ $(cables list set bridge advice cut) == *"$(address_of "$1") . $(address_of "$2")"* ]]; }
 repair_links_of() { # NODE
   local other
   for other in "${!condition[@]}"; do [ "$other" = "$1" ] || repair_link "$1" "$other"; done
@@ -128,7 +136,7 @@ writers() {
 }
 is_redundant() {
   read_truth
-  ! grep -E '^to-[a-z]+ ' "$work"/*.truth | grep -qv ' Connected$' &&
+  ! grep -qP '^to-[a-z]+ (?!Connected$)' "$work"/*.truth &&
     ! grep -q '^drbd down' "$work"/{prod,mirror}.truth &&
     is prod disk UpToDate && is mirror disk UpToDate
 }

@@ -110,6 +110,13 @@ note_warning() { # NUMBER
   fi
 }
 
+# No advice can keep a node that is off from promoting itself when it starts.
+was_warned_of_boot() { # NUMBER
+  [[ $(said ".procedures[$1].note") == *'makes itself Primary at boot'* ]] &&
+    [[ $topology != *quorum* || -n $has_overridden_drbd || $cases_seen == *no-quorum* ]] &&
+    cases_seen+=' (two Primaries, as warned)'
+}
+
 carry_out() { # NUMBER
   local node commands before status=0
   note "CHOSEN $(said ".procedures[$1] | .title + \": \" + .note")"
@@ -120,7 +127,8 @@ carry_out() { # NUMBER
     paste_block "$node" "$commands" || status=$?
     [ "$node" != here ] || each_action after_pasting "$1"
     read_truth
-    [ "$before" = 2 ] || [ "$(writers | wc -l)" -lt 2 ] || violation "there are two writers" || return
+    [ "$before" = 2 ] || [ "$(writers | wc -l)" -lt 2 ] || was_warned_of_boot "$1" ||
+      violation "there are two writers" || return
   done 5< <(blocks_of "$1")
 }
 
@@ -129,6 +137,8 @@ choose_procedure() {
   local key
   for ((chosen = 0; chosen < $(said '.procedures | length'); ++chosen)); do
     key="$(said ".case + .procedures[$chosen].title") $truth_before"
+    # Copying files from the losing side changes nothing, so it is not repeated.
+    [[ $key != *'First copy'* ]] || [ "$(grep -c 'CHOSEN First copy' "$log")" = 0 ] || continue
     [ "${tries[$key]:-0}" -lt 2 ] && each_action is_possible $chosen || continue
     tries[$key]=$((${tries[$key]:-0} + 1))
     return 0
@@ -154,7 +164,9 @@ follow_advice() { # GOAL
     [[ $cases_seen == *" $(said .case)" ]] || cases_seen+=" $(said .case)"
     ! "$1" $served || return 0
     if [ "$(said .case)" = healthy ] || ! choose_procedure; then
-      [ $((++idle)) -le 8 ] || return 1
+      # A resync or a reconnection may take a while; other states do not end by waiting.
+      case $(said .case) in healthy | degraded | changing) ((++idle)) ;; *) ((idle += 4)) ;; esac
+      [ $idle -le 8 ] || return 1
       sleep 4
       continue
     fi

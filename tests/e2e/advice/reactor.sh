@@ -1,6 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # the test sets the variables
 # reactor: hands the lab `quorum` over to drbd-reactor, with a proxy that follows the service.
 
+# The reactor starts after DRBD, because DRBD 9.3.3 can panic if it is polled while it comes up.
 with_reactor() {
   local node
   [ -d "${ERNSTFALL_DRBD_REACTOR:-}" ] || { say "skipped: ERNSTFALL_DRBD_REACTOR is not set"; exit 77; }
@@ -8,6 +9,8 @@ with_reactor() {
     plant "$node" 'systemctl disable --now apache2 srv-cloud.mount cloud-primary
       sed -i /cloud-primary/d /etc/systemd/system/srv-cloud.mount
       sed -i /wait-connect/d /etc/systemd/system/drbd-r0.service
+      mkdir -p /etc/systemd/system/drbd-reactor.service.d
+      printf "[Unit]\nAfter=drbd-r0.service\n" >/etc/systemd/system/drbd-reactor.service.d/after.conf
       systemctl daemon-reload'
   done
   for node in "${copies[@]}" "$entry"; do

@@ -64,7 +64,8 @@ holds() { # SENTENCE
 
 # DRBD's bitmap counts the blocks that the peer lacks.
 has_been_primary_alone() {
-  run_on "$1" 'drbdsetup status --verbose --statistics r0 | grep -q "out-of-sync:[1-9]"'
+  run_on "$1" 'drbdsetup status --verbose --statistics r0 | grep -q "out-of-sync:[1-9]" ||
+    grep -q "oos:[1-9]" /proc/drbd'
 }
 
 verify_reasons() {
