@@ -48,7 +48,7 @@ check "a night that finds something" test $status -eq 1
 check "it says what" has '.outcome == "violated" and [.runs[] | {(.scenario): .verdict}] == [{"kill-web": "pass"}, {"pause-web": "violated"}]'
 check "its numbers are those of the runs" has "[.runs[].outage_ms.upper] == $(jq -s '[.[].rto.upper_ms]' "$runs"/*-kill-web/result.json "$runs"/*-pause-web/result.json)"
 check "a second night at the same time is refused" test "$(cat "$work/second.status")" -eq 69
-check "and says why" grep -q 'another night is in progress' "$work/second.log"
+check "and says why" grep -q 'another nightly run is in progress' "$work/second.log"
 check "the phone rang once" heard 'VIOLATED pause-web' 1
 check "Prometheus is told" grep -q 'ernstfall_scenario_held{.*scenario="pause-web"} 0' "$work"/ernstfall-*.prom
 # The lab's own Prometheus, with what is shipped for it.

@@ -85,7 +85,7 @@ check "its unit starts on a systemd" try_the_unit
 check "without a folder of secrets" grep -qx 'as /root: new' "$work/unit.log"
 check "and with one" grep -qx 'as /root: new old' "$work/unit.log" || cat "$work/unit.log" >&3
 
-# The owner's files, as docs/how-to/nights.md says, and a night with the owner's own scenarios.
+# The owner's files, as docs/how-to/nightly.md says, and a night with the owner's own scenarios.
 mkdir -p "$root/etc/ernstfall/home/scenarios" "$root/var/lib/ernstfall/home"
 cp "$root$labs"/{id,known_hosts,ca.pem,password} "$root/etc/ernstfall/home/"
 cp "$top"/tests/e2e/nights/*.yaml "$root/etc/ernstfall/home/scenarios/"

@@ -137,7 +137,7 @@ undo() {
   stop_service
   for part in $begun; do may_go_on && run "${part%/*}" "${part#*/}" undo; done
   start_service
-  [ -z "$failure" ] || give_up 3 "Mend that, then once more: sh $0 undo"
+  [ -z "$failure" ] || give_up 3 "Fix that, then run again: sh $0 undo"
   try_as_user back || give_up 3 "The change is rolled back, but users are not served."
   tell "the change is rolled back"
 }

@@ -115,7 +115,7 @@ MESSAGE(next_import_image, "keep the image of {0} on {1}, and pull or import it 
 MESSAGE(next_start_pod, "find out why {0} does not become Ready on {1}; `ernstfall check` and `ernstfall rehearse` show most causes", "herausfinden, warum {0} auf {1} nicht bereit wird; `ernstfall check` und `ernstfall rehearse` zeigen die meisten Ursachen")
 MESSAGE(next_unblock_pod, "remove what keeps {0} from running on the standby; `ernstfall check` names it", "beseitigen, weswegen {0} nicht auf dem Standby laufen kann; `ernstfall check` nennt es")
 MESSAGE(next_move_volume, "move the volume before its node stops taking pods, because {0} can run nowhere else", "das Volume verschieben, bevor sein Knoten keine Pods mehr annimmt, denn {0} kann nirgends sonst laufen")
-MESSAGE(next_tie_pod, "tie {0} to the node that has its volume (change pod-follows-volume of `ernstfall plan`)", "dafür sorgen, dass {0} nur auf dem Knoten mit dem Volume startet (Änderung pod-follows-volume von `ernstfall plan`)")
+MESSAGE(next_tie_pod, "tie {0} to the node that has its volume (the change pod-follows-volume of `ernstfall plan`)", "dafür sorgen, dass {0} nur auf dem Knoten mit dem Volume startet (Änderung pod-follows-volume von `ernstfall plan`)")
 MESSAGE(next_slow, "find out what slows the service after its start: the scenario capacity-mirror shows what the standby can carry, and `service.timeout` sets how long users wait", "herausfinden, was den Dienst nach dem Start bremst: Das Szenario capacity-mirror zeigt, was der Standby trägt, und `service.timeout` legt fest, wie lange Benutzer warten")
 MESSAGE(opt_hop_cost, "A change to your manifests or runbook, which has to survive upgrades.", "Eine Änderung an Manifesten oder Runbook, die Upgrades überstehen muss.")
 

@@ -79,7 +79,7 @@ MESSAGE(plan_at_last, "At last", "Zum Schluss")
 MESSAGE(plan_pair_consent, "One scenario cuts the Primary's power while the standby is behind. It only runs with guards.max_nodes: 2 in the cluster file and with --i-know-what-i-do={0}, and without it the class stays unknown. Make a backup first.", "Ein Szenario schaltet dem Primary den Strom ab, während der Standby zurückliegt. Es läuft nur mit guards.max_nodes: 2 in der Clusterdatei und mit --i-know-what-i-do={0}; ohne es bleibt die Einstufung unknown. Legen Sie vorher ein Backup an.")
 MESSAGE(plan_change, "change", "Änderung")
 MESSAGE(plan_excluded, "not for a cluster with: {0}", "nicht für einen Cluster mit: {0}")
-MESSAGE(plan_advice, "{0} (change {1} of `ernstfall plan`)", "{0} (Änderung {1} von `ernstfall plan`)")
+MESSAGE(plan_advice, "{0} (the change {1} of `ernstfall plan`)", "{0} (Änderung {1} von `ernstfall plan`)")
 MESSAGE(plan_advice_sentence, "To fix it, {0}. {1}", "Abhilfe: {0}. {1}")
 
 MESSAGE(plan_refusals, "What the changes would refuse today", "Was die Änderungen heute ablehnen würden")

@@ -127,8 +127,8 @@ TEST(Assess, OffersOnlyThePromotionThatRunsOnThisDrbd) {
         for (const GapOption& option : gap.options) options += option.what.english() + "\n";
     return options;
   };
-  const auto by_pacemaker = HasSubstr("step automatic-promotion");
-  const auto by_reactor = HasSubstr("step drbd-reactor");
+  const auto by_pacemaker = HasSubstr("change automatic-promotion");
+  const auto by_reactor = HasSubstr("change drbd-reactor");
   const auto quorum_first = HasSubstr("a quorum of three; then");
   EXPECT_THAT(options_with("8.4.11", false), AllOf(by_pacemaker, by_reactor, quorum_first));
   EXPECT_THAT(options_with("9.3.3", false), AllOf(Not(by_pacemaker), by_reactor, quorum_first));

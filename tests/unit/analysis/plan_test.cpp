@@ -206,7 +206,7 @@ TEST(PlanReport, ThePageShowsThePriceBesideTheGainAndWhereTheStepsEnd) {
   report.end = assessment_testing::assess(mocks::recovering_runs());
   EXPECT_EQ(exit_code_for(report), ExitCode::pass);
   EXPECT_THAT(render(report, {Format::html}),
-              AllOf(HasSubstr("A &lt;step&gt;"), HasSubstr("helps, at a price"),
+              AllOf(HasSubstr("A &lt;step&gt;"), HasSubstr("helps, with side effects"),
                     HasSubstr("2000 ms (before: 200 ms)"), HasSubstr("before: the last 30.0 s"),
                     HasSubstr("without them it is BACKUP-LIKE")));
   report.steps[0].step.scripts = {{"prod", "1-prod-a.sh", ""}};

@@ -239,7 +239,7 @@ TEST(SimulatedCapacity, AfterAFailoverThePageOfLimitsNamesTheLine) {
     const LimitsReport page =
         survey_limits(home.cluster, {ramp}, home.request(), {}).value().report;
     EXPECT_THAT(render(page, {Format::markdown}),
-                testing::ContainsRegex("downloads on mirror: (19|20)[^\n]*the line of mirror"));
+                testing::ContainsRegex("downloads on mirror: (19|20)[^\n]*the link of mirror"));
   });
 }
 

@@ -215,7 +215,7 @@ const LintRule kRules[] = {
      .blocks_upgrade = true,
      .title = Msg::lint_route,
      .why = Msg::lint_route_why,
-     .source = "docs/how-to/hoster.md",
+     .source = "docs/how-to/provider.md",
      .judge = [](const HostFacts& host,
                  Look& look) { judge_status(host.route_keeper, "route-keeper", look); }},
     {.id = "ha.node-dns",

@@ -55,8 +55,8 @@ TEST(LimitRows, ADiskEndsWhereTheKubeletEvictsAndTheTightestComesFirst) {
 
 TEST(LimitRows, WhatIsMissingNamesEachResourceWithoutALimitOnce) {
   const std::string page = join(words_of(on_one_line(render(report_with()))), " ");
-  EXPECT_THAT(page, HasSubstr("no known limit yet: processor, replication line"));
-  EXPECT_THAT(page, Not(HasSubstr("dm-1, processor")));
+  EXPECT_THAT(page, HasSubstr("no known limit yet: CPU, replication link"));
+  EXPECT_THAT(page, Not(HasSubstr("dm-1, CPU")));
 }
 
 TEST(LimitRows, MemoryHasALimitWithoutASearch) {
@@ -181,7 +181,7 @@ TEST(LimitSearches, ATwinTellsTheLineButNotTheMemory) {
   EXPECT_EQ(row_of(report, "atlas", Resource::memory).origin, LimitOrigin::size);
   EXPECT_THAT(render(report, {.all = true}),
               AllOf(HasSubstr("photos of 5 MB: works with 0.4 Mbit/s or more"),
-                    HasSubstr("measured on a twin")));
+                    HasSubstr("measured on a staging copy")));
 }
 
 PastSearch line_search(const std::string& name, const std::string& held) {

@@ -42,7 +42,7 @@ call "${file%%-*}" "$2")");
 
 TEST(StepScript, EveryNodeMayRefuseBeforeTheServiceIsStopped) {
   Desk desk;
-  EXPECT_THAT(desk.run("apply"), EndsWith("the step is taken\nstatus 0\n"));
+  EXPECT_THAT(desk.run("apply"), EndsWith("the change is applied\nstatus 0\n"));
   EXPECT_EQ(desk.calls(),
             "1 prepare, 2 prepare, 3 prepare, 0 prepare, proof before, 0 apply, 1 apply, 2 apply, "
             "3 apply, 0 undo, proof after, ");
@@ -65,7 +65,7 @@ TEST(StepScript, TheRollbackIsInTheOppositeOrderWhileTheServiceIsStopped) {
 TEST(StepScript, TakesBackWhatItHasBegunAndSaysWhy) {
   Desk desk;
   EXPECT_THAT(desk.run("apply", "'2 apply') echo no room; exit 10;;"),
-              EndsWith("on borg: no room\nThe step has been rolled back.\nstatus 1\n"));
+              EndsWith("on borg: no room\nThe change has been rolled back.\nstatus 1\n"));
   EXPECT_THAT(desk.calls(), EndsWith("2 apply, 0 apply, 2 revert, 1 revert, 0 undo, proof back, "));
   EXPECT_THAT(desk.run("apply", "'proof after' | '2 revert') exit 1;;"),
               AllOf(HasSubstr("THE ROLLBACK FAILED TOO: revert of 2-"), EndsWith("status 3\n")));

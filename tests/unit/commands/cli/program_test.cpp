@@ -42,7 +42,7 @@ TEST_F(Program, HelpPutsEveryCommandInAGroupAndStatesItsExitCodes) {
   const std::string help = run({"--help"}).out;
   EXPECT_THAT(help, ::testing::Not(HasSubstr("Subcommands:"))) << "the group of those without one";
   EXPECT_THAT(help, HasSubstr("Commands to read results:\n  report "));
-  EXPECT_THAT(run({"plan", "--help"}).out, HasSubstr("1 it is not, or a step does harm"));
+  EXPECT_THAT(run({"plan", "--help"}).out, HasSubstr("1 it is not, or a change does harm"));
   EXPECT_THAT(run({"inject", "--help"}).out, HasSubstr("1 the service needed a repair"));
 }
 

@@ -85,7 +85,7 @@ TEST(ReferencePages, TopologiesAndRemediesHaveTheirKeysPrinted) {
 
 TEST(ReferencePages, KeysThatAnEarlierTableExplainsAreOnlyNamed) {
   EXPECT_THAT(tables_of(printed_schema("cluster"))["notify: mail"],
-              ::testing::HasSubstr("| `on`, `repeat`, `timeout` | | as under \"notify: ntfy\" |"));
+              ::testing::HasSubstr("| `on`, `repeat`, `timeout` | | as under \"notify: url\" |"));
 }
 
 TEST(ReferencePages, TheWordsInBracesAreThoseThatTheProgramPrints) {

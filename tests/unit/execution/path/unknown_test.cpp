@@ -69,7 +69,7 @@ TEST_F(Forecasts, AnUnknownPartIsNamed) {
            {"pods", "traefik", R"({"spec": {"containers": [{"image": "new:1"}]}})",
             "ingress controller"},
            {"ingresses", "cloud", R"({"spec": {"ingressClassName": "cilium"}})", "cilium"},
-           {"ingresses", "cloud", R"({"spec": {"rules": []}})", "way to deployment/cloud"},
+           {"ingresses", "cloud", R"({"spec": {"rules": []}})", "network path to deployment/cloud"},
            {"services", "traefik",
             R"({"status": {"loadBalancer": {"ingress": [{"ip": "192.0.2.9"}]}}})", "load balancer"},
            {"pods", "hole", R"({"spec": {"containers": [{"args": ["traefik.kube-system:443"]}]}})",
