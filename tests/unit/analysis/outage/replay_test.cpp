@@ -84,7 +84,8 @@ TEST(SavedStates, GetTheSameAdviceAndKeepThePromises) {
     EXPECT_EQ(name_of(advice.which), text_of(saved, "case"));
     EXPECT_EQ(name_of(advice.promotion), text_of(saved, "promotion"));
     // A healthy cluster's only procedure is the failback, which is no advice.
-    if (advice.which != Case::healthy) EXPECT_EQ(options_of(advice), saved["options"]);
+    if (advice.which == Case::healthy) continue;
+    EXPECT_EQ(options_of(advice), saved["options"]);
   }
 }
 
