@@ -40,7 +40,7 @@ durable_uploads() {
   check "and changed nothing on the cluster" on_node atlas '! grep dirsync /proc/mounts && [ ! -e /var/lib/ernstfall-remedies ]'
   check "its twin had the cluster's size" grep -q 'size: 96MiB' "$work/plan/twin.yaml"
   check "the twin is gone" test "$("$program" lab status --lab "$lab-plan" --json | jq .exists)" = false
-  check "its commands take the step" paste 'Take the step'
+  check "its commands take the step" paste 'Apply the change'
   check "users are served" eventually 20 serves
   check "through the flush proxy" on_node curie 'curl -fkI https://localhost/status.php | grep -i x-flush-proxy'
   check "the next plan recognises it" is_now durable-uploads in-place
@@ -52,14 +52,14 @@ durable_uploads() {
   check "users are served again" eventually 20 serves
 
   check "files for mount options" plan_ends_with 0 --dry-run --only durable-uploads --set durable_by=mount
-  check "which take the step" paste 'Take the step'
+  check "which take the step" paste 'Apply the change'
   check "on the volume" on_node atlas 'grep drbd /proc/mounts | grep dirsync'
   check "and take it back" paste 'Roll it back'
   check "whole" on_node atlas 'grep drbd /proc/mounts | grep -v dirsync && ! ls /etc/systemd/system/*.d/durable.conf'
 
   check "files at once for an option of DRBD" plan_ends_with 0 --dry-run --only faster-detection
   on_node atlas 'cp /etc/drbd.d/files.res /root/before.res'
-  check "which take that step" paste 'Take the step'
+  check "which take that step" paste 'Apply the change'
   check "in the running resource" is_now faster-detection in-place --only faster-detection
   check "and take it back" paste 'Roll it back'
   check "to the byte" on_node atlas 'cmp /etc/drbd.d/files.res /root/before.res && drbdsetup show files --show-defaults | grep "ping-int.*10;"'

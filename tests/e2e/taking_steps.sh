@@ -35,7 +35,7 @@ follow() { # COMMANDS
   while read -r remedy action; do check "$action $remedy" step "$remedy" "$action" || return; done <<<"$1"
 }
 take_listed() { # and go on with the cluster file that the last step brings
-  follow "$(commands_under 'Take the step')" || return
+  follow "$(commands_under 'Apply the change')" || return
   cp "$steps/$(sed -nE 's/.*ernstfall assess --cluster ([^ ]*).*/\1/p' "$steps/README.md")" "$cluster"
 }
 run_check() { in_lab "$program" check --cluster "$cluster" --json >"$work/check.json" 2>>"$work/node.log"; }
