@@ -87,7 +87,7 @@ void part_keys(Keys& keys, RemedyPart& part, const fs::path& folder) {
                       "rolls the change back");
   keys.texts("twin_copies", part.twin_copies, one_of(variable_names(), "variable"), node,
              "for a file that the owner has to bring: the variable with its path -> the node from "
-             "which a staging copy applies it");
+             "which a staging copy takes it");
   keys.texts("keys", part.keys, yaml::plain_name(), node,
              "a file in `$keys` -> the node whose script makes it, earlier in the change; it is "
              "copied here before `apply`");
