@@ -3,7 +3,8 @@ title: "{primary} hangs"
 cause: >-
   every service of {primary} but SSH is frozen; the kernel, and with it DRBD, goes on
 effect: >-
-  users are cut off until {primary} goes on; DRBD stays connected, and nobody promotes {standby}
+  DRBD stays connected, so users are cut off until {primary} goes on, unless a watchdog resets it
+  and a cluster manager moves the service to {standby}
 tags: [node, assess]
 
 baseline: 10s

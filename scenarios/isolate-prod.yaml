@@ -3,7 +3,8 @@ title: "{primary} is cut off from everyone"
 cause: >-
   no packet passes between {primary} and anyone else; our own SSH connection is exempt
 effect: >-
-  users are cut off until the isolation ends; {primary} stays Primary, {standby} Secondary, and nobody promotes anything
+  users are cut off until a cluster manager has moved the service to {standby}, or without one
+  until the isolation ends; there are never two writers
 tags: [network, assess]
 
 baseline: 10s

@@ -3,7 +3,8 @@ title: "{control} loses power"
 cause: >-
   the power of {control} is cut, and with it the control plane of Kubernetes and whatever else runs there
 effect: >-
-  what runs on other nodes runs on; nothing is moved, and users who come in through {control} wait for it
+  what runs on other nodes runs on, and no pod is moved; users who come in through {control} wait
+  for it, unless another entry point takes over
 tags: [node, power, kubernetes, assess]
 
 baseline: 10s

@@ -2,8 +2,8 @@
 title: "{primary} loses power"
 cause: the power of {primary} is cut while it is DRBD Primary and serves the files
 effect: >-
-  nobody promotes {standby}, so the service stays down until {primary} has power again; then {primary} boots,
-  DRBD resyncs, and everything comes back by itself
+  users are cut off until a cluster manager has moved the service to {standby}, or without one
+  until {primary} has booted again; DRBD then resyncs by itself
 compare_with: kill-prod-attended
 tags: [nightly, node, power, assess]
 

@@ -3,7 +3,8 @@ title: "{ingress} and {primary} do not see each other"
 cause: >-
   no packet passes between {ingress} and {primary} for 20 s, in either direction
 effect: >-
-  the ingress cannot reach the service: users get errors until the partition ends; DRBD is not touched
+  the ingress cannot reach the service, so users get errors until another entry point takes over
+  or the partition ends; DRBD keeps both copies
 tags: [network, assess]
 
 baseline: 10s

@@ -3,7 +3,8 @@ title: "{ingress} is cut off from everyone"
 cause: >-
   no packet passes between {ingress} and anyone else, users included, for 20 s; our own SSH connection is exempt
 effect: >-
-  users arrive at {ingress}: they are cut off until the partition ends, although {primary} and {standby} are healthy; nothing is lost
+  users arrive at {ingress}, so they are cut off until another entry point takes over or the
+  partition ends, although {primary} and {standby} are healthy; nothing is lost
 tags: [nightly, network, assess]
 
 baseline: 10s

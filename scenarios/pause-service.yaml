@@ -3,7 +3,8 @@ title: the service hangs
 cause: >-
   the web server on {service-node} is frozen for 20 s: it holds its connections and answers nothing
 effect: >-
-  users are cut off until it goes on; requests that waited are answered late
+  users are cut off until it goes on or a watchdog restarts it; requests that waited are answered
+  late, or fail
 tags: [process, assess]
 
 baseline: 10s

@@ -1,7 +1,9 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: "{primary}'s power fails for a moment"
 cause: the power of {primary} is cut and comes back two seconds later
-effect: "{primary} boots and serves again by itself; the outage is as long as its boot"
+effect: >-
+  users are cut off until {primary} has booted and serves again, unless a cluster manager moves
+  the service sooner
 tags: [nightly, node, power, assess]
 
 baseline: 10s

@@ -4,8 +4,8 @@ cause: >-
   {third-member}, which has no data but may have a vote, is cut off from all other nodes 12 times,
   for 2 to 25 s, most often for about as long as one of the cluster's timeouts
 effect: >-
-  users who enter through {third-member} wait for its return, but the node that serves is never
-  reset or stopped
+  users who enter through {third-member} wait for its return or for another entry point, but the
+  node that serves is never reset or stopped
 tags: [everyday, network, assess]
 
 baseline: 10s
