@@ -30,7 +30,7 @@ write_cluster_file() {
 }
 
 begin() { # NAME SEED
-  story=$1 random_state=$2 log=$output/$1.log
+  story=$1 random_state=$2 answered_for='' log=$output/$1.log
   : >"$log"
   reset_machines || return
   forget_uploads
@@ -88,7 +88,9 @@ known_stories() {
   story unplug:prod
   story cut:prod:mirror power_cut:prod
   story cut:prod:mirror promote:mirror
-  [[ $topology != *quorum* ]] || story isolate:prod quorum_off:prod power_cut_for_good:prod
+  [[ $topology == *quorum* ]] || return 0
+  story isolate:prod quorum_off:prod upload_at:prod power_cut_for_good:prod
+  story isolate:prod quorum_off:prod upload_at:prod power_cycle:prod move:mirror
 }
 
 for case in "$@"; do $case; done

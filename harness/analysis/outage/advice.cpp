@@ -117,9 +117,7 @@ void bring_users_back(const State& state, Advice& advice) {
   help_with_writer(state, *writers.front(), advice);
 }
 
-}  // namespace
-
-Advice advise(const State& state) {
+Advice decide(const State& state) {
   Advice advice;
   MemberList servers = possible_servers(state);
   advice.users_served = are_users_served(state, servers);
@@ -137,6 +135,14 @@ Advice advise(const State& state) {
   }
   bring_users_back(state, advice);
   if (!advice.users_served) advice.reasons.insert(advice.reasons.begin(), Msg::now_try_upload);
+  return advice;
+}
+
+}  // namespace
+
+Advice advise(const State& state) {
+  Advice advice = decide(state);
+  keep_apart(state, advice);
   return advice;
 }
 

@@ -54,6 +54,7 @@ enum class Act : std::uint8_t {
   attach,
   use_new_disk,
   connect,
+  disconnect,
   discard,
   resume,
   end_boot_wait,

@@ -29,14 +29,21 @@ void add_power_command(Script& script, const Action& action) {
         sentences(script.commands.note, {Msg::now_switch_off_by_hand, {action.node}});
 }
 
-// Nothing can be changed on a node that is off, so the owner can only be warned.
+// Nothing can be read or changed on a node that is off, so the owner can only be warned.
 void warn_of_second_primary(Script& script, const Action& action) {
   const Member* const returning = script.state.find(action.node);
-  if (action.act != Act::start_node || returning == nullptr || !returning->has_copy) return;
+  const bool may_boot = action.act == Act::start_node || action.act == Act::reach_node;
+  if (!may_boot || returning == nullptr || !returning->has_copy) return;
   for (const Member& writer : script.state.members)
-    if (writer.can_write() && writer.node != script.state.preferred)
+    if (writer.can_write())
       script.commands.note = sentences(script.commands.note,
                                        {Msg::now_may_promote_itself, {action.node, writer.node}});
+}
+
+void explain_disconnect(Script& script, const Action& action) {
+  if (action.act == Act::disconnect && contains(script.actions, &Action::act, Act::repair_link))
+    script.commands.note =
+        sentences(script.commands.note, {Msg::now_disconnect_first, {action.node}});
 }
 
 // Without force a pod would stay until its silent node has ended it.
@@ -54,6 +61,7 @@ Commands commands_for(const std::vector<Action>& actions, const State& state,
   for (const Action& action : actions) {
     add_power_command(script, action);
     warn_of_second_primary(script, action);
+    explain_disconnect(script, action);
     replace_stranded_pods(script, action);
     add_drbd_commands(script, action);
     add_service_commands(script, action);

@@ -27,6 +27,8 @@ class DrbdCommands {
       case Act::connect:
       case Act::discard:
         return connect(state, action.other, action.act == Act::discard);
+      case Act::disconnect:
+        return disconnect(state, action.other);
       case Act::resume:
         return drbdadm({"resume-io"});
       case Act::end_boot_wait:
@@ -64,12 +66,24 @@ class DrbdCommands {
     if (lacks_disk) drbdadm({"attach"});
   }
 
+  std::string peer_of(const std::string& connection) const {
+    return drbd_peer(pluck(script_.state.members, &Member::node), replica_.node, connection);
+  }
+
+  // A node may have further resources that are whole, and those stay connected.
+  void disconnect(DrbdNodeState& state, const std::string& peer) {
+    const bool is_current = std::ranges::all_of(
+        state.volumes, [](const auto& volume) { return volume.second.disk == "UpToDate"; });
+    for (auto& [name, link] : state.connections)
+      if (peer_of(name) == peer && !(is_current && link.connection == "Connected") &&
+          std::exchange(link.connection, "StandAlone") != "StandAlone")
+        drbdadm({"disconnect"}, name);
+  }
+
   // DRBD refuses to connect what is connecting, and 8.4 to disconnect what stands alone.
   void connect(DrbdNodeState& state, const std::string& peer, bool discards) {
-    const Argv members = pluck(script_.state.members, &Member::node);
     for (auto& [name, link] : state.connections) {
-      if (drbd_peer(members, replica_.node, name) != peer || link.connection == "Connected")
-        continue;
+      if (peer_of(name) != peer || link.connection == "Connected") continue;
       if (discards && link.connection != "StandAlone") drbdadm({"disconnect"}, name);
       if (discards)
         drbdadm({"connect", "--discard-my-data"}, name);

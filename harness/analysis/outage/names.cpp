@@ -53,15 +53,21 @@ std::string_view name_of(Promotion promotion) {
 }
 
 std::string_view name_of(Act act) {
-  constexpr std::array kNames{
-      "reach-node",          "repair-link", "free-space",    "start-node",
-      "switch-off",          "show-drbd",   "bring-up",      "attach",
-      "use-new-disk",        "connect",     "discard",       "resume",
-      "end-boot-wait",       "outdate",     "force",         "drop-quorum",
-      "restore-quorum",      "release",     "serve",         "open-for-reading",
-      "close-after-reading", "remount",     "repair-volume", "start-kubelet",
-      "start-parts",         "show-pods",   "replace-pods",  "send-users",
-      "restart-service"};
+  constexpr std::array kNames{"reach-node",       "repair-link",
+                              "free-space",       "start-node",
+                              "switch-off",       "show-drbd",
+                              "bring-up",         "attach",
+                              "use-new-disk",     "connect",
+                              "disconnect",       "discard",
+                              "resume",           "end-boot-wait",
+                              "outdate",          "force",
+                              "drop-quorum",      "restore-quorum",
+                              "release",          "serve",
+                              "open-for-reading", "close-after-reading",
+                              "remount",          "repair-volume",
+                              "start-kubelet",    "start-parts",
+                              "show-pods",        "replace-pods",
+                              "send-users",       "restart-service"};
   static_assert(kNames.size() == kActs);
   return kNames.at(static_cast<std::size_t>(act));
 }

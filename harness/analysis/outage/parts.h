@@ -16,6 +16,8 @@ void get_around_network(const State& state, const Member& cut_off, const Member&
                         Advice& advice);
 // takeover.cpp: both copies have writes of their own, and users reach neither.
 void choose_side(const State& state, const Member& one, const Member& other, Advice& advice);
+// keep_apart.cpp: disconnects a copy first, in each option after which DRBD could overwrite it.
+void keep_apart(const State& state, Advice& advice);
 
 // The copies apart from `member`.
 std::vector<const Member*> other_copies(const State& state, const Member& member);

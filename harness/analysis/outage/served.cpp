@@ -117,6 +117,8 @@ class Redundancy {
     if (serving_ != nullptr && serving_->is_up()) end_former_primaries(*serving_, actions);
     std::ranges::move(repairs_, std::back_inserter(actions));
     connect_all(state_, actions);
+    // Either may cost the quorum while another member is missing.
+    if (advice_.reasons.empty()) restart_stuck_resyncs(actions);
     if (advice_.reasons.empty()) restore_quorum(actions);
     if (!actions.empty()) advice_.options.push_back({Msg::now_do_repair, actions});
   }
@@ -133,6 +135,33 @@ class Redundancy {
         continue;
       say(other->has_data() ? Msg::now_wrote_nothing : Msg::now_inconsistent, {other->node});
       actions.push_back({Act::discard, other->node, primary.node});
+    }
+  }
+
+  // The current copy that is connected to `copy`, if none of them sends it anything.
+  const Member* idle_source_of(const Member& copy) const {
+    if (!copy.is_up() || copy.disk <= Disk::diskless || copy.disk == Disk::up_to_date)
+      return nullptr;
+    const Member* source = nullptr;
+    for (const Member* other : other_copies(state_, copy)) {
+      if (other->disk != Disk::up_to_date || !other->is_connected_to(copy)) continue;
+      const Link& link = *other->link_to(copy);
+      if (link.is_resyncing || link.peer_disk == Disk::up_to_date) return nullptr;
+      source = other;
+    }
+    return source;
+  }
+
+  // The two ends of a connection can disagree about its resync, which then never begins.
+  void restart_stuck_resyncs(std::vector<Action>& actions) {
+    for (const Member& copy : state_.members) {
+      const Member* const source = idle_source_of(copy);
+      if (source == nullptr) continue;
+      say(Msg::now_no_resync, {copy.node});
+      if (copy.is_primary) continue;
+      actions.push_back({Act::disconnect, copy.node, source->node});
+      if (compare_generations(copy.generations, source->generations) != DataAge::diverged)
+        actions.push_back({Act::connect, copy.node, source->node});
     }
   }
 

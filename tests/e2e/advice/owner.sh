@@ -2,6 +2,7 @@
 # owner: asks `check`, and carries out its first procedure that is possible and has not yet failed.
 
 advice=$work/advice.json
+answered_for=
 most_rounds=30 screen_lines=50 answer_max_ms=30000
 declare -A tries
 
@@ -65,7 +66,6 @@ before_pasting() { # ACTION NODE OTHER
       repair_links_of "$2"
       runs "$2" || power_cycle "$2"
       ;;
-    repair-link) repair_link "$2" "$3" ;;
     free-space) run_on "$2" 'rm /srv/cloud/filler && sync' ;;
   esac
 }
@@ -75,6 +75,8 @@ after_pasting() { # ACTION NODE
     switch-off) ! is_off "$2" || condition[$2]=off ;;
   esac
 }
+# The advice asks for its commands before the link returns.
+repair_at_last() { [ "$1" != repair-link ] || repair_link "$2" "$3"; } # ACTION NODE OTHER
 each_action() { # FUNCTION NUMBER
   local action node other
   while read -r action node other <&4; do
@@ -130,6 +132,7 @@ carry_out() { # NUMBER
     [ "$before" = 2 ] || [ "$(writers | wc -l)" -lt 2 ] || was_warned_of_boot "$1" ||
       violation "there are two writers" || return
   done 5< <(blocks_of "$1")
+  each_action repair_at_last "$1"
 }
 
 # Sets `chosen`. DRBD may refuse at first, so each gets two tries in the same state.
@@ -159,10 +162,15 @@ follow_advice() { # GOAL
     read_truth
     truth_before=$whole_truth
     note "TRUTH served: $served $whole_truth"
-    ask
+    # The answer that ended the previous goal still stands if nothing has changed.
+    [ "$served $whole_truth" = "$answered_for" ] || ask
+    answered_for=
     verify_answer $served || return 2
     [[ $cases_seen == *" $(said .case)" ]] || cases_seen+=" $(said .case)"
-    ! "$1" $served || return 0
+    if "$1" $served; then
+      answered_for="$served $truth_before"
+      return 0
+    fi
     if [ "$(said .case)" = healthy ] || ! choose_procedure; then
       # A resync or a reconnection may take a while; other states do not end by waiting.
       case $(said .case) in healthy | degraded | changing) ((++idle)) ;; *) ((idle += 4)) ;; esac

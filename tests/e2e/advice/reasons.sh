@@ -23,6 +23,7 @@ holds() { # SENTENCE
     'DRBD is not up on '*) is "$a" drbd down ;;
     *' has no disk attached.') is "$a" disk 'Diskless|Failed' ;;
     *' has stopped connecting to '*) [ "$(connection_of "$a" "$b")" = StandAlone ] ;;
+    *', and no resync runs.') is "$a" disk 'Outdated|Inconsistent|Consistent' ;;
     *' both try to connect, '*) ! are_connected "$a" "$b" ;;
     *' is still Primary or has '*)
       is "$b" role Primary && { is "$a" role Primary || ! is "$a" volume unmounted; }

@@ -5,7 +5,8 @@
 clock_slack_s=30
 
 client() {
-  timeout_s=6 in_lab "$top/tests/e2e/owner_k3s/client" "$files" einstein "$(address_of $entry)" "$@"
+  timeout_s=6 in_lab "$top/tests/e2e/owner_k3s/client" "$files" einstein \
+    "$(address_of "${through:-$entry}")" "$@"
 }
 forget_uploads() {
   acknowledged=() uploads=0 warned_from_s='' has_overridden_drbd='' trusted_safe=''
@@ -25,6 +26,8 @@ upload() {
   done
   return 1
 }
+# A user on the far side of a cut still reaches that node.
+upload_at() { through=$1 upload || violation "$1 takes no upload"; } # NODE
 
 blame_owner_for_what_lacks() { # NODE: that the owner has promoted without advice
   local there name kept=()

@@ -16,6 +16,10 @@ bool sees(const Member& from, const std::string& to) {
   const Link* const link = link_between(from, to);
   return link != nullptr && link->connection == Connection::connected;
 }
+bool waits_for(const Member& from, const Member& to) {
+  const Link* const link = link_between(from, to.node);
+  return link != nullptr && link->connection == Connection::connecting;
+}
 bool holds_data(const Member& member) {
   return member.presence == Presence::drbd_up && member.disk > Disk::inconsistent;
 }
@@ -69,6 +73,7 @@ class Judge {
     for (const Option& option : advice_.options) {
       if (advice_.users_served == true) leaves_users_served(option);
       follow(option);
+      keeps_split_copies_apart(option);
     }
     if (advice_.users_served == false && advice_.which != Case::changing) leads_forward();
     if (advice_.users_served == true && advice_.which == Case::healthy) is_redundant();
@@ -91,7 +96,7 @@ class Judge {
     for (const Action& action : option.actions) {
       const bool stops =
           contains(std::array{Act::release, Act::switch_off, Act::discard, Act::outdate,
-                              Act::open_for_reading, Act::restart_service},
+                              Act::open_for_reading, Act::restart_service, Act::disconnect},
                    action.act);
       expect(!stops || (serving != Argv{action.node} && state_.find(action.node)->is_up()),
              "it stops a node that may serve users");
@@ -112,6 +117,26 @@ class Judge {
       expect(writers.size() == 1, "it promotes beside another Primary");
       judge_promotion(option, *state_.find(action.node));
     }
+  }
+
+  // With a quorum, DRBD 9 overwrites one side of a split brain as soon as both connect.
+  void keeps_split_copies_apart(const Option& option) {
+    const auto does = [&option](Act act, const Member& on) {
+      return std::ranges::any_of(option.actions, [&](const Action& action) {
+        return action.act == act && action.node == on.node;
+      });
+    };
+    for (const Member& copy : state_.members)
+      for (const Member& other : state_.members) {
+        if (!copy.uses_quorum || !holds_data(copy) || !holds_data(other) ||
+            !waits_for(copy, other) || !waits_for(other, copy) || !may_have_more(copy, other))
+          continue;
+        const bool reconnects = contains(option.actions, &Action::act, Act::repair_link) &&
+                                !is_writer(copy) && may_have_more(other, copy);
+        expect(!(reconnects || does(Act::serve, other)) || does(Act::disconnect, copy) ||
+                   does(Act::disconnect, other),
+               "it lets DRBD overwrite a copy unasked");
+      }
   }
 
   void judge_discard(const Option& option, const Action& action) {
@@ -157,6 +182,15 @@ class Judge {
         expect(&one == &other || sees(one, other.node) || one.presence == Presence::unread ||
                    other.presence == Presence::unread,
                "it is called healthy without every connection");
+    for (const Member& one : state_.members) {
+      const bool catches_up = std::ranges::any_of(state_.members, [&one](const Member& other) {
+        return sees(other, one.node) && other.has_copy &&
+               (link_between(other, one.node)->is_resyncing ||
+                link_between(other, one.node)->peer_disk == Disk::up_to_date);
+      });
+      expect(!one.is_up() || !one.has_copy || one.disk == Disk::up_to_date || catches_up,
+             "it is called healthy with a copy that stays behind");
+    }
   }
 
   const State& state_;
