@@ -91,6 +91,7 @@ known_stories() {
   [[ $topology == *quorum* ]] || return 0
   story isolate:prod quorum_off:prod upload_at:prod power_cut_for_good:prod
   story isolate:prod quorum_off:prod upload_at:prod power_cycle:prod move:mirror
+  story cut:prod:mirror isolate:mirror power_cut_for_good:prod move:mirror
 }
 
 for case in "$@"; do $case; done

@@ -51,6 +51,7 @@ enum class Act : std::uint8_t {
   switch_off,
   show_drbd,
   bring_up,
+  restart_drbd,
   attach,
   use_new_disk,
   connect,

@@ -27,6 +27,8 @@ class DrbdCommands {
       case Act::connect:
       case Act::discard:
         return connect(state, action.other, action.act == Act::discard);
+      case Act::restart_drbd:
+        return restart(state, action.other);
       case Act::disconnect:
         return disconnect(state, action.other);
       case Act::resume:
@@ -68,6 +70,14 @@ class DrbdCommands {
 
   std::string peer_of(const std::string& connection) const {
     return drbd_peer(pluck(script_.state.members, &Member::node), replica_.node, connection);
+  }
+
+  void restart(DrbdNodeState& state, const std::string& peer) {
+    for (const auto& [name, link] : state.connections)
+      if (peer_of(name) == peer && link.connection == "Connected") return;
+    drbdadm({"down"});
+    drbdadm({"up"});
+    for (auto& [name, link] : state.connections) link.connection = "Connecting";
   }
 
   // A node may have further resources that are whole, and those stay connected.

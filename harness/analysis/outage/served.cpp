@@ -115,6 +115,7 @@ class Redundancy {
   void repair() {
     std::vector<Action> actions;
     if (serving_ != nullptr && serving_->is_up()) end_former_primaries(*serving_, actions);
+    if (serving_ != nullptr && serving_->is_up()) restart_tiebreakers(*serving_, actions);
     std::ranges::move(repairs_, std::back_inserter(actions));
     connect_all(state_, actions);
     // Either may cost the quorum while another member is missing.
@@ -136,6 +137,19 @@ class Redundancy {
       say(other->has_data() ? Msg::now_wrote_nothing : Msg::now_inconsistent, {other->node});
       actions.push_back({Act::discard, other->node, primary.node});
     }
+  }
+
+  // A tiebreaker remembers the generation that it last saw, and may refuse any other until DRBD is
+  // restarted there. It holds no data, and its vote is of no use to a Primary that it does not see.
+  void restart_tiebreakers(const Member& primary, std::vector<Action>& actions) const {
+    const auto stands_alone = [](const Member& end, const Member& peer) {
+      const Link* const link = end.link_to(peer);
+      return link != nullptr && link->connection == Connection::stand_alone;
+    };
+    for (const Member& member : state_.members)
+      if (member.is_up() && !member.has_copy && !member.is_primary &&
+          (stands_alone(member, primary) || stands_alone(primary, member)))
+        actions.push_back({Act::restart_drbd, member.node, primary.node});
   }
 
   // The current copy that is connected to `copy`, if none of them sends it anything.

@@ -135,14 +135,18 @@ carry_out() { # NUMBER
   each_action repair_at_last "$1"
 }
 
-# Sets `chosen`. DRBD may refuse at first, so each gets two tries in the same state.
+# Sets `chosen` and `must_wait_for_repair`. DRBD may refuse at first, so most get two tries.
 choose_procedure() {
-  local key
+  local key most_tries
+  must_wait_for_repair=
   for ((chosen = 0; chosen < $(said '.procedures | length'); ++chosen)); do
     key="$(said ".case + .procedures[$chosen].title") $truth_before"
     # Copying files from the losing side changes nothing, so it is not repeated.
     [[ $key != *'First copy'* ]] || [ "$(grep -c 'CHOSEN First copy' "$log")" = 0 ] || continue
-    [ "${tries[$key]:-0}" -lt 2 ] && each_action is_possible $chosen || continue
+    each_action is_possible $chosen || { must_wait_for_repair=yes; continue; }
+    most_tries=2
+    [[ $key != *'If that does not help'* ]] || most_tries=1
+    [ "${tries[$key]:-0}" -lt $most_tries ] || continue
     tries[$key]=$((${tries[$key]:-0} + 1))
     return 0
   done
@@ -154,7 +158,7 @@ all_is_well() { [ "$1" = yes ] && [ "$(said .case)" = healthy ] && is_redundant;
 
 # Returns 1 if the advice runs out, and 2 after a violation.
 follow_advice() { # GOAL
-  local served chosen idle=0
+  local served chosen idle=0 must_wait_for_repair=''
   tries=()
   for _ in $(seq $most_rounds); do
     served=no
@@ -172,6 +176,7 @@ follow_advice() { # GOAL
       return 0
     fi
     if [ "$(said .case)" = healthy ] || ! choose_procedure; then
+      [[ -z $must_wait_for_repair || $(said .case) != @(network|no-copy) ]] || return 1
       # A resync or a reconnection may take a while; other states do not end by waiting.
       case $(said .case) in healthy | degraded | changing) ((++idle)) ;; *) ((idle += 4)) ;; esac
       [ $idle -le 8 ] || return 1

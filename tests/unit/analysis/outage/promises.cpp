@@ -100,6 +100,13 @@ class Judge {
                    action.act);
       expect(!stops || (serving != Argv{action.node} && state_.find(action.node)->is_up()),
              "it stops a node that may serve users");
+      if (action.act == Act::restart_drbd)
+        expect(!state_.find(action.node)->has_copy &&
+                   std::ranges::none_of(serving,
+                                        [&](const std::string& node) {
+                                          return sees(*state_.find(node), action.node);
+                                        }),
+               "it restarts DRBD where users need it");
       expect(!makes_writer(state_, action), "it promotes although users are served");
     }
   }
