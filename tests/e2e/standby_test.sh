@@ -38,6 +38,8 @@ prepare_lab() {
     for node in prod mirror; do plant $node 'systemctl restart k3s-agent'; done
     check "K3s enforces network policies" \
       eventually 300 on_node mirror 'iptables-save | grep KUBE-ROUTER'
+  else
+    enable_admission_policies
   fi
   check "users are served" eventually 120 is_served && write_cluster_file
 }

@@ -48,8 +48,17 @@ plant_network_policy() {
            egress: [{to: [{ipBlock: {cidr: 0.0.0.0/0, except: [$range]}}]}]}}"
 }
 
+# In Kubernetes 1.29, which stands in for K3s, admission policies are in beta and switched off.
+admission_api=admissionregistration.k8s.io/v1
+[ -n "${ERNSTFALL_K3S:-}" ] || admission_api+=beta1
+enable_admission_policies() {
+  local flags="--feature-gates=ValidatingAdmissionPolicy=true --runtime-config=$admission_api=true"
+  plant load "sed -i 's|begin kube-apiserver|& $flags|' /usr/local/bin/k3s && systemctl restart k3s"
+  check "the API knows admission policies" \
+    eventually 300 on_node load 'kubectl get validatingadmissionpolicies'
+}
 plant_policy_that_demands() { # CEL-EXPRESSION MESSAGE
-  local kind='apiVersion: admissionregistration.k8s.io/v1, kind: ValidatingAdmissionPolicy'
+  local kind="apiVersion: $admission_api, kind: ValidatingAdmissionPolicy"
   plant_objects "{$kind, metadata: {name: teams}, spec: {
       matchConstraints: {resourceRules: [
         {apiGroups: [\"\"], apiVersions: [v1], operations: [CREATE], resources: [pods]}]},
