@@ -8,6 +8,11 @@
 namespace ernstfall::outage {
 namespace {
 
+bool stands_alone(const Member& end, const Member& peer) {
+  const Link* const link = end.link_to(peer);
+  return link != nullptr && link->connection == Connection::stand_alone;
+}
+
 class Redundancy {
  public:
   Redundancy(const State& state, const Member* serving, Advice& advice)
@@ -52,9 +57,7 @@ class Redundancy {
   void look_at_links() {
     for (const Member& one : state_.members)
       for (const Member& other : state_.members) {
-        const Link* const link = one.link_to(other);
-        if (link != nullptr && link->connection == Connection::stand_alone)
-          say(Msg::now_stand_alone, {one.node, other.node});
+        if (stands_alone(one, other)) say(Msg::now_stand_alone, {one.node, other.node});
         if (&one >= &other || !is_cut(one, other)) continue;
         say(Msg::now_link_cut, {one.node, other.node});
         by_hand_.push_back(repair_link(one.node, other.node));
@@ -114,11 +117,13 @@ class Redundancy {
 
   void repair() {
     std::vector<Action> actions;
-    if (serving_ != nullptr && serving_->is_up()) end_former_primaries(*serving_, actions);
-    if (serving_ != nullptr && serving_->is_up()) restart_tiebreakers(*serving_, actions);
+    if (serving_ != nullptr && serving_->is_up()) {
+      end_former_primaries(*serving_, actions);
+      restart_tiebreakers(*serving_, actions);
+    }
     std::ranges::move(repairs_, std::back_inserter(actions));
     connect_all(state_, actions);
-    // Either may cost the quorum while another member is missing.
+    // These two wait for every other repair, because they could cost the Primary its quorum.
     if (advice_.reasons.empty()) restart_stuck_resyncs(actions);
     if (advice_.reasons.empty()) restore_quorum(actions);
     if (!actions.empty()) advice_.options.push_back({Msg::now_do_repair, actions});
@@ -142,10 +147,6 @@ class Redundancy {
   // A tiebreaker remembers the generation that it last saw, and may refuse any other until DRBD is
   // restarted there. It holds no data, and its vote is of no use to a Primary that it does not see.
   void restart_tiebreakers(const Member& primary, std::vector<Action>& actions) const {
-    const auto stands_alone = [](const Member& end, const Member& peer) {
-      const Link* const link = end.link_to(peer);
-      return link != nullptr && link->connection == Connection::stand_alone;
-    };
     for (const Member& member : state_.members)
       if (member.is_up() && !member.has_copy && !member.is_primary &&
           (stands_alone(member, primary) || stands_alone(primary, member)))
