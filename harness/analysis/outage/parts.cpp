@@ -29,6 +29,11 @@ bool is_cut(const Member& one, const Member& other) {
   return waits_for(one, other) && waits_for(other, one);
 }
 
+bool stands_alone(const Member& end, const Member& peer) {
+  const Link* const link = end.link_to(peer);
+  return link != nullptr && link->connection == Connection::stand_alone;
+}
+
 void release_others(const State& state, const Member& primary, std::vector<Action>& actions) {
   for (const Member& other : state.members) {
     // Two Primaries that can both write and are connected are meant to be so.
@@ -46,8 +51,7 @@ void connect_all(const State& state, std::vector<Action>& actions) {
   };
   for (const Member& one : state.members)
     for (const Member& other : state.members) {
-      const Link* const link = one.link_to(other);
-      if (link == nullptr || link->connection != Connection::stand_alone) continue;
+      if (!stands_alone(one, other)) continue;
       const bool is_split =
           one.has_copy && other.has_copy && !discards(other, one) &&
           compare_generations(one.generations, other.generations) == DataAge::diverged;

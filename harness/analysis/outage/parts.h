@@ -25,6 +25,8 @@ std::vector<const Member*> other_copies(const State& state, const Member& member
 const Member* reachable_instead(const State& state, const Member& member);
 // Both ends are trying to connect.
 bool is_cut(const Member& one, const Member& other);
+// `end` has given up connecting to `peer`.
+bool stands_alone(const Member& end, const Member& peer);
 // Ends every other Primary, and whatever else still has the volume mounted.
 void release_others(const State& state, const Member& primary, std::vector<Action>& actions);
 // Connects each StandAlone end, except where that would only show the split brain again.

@@ -8,11 +8,6 @@
 namespace ernstfall::outage {
 namespace {
 
-bool stands_alone(const Member& end, const Member& peer) {
-  const Link* const link = end.link_to(peer);
-  return link != nullptr && link->connection == Connection::stand_alone;
-}
-
 class Redundancy {
  public:
   Redundancy(const State& state, const Member* serving, Advice& advice)

@@ -162,6 +162,34 @@ TEST(Promises, CatchBadAdvice) {
               HasSubstr("the older copy"));
 }
 
+// Each of these went wrong on DRBD 9 with a tiebreaker.
+TEST(Promises, CatchBadAdviceUnderAQuorum) {
+  const auto broken_by = [](const State& state, Case which, std::vector<Action> actions) {
+    const Advice advice{which, true,    Promotion::not_needed,
+                        "",    {"why"}, {{"do", std::move(actions)}}};
+    return join(broken_promises(state, advice), "; ");
+  };
+  using testing::HasSubstr;
+  Member prod{"prod", true, Presence::drbd_up, true, Disk::up_to_date};
+  prod.uses_quorum = true;
+  prod.volume = Volume::writable;
+  Member mirror{"mirror", true, Presence::drbd_up, false, Disk::up_to_date};
+  mirror.uses_quorum = true;
+
+  State split{{prod, mirror}, "prod", true};
+  set_link(split.members[0], split.members[1], Connection::connecting);
+  for (Member& copy : split.members) give_past(copy, Past::went_on_alone);
+  EXPECT_THAT(broken_by(split, Case::split_brain, {{Act::repair_link, "prod", "mirror"}}),
+              HasSubstr("overwrite a copy unasked"));
+  EXPECT_THAT(broken_by(split, Case::split_brain, {{Act::restart_drbd, "mirror", "prod"}}),
+              HasSubstr("restarts DRBD where users need it"));
+
+  mirror.disk = Disk::outdated;
+  State stuck{{prod, mirror}, "prod", true};
+  set_link(stuck.members[0], stuck.members[1], Connection::connected);
+  EXPECT_THAT(broken_by(stuck, Case::healthy, {}), HasSubstr("a copy that stays behind"));
+}
+
 TEST(Cases, AreAllInTheManual) {
   const std::string page = read_file("docs/how-to/outage.md").value();
   for (std::size_t which = 0; which < kCases; ++which)
