@@ -93,6 +93,11 @@ ExitCode exit_code_for(GateOutcome outcome) {
 }
 
 void judge_gate(GateReport& gate) {
+  if (!gate.may_be_touched()) {
+    const bool has_finding = gate.check.verdict() == LintOutcome::State::found;
+    gate.outcome = has_finding ? GateOutcome::shut : GateOutcome::unknown;
+    return;
+  }
   if (gate.is_held_by_trial()) {
     gate.outcome =
         gate.trial.value().verdict == Verdict::fail ? GateOutcome::shut : GateOutcome::unknown;

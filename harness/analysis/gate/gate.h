@@ -49,9 +49,10 @@ struct GateReport {
   std::optional<ComparisonReport> comparison;  // none: nothing was upgraded, or nothing was run
   GateOutcome outcome = GateOutcome::unknown;
 
+  bool may_be_touched() const { return check.verdict() == LintOutcome::State::passed; }
   bool is_held_by_trial() const { return trial && trial->verdict != Verdict::pass; }
 };
-// Judges a cluster that passed its check: by the comparison, or by having enough runs to compare
+// Judges by the check, then by the trial, then by the comparison or by having enough runs to compare
 // with later.
 void judge_gate(GateReport& gate);
 

@@ -33,7 +33,7 @@ class Gate {
         check_cluster_now(*nodes, {.rules = {}, .for_upgrade = true, .target = target}, stop);
     auto versions = ask_versions(*nodes, stop);
     // A node that cannot be asked is one of the reasons why the gate stays shut, and no error.
-    if (!versions && may_be_touched()) return tl::unexpected(std::move(versions.error()));
+    if (!versions && report_.may_be_touched()) return tl::unexpected(std::move(versions.error()));
     if (!versions) return {};
     versions_ = std::move(*versions);
     return plan();
@@ -82,15 +82,13 @@ class Gate {
         report_.comparison = compare_runs(base, candidate, settings_.compare);
       }
     }
-    judge_gate(report_);
     return {};
   }
 
-  void keep_shut() {
-    report_.outcome = report_.check.verdict() == LintOutcome::State::found ? GateOutcome::shut
-                                                                           : GateOutcome::unknown;
+  const GateReport& judged() {
+    judge_gate(report_);
+    return report_;
   }
-  bool may_be_touched() const { return report_.check.verdict() == LintOutcome::State::passed; }
   const GateReport& report() const { return report_; }
 
  private:
@@ -123,10 +121,7 @@ Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<S
   }
   Gate gate(settings, cluster, std::move(scenarios));
   ERNSTFALL_CHECK(gate.look(stop));
-  if (!gate.may_be_touched()) {
-    gate.keep_shut();
-    return gate.report();
-  }
+  if (!gate.report().may_be_touched()) return gate.judged();
   if (trial) {
     ERNSTFALL_TRY(const bool clean, gate.try_upgrade(*trial, stop));
     if (!clean) return std::nullopt;
@@ -137,7 +132,7 @@ Result<std::optional<GateReport>> run_gate(const Cluster& cluster, std::vector<S
     if (!clean) return std::nullopt;
   }
   ERNSTFALL_CHECK(gate.compare());
-  return gate.report();
+  return gate.judged();
 }
 
 }  // namespace ernstfall

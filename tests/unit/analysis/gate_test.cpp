@@ -66,6 +66,19 @@ TEST(Gate, BeforeAnUpgradeItIsOpenWithEnoughRuns) {
   EXPECT_EQ(gate.outcome, GateOutcome::open);
 }
 
+TEST(Gate, ACheckThatDidNotPassOutweighsAGoodComparison) {
+  const LintRule rule{.id = "drbd.broken", .severity = LintSeverity::error};
+  for (const auto& [state, expected] : {std::pair{LintOutcome::State::found, GateOutcome::shut},
+                                        {LintOutcome::State::unknown, GateOutcome::unknown},
+                                        {LintOutcome::State::passed, GateOutcome::open}}) {
+    GateReport gate;
+    gate.comparison.emplace().outcome = CompareOutcome::no_regression;
+    gate.check.outcomes.emplace_back(rule, Look(), LintFacts()).state = state;
+    judge_gate(gate);
+    EXPECT_EQ(gate.outcome, expected);
+  }
+}
+
 TEST(Gate, AfterAnUpgradeTheComparisonDecides) {
   GateReport gate;
   gate.repeats = 1;
