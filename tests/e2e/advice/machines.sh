@@ -109,7 +109,12 @@ reset_machines() {
       chain between { type filter hook forward priority 0; ip saddr . ip daddr @cut drop; }
       chain from_host { type filter hook output priority 0; ip daddr @hidden tcp dport 22 drop; }
     }'
-  "$program" lab reset --lab "$lab" >>"$log" 2>&1
+  "$program" lab reset --lab "$lab" >>"$log" 2>&1 && return
+  # The next reset erases the nodes' logs, which alone say why this one failed.
+  for node in "${!condition[@]}"; do
+    run_on "$node" 'hostname; systemctl --failed; journalctl --boot --lines 150'
+  done >>"$log" 2>&1
+  return 1
 }
 
 # Sets truth[NODE.KEY]. A node that is frozen keeps what it last said, as it would go on from there.
