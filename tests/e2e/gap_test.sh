@@ -33,7 +33,7 @@ start_curl() {
   ! grep -qF "$address" "$cluster" || entry=$address
   ! lacks_processors || period_s=5
   touch "$work/client-runs"
-  in_lab env user="$user" period_s=$period_s timeout_s=8 \
+  in_lab env user="$user" period_s=$period_s timeout_s=8 max_s=$((6 * 3600)) \
     "$top/tests/e2e/curl_client" "$files" "$entry" "$work/client-runs" >>"$output/curl.log" &
 }
 
