@@ -33,7 +33,9 @@ Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
     return fault.traits.has(FaultTrait::process_hangs);
   };
   if (until == &step::kStarted && std::ranges::any_of(report.faults, hangs)) return Msg::wait_hang;
-  if (until->waited_for) return {*until->waited_for, {inner(victim_text(report))}};
+  const bool started_nothing = until == &step::kPathWhole && phase.governed_by.id == Msg::gov_fault;
+  if (until->waited_for && !started_nothing)
+    return {*until->waited_for, {inner(victim_text(report))}};
   return {Msg::wait_until, {inner(until->words)}};
 }
 

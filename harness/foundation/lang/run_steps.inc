@@ -53,7 +53,7 @@ MESSAGE(gap_api_silent, "the Kubernetes API was unreachable for part of the run"
 MESSAGE(gap_no_kubernetes, "no Kubernetes in this cluster", "kein Kubernetes in diesem Cluster")
 MESSAGE(gap_not_listened, "DRBD was not monitored (no drbd.state probe)", "DRBD wurde nicht überwacht (keine Probe drbd.state)")
 MESSAGE(gap_stayed_connected, "every monitored connection stayed Connected", "jede überwachte Verbindung blieb Connected")
-MESSAGE(gap_no_primary, "no node became Primary after the fault took effect", "nach der Störung wurde kein Knoten Primary")
+MESSAGE(gap_no_primary, "no node was seen to become Primary after the fault took effect", "nach der Störung wurde kein Wechsel zu Primary beobachtet")
 MESSAGE(gap_no_journal, "no node's journal was recorded", "von keinem Knoten war das Journal zu lesen")
 MESSAGE(gap_journal_silent, "not found in any journal", "in keinem Journal gefunden")
 MESSAGE(gap_journal_mount, "no journal shows that the replica was mounted", "kein Journal zeigt, dass die Replik eingehängt wurde")

@@ -4,6 +4,7 @@
 #include "harness/analysis/run/path/prediction.h"
 #include "harness/execution/path/forecast.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "tests/mocks/synthetic_takeover.h"
 
@@ -78,6 +79,34 @@ TEST_F(OutageCause, TheStartEndsWithThePagesAnswerEvenIfNoPodIsReadyYet) {
     EXPECT_TRUE(phase.governed_by.id != Msg::gov_application || phase.end < 37 * kNsPerSecond)
         << to_ms(phase.end);
   EXPECT_THAT(report.why.english(), testing::HasSubstr("unexplained"));
+}
+
+TEST(IsolatedNode, ItsPodWaitsForTheUndoAndDoesNotStart) {
+  mocks::SyntheticRun run = mocks::failover({.answers_s = 110, .stream = false, .journal = false});
+  mocks::HistoryBuilder out;
+  out.history = std::move(run.history);
+  for (Event& event : out.history.events)
+    event.text = replace_all(event.text, "node.power-off", "net.isolate");
+  out.run_event(0.3, kinds::kVersions, R"({"k3s@load":"v1.36.3+k3s1"})");
+  ServiceConfig& service = run.cluster.service.emplace();
+  service.url = "https://cloud.example/";
+  service.pods = PodSelection{"default", "app=cloud"};
+  for (const auto& [at_s, is_ready] : {std::pair{1, true}, {60, false}, {92, true}}) {
+    const Json pod{{"pod", "default/cloud"}, {"uid", "1"},         {"node", "prod"},
+                   {"service", true},        {"phase", "Running"}, {"ready", is_ready}};
+    out.event(out.source("k8s.pods"), at_s, kinds::kKubernetesPod, pod.dump());
+  }
+  run.history = out.finish();
+  const RunReport report =
+      assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+
+  const auto ready = std::ranges::find(report.phases, &step::kPathWhole, &PhaseSpan::until);
+  ASSERT_NE(ready, report.phases.end());
+  EXPECT_EQ(ready->governed_by.id, Msg::gov_fault);
+  const auto answers = std::ranges::find(report.phases, &step::kAnswers, &PhaseSpan::until);
+  ASSERT_NE(answers, report.phases.end());
+  EXPECT_EQ(answers->governed_by.id, Msg::gov_unexplained) << "the fault was over by then";
+  EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("starting the service")));
 }
 
 TEST_F(OutageCause, APredictionIncludesTheEviction) {

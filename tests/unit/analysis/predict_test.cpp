@@ -98,6 +98,24 @@ TEST(Predict, ResyncFollowsFromWhatIsOutOfSyncAndTheRates) {
   EXPECT_FALSE(slow.finding.empty());
 }
 
+TEST(Predict, AResyncDoesNotLastUntilKubernetesCallsTheNodeReady) {
+  mocks::SyntheticRun run = mocks::kill_prod();
+  const Prediction plain = prediction(report_of(run, {}), "redundancy after reconnecting");
+  ASSERT_TRUE(plain.measured_upper_ms.has_value());
+
+  mocks::HistoryBuilder more;
+  more.history = run.history;
+  const double end_s = to_seconds(run.history.events.back().at);
+  for (const auto& [at_s, ready] : {std::pair(0.5, "True"), {40, "Unknown"}, {end_s - 1, "True"}})
+    more.event(more.source("k8s.nodes"), at_s, kinds::kKubernetesNode,
+               Json{{"node", "prod"}, {"ready", ready}}.dump());
+  run.history = more.finish();
+  run.cluster.service.value().pods = PodSelection{.selector = "app=cloud"};
+  const Prediction in_pods = prediction(report_of(run, {}), "redundancy after reconnecting");
+  EXPECT_EQ(in_pods.measured_lower_ms, plain.measured_lower_ms);
+  EXPECT_EQ(in_pods.measured_upper_ms, plain.measured_upper_ms);
+}
+
 // 4096 KiB, connected again for at most 17.4 s.
 TEST(Predict, WithoutAPlanAheadAResyncRunsAtItsFixedRate) {
   const auto resync = [](const char* fixed_rate) {

@@ -1,9 +1,10 @@
 // drbd_steps: what DRBD noticed, who was promoted, when every copy was whole again.
+#include "harness/analysis/run/recovery/drbd_steps.h"
+
 #include <algorithm>
 
 #include "harness/analysis/run/recovery/kubernetes_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
-#include "harness/analysis/run/recovery/steps.h"
 #include "harness/analysis/verdict/redundancy.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
@@ -139,6 +140,27 @@ FoundStep noticed_by_drbd(const StepSearch& search) {
   return {chosen, chosen ? Text() : Msg::gap_stayed_connected};
 }
 
+// With both DRBD and Kubernetes, the later of the two counts.
+FoundStep redundancy_restored(const StepSearch& search) {
+  const Cluster& cluster = search.run.cluster;
+  const bool in_pods = cluster.serves_from_pods();
+  if (!cluster.drbd && !in_pods) return {std::nullopt, Msg::gap_no_drbd};
+  if (!in_pods) return replicas_whole_again(search);
+  FoundStep nodes = nodes_ready_again(search);
+  if (nodes.milestone) nodes.milestone->governed_by = Msg::gov_node_ready;
+  if (!cluster.drbd) return nodes;
+  FoundStep replicas = replicas_whole_again(search);
+  const auto kept = [](const FoundStep& one) {
+    return !one.milestone && one.gap.id == Msg::gap_redundancy_kept;
+  };
+  if (kept(nodes)) return replicas;
+  if (kept(replicas) || !nodes.milestone) return nodes;
+  if (!replicas.milestone) return replicas;
+  return replicas.milestone->at > nodes.milestone->at ? replicas : nodes;
+}
+
+}  // namespace
+
 // The runner only polls; DRBD's own lines give the actual time.
 FoundStep replicas_whole_again(const StepSearch& search) {
   const RecoveryInput& input = search.run;
@@ -176,27 +198,6 @@ FoundStep replicas_whole_again(const StepSearch& search) {
   }
   return {milestone, {}};
 }
-
-// With both DRBD and Kubernetes, the later of the two counts.
-FoundStep redundancy_restored(const StepSearch& search) {
-  const Cluster& cluster = search.run.cluster;
-  const bool in_pods = cluster.serves_from_pods();
-  if (!cluster.drbd && !in_pods) return {std::nullopt, Msg::gap_no_drbd};
-  if (!in_pods) return replicas_whole_again(search);
-  FoundStep nodes = nodes_ready_again(search);
-  if (nodes.milestone) nodes.milestone->governed_by = Msg::gov_node_ready;
-  if (!cluster.drbd) return nodes;
-  FoundStep replicas = replicas_whole_again(search);
-  const auto kept = [](const FoundStep& one) {
-    return !one.milestone && one.gap.id == Msg::gap_redundancy_kept;
-  };
-  if (kept(nodes)) return replicas;
-  if (kept(replicas) || !nodes.milestone) return nodes;
-  if (!replicas.milestone) return replicas;
-  return replicas.milestone->at > nodes.milestone->at ? replicas : nodes;
-}
-
-}  // namespace
 
 const StepType step::kDrbd{
     .name = "noticed by DRBD",

@@ -24,6 +24,8 @@ std::vector<Milestone> path_whole(const StepSearch& search) {
   Milestone whole = told(step::kPathWhole, *path->whole_at, Msg::proof_path_whole, {});
   if (const auto page = page_answers_early(search); page && page->at < whole.at)
     whole.governed_by = Msg::gov_unexplained;
+  else if (waited_for_undo(search.run) && search.found(step::kStarted) == nullptr)
+    whole.governed_by = Msg::gov_fault;
   return {whole};
 }
 

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "harness/analysis/run/recovery/drbd_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
@@ -215,7 +216,7 @@ class Predictor {
     std::optional<Moment> connected;
     double out_of_sync_kib = 0;
   };
-  Resync resync(const Boundary& redundant) const {
+  Resync resync(const Milestone& redundant) const {
     Resync resync;
     const Boundary* effect = seen(recovery_, step::kEffect);
     for (const DrbdNodeTimeline& node : input_.drbd.nodes) {
@@ -252,10 +253,13 @@ class Predictor {
     const std::string speed(resync_speed_setting(settings_, input_.cluster));
     prediction.formula = "≥ oos / " + speed;
     prediction.source = "drbd.conf(5): c-plan-ahead, c-max-rate, resync-rate, connect-int";
-    const Boundary* redundant = seen(recovery_, step::kRedundant);
-    const Resync seen_resync = redundant == nullptr ? Resync{} : resync(*redundant);
-    if (redundant == nullptr || !seen_resync.connected) {
-      prediction.why = redundant == nullptr ? Msg::pred_no_redundancy : Msg::pred_no_reconnect;
+    const Boundary* const effect = seen(recovery_, step::kEffect);
+    const std::optional<Milestone> redundant =
+        effect == nullptr ? std::nullopt : replicas_whole_again({input_, effect->lower}).milestone;
+    const Resync seen_resync = redundant ? resync(*redundant) : Resync{};
+    if (!redundant || !seen_resync.connected) {
+      const bool is_restored = redundant || seen(recovery_, step::kRedundant) != nullptr;
+      prediction.why = is_restored ? Msg::pred_no_reconnect : Msg::pred_no_redundancy;
       return judge(std::move(prediction));
     }
     const SettingValue most = drbd(speed);

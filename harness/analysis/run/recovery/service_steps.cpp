@@ -22,25 +22,13 @@ FoundStep first_failure(const StepSearch& search) {
   return {milestone, {}};
 }
 
-// The service stayed up, and answered again once the fault was undone.
-bool waited_for_undo(const RecoveryInput& run) {
-  static constexpr FaultTraits kStops{FaultTrait::node_dies, FaultTrait::node_restarts,
-                                      FaultTrait::process_dies, FaultTrait::pods_deleted};
-  static constexpr FaultTraits kHolds{FaultTrait::node_isolated, FaultTrait::node_hangs,
-                                      FaultTrait::link_cut,      FaultTrait::disk_fails,
-                                      FaultTrait::volume_full,   FaultTrait::process_hangs};
-  if (run.facts.faults.empty() || run.rto.recovered_by != RecoveredBy::undo) return false;
-  const FaultTraits& traits = run.facts.faults.front().traits;
-  return traits.has_any(kHolds) && !traits.has_any(kStops);
-}
-
 // The application's start explains only the time from a start that was seen until a pod is Ready, or
 // the health page answers.
 Text what_governs_answers(const StepSearch& search) {
   const PathCause* path = search.run.path;
   const RtoMeasurement& rto = search.run.rto;
   const bool has_started = search.found(step::kStarted) != nullptr;
-  if (waited_for_undo(search.run)) return Msg::gov_fault;
+  if (waited_for_undo(search.run) && !outlasted_its_pods(search)) return Msg::gov_fault;
   if (rto.kind == OutageKind::slow || (path != nullptr && path->slow_from)) return Msg::gov_slow;
   if (page_answers_early(search))
     return ran_into_timeout(*rto.outage->last_bad, *rto.probe) ? Msg::gov_slow
@@ -78,6 +66,17 @@ FoundStep stable(const StepSearch& search) {
 }
 
 }  // namespace
+
+bool waited_for_undo(const RecoveryInput& run) {
+  static constexpr FaultTraits kStops{FaultTrait::node_dies, FaultTrait::node_restarts,
+                                      FaultTrait::process_dies, FaultTrait::pods_deleted};
+  static constexpr FaultTraits kHolds{FaultTrait::node_isolated, FaultTrait::node_hangs,
+                                      FaultTrait::link_cut,      FaultTrait::disk_fails,
+                                      FaultTrait::volume_full,   FaultTrait::process_hangs};
+  if (run.facts.faults.empty() || run.rto.recovered_by != RecoveredBy::undo) return false;
+  const FaultTraits& traits = run.facts.faults.front().traits;
+  return traits.has_any(kHolds) && !traits.has_any(kStops);
+}
 
 std::optional<Milestone> effect_of(const RunFacts& facts) {
   const auto at = facts.effect_at();

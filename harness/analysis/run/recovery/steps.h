@@ -95,6 +95,8 @@ inline constexpr std::array kAll{
     &kPathWhole,    &kResponds,     &kRepairBegins};
 }  // namespace step
 
+// The service stayed up, and answered again once the fault was undone.
+bool waited_for_undo(const RecoveryInput& run);
 // When the fault took effect, if it did.
 std::optional<Milestone> effect_of(const RunFacts& facts);
 // When a node that fell silent after `since` answered again.
