@@ -38,10 +38,15 @@ Section side_by_side(const RunReport& report, const View& view) {
   const Bars::Bar other = bar(sibling.attended, sibling.outage, sibling.recovered_by);
   Bars bars{{}, {own, other}, report.rto_allowed_ms};
   if (report.attended) std::swap(bars.bars[0], bars.bars[1]);
-  section.parts.emplace_back(std::move(bars));
+  // Markdown has no charts.
+  const bool is_drawn = view.format != Format::markdown;
+  Cards figures;
+  for (const Bars::Bar& one : bars.bars)
+    figures.cards.push_back({.label = one.who, .value = one.value, .qualifier = one.note});
+  section.parts.push_back(is_drawn ? Part(std::move(bars)) : Part(std::move(figures)));
   if (view.brief()) return section;
   Text caption(Msg::sides_caption, {sibling.scenario, sibling.run_id});
-  if (report.rto_allowed_ms)
+  if (report.rto_allowed_ms && is_drawn)
     caption = sentences(caption, {Msg::sides_line, {inner(allowed_text(report.rto_allowed_ms))}});
   section.parts.emplace_back(Paragraph{caption, Weight::small});
   return section;

@@ -11,6 +11,14 @@ TEST(Markup, AKeyBetweenBackticksIsCode) {
   EXPECT_EQ(html_sentence("set `a<b` & go"), "set <code>a&lt;b</code> &amp; go");
 }
 
+TEST(Markup, NoSentenceOpensAListInMarkdown) {
+  EXPECT_EQ(markdown_sentence("12. users cut off"), R"(12\. users cut off)");
+  EXPECT_EQ(markdown_sentence("2) b"), R"(2\) b)");
+  EXPECT_EQ(markdown_sentence("- b"), R"(\- b)");
+  for (const char* text : {"1.5 s", "-5 s", "12", "", "after 1. January"})
+    EXPECT_EQ(markdown_sentence(text), text);
+}
+
 TEST(Markup, MarkupBetweenBackticksStaysEscapedInMarkdown) {
   for (const char* text : {"`a|b`", "`<b>`", "`[a](b)`", "`a\nb`", "`a\\`", "``", "one ` only"})
     EXPECT_EQ(markdown_sentence(text), escape_markdown(text)) << text;

@@ -24,6 +24,15 @@ using report_testing::check_of;
 using testing::HasSubstr;
 using testing::Not;
 
+TEST(RunReportPages, MarkdownHasTheFiguresOfTheChartThatItCannotDraw) {
+  RunReport report = assembled(mocks::kill_prod());
+  report.sibling = mocks::sibling();
+  const std::string page = render(report, {Format::markdown});
+  EXPECT_THAT(page, HasSubstr("* attended: **"));
+  EXPECT_THAT(page, HasSubstr("* unattended: **"));
+  EXPECT_THAT(page, Not(HasSubstr("The line marks")));
+}
+
 TEST(RunReportPages, AreTheGoldenOnes) {
   const RunReport report = assembled(mocks::kill_prod());
   mocks::expect_golden("run/report.txt", render(report));
