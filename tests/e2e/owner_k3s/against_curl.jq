@@ -39,7 +39,8 @@ def compared($uploads):
 
 . as $run
 | uploads(.started | unix_time)
-| map(select(.ended * 1000 > $run.fault.effect_at and .began < $run.duration_s)) as $uploads
+| map(select(.ended * 1000 > ($run.fault.effect_at // 0) and .began < $run.duration_s))
+  as $uploads
 | ($uploads | map(. as $one | .ok or any($run.outages[]; . as $of | $one | overlaps($of))))
   as $explained
 | {

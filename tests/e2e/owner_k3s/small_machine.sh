@@ -19,7 +19,7 @@ with_lower_rates() {
   lacks_processors || { cat; return; }
   sed -e '/load: canary.block/s/rate: 10Hz/rate: 1Hz/' \
     -e '/rate/!s/probe: http.get,/& rate_max: 2Hz,/' \
-    -e '/rate/!s/probe: webdav.read,/& rate_max: 0.25Hz,/'
+    -e '/rate/!s/\(webdav.read\|webdav.write\|ledger.webdav\),/& rate_max: 0.25Hz,/'
 }
 
 # Real nodes share no processor. Here two do, so the one that serves users gets most of it.
