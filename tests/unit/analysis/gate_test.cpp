@@ -67,7 +67,9 @@ TEST(Gate, BeforeAnUpgradeItIsOpenWithEnoughRuns) {
 }
 
 TEST(Gate, ACheckThatDidNotPassOutweighsAGoodComparison) {
-  const LintRule rule{.id = "drbd.broken", .severity = LintSeverity::error};
+  LintRule rule{};
+  rule.id = "drbd.broken";
+  rule.severity = LintSeverity::error;
   for (const auto& [state, expected] : {std::pair{LintOutcome::State::found, GateOutcome::shut},
                                         {LintOutcome::State::unknown, GateOutcome::unknown},
                                         {LintOutcome::State::passed, GateOutcome::open}}) {

@@ -2,6 +2,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/analysis/run/path/prediction.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/execution/path/forecast.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/text.h"

@@ -35,7 +35,8 @@ using testing::ElementsAre;
 
 Replica replica_on(const std::string& node, const std::string& resource, const std::string& disk,
                    const std::map<std::string, std::string>& connection_by_peer) {
-  DrbdNodeState state{"Secondary"};
+  DrbdNodeState state;
+  state.role = "Secondary";
   state.volumes[0].disk = disk;
   for (const auto& [peer, connection] : connection_by_peer)
     state.connections[peer].connection = connection;
