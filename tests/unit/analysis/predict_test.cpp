@@ -12,7 +12,6 @@ namespace ernstfall {
 namespace {
 
 using mocks::Failover;
-using mocks::seconds_ns;
 using ::testing::Contains;
 using ::testing::Field;
 using ::testing::HasSubstr;
