@@ -74,6 +74,7 @@ struct Machine {
   std::string lock_owner = {};
   SteadyTime lock_until = {};
   SteadyTime upgrades_until = {};
+  SteadyTime moved_until = {};  // its journal shows a recent move of the address
   int root_free_percent = 50;
   bool runs_backup = false;  // a neighbour's timer job
 

@@ -145,6 +145,7 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
                                         "instead of the volume /srv/cloud\n=\n"
                                       : "=\n");
   if (order == "bad_moment") return says(steady_now() < machine.upgrades_until ? "dpkg\n" : "");
+  if (order == "moved_route") return says(steady_now() < machine.moved_until ? "asking\n" : "");
   if (order == "timeouts" && model.traits.fatal_drop)
     return says("token 3000ms\nconsensus 3600ms\nwatchdog 7s\n");
   if (order == "resources")

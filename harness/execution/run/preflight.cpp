@@ -299,8 +299,10 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
   ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
   ERNSTFALL_CHECK(fit_runbook_to_faults(nodes, scenario, result, stop));
   if (scenario.may_disturb()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
-  if (!result.faults.empty())
+  if (!result.faults.empty()) {
     ERNSTFALL_CHECK(check_no_package_manager(nodes, result.faults.front(), stop));
+    ERNSTFALL_CHECK(check_address_may_move(nodes, result.faults.front(), stop));
+  }
   if (scenario.is_series()) result.timeouts = read_timeouts(nodes, result, stop);
   if (scenario.soak) ERNSTFALL_CHECK(plan_soak(nodes, *scenario.soak, result, stop));
   return result;

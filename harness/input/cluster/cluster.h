@@ -2,6 +2,7 @@
 // Plain structs, decoded from a cluster file by load_cluster(); see docs/reference/cluster-file.md.
 #pragma once
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -309,6 +310,10 @@ struct Cluster {
     return !drbd && !workloads.empty() && workloads.front().replicas > 1;
   }
   bool has_web_service() const { return service && !service->has_client(); }
+  bool has_second_ingress() const {
+    return std::ranges::count_if(nodes, [](const Node& node) { return node.has_role("ingress"); }) >
+           1;
+  }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // Scaled. A run that knows its verdict sooner repairs sooner, unless the file sets this.
   Nanos repair_after() const {

@@ -154,7 +154,7 @@ TEST(SimulatedNights, AFaultThatIsNoLongerSurvivedIsBadNews) {
   for (const bool is_own : {false, true})
     in_simulated_time(1, [is_own] {
       Nights nights({.restart_after = 1s});
-      if (is_own) nights.expect = Expectations{.rto_max = 60s};
+      if (is_own) nights.expect.emplace().rto_max = 60s;
       NotifyConfig owner;
       owner.on = {NotifyConfig::Event::bad};
       NightReport before = nights.night({"kill-service"}).value();
@@ -257,6 +257,24 @@ TEST(BadMoment, AShortUpgradeIsWaitedForAndOneThatBeginsInTheBaselineEndsTheRun)
     EXPECT_EQ(home.run(home.scenario("kill-prod")).value().aborted.id, Msg::rec_postponed);
     EXPECT_EQ(home.model.prod.boots, 1);
   });
+}
+
+TEST(BadMoment, AFaultOnOneOfTwoIngressesWaitsUntilTheAddressMayMoveAgain) {
+  const auto expect_wait = [](bool must_wait, const std::vector<std::string>& ingresses) {
+    in_simulated_time(1, [&] {
+      Simulation home;
+      for (Node& node : home.cluster.nodes) {
+        std::erase(node.roles, "ingress");
+        if (contains(ingresses, node.name)) node.roles.emplace_back("ingress");
+      }
+      home.model.mirror.moved_until = steady_now() + 3min;
+      EXPECT_TRUE(home.run(home.scenario("kill-prod")).value().aborted.empty());
+      EXPECT_EQ(home.phases.at("baseline") > home.model.mirror.moved_until, must_wait);
+    });
+  };
+  expect_wait(true, {"prod", "mirror"});
+  expect_wait(false, {"mirror", "load"});  // the fault is on no ingress
+  expect_wait(false, {"mirror"});
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-// bad_moment: work on a healthy cluster that a fault must not interrupt. Both checks only read, and
+// bad_moment: work on a healthy cluster that a fault must not interrupt. The checks only read, and
 // return Errc::postponed with the reason.
 #pragma once
 
@@ -12,5 +12,9 @@ Status check_no_maintenance(const NodeSet& nodes, const std::stop_token& stop);
 // Asks only the targets of a step that stops a node or its disk, or fills the disk.
 Status check_no_package_manager(const NodeSet& nodes, const PlannedStep& planned,
                                 const std::stop_token& stop);
+// A provider may refuse to move its address twice in five minutes, which would turn the loss of
+// one ingress into a second fault. Asks only before a step that takes an ingress or its paths.
+Status check_address_may_move(const NodeSet& nodes, const PlannedStep& planned,
+                              const std::stop_token& stop);
 
 }  // namespace ernstfall
