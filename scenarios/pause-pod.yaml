@@ -1,7 +1,7 @@
 # Words in braces stand for parts of your cluster: `ernstfall list scenarios --cluster FILE` shows which.
 title: a pod of the service hangs
 cause: >-
-  the containers of the service's pod are frozen for up to 45 s
+  the containers of the service's pod are frozen for up to 2 min
 effect: >-
   the kubelet restarts them if a liveness probe notices; otherwise users wait until they are thawed
 tags: [process, kubernetes, assess]
@@ -12,7 +12,8 @@ settle_max: 10min
 resync_max: 24h
 
 faults:
-  - {fault: k8s.pod-pause, on: service-node, hold: 45s, end_when_recovered: true, with: {namespace: "{namespace}", selector: "{pods}"}}
+  # With Kubernetes' defaults, a liveness probe fails for 30 s, and the pod then has 30 s to end.
+  - {fault: k8s.pod-pause, on: service-node, hold: 2min, end_when_recovered: true, with: {namespace: "{namespace}", selector: "{pods}"}}
 
 # What asks the service has no rate here: it is asked as often as it can carry.
 probes:
