@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cmath>
 
+#include "harness/foundation/core/lists.h"
 #include "reports/document.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/year.h"
@@ -15,6 +16,11 @@ namespace {
 
 // with what it is at most, where it is unknown
 Text meaning_of(const Assessment& assessment) {
+  const RuleResult* unattended =
+      find_by(assessment.rules, &RuleResult::rule, AssessRule::unattended);
+  if (assessment.cluster_class == ClusterClass::data_ha && unattended != nullptr &&
+      unattended->state == RuleState::met)
+    return Msg::run_class_data_ha_unattended;
   const Text meaning = class_meaning(assessment.cluster_class);
   if (assessment.cluster_class != ClusterClass::unknown) return meaning;
   return with_note(meaning, {Msg::assess_at_most, {class_word(assessment.at_most)}});

@@ -18,8 +18,8 @@ Text at_second(TimeNs at) {
 Table outage_table(const RunReport& report) {
   Table table{Msg::heading_outages,
               {{Msg::col_what},
-               {Msg::col_from, true},
-               {Msg::col_until, true},
+               {Msg::col_first_failure, true},
+               {Msg::col_served_again, true},
                {Msg::col_took},
                {Msg::col_began},
                {Msg::col_ended},

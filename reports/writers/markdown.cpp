@@ -26,8 +26,8 @@ class DocumentMarkdown {
       const bool found = section.finding.tone != Tone::none;
       if (parts.empty() && !found) continue;
       if (!section.title.empty())
-        text +=
-            "\n## " + word(section.title) + (found ? ": " + word(section.finding.word) : "") + "\n";
+        text += "\n## " + markdown_heading(say(l_, section.title)) +
+                (found ? ": " + word(section.finding.word) : "") + "\n";
       text += meaning(section.finding) + parts;
     }
     return text;
@@ -90,7 +90,9 @@ class DocumentMarkdown {
         for (const Cell& line : one.lines) text += "  * " + cell(line) + "\n";
       for (const std::vector<Cell>& row : one.evidence.rows) {
         std::string line;
-        for (const Cell& part : row) line += (line.empty() ? "" : " · ") + cell(part);
+        for (const Cell& part : row)
+          if (const std::string words = cell(part); !words.empty())
+            line += (line.empty() ? "" : " · ") + words;
         text += "  * " + line + "\n";
       }
     }
@@ -107,7 +109,7 @@ class DocumentMarkdown {
     return fence.size() == 1 ? fence + text + fence : fence + " " + text + " " + fence;
   }
   std::string heading(const Text& title) const {
-    return title.empty() ? std::string() : "\n### " + word(title) + "\n";
+    return title.empty() ? std::string() : "\n### " + markdown_heading(say(l_, title)) + "\n";
   }
   std::string meaning(const Finding& finding) const {
     if (finding.also.empty()) return (*this)(Paragraph{finding.meaning});

@@ -37,8 +37,12 @@ std::string markdown_code(std::string_view text) {
 
 }  // namespace
 
+std::string markdown_heading(std::string_view text) {
+  return with_code_spans(text, escape_markdown, markdown_code);
+}
+
 std::string markdown_sentence(std::string_view text) {
-  std::string sentence = with_code_spans(text, escape_markdown, markdown_code);
+  std::string sentence = markdown_heading(text);
   // A sentence that begins like "1. " or "- " would open a list.
   const std::size_t digits = std::min(sentence.find_first_not_of("0123456789"), sentence.size());
   const std::string_view mark = std::string_view(sentence).substr(digits, 2);

@@ -12,6 +12,8 @@ std::string escape_markdown(std::string_view text);  // also safe inside a table
 std::string escape_html(std::string_view text);      // also safe inside a quoted attribute
 // As above, but what stands between backticks is shown as code.
 std::string markdown_sentence(std::string_view text);
+// As a sentence, but it may begin like a list.
+std::string markdown_heading(std::string_view text);
 std::string html_sentence(std::string_view text);
 // JSON that is safe in a script element, where `</script` and `<!--` mean something.
 std::string script_json(std::string_view json);

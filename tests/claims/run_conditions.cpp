@@ -1,5 +1,6 @@
 // run_conditions: what makes the sentences about limits, latency, alarms and the run itself true.
 #include <algorithm>
+#include <cmath>
 
 #include "tests/claims/claim.h"
 
@@ -64,6 +65,16 @@ void add_latency_and_alarms(Conditions& table) {
                            "lat_before", "from_to"});
 }
 
+// A journal's line tells how long its node had been running.
+bool has_booted_then(C claim) {
+  return std::ranges::any_of(claim.seen.events("journal.line"), [&claim](const Event* line) {
+    const double running_ms = nlohmann::json::parse(line->text).value("monotonic_us", 0.0) / 1000;
+    const double booted_ms = to_ms(line->at - claim.seen.effect()) - running_ms;
+    return claim.seen.history.sources.at(line->source).node == claim.words(0) &&
+           std::abs(booted_ms - claim.ms(1)) <= kSlackMs;
+  });
+}
+
 void add_course(Conditions& table) {
   const auto is_unconfirmed = [](C c) {
     return c.seen.faults.empty() || !std::ranges::all_of(c.seen.faults, &SeenFault::is_confirmed);
@@ -82,6 +93,7 @@ void add_course(Conditions& table) {
   table.add({"series_taken", "series_no_reset", "series_node_reset", "series_not_recovered",
              "series_ended"},
             needs("run.series"));
+  table.add({"why_node_reset"}, has_booted_then);
   table.add({"series_disturbed"}, [](C c) { return c.scenario.expect.undisturbed; });
   table.add({"alarm_emergency"}, needs("run.emergency"));
   table.add({"alarm_early"}, needs("run.aborted"));

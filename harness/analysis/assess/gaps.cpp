@@ -8,6 +8,7 @@
 #include "harness/analysis/run/advice.h"
 #include "harness/analysis/run/drbd_quorum.h"
 #include "harness/analysis/run/protocol_advice.h"
+#include "harness/analysis/run/recovery/settings.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -78,12 +79,27 @@ void add_data_options(Gap& gap, const Cluster& cluster,
   const bool of_loss = gap.rule == AssessRule::service_loss || gap.rule == AssessRule::block_loss ||
                        gap.rule == AssessRule::write_order;
   std::vector<GapOption> settings;
-  if (of_loss && gap.state == RuleState::not_met)
+  if (of_loss)
     for (const EarlyProtocol& early : protocols)
       settings.push_back({protocol_advice(early), Msg::opt_protocol_cost});
   if (!rule_entry(gap.rule).breaks) add_options(gap.options, settings);
-  add_options(gap.options, options_for(gap.rule, gap.state, cluster));
+  add_options(gap.options, data_options(gap.rule, cluster));
   add_options(gap.options, settings);
+}
+
+bool lacks_canary(const RuleResult& result) {
+  return std::ranges::any_of(result.statements, [](const Statement& statement) {
+    return statement.text.id == Msg::evidence_no_canary;
+  });
+}
+
+// The change faster-detection has nothing to add then.
+bool pings_often(const std::vector<const AssessedRun*>& runs, const Cluster& cluster) {
+  constexpr double kPingOfFasterDetectionMs = 3000;
+  return std::ranges::all_of(runs, [&cluster](const AssessedRun* run) {
+    return drbd_setting(run->run.environment, cluster, "ping-int").value <=
+           kPingOfFasterDetectionMs;
+  });
 }
 
 Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster& cluster,
@@ -106,11 +122,12 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
           (result.rule == AssessRule::served_again || result.rule == AssessRule::target) &&
           !advice.empty() && is_run_of(*run, need))
         add_options(gap.options, {{advice, Msg::opt_hop_cost}});
-    if (missed && !is_safety_rule(result.rule))
+    if (missed && result.rule == AssessRule::target && pings_often(runs, cluster))
+      add_options(gap.options, {{Msg::opt_longest_phase, Msg::opt_reading_cost}});
+    else if (missed && !is_safety_rule(result.rule))
       add_options(gap.options, options_for(result.rule, need, cluster, drbd_nine));
   }
-  const bool canary =
-      result.rule == AssessRule::block_loss || result.rule == AssessRule::write_order;
+  const bool canary = lacks_canary(result);
   if (result.rule == AssessRule::fencing) {
     std::vector<Text> nodes;
     for (const Node& node : cluster.nodes) {
@@ -121,7 +138,11 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     gap.missing = {Msg::gap_fencing, {nodes}};
     return gap;
   }
-  add_data_options(gap, cluster, protocols);
+  if (missed)
+    add_data_options(gap, cluster, protocols);
+  else
+    gap.options.push_back(canary ? GapOption{Msg::opt_canary, Msg::opt_canary_cost}
+                                 : GapOption{Msg::opt_run, Msg::opt_run_cost});
   if (result.rule == AssessRule::everyday) {
     gap.missing = result.statements[gap.evidence.front()].text;
     return gap;

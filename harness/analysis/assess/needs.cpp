@@ -23,11 +23,19 @@ const NeedEntry& need_entry(NeedKind kind) {
   return assessment_needs()[static_cast<std::size_t>(kind)];
 }
 
+// A guard kept the second of two faults away, so the first was cut short and tests nothing.
+bool is_half_a_pair(const AssessedRun& run) {
+  const std::vector<FaultStep>& steps = run.scenario.faults;
+  return run.run.report.aborted.id == Msg::rec_not_applied &&
+         std::ranges::any_of(
+             steps, [&steps](const FaultStep& step) { return step.fault != steps.front().fault; });
+}
+
 // Every fault of the run is this one, on this node: then it is a single fault, however often.
 bool is_single(const AssessedRun& run) {
   const auto& faults = run.run.report.faults;
   return !run.run.report.soak && !run.scenario.is_series() && !faults.empty() &&
-         std::ranges::all_of(faults, [&](const FaultResult& fault) {
+         !is_half_a_pair(run) && std::ranges::all_of(faults, [&](const FaultResult& fault) {
            return fault.fault == faults.front().fault && fault.node == faults.front().node;
          });
 }

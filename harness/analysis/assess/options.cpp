@@ -45,9 +45,11 @@ std::vector<GapOption> take_over(AssessRule rule, const std::string& lost, const
   return options;
 }
 
-std::vector<GapOption> for_node(const Node& node) {
+std::vector<GapOption> for_node(const Node& node, const Cluster& cluster) {
   std::vector<GapOption> options;
-  if (node.has_role("ingress")) {
+  if (node.has_role("ingress") && cluster.has_second_ingress()) {
+    options.push_back(option(Msg::next_second_unused, Msg::opt_reading_cost));
+  } else if (node.has_role("ingress")) {
     options.push_back(remedy("second-ingress"));
     options.push_back(option(Msg::opt_dns, Msg::opt_dns_cost, {node.name}));
   }
@@ -75,9 +77,9 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
     case NeedKind::restart:
       return take_over(rule, need.node, cluster, drbd_nine);
     case NeedKind::node_lost:
-      return node == nullptr ? std::vector<GapOption>{} : for_node(*node);
+      return node == nullptr ? std::vector<GapOption>{} : for_node(*node, cluster);
     case NeedKind::link:
-      if (need.peer == kServiceNode) return for_node(*node);
+      if (need.peer == kServiceNode) return for_node(*node, cluster);
       return {option(Msg::opt_link, Msg::opt_link_cost, {need.node, need.peer})};
     case NeedKind::disk:
       return {option(Msg::opt_disk, Msg::opt_disk_cost)};
@@ -112,11 +114,7 @@ std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster,
   return options;
 }
 
-std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Cluster& cluster) {
-  const bool canary = rule == AssessRule::block_loss || rule == AssessRule::write_order;
-  if (state == RuleState::untested)
-    return {canary ? option(Msg::opt_canary, Msg::opt_canary_cost)
-                   : option(Msg::opt_run, Msg::opt_run_cost)};
+std::vector<GapOption> data_options(AssessRule rule, const Cluster& cluster) {
   if (rule == AssessRule::everyday) return {option(Msg::series_advice, Msg::opt_everyday_cost)};
   if (rule == AssessRule::service_loss)
     return {cluster.has_web_service() ? remedy("durable-uploads")

@@ -11,8 +11,8 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
 // For a node with data that nothing keeps from writing.
 std::vector<GapOption> fencing_options(const Node& node, const Cluster& cluster, bool quorum_on,
                                        bool drbd_nine);
-// For a rule that was not tested, or that is about the data.
-std::vector<GapOption> options_for(AssessRule rule, RuleState state, const Cluster& cluster);
+// For a rule about the data that was not met.
+std::vector<GapOption> data_options(AssessRule rule, const Cluster& cluster);
 
 // Deduplicated, in order of first mention.
 void add_options(std::vector<GapOption>& to, const std::vector<GapOption>& more);

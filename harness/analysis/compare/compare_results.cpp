@@ -13,7 +13,7 @@
 namespace ernstfall {
 namespace {
 
-constexpr std::size_t kMaxDifferences = 50;
+constexpr std::size_t kMaxDifferences = 200;
 // Fields that results of earlier versions do not have. They differ only if they correct something.
 constexpr std::array kAddedSince{"latency",         "aborted_message", "reaction_ms",
                                  "beside",          "survived",        "outages",

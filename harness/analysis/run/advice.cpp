@@ -104,10 +104,12 @@ bool reads_failed_too(const RunReport& report) {
 }
 
 // What an owner can do about a fault that leaves the node up.
-void suggest_for_area(RunReport& report) {
+void suggest_for_area(RunReport& report, const Cluster& cluster) {
   const FaultResult& fault = report.faults.front();
   const std::string area = fault.fault.substr(0, fault.fault.find('.'));
-  const Text second_way = labelled(Msg::next_way, advice_of("second-ingress").change);
+  const Text second_way =
+      labelled(Msg::next_way, cluster.has_second_ingress() ? Text(Msg::next_second_unused)
+                                                           : advice_of("second-ingress").change);
   if (report.past_ingress)
     report.next_steps.push_back(second_way);
   else if (fault.traits.has(FaultTrait::volume_full))
@@ -120,6 +122,14 @@ void suggest_for_area(RunReport& report) {
     report.next_steps.push_back(Msg::next_unit);
   else if (area == "resource")
     report.next_steps.push_back(Msg::next_resource);
+}
+
+// The advice on an outage is for a single fault, and would blame the first of two.
+bool passed_two_faults(const RunReport& report) {
+  return report.verdict == RunVerdict::pass &&
+         std::ranges::any_of(report.faults, [&report](const FaultResult& fault) {
+           return fault.fault != report.faults.front().fault;
+         });
 }
 
 bool has_failed(const RunReport& report, const CheckType& type) {
@@ -172,6 +182,7 @@ Text way_to_a_verdict(const RunReport& report, const RunFacts& facts) {
     if (fault.outcome == FaultOutcome::not_seen)
       return fault.confirmed_at ? Text(Msg::next_fault_ended, {fault.fault, fault.node})
                                 : Text(Msg::next_try_fault, {fault.fault, fault.node});
+  if (facts.aborted && facts.aborted->id == Msg::rec_not_applied) return Msg::next_allow_fault;
   std::vector<std::string> open;
   for (const CheckResult& check : report.checks)
     if (check.verdict == Verdict::unknown) open.push_back(check.name);
@@ -271,7 +282,8 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   suggest_for_losses(report, cluster, protocol);
   if (has_failed(report, kUndisturbed)) {
     report.next_steps.push_back(Msg::series_advice);
-  } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha) {
+  } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha &&
+             !passed_two_faults(report)) {
     const std::size_t first = report.next_steps.size();
     const OperatorFacts* failed = failed_runbook_step(facts);
     if (failed == nullptr && !report.path.first_advice.empty())
@@ -281,7 +293,7 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
     else if (promotion_helps(report, cluster) || outvoted(report, cluster))
       suggest_recovery(report, cluster, settings);
     else
-      suggest_for_area(report);
+      suggest_for_area(report, cluster);
     for (const Text& advice : report.path.further_advice) report.next_steps.push_back(advice);
     if (report.next_steps.size() > first) report.outage_step = first;
   }

@@ -23,14 +23,6 @@
 namespace ernstfall {
 namespace {
 
-std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<JournalLine>& lines) {
-  if (!fault.confirmed_at || !fault.undo_begin_at || loses_memory(fault.node_fate))
-    return std::nullopt;
-  for (const TimeNs boot : boots_of(fault.node, lines))
-    if (boot > *fault.confirmed_at && boot < *fault.undo_begin_at) return boot;
-  return std::nullopt;
-}
-
 void take_faults(RunReport& report, const RunFacts& facts, const History& history) {
   const std::vector<JournalLine> lines = journal_lines(history);
   report.start_skews = start_skews(facts);

@@ -46,6 +46,17 @@ Text series_story(const RunReport& report) {
   return story;
 }
 
+// A watchdog or a fence device may restart a node that the fault only cut off or froze.
+Text reset_story(const RunReport& report) {
+  Text story;
+  for (const FaultResult& fault : report.faults)
+    if (fault.reset_at && fault.effect_at) {
+      const DurationValue after{to_ms(*fault.reset_at - *fault.effect_at)};
+      story = sentences(story, {Msg::why_node_reset, {fault.node, after}});
+    }
+  return story;
+}
+
 Text disturbance_story(const RunReport& report) {
   const CheckResult* check = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
   if (check == nullptr || check->verdict != Verdict::fail) return {};
@@ -117,9 +128,10 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
     return report.faults.front().problem.empty()
                ? Text(Msg::why_not_seen)
                : Text(Msg::why_not_seen_because, {inner(report.faults.front().problem)});
-  const Text outage =
-      sentences(disturbance_story(report),
-                report.is_series() ? series_story(report) : outage_story(report, facts, cluster));
+  const Text course = report.is_series()
+                          ? series_story(report)
+                          : sentences(reset_story(report), outage_story(report, facts, cluster));
+  const Text outage = sentences(disturbance_story(report), course);
   const Text data = sentences({files_story(report), blocks_story(report), open_questions(report)});
   return data.empty() ? outage : Text(Msg::why_outage_and_data, {inner(outage), inner(data)});
 }

@@ -12,10 +12,11 @@ namespace ernstfall {
 namespace story_of_outage {
 namespace {
 
-// A node that was only cut off does not restart.
+// A node that was only cut off does not restart, unless it is reset.
 bool a_node_starts(const RunReport& report) {
-  return std::ranges::any_of(
-      report.faults, [](const FaultResult& fault) { return loses_memory(fault.node_fate); });
+  return std::ranges::any_of(report.faults, [](const FaultResult& fault) {
+    return loses_memory(fault.node_fate) || fault.reset_at;
+  });
 }
 
 Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
@@ -51,6 +52,9 @@ bool has_phase_after(const RunReport& report, const PhaseSpan& phase, const Step
     return later.begin >= phase.end && later.until == &step;
   });
 }
+
+// Shorter waits only lengthen the sentence; the table of phases has them.
+constexpr TimeNs kShortestWaitTold = kNsPerSecond / 2;
 
 struct Wait {
   Text name;
@@ -95,7 +99,7 @@ Text breakdown(const RunReport& report) {
   const TimeNs from = rto.ended_by_test_at.value_or(*rto.down_at);
   std::vector<Text> list;
   for (const Wait& wait : waits_from(from, report))
-    if (wait.ns >= (*rto.up_at - from) / 25)
+    if (wait.ns >= std::max((*rto.up_at - from) / 25, kShortestWaitTold))
       list.push_back({wait.is_upper_bound ? Msg::part_up_to : Msg::part_of_outage,
                       {duration_value(Nanos(wait.ns)), inner(wait.name)}});
   if (list.size() < 2) return {};

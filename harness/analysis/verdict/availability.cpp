@@ -104,8 +104,10 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
   judged.verdict = Verdict::pass;
   judged.text = {Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}};
   if (worst == nullptr) return judged;
-  judged.text = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
-                 {inner(judged.text), duration_value(Nanos(worst->lower_ns()))}};
+  // A single failed request spans no time that could be called a gap.
+  if (!worst->ended_by || worst->lower_ns() > 0)
+    judged.text = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
+                   {inner(judged.text), duration_value(Nanos(worst->lower_ns()))}};
   if (worst->first_bad != nullptr)
     judged.evidence.push_back({worst->first_bad->started,
                                source.name,

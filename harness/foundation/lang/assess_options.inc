@@ -26,6 +26,8 @@ MESSAGE(opt_promoter, "DRBD 9 with a quorum of three; then {0}", "DRBD 9 mit ein
 MESSAGE(opt_promoter_cost, "a kernel module on each node, and a third node (diskless is enough) that must not fail together with {0}. {1}", "ein Kernelmodul auf jedem Knoten und ein dritter Knoten (ohne Datenträger genügt), der nicht zusammen mit {0} ausfallen darf. {1}")
 MESSAGE(opt_pacemaker, "a cluster manager (Pacemaker) that powers off {1} before it promotes {0}", "ein Clustermanager (Pacemaker), der {1} den Strom abschaltet, bevor er {0} hochstuft")
 MESSAGE(opt_pacemaker_cost, "needs a power control that works while {1} is unreachable; more to learn and maintain", "braucht eine Stromsteuerung, die funktioniert, während {1} nicht antwortet; mehr Einarbeitung und Pflege")
+MESSAGE(opt_longest_phase, "shorten the longest phase in the report of each such run; DRBD already pings its peer often", "die längste Phase im Bericht jedes dieser Läufe verkürzen; DRBD prüft seine Gegenstelle bereits oft")
+MESSAGE(opt_reading_cost, "depends on what you find", "hängt vom Befund ab")
 MESSAGE(opt_dns, "two ingresses behind one name with a short TTL and health checks", "zwei Ingresse hinter einem Namen mit kurzer TTL und Zustandsprüfung")
 MESSAGE(opt_dns_cost, "no new hardware if {0} and another node can both take requests; clients keep the old address for at least the TTL", "keine neue Hardware, wenn {0} und ein anderer Knoten beide Anfragen annehmen; Clients behalten die alte Adresse für die TTL und länger")
 MESSAGE(opt_control, "three control nodes instead of one", "drei Steuerungsknoten statt einem")

@@ -29,7 +29,10 @@ TEST(Assemble, ANodeThatBootsWhileItIsCutOffHasResetItself) {
     out.journal("prod", boot_s + 2, "", "", "Linux version 6.1", true, boot_s, "another");
     run.history = out.finish();
     rename_fault(run, fault);
-    return assembled(run).faults.front().reset_at;
+    const RunReport report = assembled(run);
+    const std::optional<TimeNs> at = report.faults.front().reset_at;
+    EXPECT_EQ(report.why.english().starts_with("prod was reset"), at.has_value());
+    return at;
   };
   EXPECT_TRUE(reset_at("net.isolate", 45));
   EXPECT_FALSE(reset_at("net.isolate", 1));
@@ -218,7 +221,7 @@ TEST(Assemble, ANodeThatWasOnlyCutOffDidNotStart) {
       if (phase.until == &step::kNodeReachable) return phase.governed_by.english();
     return std::string("no such phase");
   };
-  EXPECT_THAT(governs(), HasSubstr("node takes to start"));
+  EXPECT_THAT(governs(), HasSubstr("node takes to restart"));
   for (Event& event : run.history.events)
     if (const auto at = event.text.find("node.power-off"); at != std::string::npos)
       event.text.replace(at, std::string("node.power-off").size(), "net.isolate");

@@ -56,6 +56,60 @@ TEST(Assess, HomelabIsBackupLikeRuleByRule) {
               Contains(HasSubstr("prod: its power control (lab) was confirmed to switch it off")));
 }
 
+std::vector<std::string> gap_texts(const std::vector<AssessedRun>& runs, AssessRule rule) {
+  std::vector<std::string> texts;
+  for (const NextClass& next : assess(runs).next)
+    for (const Gap& gap : next.gaps) {
+      if (gap.rule != rule) continue;
+      texts.push_back(gap.missing.english());
+      for (const GapOption& option : gap.options) texts.push_back(option.what.english());
+    }
+  return texts;
+}
+
+TEST(Assess, RecommendsNoChangeThatIsInPlace) {
+  std::vector<AssessedRun> runs = homelab_runs();
+  const auto ping_every = [&runs](const std::string& seconds) {
+    for (AssessedRun& run : runs)
+      run.run.environment["node: prod drbd-options resource r0 net ping-int"] = seconds;
+  };
+  ping_every("10");
+  EXPECT_THAT(gap_texts(runs, AssessRule::target), Contains(HasSubstr("faster-detection")));
+  ping_every("3");
+  EXPECT_THAT(gap_texts(runs, AssessRule::target), Not(Contains(HasSubstr("faster-detection"))));
+
+  EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Contains(HasSubstr("second-ingress")));
+  for (AssessedRun& run : runs) run.cluster.nodes[1].roles.emplace_back("ingress");
+  EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Not(Contains(HasSubstr("second-ingress"))));
+}
+
+TEST(Assess, APairWhoseSecondFaultWasRefusedIsNoRunOfTheFirst) {
+  AssessedRun run = recovering_runs().front();
+  const std::vector<FaultNeed> needs = needs_of(run.cluster).value();
+  const auto is_needed = [&] {
+    return std::ranges::any_of(needs, [&](const FaultNeed& need) { return is_run_of(run, need); });
+  };
+  run.run.report.aborted = {Msg::rec_not_applied, {"node.freeze", "last-good-copy"}};
+  EXPECT_TRUE(is_needed());
+  run.scenario.faults.emplace_back().fault = "node.freeze";
+  EXPECT_FALSE(is_needed());
+}
+
+TEST(Assess, ASlowFailoverIsNotSaidToNeedAPerson) {
+  const Assessment slow = assess(recovering_runs(), {.target_ms = 5000});
+  EXPECT_EQ(slow.cluster_class, ClusterClass::data_ha);
+  EXPECT_THAT(render(slow, {Format::markdown}),
+              AllOf(HasSubstr("nobody had to act"), Not(HasSubstr("a person has to act"))));
+}
+
+TEST(Assess, AMissingRunIsNotCalledAMissingCanary) {
+  EXPECT_THAT(gap_texts(homelab_runs(), AssessRule::block_loss), Contains(HasSubstr("canary")));
+  std::vector<AssessedRun> runs = recovering_runs();
+  runs.erase(runs.begin());
+  EXPECT_THAT(gap_texts(runs, AssessRule::block_loss),
+              ElementsAre(HasSubstr("not tested: "), HasSubstr("run a scenario")));
+}
+
 // A lab can switch every node; the label says what the real cluster cannot.
 TEST(Assess, LabelSaysThatANodeCannotBeFenced) {
   std::vector<AssessedRun> runs = homelab_runs();

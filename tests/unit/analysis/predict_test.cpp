@@ -167,6 +167,26 @@ TEST(Predict, KubernetesGraceAndToleration) {
   EXPECT_EQ(prediction(odd, "Kubernetes evicts").verdict, Prediction::Verdict::sooner);
 }
 
+TEST(Predict, NothingIsMeasuredAcrossTheStartOfAnotherFault) {
+  mocks::SyntheticRun run = mocks::failover();
+  mocks::HistoryBuilder more;
+  more.history = run.history;
+  const std::string what = R"({"fault":"node.freeze","node":"load","index":1)";
+  more.run_event(22, kinds::kFaultIntended, what + "}");
+  more.run_event(23, kinds::kFaultApplied, what + "}");
+  more.run_event(24, kinds::kFaultConfirmed, what + R"(,"effect_from_ns":23000000000})");
+  run.history = more.finish();
+  const Prediction notice = prediction(report_of(run, kPingEverySecond), "DRBD notices");
+  EXPECT_EQ(notice.verdict, Prediction::Verdict::not_measured);
+  EXPECT_EQ(notice.why.id, Msg::pred_other_fault);
+}
+
+TEST(Predict, APodThatWentBeforeKubernetesNoticedWasNotEvictedTooSoon) {
+  const Prediction evicts = prediction(report_of(with_kubernetes(61, 40), {}), "Kubernetes evicts");
+  EXPECT_EQ(evicts.verdict, Prediction::Verdict::not_measured);
+  EXPECT_EQ(evicts.why.id, Msg::pred_pod_earlier);
+}
+
 mocks::SyntheticRun killed_unit(double started_s, const std::string& restart) {
   Failover plan;
   plan.stream = false;

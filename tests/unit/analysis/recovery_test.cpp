@@ -8,6 +8,9 @@
 
 #include "harness/analysis/run/advice.h"
 #include "harness/analysis/run/recovery/timeline.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/foundation/core/text.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_takeover.h"
@@ -65,6 +68,76 @@ TEST(Advice, SaysNothingOfAQuorumThatIsThere) {
   EXPECT_THAT(advice_for("9.3.3", "", 3), HasSubstr("check that DRBD's quorum is on"));
   EXPECT_THAT(advice_for("9.3.3", "majority", 2), HasSubstr("a third, diskless node"));
   EXPECT_THAT(advice_for("8.4.11", "", 2), HasSubstr("move to DRBD 9"));
+}
+
+// prod boots at once, is Primary again at 26 s, and is heard only at 30 s.
+const PhaseSpan* promotion_after_boot(RunReport& report, bool does_mirror_see_it) {
+  mocks::SyntheticRun run = failover({.stream = false, .journal = false});
+  mocks::HistoryBuilder out;
+  out.history = std::move(run.history);
+  out.drbd_open("prod", 0.7, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
+  out.drbd_open("mirror", 0.7, "Secondary", "Connected", "Primary", "UpToDate", "UpToDate");
+  out.drbd_connection("mirror", 22, "NetworkFailure", "Unknown");
+  if (does_mirror_see_it) {
+    out.drbd_connection("mirror", 25, "Connected", "Secondary");
+    out.drbd_connection("mirror", 26, "Connected", "Primary");
+  }
+  out.drbd_open("prod", 30, "Primary", "Connected", "Secondary", "UpToDate", "UpToDate");
+  run.history = out.finish();
+  report = assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+  return find_by(report.phases, &PhaseSpan::until, &step::kPromoted);
+}
+
+TEST(Recovery, APeerTellsWhenANodeThatWasNotHeardBecamePrimaryAgain) {
+  RunReport report;
+  const PhaseSpan* promoted = promotion_after_boot(report, true);
+  ASSERT_NE(promoted, nullptr);
+  EXPECT_NEAR(to_ms(promoted->end), 26'000, 100);
+  EXPECT_EQ(promoted->proof.english(), "drbd.state@mirror: prod is Primary");
+  EXPECT_EQ(promotion_after_boot(report, false), nullptr);
+}
+
+TEST(Advice, RecommendsNoSecondIngressWhereThereIsOne) {
+  mocks::SyntheticRun run = mocks::kill_prod();
+  for (Event& event : run.history.events)
+    event.text = replace_all(event.text, "node.power-off", "net.partition");
+  const auto advice = [&run] {
+    const RunReport report =
+        assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+    return report.next_steps.at(0).english();
+  };
+  EXPECT_THAT(advice(), HasSubstr("give users a second route"));
+  for (Node& node : run.cluster.nodes) node.roles.emplace_back("ingress");
+  EXPECT_THAT(advice(), HasSubstr("why users did not reach the other ingress"));
+}
+
+TEST(Advice, ARunThatAGuardEndedIsNotSimplyToBeRepeated) {
+  mocks::SyntheticRun run = failover();
+  mocks::HistoryBuilder out;
+  out.history = std::move(run.history);
+  const Text why(Msg::rec_not_applied, {"node.freeze", "last-good-copy"});
+  out.run_event(100, kinds::kAborted, put_message("why", why, nlohmann::json::object()).dump());
+  run.history = out.finish();
+  const RunReport report =
+      assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+  EXPECT_EQ(report.next_steps.at(0).id, Msg::next_allow_fault);
+}
+
+TEST(Advice, APassWithTwoFaultsGetsNoneForItsOutage) {
+  const mocks::SyntheticRun run = mocks::kill_prod();
+  RunReport report = assemble({run.history, run.cluster, run.scenario, 71, false, "", {}});
+  report.verdict = RunVerdict::pass;
+  const auto has_advice = [&] {
+    drop_advice(report);
+    suggest(report, read_facts(run.history), run.cluster, {});
+    return std::ranges::any_of(report.next_steps, [](const Text& step) {
+      return step.english().find("promot") != std::string::npos;
+    });
+  };
+  EXPECT_TRUE(has_advice());
+  report.faults.push_back(report.faults.front());
+  report.faults.back().fault = "net.partition";
+  EXPECT_FALSE(has_advice());
 }
 
 // With a second, longer outage from 112 s to 132 s, after the power is back.

@@ -6,6 +6,7 @@
 #include "harness/analysis/run/recovery/kubernetes_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
 #include "harness/analysis/verdict/redundancy.h"
+#include "harness/analysis/verdict/run_parts.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -43,30 +44,61 @@ Milestone bounded(const RecoveryInput& input, const DrbdNodeTimeline& node,
   return milestone;
 }
 
+// A node that has just booted is heard late, but a connected peer sees its promotion at once.
+std::optional<Milestone> promotion_seen_by_peer(const RecoveryInput& input, const std::string& node,
+                                                const RunPart& unheard) {
+  for (const DrbdNodeTimeline& peer : input.drbd.nodes) {
+    const auto shows = [&](const DrbdNodeState& state, std::string_view role) {
+      return std::ranges::any_of(state.connections, [&](const auto& one) {
+        return one.second.peer_role == role && input.cluster.drbd &&
+               peer_node(*input.cluster.drbd, peer.node, one.first) == node;
+      });
+    };
+    const auto shows_primary = [&](const DrbdNodeState& state) { return shows(state, "Primary"); };
+    for (std::size_t i = 1; i < peer.stream.size(); ++i) {
+      const DrbdObservation& now = peer.stream[i];
+      if (!unheard.has(now.at) || !now.follows_previous || !shows_primary(now.state) ||
+          !shows(peer.stream[i - 1].state, "Secondary"))
+        continue;
+      Milestone milestone = bounded(input, peer, now, unheard.from, shows_primary);
+      milestone.node = node;
+      milestone.proof = {Msg::proof_peer_primary, {peer.source, node}};
+      return milestone;
+    }
+  }
+  return std::nullopt;
+}
+
+std::optional<Milestone> promotion_between(const StepSearch& search, const DrbdNodeTimeline& node,
+                                           const DrbdObservation& before,
+                                           const DrbdObservation& now) {
+  const auto is_primary = [](const DrbdNodeState& state) { return state.role == "Primary"; };
+  if (!is_primary(now.state) || now.at <= search.effect) return std::nullopt;
+  if (!now.follows_previous)
+    if (auto seen = promotion_seen_by_peer(search.run, node.node,
+                                           {std::max(before.at, search.effect), now.at}))
+      return seen;
+  if (is_primary(before.state)) return std::nullopt;
+  Milestone milestone = bounded(search.run, node, now, search.effect, is_primary);
+  // A newly opened stream stamps the state that it lists, and not the change that led to it.
+  if (!now.follows_previous)
+    milestone.lower = std::min(milestone.lower, std::max(before.at, search.effect));
+  milestone.proof = {Msg::proof_role_primary, {node.source}};
+  return milestone;
+}
+
 // The last promotion before users were served again, for the volume may have moved twice by then;
 // without one, the first after the effect.
 FoundStep promoted_by_drbd(const StepSearch& search) {
   const RecoveryInput& input = search.run;
   if (!input.cluster.drbd) return {std::nullopt, Msg::gap_no_drbd};
   std::vector<Milestone> promotions;
-  for (const DrbdNodeTimeline& node : input.drbd.nodes) {
-    std::string role;
-    bool heard_before = false;
-    for (const DrbdObservation& now : node.stream) {
-      const bool changed = now.state.role != role;
-      // A node that was Primary when it lost power starts again as something else.
-      if (changed && now.state.role == "Primary" && now.at > search.effect && heard_before) {
-        Milestone milestone =
-            bounded(input, node, now, search.effect,
-                    [](const DrbdNodeState& state) { return state.role == "Primary"; });
-        milestone.step = &step::kPromoted;
-        milestone.proof = {Msg::proof_role_primary, {node.source}};
-        promotions.push_back(std::move(milestone));
+  for (const DrbdNodeTimeline& node : input.drbd.nodes)
+    for (std::size_t i = 1; i < node.stream.size(); ++i)
+      if (auto milestone = promotion_between(search, node, node.stream[i - 1], node.stream[i])) {
+        milestone->step = &step::kPromoted;
+        promotions.push_back(std::move(*milestone));
       }
-      heard_before = true;
-      role = now.state.role;
-    }
-  }
   if (promotions.empty()) return {std::nullopt, Msg::gap_no_primary};
   std::ranges::sort(promotions, {}, &Milestone::at);
   while (promotions.size() > 1 && promotions.back().at > search.answered_at().value_or(0))

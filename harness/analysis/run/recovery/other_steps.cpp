@@ -68,13 +68,22 @@ Text hold_of(const RecoveryInput& run) {
   return {Msg::gov_hold, {duration_value(hold)}};
 }
 
-// A node that was only cut off answers as soon as the fault ends.
+// A node that was only cut off answers as soon as the fault ends, unless it was reset.
 bool a_node_started(const RecoveryInput& run) {
-  return std::ranges::any_of(run.facts.faults,
-                             [](const FaultFacts& fault) { return loses_memory(fault.node_fate); });
+  return std::ranges::any_of(run.facts.faults, [&run](const FaultFacts& fault) {
+    return loses_memory(fault.node_fate) || reset_during(fault, run.journal);
+  });
 }
 
 }  // namespace
+
+std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<JournalLine>& lines) {
+  if (!fault.confirmed_at || !fault.undo_begin_at || loses_memory(fault.node_fate))
+    return std::nullopt;
+  for (const TimeNs boot : boots_of(fault.node, lines))
+    if (boot > *fault.confirmed_at && boot < *fault.undo_begin_at) return boot;
+  return std::nullopt;
+}
 
 std::optional<Milestone> reachable_again(const History& history, const std::string& node,
                                          TimeNs since) {

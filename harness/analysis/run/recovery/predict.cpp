@@ -62,6 +62,14 @@ class Predictor {
       prediction.why = {Msg::pred_not_seen, {inner((begin == nullptr ? from : to).words)}};
       return;
     }
+    const auto may_have_caused_it = [&](const FaultFacts& fault) {
+      return fault.fault != input_.facts.faults.front().fault && fault.effect_from &&
+             *fault.effect_from > begin->upper && *fault.effect_from < end->upper;
+    };
+    if (std::ranges::any_of(input_.facts.faults, may_have_caused_it)) {
+      prediction.why = Msg::pred_other_fault;
+      return;
+    }
     prediction.measured_lower_ms = std::max(0.0, to_ms(end->lower - begin->upper));
     prediction.measured_upper_ms = std::max(0.0, to_ms(end->upper - begin->lower));
   }
@@ -164,9 +172,12 @@ class Predictor {
     evict.lower_ms = patience.value;
     evict.upper_ms = patience.value + kKubePeriodMs;
     evict.inputs = {patience.input};
-    if (const Boundary* evicted = seen(recovery_, step::kEvicted);
-        evicted != nullptr && evicted->proof.id == Msg::proof_pod_forced)
+    const Boundary* const evicted = seen(recovery_, step::kEvicted);
+    const Boundary* const noticed = seen(recovery_, step::kKubernetes);
+    if (evicted != nullptr && evicted->proof.id == Msg::proof_pod_forced)
       evict.why = Msg::pred_pod_forced;
+    else if (evicted != nullptr && noticed != nullptr && evicted->upper < noticed->lower)
+      evict.why = Msg::pred_pod_earlier;
     else
       measure(evict, step::kKubernetes, step::kEvicted);
     judge(std::move(evict));

@@ -99,6 +99,8 @@ inline constexpr std::array kAll{
 bool waited_for_undo(const RecoveryInput& run);
 // When the fault took effect, if it did.
 std::optional<Milestone> effect_of(const RunFacts& facts);
+// When the fault's node booted although the fault did not make it do so.
+std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<JournalLine>& lines);
 // When a node that fell silent after `since` answered again.
 std::optional<Milestone> reachable_again(const History& history, const std::string& node,
                                          TimeNs since);

@@ -132,7 +132,8 @@ TEST_P(SecondRelease, ItsNightAndItsRunsReadWell) {
   EXPECT_THAT(run({"report", at("runs/20261224T161320Z-night")}).out, HasSubstr("block-drbd"));
   EXPECT_THAT(run({"report", at("lab")}).err, HasSubstr("expected the folder of a run"));
   EXPECT_THAT(run({"report", at("runs/kill-prod"), "--format", "md"}).out,
-              AllOf(HasSubstr("2.0 s mounting"), testing::Not(HasSubstr("waiting for promotion"))));
+              HasSubstr("1.9 s waiting for promotion"))
+      << "as the peer saw it: prod itself was heard only after the mount";
 }
 
 TEST_P(SecondRelease, ItsMemoryStillOpens) {
