@@ -51,11 +51,13 @@ assess() { # LABEL [SCENARIO...]
   for name in "${names[@]}"; do
     with_lower_rates <"$top/scenarios/$name.yaml" >"$work/$1/$name.yaml"
   done
+  # A class needs the run that takes both copies away.
+  grep -q max_nodes "$cluster" || echo 'guards: {max_nodes: 2}' >>"$cluster"
   leave_search_out || return
   start_curl
   ! lacks_processors || favour_the_server_while "$work/client-runs" &
   ernstfall assess --cluster "$cluster" --scenarios "$work/$1" --output "$folder" \
-    --runs "$folder-memory" --yes >>"$folder.log" 2>&1
+    --runs "$folder-memory" --yes --i-know-what-i-do "$lab" >>"$folder.log" 2>&1
   rm "$work/client-runs"
   wait
   for result in "$folder"/*Z-*/result.json; do
