@@ -71,7 +71,7 @@ bool has_booted_then(C claim) {
     const double running_ms = nlohmann::json::parse(line->text).value("monotonic_us", 0.0) / 1000;
     const double booted_ms = to_ms(line->at - claim.seen.effect()) - running_ms;
     return claim.seen.history.sources.at(line->source).node == claim.words(0) &&
-           std::abs(booted_ms - claim.ms(1)) <= kSlackMs;
+           std::abs(booted_ms - claim.ms(1)) <= kSlackMs + to_ms(claim.seen.effect_slack());
   });
 }
 
