@@ -4,7 +4,10 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <nlohmann/json.hpp>
+
 #include "harness/analysis/run/recovery/settings.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_takeover.h"
 
