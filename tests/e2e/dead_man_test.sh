@@ -38,8 +38,9 @@ start() { # HOLD; $pid is the harness
   pid=$!
 }
 at_record() { # KIND [TIMES]: returns when the journal has it. Some steps last milliseconds: one process looks all the time.
+  # The pattern leaves out the link `latest`, through which each record would count twice.
   perl -e 'my ($pid, $kind, $times, $runs) = @ARGV;
-    until ((grep {index($_, "\"kind\":\"$kind\"") >= 0} do {local @ARGV = glob("$runs/*/journal.jsonl"); @ARGV ? <> : ()}) >= $times) {
+    until ((grep {index($_, "\"kind\":\"$kind\"") >= 0} do {local @ARGV = glob("$runs/2*/journal.jsonl"); @ARGV ? <> : ()}) >= $times) {
       kill(0, $pid) or exit 1;
       select(undef, undef, undef, 0.01);
     }' "$pid" "$1" "${2:-1}" "$work/runs"
