@@ -127,6 +127,9 @@ struct Claim {
 };
 bool meet(const Claim& a, const Claim& b);
 
+// systemd waits 90 s for each unit that does not stop, and a shutdown may meet several in a row.
+inline constexpr Nanos kOrderlyStopMax = std::chrono::minutes(5);
+
 struct FaultPlan {
   std::string fault;
   std::string node;
@@ -138,6 +141,7 @@ struct FaultPlan {
   std::optional<NodeDeadMan> dead_man;     // none: the local keeper alone (power faults)
   std::vector<Action> apply;
   std::vector<Observation> confirm;
+  Nanos confirm_max = std::chrono::seconds(60);  // scaled, from the end of `apply`
   // The target is meant to recover without undo (a power cycle): hold ends early once it has.
   bool ends_by_itself = false;
   std::vector<Action> undo;  // idempotent; right even when apply ran only in part

@@ -163,7 +163,7 @@ Result<Injector::Began> Injector::carry_out(const FaultPlan& plan, const StartSi
 }
 
 void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
-                     const StartSignal& start, Deadline confirm_by, const std::stop_token& stop) {
+                     const StartSignal& start, const std::stop_token& stop) {
   if (stop.stop_requested())
     return not_confirmed(id, plan, Error{Errc::cancelled, "stopped before it was applied", {}},
                          outcome);
@@ -182,6 +182,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
     if (began.node_ns) applied_fields["begun_node_ns"] = *began.node_ns;
     event(kinds::kFaultApplied, plan, id, applied_fields);
     ERNSTFALL_CHECK(journal_.record("applied", {{"id", id}}));
+    const Deadline confirm_by = Deadline::after(executor_.scaled(plan.confirm_max));
     for (const Observation& observation : plan.confirm) {
       ERNSTFALL_TRY(const Text seen, executor_.observe(observation, confirm_by, stop));
       seen_by = clauses(seen_by, seen);

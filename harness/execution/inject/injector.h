@@ -53,7 +53,7 @@ class Injector {
   InjectOutcome prepare(int id, const FaultPlan& plan, const std::stop_token& stop);
   // After prepare(): applies the fault and checks its effect.
   void apply(int id, const FaultPlan& plan, InjectOutcome& outcome, const StartSignal& start,
-             Deadline confirm_by, const std::stop_token& stop);
+             const std::stop_token& stop);
   // Whether the fault could have stayed in effect until now: its dead-man was neither fired nor
   // removed, except by a node restart, which also ends the fault. Call when the hold ends.
   Status still_held(int id, const FaultPlan& plan, const std::stop_token& stop);

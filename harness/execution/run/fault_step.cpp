@@ -11,7 +11,6 @@
 namespace ernstfall {
 namespace {
 
-constexpr Nanos kConfirmMax = std::chrono::seconds(60);  // scaled
 constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
 constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
 constexpr Nanos kAcknowledgementMax = std::chrono::seconds(3);
@@ -112,10 +111,8 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
       if (target.clock) slowest = std::max(slowest, target.clock->command_time);
     at = steady_now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
   }
-  const Deadline confirm_by = run.within(kConfirmMax);
   in_parallel(targets, [&](Target& target) {
-    run.injector->apply(target.id, target.plan, target.outcome, {step, at, target.clock},
-                        confirm_by, stop);
+    run.injector->apply(target.id, target.plan, target.outcome, {step, at, target.clock}, stop);
   });
 }
 

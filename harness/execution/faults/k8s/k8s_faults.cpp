@@ -46,7 +46,6 @@ Result<FaultPlan> plan_drain(const FaultRequest& fault) {
 
 // k8s.node-stop: K3s stops on a node, and its pods go on running without it.
 Result<FaultPlan> plan_node_stop(const FaultRequest& fault) {
-  constexpr std::chrono::minutes kStopTakes{2};
   FaultRequest with_unit = fault;
   if (fault.param("unit").text.empty())
     with_unit.params["unit"] = {
@@ -55,8 +54,8 @@ Result<FaultPlan> plan_node_stop(const FaultRequest& fault) {
   FaultPlan plan = unit::plan_unit(fault, unit, {embedded::k8s_node_stop_sh}, {fault.node.name},
                                    "stop " + unit + " on " + fault.node.name,
                                    unit + " is stopped, and its pods are on their own");
-  std::get<ScriptAction>(plan.apply.front()).timeout = kStopTakes;
-  std::get<ScriptAction>(plan.undo.front()).timeout = kStopTakes;
+  std::get<ScriptAction>(plan.apply.front()).timeout = kOrderlyStopMax;
+  std::get<ScriptAction>(plan.undo.front()).timeout = kOrderlyStopMax;
   return plan;
 }
 

@@ -128,6 +128,7 @@ Result<FaultPlan> plan_reboot(const FaultRequest& fault) {
                              at_once ? Argv{"reboot", "-f"} : Argv{"systemctl", "reboot"},
                              std::chrono::seconds(10), 1, true}};
   plan.confirm = {NodeWentDown{node.name, fault.boot_id}};
+  if (!at_once) plan.confirm_max = kOrderlyStopMax;
   if (node.power.kind != PowerConfig::Kind::none)
     plan.undo = {ReviveAction{node.name, kRestartGrace}};
   plan.undone = {NodeIsBack{node.name, fault.boot_id, false}};

@@ -60,8 +60,10 @@ FaultPlan plan_unit(const FaultRequest& fault, const std::string& unit, const No
 
 Result<FaultPlan> plan_stop(const FaultRequest& fault) {
   ERNSTFALL_TRY(const std::string unit, unit_of(fault));
-  return plan_unit(fault, unit, {embedded::unit_stop_sh}, {},
-                   "stop " + unit + " on " + fault.node.name, unit + " is stopped");
+  FaultPlan plan = plan_unit(fault, unit, {embedded::unit_stop_sh}, {},
+                             "stop " + unit + " on " + fault.node.name, unit + " is stopped");
+  std::get<ScriptAction>(plan.apply.front()).timeout = kOrderlyStopMax;
+  return plan;
 }
 
 }  // namespace ernstfall::faults::unit

@@ -35,6 +35,7 @@ TEST(NodeReboot, InGoodOrderOrAtOnce) {
   EXPECT_TRUE(plan->ends_by_itself);
   EXPECT_TRUE(plan->undo.empty()) << "nobody could switch this node on";
   EXPECT_EQ(std::get<RemoteAction>(plan->apply.front()).argv, (Argv{"systemctl", "reboot"}));
+  EXPECT_GT(plan->confirm_max, std::chrono::minutes(3)) << "two units may hang, for 90 s each";
   const auto forced = plan_of("node.reboot", {{"force", "true"}}, PowerConfig::Kind::command);
   ASSERT_TRUE(forced);
   EXPECT_EQ(std::get<RemoteAction>(forced->apply.front()).argv, (Argv{"reboot", "-f"}));

@@ -75,6 +75,11 @@ INSTANTIATE_TEST_SUITE_P(All, ServiceFault,
                            return name;
                          });
 
+TEST(UnitStop, WaitsLongerThanSystemdDoesForAUnitThatHangs) {
+  const auto plan = plan_on_prod("unit.stop", "apache2");
+  EXPECT_GT(std::get<ScriptAction>(plan->apply.front()).timeout, std::chrono::seconds(90));
+}
+
 TEST(UnitKill, MayEndByItself) {
   EXPECT_TRUE(plan_on_prod("unit.kill", "apache2")->ends_by_itself);
   EXPECT_FALSE(plan_on_prod("unit.stop", "apache2")->ends_by_itself);

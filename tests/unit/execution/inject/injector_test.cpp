@@ -25,10 +25,11 @@ using ::testing::Not;
 // For how long an effect is waited for that will not come.
 constexpr Nanos kNoEffect = std::chrono::milliseconds(300);
 
-InjectOutcome prepare_and_apply(Injector& injector, const FaultPlan& plan, Deadline confirm_by,
+InjectOutcome prepare_and_apply(Injector& injector, FaultPlan plan, Nanos confirm_max,
                                 const std::stop_token& stop) {
+  plan.confirm_max = confirm_max;
   InjectOutcome outcome = injector.prepare(0, plan, stop);
-  if (outcome.problem.empty()) injector.apply(0, plan, outcome, {}, confirm_by, stop);
+  if (outcome.problem.empty()) injector.apply(0, plan, outcome, {}, stop);
   return outcome;
 }
 
@@ -58,7 +59,7 @@ class InjectorTest : public ::testing::Test {
     return *plan_fault({cluster_.cluster.nodes.front(), cluster_["prod"].boot_id()}, step);
   }
   InjectOutcome inject(const FaultPlan& plan, Nanos longest = std::chrono::seconds(20)) {
-    return prepare_and_apply(*injector_, plan, Deadline::after(longest), {});
+    return prepare_and_apply(*injector_, plan, longest, {});
   }
   std::vector<std::string> kinds_of_history() {
     EXPECT_TRUE(history_->close());
@@ -169,6 +170,27 @@ TEST_F(InjectorTest, AFaultThatDoesNotTakeEffectIsNotConfirmed) {
   EXPECT_THAT(kinds_of_history(), Contains(std::string(kinds::kFaultNotConfirmed)));
 }
 
+TEST_F(InjectorTest, TheTimeToConfirmAFaultBeginsWhenItIsApplied) {
+  constexpr Nanos kConfirmMax = std::chrono::seconds(1);
+  FaultPlan fault = plan("node.power-off");
+  fault.apply = {RemoteAction{"drain", "prod", {"drain"}}};
+  fault.confirm = {ScriptSees{"it is drained", "prod", "0123abcd", "true", {}}};
+  const auto exits_with = [](int code) {
+    ExecResult result;
+    result.exit_code = code;
+    return result;
+  };
+  cluster_["prod"].answer = [&](const RemoteCommand&) {
+    std::this_thread::sleep_for(kConfirmMax);
+    return exits_with(0);
+  };
+  int looks = 0;
+  cluster_["prod"].script = [&](const RemoteCommand&) { return exits_with(++looks == 1 ? 1 : 0); };
+  const InjectOutcome outcome = inject(fault, kConfirmMax);
+  EXPECT_TRUE(outcome.confirmed) << outcome.problem;
+  EXPECT_EQ(looks, 2);
+}
+
 // Planted defect: the node cannot be powered on again.
 TEST_F(InjectorTest, AnUndoThatFailsIsDirtyAndStaysOpen) {
   const FaultPlan fault = plan("node.power-off");
@@ -245,8 +267,8 @@ TEST_F(InjectorTest, AFaultThatWasStoppedBeforeItBeganIsWithdrawnWithoutATouch) 
   std::stop_source source;
   source.request_stop();
   const FaultPlan fault = plan("node.crash");
-  const InjectOutcome outcome = prepare_and_apply(
-      *injector_, fault, Deadline::after(std::chrono::seconds(20)), source.get_token());
+  const InjectOutcome outcome =
+      prepare_and_apply(*injector_, fault, std::chrono::seconds(20), source.get_token());
   EXPECT_FALSE(outcome.begun);
   EXPECT_FALSE(outcome.touched);
   EXPECT_FALSE(outcome.confirmed);
