@@ -250,6 +250,15 @@ std::optional<TimeNs> LiveBoard::service_down_since() const {
   return all_since(&SourceView::bad_since);
 }
 
+std::optional<TimeNs> LiveBoard::service_troubled_since() const {
+  const std::lock_guard lock(mutex_);
+  std::optional<TimeNs> earliest;
+  for (const auto& [id, view] : views_)
+    if (view.is_service() && view.bad_since)
+      earliest = std::min(earliest.value_or(*view.bad_since), *view.bad_since);
+  return earliest;
+}
+
 std::optional<TimeNs> LiveBoard::service_good_since() const {
   return all_since(&SourceView::good_since);
 }

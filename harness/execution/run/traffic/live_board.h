@@ -74,6 +74,8 @@ class LiveBoard final : public HistoryWriter {
   std::vector<PodState> pods() const;
   // Start of the current outage of all service sources; nullopt: one is not bad, or none exist.
   std::optional<TimeNs> service_down_since() const;
+  // The earliest start of a service source's current failures; nullopt: none fails now.
+  std::optional<TimeNs> service_troubled_since() const;
   // Since when all service requests have succeeded; nullopt: not the case now.
   std::optional<TimeNs> service_good_since() const;
   // The earliest start of a probe's latest run of failures, of those after `moment`.

@@ -30,18 +30,26 @@ std::string what_users_wait_for(const UserPath& path, const std::vector<PodState
   return join(all, "; ");
 }
 
+std::string waiting_line(const LiveBoard& board, const UserPath& path, TimeNs now) {
+  const auto since = board.service_troubled_since();
+  if (!since) return {};
+  const Nanos lasted(now - *since);
+  const bool all_fail = board.service_down_since().has_value();
+  if (!all_fail && lasted < kTellWaitingEvery) return {};
+  const std::string pods = what_users_wait_for(path, board.pods());
+  return fmt::format("{} for {}; {}",
+                     all_fail ? "users have been cut off" : "some kinds of request have failed",
+                     format_duration(lasted),
+                     board.misses_kubernetes() ? "the Kubernetes API does not answer"
+                     : pods.empty() ? "Kubernetes still calls every pod on their path Ready"
+                                    : "waiting for " + pods);
+}
+
 void tell_what_users_wait_for(const LiveBoard& board, const UserPath& path, const Say& say,
                               const std::stop_token& stop) {
-  while (sleep_until(Deadline::after(kTellWaitingEvery), stop)) {
-    const auto since = board.service_down_since();
-    if (!since) continue;
-    const std::string pods = what_users_wait_for(path, board.pods());
-    say(fmt::format("users have been cut off for {}; {}",
-                    format_duration(Nanos(board.clock().now() - *since)),
-                    board.misses_kubernetes() ? "the Kubernetes API does not answer"
-                    : pods.empty() ? "Kubernetes still calls every pod on their path Ready"
-                                   : "waiting for " + pods));
-  }
+  while (sleep_until(Deadline::after(kTellWaitingEvery), stop))
+    if (const std::string line = waiting_line(board, path, board.clock().now()); !line.empty())
+      say(line);
 }
 
 }  // namespace ernstfall

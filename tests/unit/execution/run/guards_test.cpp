@@ -4,6 +4,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "harness/execution/run/watchers/waiting.h"
 #include "harness/foundation/history/kinds.h"
 #include "tests/mocks/temp_folder.h"
 
@@ -149,6 +150,18 @@ TEST_F(StopConditionTest, AServiceThatIsDownForTooLongEndsTheFault) {
   EXPECT_THAT(stop_condition(conditions, board_, 110), HasSubstr("service_down_for"));
   sample(120, Outcome::ok);
   EXPECT_EQ(stop_condition(conditions, board_, 130), "");
+}
+
+using WaitingLine = StopConditionTest;
+
+TEST_F(WaitingLine, AHealthPageThatAnswersDoesNotHideFailingUploads) {
+  const SourceId uploads = *board_.define_source({0, "webdav.write", "webdav.write", "", 1, 1});
+  sample(0, Outcome::ok);
+  ASSERT_TRUE(board_.append(Sample{uploads, 0, 0, 1, Outcome::timeout, 0, {}}));
+  EXPECT_EQ(waiting_line(board_, {}, 3 * kNsPerSecond), "") << "one slow upload is no news";
+  EXPECT_THAT(waiting_line(board_, {}, 40 * kNsPerSecond), HasSubstr("have failed for 40.0 s"));
+  sample(45 * kNsPerSecond, Outcome::failed);
+  EXPECT_THAT(waiting_line(board_, {}, 50 * kNsPerSecond), HasSubstr("cut off for 50.0 s"));
 }
 
 TEST_F(StopConditionTest, TooManyBadAnswersInAWindowEndTheFault) {
