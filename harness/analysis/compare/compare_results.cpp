@@ -80,7 +80,11 @@ std::vector<std::string> compare_results(std::string_view stored, std::string_vi
   walk("", before, after, differences);
   std::vector<std::string> lines = std::move(differences.figures);
   lines.insert(lines.end(), differences.sentences.begin(), differences.sentences.end());
-  lines.resize(std::min(lines.size(), kMaxDifferences));
+  if (lines.size() > kMaxDifferences) {
+    const std::size_t left_out = lines.size() - kMaxDifferences;
+    lines.resize(kMaxDifferences);
+    lines.push_back(fmt::format("and {} more", left_out));
+  }
   return lines;
 }
 

@@ -254,5 +254,14 @@ TEST(CompareResults, NamesWhatDiffersAndIgnoresTheSibling) {
   EXPECT_EQ(compare_results(earlier.dump(), stored).size(), 1U);
 }
 
+TEST(CompareResults, CountsTheDifferencesThatItLeavesOut) {
+  const auto list_of = [](int value) {
+    return Json{{"list", std::vector<int>(203, value)}}.dump();
+  };
+  const std::vector<std::string> differences = compare_results(list_of(1), list_of(2));
+  ASSERT_EQ(differences.size(), 201U);
+  EXPECT_EQ(differences.back(), "and 3 more");
+}
+
 }  // namespace
 }  // namespace ernstfall
