@@ -62,7 +62,9 @@ Text with_operator_text(const NeedResult& result) {
 Text files_lost_text(const NeedResult& result) {
   if (result.runs.empty()) return {};
   if (result.acknowledged == 0) return Msg::assess_not_available;
-  return {Msg::assess_of, {CountValue{result.lost}, CountValue{result.acknowledged}}};
+  const Text count(Msg::assess_of, {CountValue{result.lost}, CountValue{result.acknowledged}});
+  if (result.unreadable == 0) return count;
+  return with_note(count, {Msg::loss_unreadable, {CountValue{result.unreadable}}});
 }
 
 Text copies_text(const NeedResult& result) {

@@ -29,8 +29,9 @@ Cell each_cell(const YearPart& part) {
   if (!part.each) return {Msg::assess_not_available, Tone::unclear};
   if (part.needs == YearPart::Needs::repair) return Msg::year_needs_repair;
   if (part.needs == YearPart::Needs::person) return Msg::year_needs_person;
+  // This is a mean of likely values, so it must not read like the bounds in the table of faults.
   const double ms = std::max(part.each->downloads_ms, part.each->uploads_ms);
-  return ms > 0 ? Text(DurationValue{ms}) : Text("-");
+  return ms > 0 ? Text(Msg::year_about, {DurationValue{ms}}) : Text("-");
 }
 
 Cell lost_cell(std::uint64_t lost) {

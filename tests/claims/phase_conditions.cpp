@@ -110,10 +110,14 @@ void add_causes(Conditions& table) {
   });
   table.add({"cause_not_created"}, needs_event("k8s.", "FailedCreate"));
   table.add({"cause_obstacle"}, [](C c) { return c.seen.has("run.path", R"("what")"); });
-  table.add({"cause_slow"}, [](C c, O o) {
+  const auto timed_out_beside_the_page = [](C c, O o) {
     const Failures* const slow = o.of(c.words(1));
     return fits_into(c.ms(0), o) && slow != nullptr && slow->timed_out > 0 &&
            page_answered_while_others_failed(c, o, "http.get");
+  };
+  table.add({"cause_slow"}, timed_out_beside_the_page);
+  table.add({"cause_hang"}, [=](C c, O o) {
+    return c.seen.repair_in(o) != kNever && timed_out_beside_the_page(c, o);
   });
   table.add({"why_past_ingress"}, [](C c, O o) {
     return fits_into(c.ms(0), o) && page_answered_while_others_failed(c, o, "http.direct");

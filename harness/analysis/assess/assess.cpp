@@ -195,6 +195,7 @@ void fill_need(NeedResult& result, const std::vector<const AssessedRun*>& runs) 
     result.runs.push_back(ref_of(*run));
     result.acknowledged += report.rpo.acknowledged;
     result.lost += report.rpo.unusable();
+    result.unreadable += report.rpo.stuck_for_good;
     for (const AssessRule rule : {AssessRule::one_primary, AssessRule::no_split_brain,
                                   AssessRule::block_loss, AssessRule::write_order})
       if (judge_safety(rule, *run, {}).state == RuleState::not_met) result.safe = false;

@@ -153,7 +153,8 @@ struct NeedResult {
   std::optional<OutageValue> with_operator;      // the longest, attended
   std::uint64_t acknowledged = 0;                // writes, over all runs
   std::uint64_t lost = 0;
-  bool safe = true;  // no invariant was seen broken
+  std::uint64_t unreadable = 0;  // of `lost`: still listed
+  bool safe = true;              // no invariant was seen broken
 };
 
 struct EverydayResult {

@@ -74,7 +74,7 @@ bool quorum_is_on(const RuleResult& fencing) {
 }
 
 // The cause of a loss comes first, except that "stop" leads if the copies cannot be trusted.
-void add_data_options(Gap& gap, const Cluster& cluster,
+void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& cluster,
                       const std::vector<EarlyProtocol>& protocols) {
   const bool of_loss = gap.rule == AssessRule::service_loss || gap.rule == AssessRule::block_loss ||
                        gap.rule == AssessRule::write_order;
@@ -85,6 +85,11 @@ void add_data_options(Gap& gap, const Cluster& cluster,
   if (!rule_entry(gap.rule).breaks) add_options(gap.options, settings);
   add_options(gap.options, data_options(gap.rule, cluster));
   add_options(gap.options, settings);
+  const bool drbd_kept_all = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
+    return result.rule == AssessRule::block_loss && result.state == RuleState::met;
+  });
+  if (gap.rule == AssessRule::service_loss && !drbd_kept_all)
+    add_options(gap.options, {{Msg::opt_protocol, Msg::opt_protocol_cost}});
 }
 
 bool lacks_canary(const RuleResult& result) {
@@ -139,7 +144,7 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     return gap;
   }
   if (missed)
-    add_data_options(gap, cluster, protocols);
+    add_data_options(gap, assessment, cluster, protocols);
   else
     gap.options.push_back(canary ? GapOption{Msg::opt_canary, Msg::opt_canary_cost}
                                  : GapOption{Msg::opt_run, Msg::opt_run_cost});

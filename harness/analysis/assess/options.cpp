@@ -8,6 +8,7 @@
 #include "harness/analysis/run/drbd_quorum.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/text.h"
+#include "harness/input/cluster/pods_runbook.h"
 
 namespace ernstfall {
 namespace {
@@ -41,7 +42,9 @@ std::vector<GapOption> take_over(AssessRule rule, const std::string& lost, const
   if (!drbd_nine) options.push_back(remedy("automatic-promotion"));
   options.push_back(
       option(Msg::opt_pacemaker, Msg::opt_pacemaker_cost, {other_data_node(cluster, lost), lost}));
-  if (rule == AssessRule::served_again) options.push_back(remedy("runbook"));
+  if (rule != AssessRule::served_again) return options;
+  options.push_back(remedy("runbook"));
+  if (has_runbook(cluster)) options.back().what = Msg::next_try_runbook;
   return options;
 }
 
@@ -84,6 +87,8 @@ std::vector<GapOption> options_for(AssessRule rule, const FaultNeed& need, const
     case NeedKind::disk:
       return {option(Msg::opt_disk, Msg::opt_disk_cost)};
     case NeedKind::process_dies:
+      // Kubernetes replaces a pod by itself, and the run's own advice says what kept it from that.
+      if (cluster.serves_from_pods()) return {};
       return {option(Msg::opt_restart, Msg::opt_restart_cost)};
     case NeedKind::process_hangs:
       return {option(Msg::opt_watchdog_service, Msg::opt_watchdog_service_cost)};
@@ -118,8 +123,7 @@ std::vector<GapOption> data_options(AssessRule rule, const Cluster& cluster) {
   if (rule == AssessRule::everyday) return {option(Msg::series_advice, Msg::opt_everyday_cost)};
   if (rule == AssessRule::service_loss)
     return {cluster.has_web_service() ? remedy("durable-uploads")
-                                      : option(Msg::opt_flush_first, Msg::opt_flush_first_cost),
-            option(Msg::opt_protocol, Msg::opt_protocol_cost)};
+                                      : option(Msg::opt_flush_first, Msg::opt_flush_first_cost)};
   if (is_moving_pod(cluster) && rule_entry(rule).breaks)
     return {option(Msg::opt_fence_pods, Msg::opt_fence_pods_cost),
             option(Msg::opt_one_node_volume, Msg::opt_one_node_volume_cost)};

@@ -43,7 +43,8 @@ Statement judge_one_writer(const AssessedRun& run, const Text& title) {
 Statement judge_service_loss(const AssessedRun& run, const Text& title) {
   const RpoResult& rpo = run.run.report.rpo;
   if (const std::uint64_t lost = rpo.unusable(); lost > 0)
-    return statement(RuleState::not_met, Msg::evidence_lost,
+    return statement(RuleState::not_met,
+                     rpo.stuck_for_good > 0 ? Msg::evidence_unusable : Msg::evidence_lost,
                      {inner(title), CountValue{lost}, CountValue{rpo.acknowledged}}, run);
   if (rpo.acknowledged == 0)
     return statement(RuleState::untested, Msg::evidence_no_ledger, {inner(title)}, run);

@@ -124,12 +124,13 @@ void suggest_for_area(RunReport& report, const Cluster& cluster) {
     report.next_steps.push_back(Msg::next_resource);
 }
 
-// The advice on an outage is for a single fault, and would blame the first of two.
-bool passed_two_faults(const RunReport& report) {
-  return report.verdict == RunVerdict::pass &&
-         std::ranges::any_of(report.faults, [&report](const FaultResult& fault) {
-           return fault.fault != report.faults.front().fault;
-         });
+// Advice by the kind of fault is about the first one, and would blame it for another's outage.
+bool followed_another_fault(const RunReport& report) {
+  const TimeNs followed_at = report.worst_ended_outage().followed_at;
+  return std::ranges::any_of(report.faults, [&](const FaultResult& fault) {
+    return fault.fault != report.faults.front().fault && fault.effect_at &&
+           *fault.effect_at <= followed_at;
+  });
 }
 
 bool has_failed(const RunReport& report, const CheckType& type) {
@@ -282,17 +283,17 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   suggest_for_losses(report, cluster, protocol);
   if (has_failed(report, kUndisturbed)) {
     report.next_steps.push_back(Msg::series_advice);
-  } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha &&
-             !passed_two_faults(report)) {
+  } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha) {
+    const bool is_first_faults = !followed_another_fault(report);
     const std::size_t first = report.next_steps.size();
     const OperatorFacts* failed = failed_runbook_step(facts);
     if (failed == nullptr && !report.path.first_advice.empty())
       report.next_steps.push_back(report.path.first_advice);
     if (failed != nullptr)
       report.next_steps.push_back({Msg::next_mend_runbook, {failed->step}});
-    else if (promotion_helps(report, cluster) || outvoted(report, cluster))
+    else if (is_first_faults && (promotion_helps(report, cluster) || outvoted(report, cluster)))
       suggest_recovery(report, cluster, settings);
-    else
+    else if (is_first_faults)
       suggest_for_area(report, cluster);
     for (const Text& advice : report.path.further_advice) report.next_steps.push_back(advice);
     if (report.next_steps.size() > first) report.outage_step = first;

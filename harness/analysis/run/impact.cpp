@@ -3,7 +3,6 @@
 
 #include "harness/analysis/verdict/observer.h"
 #include "harness/analysis/verdict/probe_outages.h"
-#include "harness/analysis/verdict/samples.h"
 #include "harness/analysis/verdict/test_limits.h"
 #include "harness/foundation/core/lists.h"
 #include "probes/catalog.h"
@@ -35,12 +34,11 @@ OutageValue outage_in(const Disturbance& step, const ProbeOutages& found, const 
 
 std::vector<Impact> impacts_of(const CheckContext& run, const RunFacts& facts,
                                const DrbdTimeline& drbd) {
-  const auto by_source = samples_by_source(run.history);
-  const auto outages_of = [&](const ProbeType& probe) {
-    const Source* source = find_by(run.history.sources, &Source::kind, probe.name);
-    return source == nullptr
-               ? ProbeOutages()
-               : find_outages(by_source[source->id], *source, facts.effect_at(), run.scenario);
+  const auto courses = service_probe_courses(run.history, facts.effect_at(), run.scenario);
+  const auto outages_of = [&courses](const ProbeType& probe) {
+    const ProbeCourse* course = find_by(
+        courses, [](const ProbeCourse& one) { return one.source->kind; }, probe.name);
+    return course == nullptr ? ProbeOutages() : course->found;
   };
   const ProbeOutages reads = outages_of(kWebdavRead);
   const ProbeOutages writes = outages_of(kWebdavWrite);

@@ -30,10 +30,7 @@ Text waiting_for(const PhaseSpan& phase, const RunReport& report) {
   if (until == &step::kNodeReachable && !a_node_starts(report))
     return {report.rto.undo_at ? Msg::wait_reachable : Msg::wait_fault,
             {inner(victim_text(report))}};
-  const auto hangs = [](const FaultResult& fault) {
-    return fault.traits.has(FaultTrait::process_hangs);
-  };
-  if (until == &step::kStarted && std::ranges::any_of(report.faults, hangs)) return Msg::wait_hang;
+  if (phase.governed_by.id == Msg::gov_hang) return Msg::wait_hang;
   const bool started_nothing = until == &step::kPathWhole && phase.governed_by.id == Msg::gov_fault;
   if (until->waited_for && !started_nothing)
     return {*until->waited_for, {inner(victim_text(report))}};

@@ -12,6 +12,7 @@ MESSAGE(evidence_left_out, "{0}: a run ended abnormally after the fault began, s
 MESSAGE(evidence_unreadable, "{0}: a run that may have tested this cannot be read: {1}", "{0}: ein Lauf, der dies geprüft haben könnte, ist nicht lesbar: {1}")
 MESSAGE(evidence_none_lost, "{0}: 0 of {1} acknowledged files lost", "{0}: 0 von {1} bestätigten Dateien verloren")
 MESSAGE(evidence_lost, "{0}: {1} of {2} acknowledged files lost", "{0}: {1} von {2} bestätigten Dateien verloren")
+MESSAGE(evidence_unusable, "{0}: {1} of {2} acknowledged files unreadable or lost", "{0}: {1} von {2} bestätigten Dateien nicht lesbar oder verloren")
 MESSAGE(evidence_not_audited, "{0}: {2} of {1} acknowledged files not read back, {3} still unreadable", "{0}: von {1} bestätigten Dateien wurden {2} nicht zurückgelesen, {3} sind noch nicht lesbar")
 MESSAGE(evidence_no_ledger, "{0}: no write was acknowledged, so none could be lost", "{0}: kein Schreibvorgang wurde bestätigt, also konnte keiner verloren gehen")
 MESSAGE(evidence_served, "{0}: users were served the whole time ({1})", "{0}: Benutzer wurden durchgehend bedient ({1})")

@@ -95,6 +95,7 @@ MESSAGE(cause_no_node, "The new pod {0} found no node for {1}", "Der neue Pod {0
 MESSAGE(cause_not_created, "For {1}, no new pod could be created", "{1} lang ließ sich kein neuer Pod anlegen")
 MESSAGE(cause_obstacle, "It could not run on {0}: {1}.", "Auf {0} konnte diese Station nicht laufen: {1}.")
 MESSAGE(cause_slow, "For the last {0} the health page answered, while {1} ran into its timeout of {2}.", "In den letzten {0} antwortete die Statusseite, während {1} in sein Zeitlimit von {2} lief.")
+MESSAGE(cause_hang, "For the last {0} before the repair the health page answered, while {1} ran into its timeout of {2}.", "In den letzten {0} vor der Reparatur antwortete die Statusseite, während {1} in sein Zeitlimit von {2} lief.")
 MESSAGE(step_hop_back, "last hop back", "letzte Station zurück")
 MESSAGE(step_path_whole, "pods Ready", "Pods bereit")
 MESSAGE(step_responds, "health page answers", "Statusseite antwortet")
@@ -117,6 +118,7 @@ MESSAGE(next_unblock_pod, "remove what keeps {0} from running on the standby; `e
 MESSAGE(next_move_volume, "move the volume before its node stops taking pods, because {0} can run nowhere else", "das Volume verschieben, bevor sein Knoten keine Pods mehr annimmt, denn {0} kann nirgends sonst laufen")
 MESSAGE(next_tie_pod, "tie {0} to the node that has its volume (the change pod-follows-volume of `ernstfall plan`)", "dafür sorgen, dass {0} nur auf dem Knoten mit dem Volume startet (Änderung pod-follows-volume von `ernstfall plan`)")
 MESSAGE(next_slow, "find out what slows the service after its start: the scenario capacity-mirror shows what the standby can carry, and `service.timeout` sets how long users wait", "herausfinden, was den Dienst nach dem Start bremst: Das Szenario capacity-mirror zeigt, was der Standby trägt, und `service.timeout` legt fest, wie lange Benutzer warten")
+MESSAGE(next_hang, "find out in the service's log what those requests waited for; a restart that depends on the health page cannot help there", "im Log des Dienstes nachsehen, worauf diese Anfragen warteten; ein Neustart, der von der Statusseite abhängt, hilft hier nicht")
 MESSAGE(opt_hop_cost, "A change to your manifests or runbook, which has to survive upgrades.", "Eine Änderung an Manifesten oder Runbook, die Upgrades überstehen muss.")
 
 MESSAGE(reh_blocked, "but a failover would not bring users back: without the Primary, {0}", "aber ein Failover brächte die Benutzer nicht zurück: Ohne den Primary gilt: {0}")

@@ -78,6 +78,7 @@ MESSAGE(gov_mount, "the mount: replay of the file system's log, fsck", "das Einh
 MESSAGE(gov_runbook_starts, "the runbook's start step", "der Dienststart im Runbook")
 MESSAGE(gov_systemd, "systemd: After=, RestartSec, TimeoutStartSec of the unit", "systemd: After=, RestartSec, TimeoutStartSec der Unit")
 MESSAGE(gov_pod_start, "Kubernetes: scheduling, image pull and pod startup", "Kubernetes: Zuteilung, Image und Start des Pods")
+MESSAGE(gov_hang, "how soon the hang is noticed, as by a liveness probe", "wie schnell das Hängen bemerkt wird, etwa von einer Liveness-Probe")
 MESSAGE(gov_label, "whatever tells Kubernetes which node has the volume", "was Kubernetes sagt, welcher Knoten das Volume hat")
 MESSAGE(gov_scheduler, "Kubernetes: the scheduler", "Kubernetes: der Scheduler")
 MESSAGE(gov_node_ready, "how long the node and its kubelet take to start", "wie lange der Knoten und sein Kubelet zum Starten brauchen")

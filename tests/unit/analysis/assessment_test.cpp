@@ -81,6 +81,22 @@ TEST(Assess, RecommendsNoChangeThatIsInPlace) {
   EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Contains(HasSubstr("second-ingress")));
   for (AssessedRun& run : runs) run.cluster.nodes[1].roles.emplace_back("ingress");
   EXPECT_THAT(gap_texts(runs, AssessRule::unattended), Not(Contains(HasSubstr("second-ingress"))));
+
+  EXPECT_THAT(gap_texts(runs, AssessRule::served_again), Contains(HasSubstr("write a runbook")));
+  for (AssessedRun& run : runs) run.cluster.runbook.emplace().steps.emplace_back();
+  EXPECT_THAT(gap_texts(runs, AssessRule::served_again),
+              Not(Contains(HasSubstr("write a runbook"))));
+}
+
+TEST(Assess, AStuckFileIsCalledUnreadableAndNotBlamedOnDrbd) {
+  std::vector<AssessedRun> runs = recovering_runs();
+  mocks::run_of(runs, "restart-prod").run.report.rpo.stuck_for_good = 1;
+  const Assessment assessment = assess(runs);
+  ASSERT_EQ(state_of(assessment, AssessRule::block_loss), RuleState::met);
+  EXPECT_THAT(evidence_of(assessment, AssessRule::service_loss, RuleState::not_met),
+              ElementsAre(HasSubstr("1 of 500 acknowledged files unreadable")));
+  EXPECT_THAT(render(assessment, {Format::markdown}), HasSubstr("1 of 500 (1 unreadable)"));
+  EXPECT_THAT(gap_texts(runs, AssessRule::service_loss), Not(Contains(HasSubstr("protocol"))));
 }
 
 TEST(Assess, APairWhoseSecondFaultWasRefusedIsNoRunOfTheFirst) {

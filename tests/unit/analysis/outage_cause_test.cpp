@@ -7,6 +7,7 @@
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
+#include "probes/between_slots.h"
 #include "tests/mocks/synthetic_takeover.h"
 
 namespace ernstfall {
@@ -32,6 +33,26 @@ class OutageCause : public testing::Test {
     for (int at_s = 1; at_s < 139; ++at_s)
       out_.sample(out_.source("http.get", "", 1, 2), at_s * kNsPerSecond, kNsPerSecond / 10,
                   at_s < 20 || at_s > 35 ? Outcome::ok : Outcome::failed);
+  }
+  void uploads_time_out() {
+    for (Sample& sample : out_.history.samples)
+      if (sample.outcome == Outcome::failed) sample.ended = sample.scheduled + (2 * kNsPerSecond);
+  }
+  // From 25 s to 85 s the slots are held back, as they are for a slow service.
+  void ask_between_slots() {
+    const SourceId slots = out_.history.find_source("webdav.write")->id;
+    const SourceId between = out_.source("webdav.write.between");
+    out_.history.sources[between].kind = kBetweenSlots;
+    std::vector<Sample> asked;
+    for (Sample& sample : out_.history.samples) {
+      if (sample.source != slots || sample.scheduled < 25 * kNsPerSecond ||
+          sample.scheduled > 85 * kNsPerSecond)
+        continue;
+      asked.push_back(sample);
+      asked.back().source = between;
+      sample.outcome = Outcome::held_back;
+    }
+    std::ranges::copy(asked, std::back_inserter(out_.history.samples));
   }
   AssembleInput input() {
     run_.history = out_.finish();
@@ -59,13 +80,39 @@ TEST_F(OutageCause, ErrorsAfterEveryHopIsBackAreUnexplained) {
 }
 
 TEST_F(OutageCause, TimeoutsBesideAHealthPageThatAnswersAreSlowness) {
-  for (Sample& sample : out_.history.samples)
-    if (sample.outcome == Outcome::failed) sample.ended = sample.scheduled + (2 * kNsPerSecond);
+  uploads_time_out();
   health_page_answers();
   const RunReport report = assemble(input());
   EXPECT_THAT(report.why.english(), testing::HasSubstr("the health page answered, while"));
   EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("unexplained")));
   EXPECT_NEAR(to_ms(report.path.slow_from.value_or(0)), 36'000, 1000);
+}
+
+TEST_F(OutageCause, RequestsBetweenTheSlotsCountWhereverTheOutageIsTold) {
+  uploads_time_out();
+  ask_between_slots();
+  health_page_answers();
+  const RunReport report = assemble(input());
+  EXPECT_NEAR(to_ms(report.path.slow_from.value_or(0)), 36'000, 1000);
+  EXPECT_EQ(report.impacts.at(0).uploads.lower_ms, report.rto.lower_ms);
+  EXPECT_EQ(report.impacts.at(0).uploads.upper_ms, report.rto.upper_ms);
+}
+
+TEST_F(OutageCause, APodThatOnlyTheRepairTookAwayIsNotTheCause) {
+  uploads_time_out();
+  health_page_answers();
+  out_.run_event(70, kinds::kOperatorRepair, R"({"step":"restart","node":"load","state":"begin"})");
+  for (const auto& [at_s, is_ready] : {std::pair{71, false}, {79, true}}) {
+    const Json pod{{"pod", "default/mirror"}, {"uid", "mirror"},    {"node", "mirror"},
+                   {"service", true},         {"phase", "Running"}, {"ready", is_ready}};
+    out_.event(out_.source("k8s.pods"), at_s, kinds::kKubernetesPod, pod.dump());
+  }
+  const RunReport report = assemble(input());
+  ASSERT_EQ(report.rto.recovered_by, RecoveredBy::repair);
+  EXPECT_FALSE(report.path.cause);
+  EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("last hop")));
+  EXPECT_THAT(report.why.english(), testing::ContainsRegex("last 3[34]\\.. s before the repair"));
+  EXPECT_EQ(report.path.first_advice.id, Msg::next_hang);
 }
 
 TEST_F(OutageCause, TheStartEndsWithThePagesAnswerEvenIfNoPodIsReadyYet) {
@@ -108,6 +155,28 @@ TEST(IsolatedNode, ItsPodWaitsForTheUndoAndDoesNotStart) {
   ASSERT_NE(answers, report.phases.end());
   EXPECT_EQ(answers->governed_by.id, Msg::gov_unexplained) << "the fault was over by then";
   EXPECT_THAT(report.why.english(), testing::Not(testing::HasSubstr("starting the service")));
+}
+
+// The service is back at 33 s, the undo begins at 90 s, and redundancy is back at 125 s.
+Text what_governs(const StepType& step, const std::string& fault) {
+  mocks::SyntheticRun run = mocks::failover();
+  for (Event& event : run.history.events)
+    event.text = replace_all(event.text, "node.power-off", fault);
+  const RunReport report =
+      assemble({run.history, run.cluster, run.scenario, 71, false, "", std::nullopt});
+  const auto phase = std::ranges::find(report.phases, &step, &PhaseSpan::until);
+  return phase == report.phases.end() ? Text() : phase->governed_by;
+}
+
+TEST(GovernedBy, RedundancyThatMostlyWaitedForTheUndoIsNotBlamedOnDrbd) {
+  EXPECT_EQ(what_governs(step::kRedundant, "net.isolate").id, Msg::gov_fault);
+  EXPECT_EQ(what_governs(step::kRedundant, "node.power-off").id, Msg::gov_drbd)
+      << "this phase begins when the power is back";
+}
+
+TEST(GovernedBy, TheRestartOfAServiceThatHangsWaitsForSomethingToNoticeIt) {
+  EXPECT_EQ(what_governs(step::kStarted, "unit.pause").id, Msg::gov_hang);
+  EXPECT_EQ(what_governs(step::kStarted, "unit.kill").id, Msg::gov_systemd);
 }
 
 TEST_F(OutageCause, APredictionIncludesTheEviction) {

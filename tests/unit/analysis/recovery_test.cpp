@@ -123,10 +123,9 @@ TEST(Advice, ARunThatAGuardEndedIsNotSimplyToBeRepeated) {
   EXPECT_EQ(report.next_steps.at(0).id, Msg::next_allow_fault);
 }
 
-TEST(Advice, APassWithTwoFaultsGetsNoneForItsOutage) {
+TEST(Advice, TheFirstFaultIsNotBlamedForTheOutageOfASecond) {
   const mocks::SyntheticRun run = mocks::kill_prod();
   RunReport report = assemble({run.history, run.cluster, run.scenario, 71, false, "", {}});
-  report.verdict = RunVerdict::pass;
   const auto has_advice = [&] {
     drop_advice(report);
     suggest(report, read_facts(run.history), run.cluster, {});
@@ -137,6 +136,9 @@ TEST(Advice, APassWithTwoFaultsGetsNoneForItsOutage) {
   EXPECT_TRUE(has_advice());
   report.faults.push_back(report.faults.front());
   report.faults.back().fault = "net.partition";
+  report.faults.back().effect_at = report.rto.followed_at + kNsPerSecond;
+  EXPECT_TRUE(has_advice()) << "the outage had begun by then";
+  report.faults.back().effect_at = report.rto.followed_at;
   EXPECT_FALSE(has_advice());
 }
 

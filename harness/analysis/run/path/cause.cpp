@@ -31,22 +31,13 @@ class CauseSearch {
       if (gap.hop().has_pods() && gap.end <= up_)
         result_.whole_at = std::max(result_.whole_at.value_or(0), gap.end);
     const Gap* cause = rto_.ended_by_test_at || !rto_.up_at ? still_missing() : nullptr;
+    if (cause == nullptr && repair_took_a_hop()) return tell_lost_helpers(nullptr);
     if (cause == nullptr) cause = last_back();
     if (cause == nullptr) return;
     result_.cause = cause->hop();
     if (cause->hop().has_pods()) explain(*cause);
     // Where users cannot even enter, it does not matter what else was on that node.
-    if (cause->hop().kind == HopKind::entry) return;
-    for (const Gap& gap : gaps_) {
-      const Hop& hop = gap.hop();
-      if (&gap == cause || !is_lost_helper(gap) ||
-          (!hop.is_certain && gap.end > up_ + kReportedLate))
-        continue;
-      tell(gap.end < limit_ ? Text(Msg::cause_also_back, {inner(hop.title()), hop.nodes.front(),
-                                                          after_outage_began(gap.end)})
-                            : Text(Msg::cause_also, {inner(hop.title()), hop.nodes.front()}));
-      if (!hop.on_volume) result_.further_advice.push_back(advice_for_helper(hop));
-    }
+    if (cause->hop().kind != HopKind::entry) tell_lost_helpers(cause);
   }
 
  private:
@@ -58,6 +49,28 @@ class CauseSearch {
 
     const Hop& hop() const { return course->hop; }
   };
+
+  // A hop that was up until the repair restarted it comes back last, and is still not the cause.
+  bool repair_took_a_hop() const {
+    return rto_.recovered_by == RecoveredBy::repair &&
+           std::ranges::any_of(gaps_, [this](const Gap& gap) {
+             const HopSpan* before = gap.course->at(limit_ - 1);
+             return gap.end > limit_ && before != nullptr && before->state == HopSpan::State::up;
+           });
+  }
+
+  void tell_lost_helpers(const Gap* cause) {
+    for (const Gap& gap : gaps_) {
+      const Hop& hop = gap.hop();
+      if (&gap == cause || !is_lost_helper(gap) ||
+          (!hop.is_certain && gap.end > up_ + kReportedLate))
+        continue;
+      tell(gap.end < limit_ ? Text(Msg::cause_also_back, {inner(hop.title()), hop.nodes.front(),
+                                                          after_outage_began(gap.end)})
+                            : Text(Msg::cause_also, {inner(hop.title()), hop.nodes.front()}));
+      if (!hop.on_volume) result_.further_advice.push_back(advice_for_helper(hop));
+    }
+  }
 
   void add_gap(const HopCourse& course) {
     std::optional<Gap> gap;
@@ -249,6 +262,19 @@ class CauseSearch {
   std::vector<Gap> gaps_;
 };
 
+// A service that hangs behind a good health page has no lost hop to show for it.
+void tell_hang_until_repair(const RecoveryInput& run, PathCause& result) {
+  const RtoMeasurement& rto = run.rto;
+  if (rto.recovered_by != RecoveredBy::repair || !rto.ended_by_test_at || result.cause) return;
+  const TimeNs repair = *rto.ended_by_test_at;
+  const auto from = only_slow_from(run.history, *rto.probe, rto.down_at.value_or(0), repair);
+  if (!from) return;
+  const Text hang(Msg::cause_hang, {duration_value(Nanos(repair - *from)), rto.probe->name,
+                                    DurationValue{rto.timeout_ms}});
+  result.story = sentences(hang, result.story);
+  result.first_advice = Msg::next_hang;
+}
+
 }  // namespace
 
 PathCause cause_of(const RecoveryInput& run, const std::vector<HopCourse>& hops,
@@ -257,6 +283,7 @@ PathCause cause_of(const RecoveryInput& run, const std::vector<HopCourse>& hops,
   const RtoMeasurement& rto = run.rto;
   if (!rto.down_at || rto.probe == nullptr || timeline.phases.empty()) return result;
   CauseSearch(run, hops, timeline, result).judge();
+  tell_hang_until_repair(run, result);
   const TimeNs up = rto.up_at.value_or(run.facts.watched_until);
   result.slow_from = only_slow_from(run.history, *rto.probe, *rto.down_at, up);
   if (!result.slow_from) return result;

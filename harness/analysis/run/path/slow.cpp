@@ -2,6 +2,7 @@
 #include "harness/analysis/run/path/slow.h"
 
 #include "harness/analysis/verdict/samples.h"
+#include "probes/between_slots.h"
 
 namespace ernstfall {
 namespace {
@@ -10,9 +11,13 @@ constexpr TimeNs kShortestSlowPart = 5 * kNsPerSecond;
 
 std::vector<const Sample*> asked_between(const History& history, const Source& source, TimeNs from,
                                          TimeNs to) {
+  const Source* const extra = find_between_slots(history, source);
+  const auto is_of_source = [&](const Sample& sample) {
+    return sample.source == source.id || (extra != nullptr && sample.source == extra->id);
+  };
   std::vector<const Sample*> asked;
   for (const Sample& sample : history.samples)
-    if (sample.source == source.id && was_asked(sample.outcome) && sample.scheduled >= from &&
+    if (is_of_source(sample) && was_asked(sample.outcome) && sample.scheduled >= from &&
         sample.ended <= to)
       asked.push_back(&sample);
   std::ranges::sort(asked, {}, &Sample::scheduled);

@@ -225,6 +225,10 @@ const StepType step::kStarted{
     .find = started_on_node,
     .governed_by = [](const RecoveryInput& run) -> Text {
       if (run.facts.first_operator_step_at()) return Msg::gov_runbook_starts;
+      const auto hangs = [](const FaultFacts& fault) {
+        return fault.traits.has(FaultTrait::process_hangs);
+      };
+      if (std::ranges::any_of(run.facts.faults, hangs)) return Msg::gov_hang;
       return run.cluster.serves_from_pods() ? Msg::gov_pod_start : Msg::gov_systemd;
     },
 };

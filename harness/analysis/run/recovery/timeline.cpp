@@ -129,11 +129,29 @@ void add_baseline(Timeline& timeline, const RunFacts& facts, const Milestone& ef
                                .upper_ns = effect.upper - begin});
 }
 
+// No setting shortens the wait for a step that the fault holds up until its undo.
+bool mostly_waits_for_undo(const RecoveryInput& run, const Milestone& milestone, TimeNs begin) {
+  const bool needs_undo =
+      milestone.step == &step::kRedundant ||
+      (milestone.step == &step::kScheduled && run.rto.recovered_by == RecoveredBy::undo);
+  return needs_undo && std::ranges::any_of(run.facts.faults, [&](const FaultFacts& fault) {
+           const TimeNs undo = fault.undo_begin_at.value_or(begin);
+           return fault.node_fate != NodeFate::restarts && undo < milestone.at &&
+                  undo - begin > milestone.at - undo;
+         });
+}
+
+Text what_governs(const RecoveryInput& run, const Milestone& milestone, TimeNs begin) {
+  if (mostly_waits_for_undo(run, milestone, begin)) return Msg::gov_fault;
+  if (!milestone.governed_by.empty() || milestone.step->governed_by == nullptr)
+    return milestone.governed_by;
+  return milestone.step->governed_by(run);
+}
+
 void add_phases(Timeline& timeline, const StepSearch& search, Milestone last, TimeNs until) {
   const RecoveryInput& input = search.run;
   for (const Milestone& milestone : milestones_of(search)) {
     if (milestone.at < last.at || milestone.at > until) continue;
-    const auto usual = milestone.governed_by.empty() ? milestone.step->governed_by : nullptr;
     timeline.phases.push_back(
         {.until = milestone.step,
          .begin = last.at,
@@ -142,7 +160,7 @@ void add_phases(Timeline& timeline, const StepSearch& search, Milestone last, Ti
          .lower_ns = std::max<TimeNs>(0, milestone.lower - last.upper),
          .upper_ns = std::max<TimeNs>(0, milestone.upper - last.lower),
          .unordered = last.step != &step::kEffect && may_be_swapped(last, milestone),
-         .governed_by = usual != nullptr ? usual(input) : milestone.governed_by});
+         .governed_by = what_governs(input, milestone, last.at)});
     last = milestone;
   }
   // Whatever happened before the test stepped in did not bring users back.
