@@ -149,8 +149,17 @@ void add_classes(Conditions& table) {
             [=](C c) { return has_all_files(c) && is_survived(c) && operator_helped(c); });
   table.add({"run_class_backup_like_lost"},
             [=](C c) { return !has_all_files(c) && has_recovered(c); });
+  const auto lost_an_overwrite = [](C c) {
+    std::map<SourceId, std::uint64_t> newest;
+    for (const LedgerRecord& record : c.seen.history.ledger) {
+      if (c.seen.history.sources.at(record.source).kind != "ledger.versions") continue;
+      if (record.step == LedgerStep::acknowledged) newest[record.source] = record.seq;
+      if (record.step == LedgerStep::found && record.seq < newest[record.source]) return true;
+    }
+    return false;
+  };
   table.add({"run_class_backup_like"}, [=](C c) {
-    return !has_all_files(c) || in_some_outage(c, [&c](O o) {
+    return !has_all_files(c) || lost_an_overwrite(c) || in_some_outage(c, [&c](O o) {
       return c.seen.may_need_undo(o) || c.seen.repair_in(o) != kNever || o.ended_by == kNever;
     });
   });

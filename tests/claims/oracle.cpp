@@ -42,6 +42,15 @@ void add_to(SeenOutage& outage, const Failures& failures) {
   outage.ended_by = std::max(outage.ended_by, failures.answered_at);
 }
 
+// The undo of a kill deletes a replacement that is stuck on another node.
+bool undo_deleted_a_pod(const History& history, const SeenFault& fault) {
+  return std::ranges::any_of(history.events, [&fault](const Event& event) {
+    if (event.kind != "k8s.pod" || event.at <= fault.undo) return false;
+    const auto pod = nlohmann::json::parse(event.text);
+    return pod.value("leaving", false) && pod.value("node", "") != fault.node;
+  });
+}
+
 }  // namespace
 
 const Failures* SeenOutage::of(std::string_view probe_kind) const {
@@ -131,7 +140,10 @@ void Oracle::read_faults() {
                                                      "node.reset", "k8s.pod-kill", "drbd.rehearse"},
                                           fault.name) == 0;
   }
-  for (const auto& [index, fault] : by_index) faults.push_back(fault);
+  for (auto& [index, fault] : by_index) {
+    if (fault.name == "k8s.pod-kill") fault.needs_undo = undo_deleted_a_pod(history, fault);
+    faults.push_back(fault);
+  }
 }
 
 void Oracle::read_writes() {
@@ -196,7 +208,7 @@ TimeNs Oracle::undo_in(const SeenOutage& outage) const {
   TimeNs last = kNever;
   for (const SeenFault& fault : faults)
     if (fault.needs_undo && fault.undo != kNever && outage.may_include(fault.undo))
-      last = fault.undo;
+      last = last == kNever ? fault.undo : std::max(last, fault.undo);
   return last;
 }
 

@@ -45,6 +45,9 @@ Scenario random_scenario(const Simulation& simulation) {
               "isolate-prod", "block-drbd", "disconnect-drbd", "kill-service", "fill-disk-prod"}));
   scenario.outlast_page_cache = scenario.outlast_page_cache && one_in(4);  // it takes 35 s more
   if (!scenario.attended && one_in(4)) scenario.faults.front().repeat = 2;
+  // A second probe can hide a defect of the first, for example by making a lost folder again.
+  if (one_in(4))
+    std::erase_if(scenario.probes, [](const ProbeSpec& one) { return one.probe == "webdav.read"; });
   return scenario;
 }
 
