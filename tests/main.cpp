@@ -19,7 +19,8 @@ int main(int argc, char** argv) {
   bool has_own = false;
   for (int i = 0; i < tests.total_test_suite_count(); ++i) {
     const ::testing::TestSuite& suite = *tests.GetTestSuite(i);
-    if (std::filesystem::path(suite.GetTestInfo(0)->file()).parent_path().filename() == folder) {
+    const auto home = std::filesystem::path(suite.GetTestInfo(0)->file()).parent_path();
+    if (home.filename() == folder || home.parent_path().filename() == folder) {
       has_own = true;
       continue;
     }

@@ -9,7 +9,7 @@
 #include "reports/render.h"
 #include "tests/mocks/golden.h"
 #include "tests/mocks/synthetic_assessment.h"
-#include "tests/unit/analysis/assessment_testing.h"
+#include "tests/unit/analysis/assess/assessment_testing.h"
 
 namespace ernstfall {
 namespace {

@@ -6,7 +6,7 @@
 
 #include "harness/analysis/compare/judge.h"
 #include "tests/mocks/synthetic_reports.h"
-#include "tests/unit/analysis/comparison_testing.h"
+#include "tests/unit/analysis/compare/comparison_testing.h"
 
 namespace ernstfall {
 namespace {

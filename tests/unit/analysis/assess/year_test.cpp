@@ -5,7 +5,7 @@
 #include "harness/foundation/core/lists.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_assessment.h"
-#include "tests/unit/analysis/assessment_testing.h"
+#include "tests/unit/analysis/assess/assessment_testing.h"
 
 namespace ernstfall::year_test {
 namespace {

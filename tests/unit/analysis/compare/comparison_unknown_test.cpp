@@ -9,7 +9,7 @@
 #include "reports/render.h"
 #include "tests/mocks/marked_words.h"
 #include "tests/mocks/synthetic_reports.h"
-#include "tests/unit/analysis/comparison_testing.h"
+#include "tests/unit/analysis/compare/comparison_testing.h"
 
 namespace ernstfall {
 namespace {

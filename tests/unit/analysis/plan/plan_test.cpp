@@ -5,7 +5,7 @@
 #include "harness/analysis/plan/plan_report.h"
 #include "reports/render.h"
 #include "tests/mocks/synthetic_assessment.h"
-#include "tests/unit/analysis/assessment_testing.h"
+#include "tests/unit/analysis/assess/assessment_testing.h"
 
 namespace ernstfall::plan_test {
 namespace {
