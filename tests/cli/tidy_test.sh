@@ -38,6 +38,9 @@ expect lab/old.cpp:1 --all
 git mv lab/old.cpp probes/old.cpp
 expect ""
 git mv probes/old.cpp lab/old.cpp
+echo '#include "harness/inner.h"' >>lab/old.cpp
+expect lab/old.cpp:1
+git checkout -q lab/old.cpp
 
 echo 'int* in_header = 0;' >harness/inner.h
 printf 'namespace n { int f(); }\nusing n::f;\n' >harness/b.cpp # only ever reported in a main file
