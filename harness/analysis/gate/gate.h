@@ -14,6 +14,9 @@
 
 namespace ernstfall {
 
+// A gate runs the scenarios that are named, or else those tagged nightly, but never a suite.
+bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named);
+
 // Run folders that count, the newest last, at most kMaxGateRuns of each.
 struct GateScenario {
   std::string name;

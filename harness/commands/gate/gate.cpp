@@ -1,5 +1,4 @@
 // gate: chooses the scenarios of a gate, and reports it.
-#include "harness/analysis/night/plan.h"
 #include "harness/commands/gate/gate_run.h"
 #include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/launch/signals.h"
@@ -14,7 +13,6 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Those named, or else those tagged nightly.
 Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
   ERNSTFALL_TRY(std::vector<Scenario> all, load_scenarios_for(cluster, settings.scenarios));
   std::vector<std::string> wanted = settings.wanted;
@@ -39,11 +37,7 @@ Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const
     return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
                 cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
   }
-  std::erase_if(all, [&wanted](const Scenario& scenario) {
-    const auto& list = wanted.empty() ? scenario.tags : wanted;
-    const std::string& one = wanted.empty() ? kNightlyTag : scenario.name;
-    return scenario.is_suite() || !contains(list, one);
-  });
+  std::erase_if(all, [&wanted](const Scenario& one) { return !is_for_gate(one, wanted); });
   if (all.empty()) return none();
   return all;
 }

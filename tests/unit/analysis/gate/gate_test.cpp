@@ -33,6 +33,17 @@ RunSummary run(const std::string& id, const std::string& scenario, const std::st
 }
 const Versions kToday{{"drbd@prod", kNew}, {"os@prod", "Debian 12"}, {"k3s@load", "1.30"}};
 
+TEST(Gate, RunsTheNamedScenariosOrElseTheNightlyOnes) {
+  Scenario nightly = gated("kill");
+  nightly.tags = {"nightly"};
+  EXPECT_TRUE(is_for_gate(nightly, {}));
+  EXPECT_FALSE(is_for_gate(gated("fill"), {}));
+  EXPECT_TRUE(is_for_gate(gated("fill"), {"fill"}));
+  EXPECT_FALSE(is_for_gate(nightly, {"fill"}));
+  nightly.repeat.at_most = 3;
+  EXPECT_FALSE(is_for_gate(nightly, {"kill"}));
+}
+
 TEST(Gate, TellsBeforeAndAfterByTheVersions) {
   const std::vector<RunSummary> past{run("1", "kill", "8.4.10"), run("2", "kill", kOld),
                                      run("3", "fill", kOld),     run("4", "kill", kOld, false),
