@@ -5,7 +5,6 @@
 #include <algorithm>
 #include <cmath>
 
-#include "harness/foundation/core/lists.h"
 #include "reports/document.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/year.h"
@@ -16,10 +15,8 @@ namespace {
 
 // with what it is at most, where it is unknown
 Text meaning_of(const Assessment& assessment) {
-  const RuleResult* unattended =
-      find_by(assessment.rules, &RuleResult::rule, AssessRule::unattended);
-  if (assessment.cluster_class == ClusterClass::data_ha && unattended != nullptr &&
-      unattended->state == RuleState::met)
+  if (assessment.cluster_class == ClusterClass::data_ha &&
+      assessment.has(AssessRule::unattended, RuleState::met))
     return Msg::run_class_data_ha_unattended;
   const Text meaning = class_meaning(assessment.cluster_class);
   if (assessment.cluster_class != ClusterClass::unknown) return meaning;
@@ -75,10 +72,8 @@ Text copies_text(const NeedResult& result) {
 // The loss rate that this many clean runs rule out; empty if writes were lost or never read back.
 Text repeats_text(const Assessment& assessment) {
   // Even a loss in a run that does not count, or under another fault.
-  const bool lost = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
-    return (result.rule == AssessRule::service_loss || result.rule == AssessRule::block_loss) &&
-           result.state == RuleState::not_met;
-  });
+  const bool lost = assessment.has(AssessRule::service_loss, RuleState::not_met) ||
+                    assessment.has(AssessRule::block_loss, RuleState::not_met);
   if (assessment.loss_known == 0 || lost) return {};
   // 95 % bound after n runs without a loss: 1 - 0.05^(1/n) (Clopper-Pearson).
   const double n = static_cast<double>(assessment.loss_known);

@@ -18,6 +18,7 @@
 #include "harness/analysis/assess/year.h"
 #include "harness/analysis/run/run_report.h"
 #include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/cluster.h"
@@ -221,6 +222,11 @@ struct Assessment {
   std::vector<LeftOutRun> left_out;
   std::vector<RunRef> other_runs;  // counted, but their faults do not affect the class
   std::vector<EnvironmentDifference> differences;  // of versions and cluster file, between the runs
+
+  bool has(AssessRule rule, RuleState state) const {
+    const RuleResult* const result = find_by(rules, &RuleResult::rule, rule);
+    return result != nullptr && result->state == state;
+  }
 };
 
 // Pure. `runs` belong to one cluster, as from read_assessed(); the newest defines the cluster.

@@ -85,9 +85,7 @@ void add_data_options(Gap& gap, const Assessment& assessment, const Cluster& clu
   if (!rule_entry(gap.rule).breaks) add_options(gap.options, settings);
   add_options(gap.options, data_options(gap.rule, cluster));
   add_options(gap.options, settings);
-  const bool drbd_kept_all = std::ranges::any_of(assessment.rules, [](const RuleResult& result) {
-    return result.rule == AssessRule::block_loss && result.state == RuleState::met;
-  });
+  const bool drbd_kept_all = assessment.has(AssessRule::block_loss, RuleState::met);
   if (gap.rule == AssessRule::service_loss && !drbd_kept_all)
     add_options(gap.options, {{Msg::opt_protocol, Msg::opt_protocol_cost}});
 }

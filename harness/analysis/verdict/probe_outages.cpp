@@ -196,20 +196,15 @@ void narrow_by_page(std::vector<Outage>& outages, const Source& page,
 
 std::vector<ProbeCourse> service_probe_courses(const History& history, std::optional<TimeNs> from,
                                                const Scenario& scenario) {
-  const auto by_source = samples_by_source(history);
   const Source* const page = health_page(history);
   std::vector<ProbeCourse> courses;
   for (const Source& source : history.sources) {
     if (service_rank(source) == 0) continue;
-    ProbeCourse course{&source, by_source[source.id], {}};
-    const Source* const between = find_between_slots(history, source);
-    if (between != nullptr)
-      std::ranges::copy(by_source[between->id], std::back_inserter(course.samples));
-    std::ranges::stable_sort(course.samples, {}, &Sample::scheduled);
+    ProbeCourse course{&source, requests_of(history, source), {}};
     course.found = find_outages(course.samples, source, from, scenario);
     // A probe that asks between its slots has left the watch to the page while its requests hung.
-    if (between != nullptr && page != nullptr)
-      narrow_by_page(course.found.outages, *page, by_source[page->id], from, scenario);
+    if (find_between_slots(history, source) != nullptr && page != nullptr)
+      narrow_by_page(course.found.outages, *page, requests_of(history, *page), from, scenario);
     if (course.found.observed > 0) courses.push_back(std::move(course));
   }
   std::ranges::stable_sort(courses, std::greater(),

@@ -5,6 +5,7 @@
 
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
+#include "probes/between_slots.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -33,6 +34,15 @@ std::vector<std::vector<const Sample*>> samples_by_source(const History& history
   for (const Sample& sample : history.samples)
     if (sample.source < groups.size()) groups[sample.source].push_back(&sample);
   return groups;
+}
+
+std::vector<const Sample*> requests_of(const History& history, const Source& probe) {
+  std::vector<const Sample*> requests;
+  for (const Source* source : {&probe, find_between_slots(history, probe)})
+    for (const Sample& sample : history.samples)
+      if (source != nullptr && sample.source == source->id) requests.push_back(&sample);
+  std::ranges::stable_sort(requests, {}, &Sample::scheduled);
+  return requests;
 }
 
 namespace {

@@ -12,6 +12,9 @@ namespace ernstfall {
 // Index = source id; ids without samples give an empty list.
 std::vector<std::vector<const Sample*>> samples_by_source(const History& history);
 
+// Every request of a probe, in its slots and between them, in the order of their schedule.
+std::vector<const Sample*> requests_of(const History& history, const Source& probe);
+
 // What a slot says about the service. A held-back slot inherits the previous request's result.
 struct Slot {
   const Sample* sample = nullptr;

@@ -310,10 +310,13 @@ struct Cluster {
     return !drbd && !workloads.empty() && workloads.front().replicas > 1;
   }
   bool has_web_service() const { return service && !service->has_client(); }
-  bool has_second_ingress() const {
-    return std::ranges::count_if(nodes, [](const Node& node) { return node.has_role("ingress"); }) >
-           1;
+  std::vector<std::string> ingress_nodes() const {
+    std::vector<std::string> names;
+    for (const Node& node : nodes)
+      if (node.has_role("ingress")) names.push_back(node.name);
+    return names;
   }
+  bool has_second_ingress() const { return ingress_nodes().size() > 1; }
   bool allows_repair() const { return runbook && !runbook->repair.empty(); }
   // Scaled. A run that knows its verdict sooner repairs sooner, unless the file sets this.
   Nanos repair_after() const {

@@ -2,7 +2,6 @@
 #include "harness/analysis/run/path/slow.h"
 
 #include "harness/analysis/verdict/samples.h"
-#include "probes/between_slots.h"
 
 namespace ernstfall {
 namespace {
@@ -11,16 +10,10 @@ constexpr TimeNs kShortestSlowPart = 5 * kNsPerSecond;
 
 std::vector<const Sample*> asked_between(const History& history, const Source& source, TimeNs from,
                                          TimeNs to) {
-  const Source* const extra = find_between_slots(history, source);
-  const auto is_of_source = [&](const Sample& sample) {
-    return sample.source == source.id || (extra != nullptr && sample.source == extra->id);
-  };
-  std::vector<const Sample*> asked;
-  for (const Sample& sample : history.samples)
-    if (is_of_source(sample) && was_asked(sample.outcome) && sample.scheduled >= from &&
-        sample.ended <= to)
-      asked.push_back(&sample);
-  std::ranges::sort(asked, {}, &Sample::scheduled);
+  std::vector<const Sample*> asked = requests_of(history, source);
+  std::erase_if(asked, [&](const Sample* sample) {
+    return !was_asked(sample->outcome) || sample->scheduled < from || sample->ended > to;
+  });
   return asked;
 }
 

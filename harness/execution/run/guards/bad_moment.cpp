@@ -47,9 +47,7 @@ Status check_no_package_manager(const NodeSet& nodes, const PlannedStep& planned
 
 Status check_address_may_move(const NodeSet& nodes, const PlannedStep& planned,
                               const std::stop_token& stop) {
-  std::vector<std::string> ingresses;
-  for (const Node& node : nodes.cluster().nodes)
-    if (node.has_role("ingress")) ingresses.push_back(node.name);
+  const std::vector<std::string> ingresses = nodes.cluster().ingress_nodes();
   const FaultReach reach = reach_of(planned.step);
   const bool may_need_move = std::ranges::any_of(planned.plans, [&](const FaultPlan& plan) {
     return contains(ingresses, plan.node) &&

@@ -246,17 +246,22 @@ std::optional<TimeNs> LiveBoard::all_since(std::optional<TimeNs> SourceView::*mo
   return since;
 }
 
+std::optional<TimeNs> LiveBoard::earliest(std::optional<TimeNs> SourceView::*moment,
+                                          std::optional<TimeNs> after) const {
+  const std::lock_guard lock(mutex_);
+  std::optional<TimeNs> first;
+  for (const auto& [id, view] : views_)
+    if (view.is_service() && view.*moment > after && (!first || view.*moment < first))
+      first = view.*moment;
+  return first;
+}
+
 std::optional<TimeNs> LiveBoard::service_down_since() const {
   return all_since(&SourceView::bad_since);
 }
 
 std::optional<TimeNs> LiveBoard::service_troubled_since() const {
-  const std::lock_guard lock(mutex_);
-  std::optional<TimeNs> earliest;
-  for (const auto& [id, view] : views_)
-    if (view.is_service() && view.bad_since)
-      earliest = std::min(earliest.value_or(*view.bad_since), *view.bad_since);
-  return earliest;
+  return earliest(&SourceView::bad_since, std::nullopt);
 }
 
 std::optional<TimeNs> LiveBoard::service_good_since() const {
@@ -264,12 +269,7 @@ std::optional<TimeNs> LiveBoard::service_good_since() const {
 }
 
 std::optional<TimeNs> LiveBoard::service_failing_since(TimeNs moment) const {
-  const std::lock_guard lock(mutex_);
-  std::optional<TimeNs> earliest;
-  for (const auto& [id, view] : views_)
-    if (view.is_service() && view.failing_since > moment)
-      earliest = earliest ? std::min(earliest, view.failing_since) : view.failing_since;
-  return earliest;
+  return earliest(&SourceView::failing_since, moment);
 }
 
 std::string LiveBoard::split_brain() const {

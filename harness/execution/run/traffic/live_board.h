@@ -101,6 +101,9 @@ class LiveBoard final : public HistoryWriter {
   void keep_answer(const Answer& answer);
   // The latest `moment` across service sources; nullopt: one of them has none.
   std::optional<TimeNs> all_since(std::optional<TimeNs> SourceView::*moment) const;
+  // The earliest `moment` across service sources, of those later than `after`.
+  std::optional<TimeNs> earliest(std::optional<TimeNs> SourceView::*moment,
+                                 std::optional<TimeNs> after) const;
   static constexpr std::size_t kMaxAnswers = 1'000'000;
   Nanos keep_{};
   std::deque<Answer> answers_;
