@@ -5,7 +5,9 @@ start_client() {
   touch "$work/client-runs"
   "$program" lab exec --lab "$lab" -- "$top/tests/e2e/curl_client" "$files" "$address" "$work/client-runs" >"$work/client.log" &
   client=$!
-  check "the cluster is whole, and a client is served" eventually 240 is_calm
+  check "the cluster is whole, and a client is served" eventually 240 is_calm && return
+  stop_client
+  return 1
 }
 stop_client() { rm -f "$work/client-runs" && wait "$client"; }
 failed_since() { awk -v from="$1" -v kind="$2" '$1 >= from && $2 == kind && $3 != "ok" {n++} END {print n + 0}' "$work/client.log"; } # UNIX-TIME KIND
@@ -17,7 +19,7 @@ is_whole() {
   [ "$way" = drbd-reactor ] || { has_third_vote prod && has_third_vote mirror && on_node prod '! cibadmin -Q -o constraints | grep drbd-fence && crm_mon -1 | grep Unpromoted'; }
 }
 # For longer than a request may take, so none of the event's is still open.
-is_calm() { [ "$(tail -n 14 "$work/client.log" | grep -c ' ok$')" = 14 ] && is_whole; }
+is_calm() { [ "$(tail -n 14 "$work/client.log" | grep -cw ok)" = 14 ] && is_whole; }
 # A watchdog runs out some time after its cause has gone.
 watch_aftermath() { sleep 15 && eventually 300 is_calm; }
 

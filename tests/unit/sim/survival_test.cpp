@@ -82,7 +82,8 @@ TEST(Survival, AScenarioWithoutTheKeyKeepsItsHoldAndItsVerdict) {
     Simulation simulation;
     set_restart_policy(simulation, "always");
     Scenario own = simulation.scenario("kill-service");
-    own.expect = {.rto_max = 60s};
+    own.expect = {};
+    own.expect.rto_max = 60s;
     const RunReport report = simulation.run(own).value();
     EXPECT_EQ(report.verdict, RunVerdict::pass);
     EXPECT_NEAR(held_s(report), 20, 1);
