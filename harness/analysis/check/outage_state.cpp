@@ -16,9 +16,13 @@ using outage::Presence;
 
 // An ignored finding does not serve anybody.
 std::optional<bool> service_answers(const LintFacts& facts) {
+  if (!facts.service) return std::nullopt;
+  // Users may trust a certificate, or resolve a name, that this machine does not.
+  const Result<int>& page = facts.service->page;
+  if (!page && page.error().code != Errc::unreachable) return std::nullopt;
   const LintOutcome outcome = lint(facts, {.rules = {"service.answers"}}).outcomes.front();
   if (outcome.state == LintOutcome::State::found) return false;
-  if (outcome.state != LintOutcome::State::passed || !facts.service) return std::nullopt;
+  if (outcome.state != LintOutcome::State::passed) return std::nullopt;
   // The status page answers without the volume, and the user's files do not.
   constexpr int kServerError = 500;
   const Result<int>& files = facts.service->login;

@@ -14,10 +14,13 @@ Result<HttpResponse> answer_to(HttpEngine& http, HttpRequest request, Nanos time
                                const std::stop_token& stop) {
   request.timeout = timeout;
   ERNSTFALL_TRY(HttpResponse response, http.perform(std::move(request), stop));
-  if (!response.completed())
-    return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
+  if (response.completed()) return response;
+  if (response.untrusted)
+    return fail(Errc::host_key, "{}; if the certificate is right, name its CA in service.ca",
                 response.error);
-  return response;
+  if (response.unresolved || response.our_fault) return fail(Errc::io, "{}", response.error);
+  return fail(response.curl_error == kClientBroke ? Errc::protocol : Errc::unreachable, "{}",
+              response.error);
 }
 
 Result<int> days_until(const Result<HttpResponse>& page) {

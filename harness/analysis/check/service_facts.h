@@ -9,6 +9,7 @@
 
 namespace ernstfall {
 
+// Of the errors, only Errc::unreachable shows that the service failed to answer.
 struct ServiceFacts {
   ServiceConfig config;
   Result<int> page;              // the status of its first page

@@ -268,6 +268,7 @@ void HttpExchange::complete(CURLcode code, TimeNs now) {
     response_.untrusted = code == CURLE_PEER_FAILED_VERIFICATION ||
                           code == CURLE_SSL_PINNEDPUBKEYNOTMATCH ||
                           code == CURLE_SSL_CACERT_BADFILE;
+    response_.unresolved = code == CURLE_COULDNT_RESOLVE_HOST;
     // libcurl does not quote secrets; a URL that holds one would be.
     response_.error = mask_secret(error_text(code), request_.password);
   }

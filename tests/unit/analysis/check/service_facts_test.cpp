@@ -42,6 +42,19 @@ TEST(ServiceFactsOf, AnApologyWithStatus200IsUnhealthy) {
   EXPECT_NE(ask_service(config, std::chrono::seconds(20), {}).unhealthy, "");
 }
 
+TEST(ServiceFactsOf, AnUntrustedCertificateIsNotAMissingAnswer) {
+  const auto answer = [](const HttpServer::Received&) { return HttpServer::Answer{200}; };
+  ServiceConfig config;
+  {
+    const HttpServer server(answer, {.tls = mocks::make_tls_identity("127.0.0.1")});
+    config.url = server.url();
+    const Error error = ask_service(config, std::chrono::seconds(20), {}).page.error();
+    EXPECT_NE(error.code, Errc::unreachable);
+    EXPECT_THAT(error.what, testing::HasSubstr("service.ca"));
+  }
+  EXPECT_EQ(ask_service(config, std::chrono::seconds(20), {}).page.error().code, Errc::unreachable);
+}
+
 // Whether the user gets in is not known then, and what was seen instead is.
 TEST(ServiceFactsOf, APageForPeopleIsNoAnswer) {
   const auto form = asked({.status = 200,

@@ -118,6 +118,17 @@ TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
   EXPECT_EQ(verdict(without_prod({})), "failover only-if");
 }
 
+TEST_F(RealOutage, WhatOnlyThisMachineCannotAskIsNoOutage) {
+  world.service().page = fail(Errc::unreachable, "connection refused");
+  EXPECT_TRUE(now().is_outage());
+  for (const Errc code : {Errc::host_key, Errc::io}) {
+    world.service().page = fail(code, "no answer here");
+    EXPECT_EQ(verdict(now()), "healthy not-needed");
+    EXPECT_EQ(now().advice.users_served, std::nullopt);
+  }
+  EXPECT_EQ(verdict(without_prod()), "failover safe");
+}
+
 TEST_F(RealOutage, ASilentPrimaryThatServesUsersIsLeftAlone) {
   world.service().page = 200;
   part("mirror", "prod");
