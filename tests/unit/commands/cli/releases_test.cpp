@@ -96,7 +96,7 @@ void expect_same_rto(const Json& stored, const Json& now) {
 }
 
 TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
-  EXPECT_EQ(run_folders().size(), 2U);
+  EXPECT_EQ(run_folders().size(), GetParam() == std::string_view("90ee11b") ? 3U : 2U);
   for (const fs::path& folder : run_folders()) {
     SCOPED_TRACE(folder.filename());
     const auto text = read_file(folder / "result.json", 1U << 20U);
@@ -124,7 +124,8 @@ TEST_P(Releases, EveryRunFolderOpensWithTheSameResult) {
 }
 
 INSTANTIATE_TEST_SUITE_P(Of, Releases,
-                         ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179", "3aa5d2a"),
+                         ::testing::Values("2dfb1ce", "16dba31", "5b6f270", "c6b5179", "3aa5d2a",
+                                           "90ee11b"),
                          [](const auto& one) { return std::string(one.param); });
 
 class SecondRelease : public Releases {};
@@ -170,6 +171,27 @@ TEST_P(Release130, ItsMemoryStillOpens) {
   EXPECT_EQ(scenarios.back()["proof"]["rehearsal"]["mounted_ms"], 302.285267);
 }
 INSTANTIATE_TEST_SUITE_P(Of, Release130, ::testing::Values("3aa5d2a"));
+
+class Release140 : public Releases {};
+TEST_P(Release140, ItsRunKeepsBothOutages) {
+  const std::string folder = at("runs/20270104T185437Z-kill-prod-attended");
+  const Json stored = Json::parse(read_file(folder + "/result.json").value())["outages"];
+  const Json now = Json::parse(run({"recheck", folder, "--json"}).out)["result"]["outages"];
+  ASSERT_EQ(now.size(), 2U);
+  for (std::size_t i = 0; i < now.size(); ++i)
+    for (const char* key : {"followed", "lower_ms", "upper_ms", "recovered_by"})
+      EXPECT_EQ(stored.at(i).at(key), now[i].at(key)) << key;
+}
+
+TEST_P(Release140, ItsMemoryKeepsWhatWasSurvived) {
+  for (const fs::path& folder : run_folders()) fs::remove_all(folder);
+  Json proof;
+  for (const Json& scenario : remembered_scenarios("home"))
+    if (scenario["scenario"] == "kill-service") proof = scenario["proof"];
+  EXPECT_EQ(proof["survived"], true);
+  EXPECT_EQ(proof["all_outages_ms"]["upper"], 1372.607662);
+}
+INSTANTIATE_TEST_SUITE_P(Of, Release140, ::testing::Values("90ee11b"));
 
 // 2dfb1ce asked a node past the ingress with a parameter of http.get.
 TEST_F(Program, TheOlderWordsForAPageAtANodeAreUnderstood) {
