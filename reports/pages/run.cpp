@@ -246,9 +246,9 @@ Section probes(const RunReport& report) {
          CountValue{probe.good}, CountValue{probe.bad}, CountValue{probe.held_back},
          CountValue{probe.missed}, DurationValue{probe.p50_ms}, DurationValue{probe.p99_ms},
          DurationValue{probe.max_ms}});
-  return {
-      Msg::heading_probes,
-      {std::move(table), latency_table(report), Paragraph{Msg::latency_caption, Weight::small}}};
+  return {Msg::heading_probes,
+          {std::move(table), Paragraph{Msg::probes_caption, Weight::small}, latency_table(report),
+           Paragraph{Msg::latency_caption, Weight::small}}};
 }
 
 Section limits(const RunReport& report) {

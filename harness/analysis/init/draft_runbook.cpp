@@ -255,7 +255,7 @@ void draft_repair(const std::vector<SurveyedNode>& nodes, Draft& draft) {
   if (!cluster.runbook) cluster.runbook.emplace();
   cluster.runbook->repair = std::move(steps);
   draft.notes["runbook.repair"] =
-      "proposed: a run restarts the service if users are not served after its undo";
+      "proposed: a run restarts the service if users are not served after the fault";
 }
 
 std::optional<Runbook> draft_runbook(const std::vector<SurveyedNode>& nodes, Draft& draft) {

@@ -16,7 +16,7 @@ constexpr const char* kNoPower = R"(
 )";
 
 constexpr const char* kOnlyRehearsals = R"(
-# Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
 nights: {faults: never}
 )";
 

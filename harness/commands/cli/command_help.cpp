@@ -71,7 +71,8 @@ void add_command_help(CLI::App& app, Context& /*context*/) {
                  (help.dirt == Dirt::possible
                       ? ",\n3 dirty: something may still be broken on a node"
                       : "") +
-                 ".\nErrors: 64 wrong arguments or file, 69 unreachable or unfit, 70 internal.");
+                 ".\nErrors: 64 wrong arguments or file, 69 cluster unreachable, busy or "
+                 "unhealthy,\n70 internal.");
   add_help_examples(app);
   use_plain_help(app);
 }

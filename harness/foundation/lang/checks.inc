@@ -193,7 +193,7 @@ MESSAGE(obs_client_broke, "{0} `service.client` did not work: {1}", "{0} funktio
 
 MESSAGE(vol_where, "on {0}, its {1} lay on {2} instead of the DRBD volume {3}", "auf {0} lag sein {1} auf {2} statt auf dem DRBD-Volume {3}")
 MESSAGE(vol_off, "the service ran off its volume: {0}", "der Dienst lief neben seinem Volume: {0}")
-MESSAGE(vol_held, "no mount of the service lay off its volume, on {0} {0|node|nodes}", "kein Mount des Dienstes lag neben seinem Volume, auf {0} {0|Knoten|Knoten}")
+MESSAGE(vol_held, "none of the service's mounts missed its volume, on {0} {0|node|nodes}", "kein Mount des Dienstes verfehlte sein Volume, auf {0} {0|Knoten|Knoten}")
 MESSAGE(vol_failed_start, "the service was started off its volume, and ended within seconds: {0}", "der Dienst wurde neben seinem Volume gestartet und endete binnen Sekunden: {0}")
 MESSAGE(vol_end_unseen, "the service was started off its volume, and its end was not seen: {0}", "der Dienst wurde neben seinem Volume gestartet, und sein Ende wurde nicht gesehen: {0}")
 MESSAGE(vol_unseen, "the service's mounts on {0} were not seen for a part of the run", "die Mounts des Dienstes auf {0} wurden in einem Teil des Laufs nicht gesehen")

@@ -119,7 +119,7 @@ MESSAGE(limit_blocks, "the blocks themselves: this run includes no generation id
 MESSAGE(limit_period, "outages shorter than {0}: the service could not handle more requests from {1}", "Ausfälle unter {0}: mehr Anfragen von {1} bewältigte der Dienst nicht")
 MESSAGE(limit_order, "order of writes on the replicated volume: no block canary was running", "die Reihenfolge der Schreibvorgänge auf dem replizierten Volume: es lief keine Block-Canary")
 MESSAGE(limit_no_ledger, "lost writes: no ledger of acknowledged writes was kept", "verlorene Schreibvorgänge: es wurde kein Verzeichnis der bestätigten Schreibvorgänge geführt")
-MESSAGE(limit_changed, "writes that were changed after they were acknowledged: the ledger writes each file once", "Schreibvorgänge, die nach ihrer Bestätigung geändert wurden: das Verzeichnis schreibt jede Datei nur einmal")
+MESSAGE(limit_changed, "how many later changes to a file are lost: the lost writes are counted on files that are written once", "wie viele spätere Änderungen einer Datei verloren gehen: Gezählt wird an Dateien, die nur einmal geschrieben werden")
 MESSAGE(limit_metric_once, "the stop condition \"metric\" for part of the run: it had no value once ({0})", "zeitweise die Abbruchbedingung „metric“: sie hatte einmal keinen Wert ({0})")
 MESSAGE(limit_metric, "the stop condition \"metric\" for part of the run: it had no value {0} times ({1})", "zeitweise die Abbruchbedingung „metric“: sie hatte {0}-mal keinen Wert ({1})")
 MESSAGE(limit_soak, "how long users were cut off by each fault: a soak judges invariants", "wie lange jede einzelne Störung Benutzer abgeschnitten hat: ein Dauerlauf beurteilt Invarianten")

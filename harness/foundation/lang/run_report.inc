@@ -173,6 +173,8 @@ MESSAGE(alarm_finish, "To clean up: ernstfall heal", "Aufräumen mit: ernstfall 
 MESSAGE(alarm_early, "The run ended early: {0}", "Der Lauf endete vorzeitig: {0}")
 MESSAGE(expected_by, "Expected by the scenario: {0}", "Vom Szenario erwartet: {0}")
 MESSAGE(all_events, "All {0} events", "Alle {0} Ereignisse")
+MESSAGE(probes_caption, "Held back: not sent, mostly because earlier requests were still waiting; it counts like the request before it. Missed: Ernstfall was late, and it does not count. The table covers the whole run; availability begins with the baseline, and ends before a failback.",
+        "Zurückgehalten: nicht gesendet, meist weil frühere Anfragen noch warteten; das zählt wie die Anfrage davor. Versäumt: Ernstfall war zu spät, und das zählt nicht. Die Tabelle umfasst den ganzen Lauf; die Verfügbarkeit beginnt mit dem Grundzustand und endet vor einem Failback.")
 MESSAGE(latency_caption, "Latency of good answers, from the scheduled time.", "Antwortzeit guter Antworten, ab dem geplanten Zeitpunkt.")
 MESSAGE(fact_run, "run", "Lauf")
 MESSAGE(fact_cluster, "cluster", "Cluster")

@@ -52,10 +52,10 @@ runbook:
     - {name: "start the service on {primary}", on: "{primary}", run: "systemctl start {service}", timeout: 60s, attempts: 5}
     - {name: "send users to {primary}", on: curie, run: "sed -i -E 's/\\b(10[.]77[.]0[.]21|10[.]77[.]0[.]22)\\b/@{primary}@/g; s/@atlas@/10.77.0.21/g; s/@borg@/10.77.0.22/g' /etc/haproxy/active", timeout: 20s, attempts: 3}
     - {name: "restart haproxy.service", on: curie, run: "systemctl restart haproxy.service", timeout: 20s, attempts: 3}
-  repair:  # proposed: a run restarts the service if users are not served after its undo
+  repair:  # proposed: a run restarts the service if users are not served after the fault
     - {name: "restart the service", on: "{service-node}", run: "systemctl restart {service}", timeout: 120s, attempts: 1}
 
-# Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
 nights: {faults: never}
 
 # When runs may begin, in local time:

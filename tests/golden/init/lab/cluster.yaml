@@ -45,7 +45,7 @@ prometheus: {url: "http://10.77.0.14:9090"}
 # Under the node, one of `command`, `libvirt`, `netcup`, `amt`, `redfish` and `ipmi`:
 #   power: {kind: command, on: [./power, NODE, "on"], off: [./power, NODE, "off"], status: [./power, NODE, status]}
 
-# Nights only rehearse a takeover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
 nights: {faults: never}
 
 # When runs may begin, in local time:
