@@ -20,7 +20,6 @@ using comparison_testing::ten_each;
 using mocks::Recovery;
 using testing::AllOf;
 using testing::HasSubstr;
-using testing::IsEmpty;
 using testing::Not;
 
 TEST(Compare, IsTheGoldenPage) {
