@@ -5,6 +5,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/analysis/compare/comparison.h"
+#include "harness/foundation/lang/messages.h"
 #include "reports/render.h"
 #include "tests/mocks/golden.h"
 #include "tests/mocks/marked_words.h"
