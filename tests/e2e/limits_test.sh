@@ -27,9 +27,10 @@ uploads() {
 
 reads() {
   check "limits" limits || return
-  check "asks the pair for its roles" test "$(asked 'replicas r0 .*# state')" = 'mirror prod'
+  local members=(${ERNSTFALL_DRBD9:+load} mirror prod) # with DRBD 9, load is a tiebreaker
+  check "asks the members for their roles" test "$(asked 'replicas r0 .*# state')" = "${members[*]}"
   check "sends one script to each node" test "$(asked '.*# resources')" = 'dash load mirror prod'
-  check "and nothing else" test "$(wc -l <"$work/trace")" = 6
+  check "and nothing else" test "$(wc -l <"$work/trace")" = $((${#members[@]} + 4))
   check "the root disk's limit is the kubelet's 5 %" json_has "$page.json" "$root | .origin == \"kubelet\" and (.limit * 20 - $(df_of size /) | fabs) < 20" "$root"
   check "the volume has what df says" json_has "$page.json" \
     ".limits[] | select(.resource == \"data-volume\") | .node == \"prod\" and .today == $(df_of avail /srv/cloud)"
