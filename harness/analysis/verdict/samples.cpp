@@ -38,9 +38,11 @@ std::vector<std::vector<const Sample*>> samples_by_source(const History& history
 
 std::vector<const Sample*> requests_of(const History& history, const Source& probe) {
   std::vector<const Sample*> requests;
-  for (const Source* source : {&probe, find_between_slots(history, probe)})
+  for (const Source* source : {&probe, find_between_slots(history, probe)}) {
+    if (source == nullptr) continue;
     for (const Sample& sample : history.samples)
-      if (source != nullptr && sample.source == source->id) requests.push_back(&sample);
+      if (sample.source == source->id) requests.push_back(&sample);
+  }
   std::ranges::stable_sort(requests, {}, &Sample::scheduled);
   return requests;
 }

@@ -35,6 +35,11 @@ class Releases : public Program, public ::testing::WithParamInterface<const char
     EXPECT_EQ(trend["nights"].size(), 1U);
     return trend["scenarios"];
   }
+  Json remembered_proof(const std::string& name) {
+    for (const Json& scenario : remembered_scenarios("home"))
+      if (scenario["scenario"] == name) return scenario["proof"];
+    return {};
+  }
   std::vector<fs::path> run_folders() const {
     std::vector<fs::path> found;
     for (const auto& entry : fs::directory_iterator(elsewhere_.path() / "runs"))
@@ -138,9 +143,7 @@ TEST_P(SecondRelease, ItsNightAndItsRunsReadWell) {
 }
 
 TEST_P(SecondRelease, ItsMemoryStillOpens) {
-  Json proof;
-  for (const Json& scenario : remembered_scenarios("home"))
-    if (scenario["scenario"] == "kill-atlas") proof = scenario["proof"];
+  Json proof = remembered_proof("kill-atlas");
   EXPECT_EQ(proof["lost"], 54);
   EXPECT_EQ(proof["outage_ms"]["lower"], 50343.918486);
 }
@@ -185,9 +188,7 @@ TEST_P(Release140, ItsRunKeepsBothOutages) {
 
 TEST_P(Release140, ItsMemoryKeepsWhatWasSurvived) {
   for (const fs::path& folder : run_folders()) fs::remove_all(folder);
-  Json proof;
-  for (const Json& scenario : remembered_scenarios("home"))
-    if (scenario["scenario"] == "kill-service") proof = scenario["proof"];
+  Json proof = remembered_proof("kill-service");
   EXPECT_EQ(proof["survived"], true);
   EXPECT_EQ(proof["all_outages_ms"]["upper"], 1372.607662);
 }
