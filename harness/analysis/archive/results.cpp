@@ -67,17 +67,20 @@ std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
   return std::nullopt;
 }
 
+bool has_phase_until(const Json& result, const StepType& step) {
+  return std::ranges::any_of(objects_of(result, "phases"), [&](const Json& phase) {
+    return text_of(phase, "until") == step.name;
+  });
+}
+
 // Whatever the scenario is called: a node lost its power, and then one was promoted.
 bool promoted_after_power_cut(const Json& result) {
   const auto cuts_power = [](const Json& fault) {
     const FaultType* type = find_fault(text_of(fault, "fault"));
     return type != nullptr && type->node_fate == NodeFate::off;
   };
-  const auto promotes = [](const Json& phase) {
-    return text_of(phase, "until") == step::kPromoted.name;
-  };
   return std::ranges::any_of(objects_of(result, "faults"), cuts_power) &&
-         std::ranges::any_of(objects_of(result, "phases"), promotes);
+         has_phase_until(result, step::kPromoted);
 }
 
 std::optional<double> failover_ms_in_result(const Json& result, const RunSummary& run) {
@@ -86,14 +89,17 @@ std::optional<double> failover_ms_in_result(const Json& result, const RunSummary
   if (!run.counts || !taken_over || !run.outage.observed || !promoted_after_power_cut(result))
     return std::nullopt;
   if (!by_operator || !run.outage.upper_ms) return run.outage.upper_ms;
-  // Until DRBD has noticed, an automatic failover would have had to wait too.
-  std::optional<double> noticed_ms;
+  // The wait begins where a rehearsal's prediction expects it to: for a pod at once, and otherwise
+  // when DRBD has noticed, because an automatic failover would have had to wait for that too.
+  const StepType& waits_from =
+      has_phase_until(result, step::kScheduled) ? step::kFirstFailure : step::kDrbd;
+  std::optional<double> waits_from_ms;
   for (const Json& phase : objects_of(result, "phases")) {
     const std::string until = text_of(phase, "until");
     const auto end_ms = number_of(phase, "end_ms");
-    if (until == step::kDrbd.name) noticed_ms = end_ms;
+    if (until == waits_from.name) waits_from_ms = end_ms;
     if (until == step::kOperatorBegins.name && end_ms)
-      return *run.outage.upper_ms - (*end_ms - noticed_ms.value_or(*end_ms));
+      return *run.outage.upper_ms - (*end_ms - waits_from_ms.value_or(*end_ms));
   }
   return std::nullopt;
 }

@@ -310,6 +310,12 @@ TEST_F(RunsFolder, TheTrendPutsAFailoverBesideThePredictionBeforeIt) {
   ASSERT_THAT(trend.months, SizeIs(1));
   EXPECT_EQ(trend.months[0].outage_ms, 4 * 41'000);
   EXPECT_THAT(render(trend, {Format::html}), HasSubstr("29.0"));
+  // The prediction for a pod that a person moves has no part of the wait, not even DRBD's.
+  write_with("g", 7, R"({"rto": {"recovered_by": "operator"}, "phases": [
+    {"until": "first failure", "end_ms": 1000}, {"until": "noticed by DRBD", "end_ms": 12000},
+    {"until": "operator begins", "end_ms": 18000}, {"until": "promoted"}, {"until": "scheduled"}],
+    "faults": [{"fault": "node.power-off"}]})");
+  EXPECT_EQ(recall().runs.back().takeover_ms, 41'000 - 17'000);
 }
 
 }  // namespace

@@ -3,6 +3,7 @@
 
 #include "harness/analysis/run/path/course.h"
 #include "harness/analysis/run/recovery/predict.h"
+#include "harness/analysis/run/recovery/settings.h"
 #include "harness/execution/path/forecast.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/drbd/managers.h"
@@ -37,11 +38,13 @@ void predict_failover(RehearsalResult& rehearsal, const AssembleInput& input) {
     rehearsal.predicted_by = pods.unknown;
     return;
   }
-  // Timeouts run out while a person is still on the way.
+  // An eviction's timeouts run out while a person is still on the way.
   const bool by_person = !pods.slowest.empty() && !fails_over_by_itself(input, rehearsal.node);
   const double overlap_ms = by_person ? kQuickestReactionMs : 0;
-  const double noticed_ms =
-      std::max(0.0, silent_peer_noticed_ms(input.settings, input.cluster) - overlap_ms);
+  // The person's promotion makes DRBD ping its peers at once, so it does not wait for ping-int.
+  const double noticed_ms = by_person
+                                ? drbd_setting(input.settings, input.cluster, "ping-timeout").value
+                                : silent_peer_noticed_ms(input.settings, input.cluster);
   const double steps_ms = noticed_ms + *rehearsal.mounted_ms + pods.start_ms;
   rehearsal.predicted_outage_ms =
       std::max(steps_ms, pods.eviction_ms - overlap_ms) + *rehearsal.service_up_ms;

@@ -185,6 +185,15 @@ TEST_F(OutageCause, APredictionIncludesTheEviction) {
   EXPECT_THAT(rehearsal.predicted_by.english(), testing::HasSubstr("gives up on Traefik"));
 }
 
+TEST_F(OutageCause, APersonWhoPromotesWaitsForOnePingOfDrbd) {
+  EXPECT_EQ(predicted({8000, 0, "the pod"}).predicted_outage_ms, 500 + 1000 + 8000 + 2000);
+}
+
+TEST_F(OutageCause, AClusterThatPromotesByItselfWaitsUntilDrbdHasNoticed) {
+  run_.cluster.takeover_after = std::chrono::seconds(30);
+  EXPECT_EQ(predicted({8000, 0, "the pod"}).predicted_outage_ms, 23'062.5 + 1000 + 8000 + 2000);
+}
+
 TEST_F(OutageCause, NothingIsPredictedForAFailoverThatCannotSucceed) {
   const RehearsalResult rehearsal = predicted({.blocked = "the image is missing"});
   EXPECT_FALSE(rehearsal.predicted_outage_ms);
