@@ -9,6 +9,7 @@
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/setup/new_file.h"
 #include "harness/execution/inject/power.h"
+#include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
 #include "probes/reach_engine.h"
 
@@ -112,11 +113,15 @@ void try_service(Draft& draft) {
   const ServiceFacts facts = ask_service(asked, draft.cluster.scaled(kAskPageMax), {});
   propose_timeout(facts, draft);
   if (facts.maintenance) return;
-  if (facts.page && *facts.page == 200)
+  if (facts.page && *facts.page == 200) {
     draft.cluster.service->health = {"/", "{}", {}};
-  else
-    draft.notes["service.url"] +=
-        (draft.notes["service.url"].empty() ? "" : "; ") + std::string("it does not answer now");
+    return;
+  }
+  std::string& note = draft.notes["service.url"];
+  note += note.empty() ? "" : "; ";
+  note += facts.page
+              ? fmt::format("its front page answered with status {}", *facts.page)
+              : "asking it from this machine failed: " + on_one_line(facts.page.error().what);
 }
 
 }  // namespace
