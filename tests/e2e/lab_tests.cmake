@@ -34,7 +34,9 @@ lab_test(owner 320 owner LOAD machine
          COVERS harness/foundation/node_scripts/ harness/input/kubernetes/ harness/execution/faults/k8s/ harness/execution/rehearsal/pod harness/execution/run/preflight harness/execution/run/state/state
                 lab/k3s lab/kubernetes/ lab/topologies/owner)
 lab_test(stock 900 stock nothing_planted refusals "power_cuts 1" "strands drain-service-node" LOAD machine
-         COVERS harness/execution/path/ harness/input/cluster/pod_steering harness/execution/faults/k8s/ lab/stock_k3s lab/topologies/stock-k3s)
+         COVERS harness/execution/path/ harness/analysis/run/path/prediction
+                harness/input/cluster/pod_steering harness/execution/faults/k8s/
+                lab/stock_k3s lab/topologies/stock-k3s)
 lab_test(steps 2000 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_while_joining told_it_was_fenced power_cut roll_back
          LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
