@@ -26,10 +26,22 @@
 #include <mutex>
 #include <thread>
 
+#ifdef __SANITIZE_ADDRESS__
+#include <boost/process/v2/posix/vfork_launcher.hpp>
+#endif
+
 namespace ernstfall {
 namespace {
 
 namespace bp = boost::process::v2;
+
+// Boost allocates memory in the child. The address sanitizer's allocator, unlike the C library's,
+// stays locked there if another thread was in it, unless the child shares the parent's memory.
+#ifdef __SANITIZE_ADDRESS__
+using BoostLauncher = bp::posix::vfork_launcher;
+#else
+using BoostLauncher = bp::posix::default_launcher;
+#endif
 
 // What the child does to itself between fork and exec. Only async-signal-safe calls here.
 struct ChildSetup {
@@ -103,7 +115,7 @@ Result<int> launch(const ProcessSpec& spec, const ChildSetup& setup) {
   try {
     // One context per start: it has no reactor yet when it forks, so the child has none to repair.
     boost::asio::io_context context(1);
-    bp::posix::default_launcher launcher;
+    BoostLauncher launcher;
     launcher.env = envp.data();
     boost::system::error_code ec;
     auto process = launcher(context.get_executor(), ec, bp::filesystem::path(program), args, setup);

@@ -97,8 +97,8 @@ nodes:
                       {"STOP_AT", std::to_string(at)},
                       {"STOP_BY", by_int ? "INT" : "TERM"}};
     const auto ran = run_process(spec, Deadline::after(std::chrono::minutes(2)), {});
-    ASSERT_TRUE(ran) << to_string(ran.error());
     SCOPED_TRACE(fmt::format("stopped at question {}: {}", at, read("err")));
+    ASSERT_TRUE(ran) << to_string(ran.error());
     ASSERT_TRUE(fs::exists(folder_.path() / "power-at-signal")) << "the signal was never sent";
     if (read("power-at-signal") != "on\n") break;  // it was cut already: every step before is tried
     ++too_early;
