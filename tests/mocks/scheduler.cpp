@@ -99,10 +99,15 @@ void Scheduler::kill(Process process) {
     ::flock(std::stoi(file.path().filename()), LOCK_UN);
 }
 
+void Scheduler::pause(Process process, Nanos time) {
+  for (Fiber& fiber : fibers_)
+    if (fiber.process == process) fiber.paused_until_ns = (now_ + time).time_since_epoch().count();
+}
+
 Scheduler::Fiber& Scheduler::next_fiber() {
   std::int64_t first_ns = kNever;
   for (const Fiber& fiber : fibers_)
-    first_ns = fiber.until_ns < first_ns ? fiber.until_ns : first_ns;
+    if (const std::int64_t ready_ns = fiber.ready_ns(); ready_ns < first_ns) first_ns = ready_ns;
   if (first_ns == kNever) give_up("deadlock: every thread waits for ever");
   // Running takes time too, so that no loop can stop the clock.
   now_ = std::max(now_, SteadyTime(Nanos(first_ns))) + std::chrono::microseconds(1);
@@ -110,7 +115,7 @@ Scheduler::Fiber& Scheduler::next_fiber() {
   Fiber* chosen = running_;
   std::uint64_t ready = 0;
   for (Fiber& fiber : fibers_)
-    if (fiber.until_ns <= now_ns && (++ready == 1 || random_() % ready == 0)) chosen = &fiber;
+    if (fiber.ready_ns() <= now_ns && (++ready == 1 || random_() % ready == 0)) chosen = &fiber;
   return *chosen;
 }
 

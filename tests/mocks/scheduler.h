@@ -28,6 +28,8 @@ class Scheduler : public Simulator {
   void start_in(Process process, std::function<void()> work);
   // As SIGKILL does: no destructor runs, and file locks are released.
   void kill(Process process);
+  // As SIGSTOP does, with a SIGCONT after `time`.
+  void pause(Process process, Nanos time);
   // Without letting anyone run meanwhile.
   void skip(Nanos time) { now_ += time; }
 
@@ -47,6 +49,11 @@ class Scheduler : public Simulator {
     void* stack = nullptr;  // nullptr: the caller's own
     ucontext_t context = {};
     void* for_thread_sanitizer = nullptr;
+    std::int64_t paused_until_ns = 0;
+
+    std::int64_t ready_ns() const {
+      return until_ns > paused_until_ns ? until_ns : paused_until_ns;
+    }
   };
 
   static void enter();

@@ -6,10 +6,13 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <fstream>
 #include <iostream>
 
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/units.h"
+#include "tests/sim/full_disk.h"
 
 namespace ernstfall::sim {
 namespace {
@@ -129,9 +132,10 @@ void Simulation::as_harness(const std::function<void()>& work) {
 
 std::optional<RunReport> Simulation::run(const Scenario& scenario) {
   std::optional<RunReport> report;
+  RunOptions options{.world = &world, .runs_root = runs};
+  options.on_emergency = world.owner();
   as_harness([&] {
-    const auto outcome = run_scenario(cluster, scenario, {.world = &world, .runs_root = runs},
-                                      *this, stop_source.get_token());
+    const auto outcome = run_scenario(cluster, scenario, options, *this, stop_source.get_token());
     if (outcome)
       report = needed(load_report(outcome->folder, catalogue()));
     else
@@ -152,7 +156,7 @@ Result<HealReport> Simulation::heal(const std::filesystem::path& run_folder,
 }
 
 void Simulation::wait_for_keepers() const {
-  while (world.keepers_at_work > 0) pass(1s);
+  while (world.keepers_at_work + world.late_orders > 0) pass(1s);
 }
 
 void Simulation::at(std::string phase, Nanos after, std::function<void()> event) {
@@ -174,6 +178,32 @@ void Simulation::stop() {
   model.note("the user stops the harness");
   stopped_at = steady_now();
   stop_source.request_stop();
+}
+
+void Simulation::pause(Nanos time) {
+  if (!harness_) return;
+  model.note("the harness is paused for " + format_duration(time));
+  was_paused = true;
+  Scheduler::get().pause(*harness_, time);
+}
+
+void Simulation::damage_journal(std::size_t line) {
+  if (last_run.empty()) return;
+  const std::filesystem::path path = last_run / "journal.jsonl";
+  const Argv lines = split(trim(needed(read_file(path))), '\n');
+  std::size_t begin = 0;
+  line %= lines.size();
+  for (std::size_t i = 0; i < line; ++i) begin += lines[i].size() + 1;
+  model.note(fmt::format("line {} of the journal is damaged", line + 1));
+  std::fstream file(path, std::ios::in | std::ios::out);
+  file.seekp(static_cast<std::streamoff>(begin + lines[line].size() / 4));
+  file << std::string(lines[line].size() / 2, '\0');
+}
+
+void Simulation::fill_own_disk(bool is_full) {
+  if (is_full) model.note("the harness's own disk is full");
+  disk_was_full = disk_was_full || is_full;
+  set_disk_full(is_full ? home.path() : "");
 }
 
 void Simulation::kill() {

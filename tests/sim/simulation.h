@@ -41,6 +41,11 @@ class Simulation : private Progress {
   void at(std::string phase, Nanos after, std::function<void()> event);
   void stop();
   void kill();
+  void pause(Nanos time);
+  // Zeroes the middle of the journal's line with that number, counted round.
+  void damage_journal(std::size_t line);
+  // Nothing can be written any more, except into space that was reserved.
+  void fill_own_disk(bool is_full);
 
   const testing_support::TempFolder home{memory_or_disk()};
   const std::filesystem::path runs = home.path() / "runs";
@@ -50,6 +55,8 @@ class Simulation : private Progress {
   std::stop_source stop_source;
   std::optional<SteadyTime> stopped_at;
   bool was_killed = false;
+  bool was_paused = false;
+  bool disk_was_full = false;
   std::string refusal;
   std::filesystem::path last_run;
   std::map<std::string, SteadyTime, std::less<>> phases;  // when each first began

@@ -20,6 +20,30 @@ const char* some_phase(const Scenario& scenario) {
                  "settle", "verify", "collect"});
 }
 
+void plan_power_trouble(Simulation& simulation) {
+  Mishaps& mishaps = simulation.world.mishaps;
+  if (one_in(8)) mishaps.failing_power_ons = one_of({1, 3, 20});
+  if (one_in(12)) mishaps.power_off_late_by = between(20s, one_of<Nanos>({90s, 20min}));
+  mishaps.power_hangs = one_in(2);
+  if (one_in(8))
+    simulation.at(one_of({"inject", "hold", "undo"}), some_moment(), [&] {
+      simulation.model.note("the power controls fail");
+      mishaps.power_down_until = steady_now() + between(10s, one_of<Nanos>({2min, 40min}));
+    });
+}
+
+void plan_trouble_at_home(Simulation& simulation, const Scenario& scenario) {
+  const auto sometimes = [&](std::function<void()> event) {
+    if (one_in(10)) simulation.at(some_phase(scenario), some_moment(), std::move(event));
+  };
+  sometimes([&simulation] { simulation.pause(between(5s, 5min)); });
+  sometimes([&simulation] { simulation.fill_own_disk(true); });
+  sometimes([&simulation] {
+    simulation.damage_journal(random_bits());
+    if (one_in(2)) simulation.kill();
+  });
+}
+
 }  // namespace
 
 Traits random_traits() {
@@ -89,6 +113,8 @@ void plan_mishaps(Simulation& simulation, const Scenario& scenario) {
     });
   if (one_in(3)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.stop(); });
   if (one_in(4)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.kill(); });
+  plan_power_trouble(simulation);
+  plan_trouble_at_home(simulation, scenario);
 }
 
 }  // namespace ernstfall::sim

@@ -151,6 +151,7 @@ class SimSwitch final : public PowerSwitch {
   SimSwitch(const SimWorld& world, Machine& machine) : world_(world), machine_(machine) {}
 
   Result<PowerState> state(Deadline deadline, const std::stop_token& stop) override {
+    ERNSTFALL_CHECK(answers(deadline, stop));
     return ask_unreliably<PowerState>(world_, deadline, stop, [&machine = machine_] {
       return machine.on ? PowerState::on : PowerState::off;
     });
@@ -158,9 +159,15 @@ class SimSwitch final : public PowerSwitch {
   // It obeys after a stop as well: whoever orders has to look first.
   Status order(bool on, Deadline deadline, const std::stop_token& stop) override {
     world_.on_order(machine_, on ? "power on" : "power off");
+    ERNSTFALL_CHECK(answers(deadline, stop));
+    if (on && world_.mishaps.failing_power_ons > 0) {
+      --world_.mishaps.failing_power_ons;
+      return fail(Errc::io, "the power command failed");
+    }
+    const Nanos late = on ? 0s : std::exchange(world_.mishaps.power_off_late_by, 0s);
     ERNSTFALL_CHECK(ask_unreliably<bool>(world_, deadline, stop,
-                                         [&model = world_.model, &machine = machine_, on] {
-                                           model.power(machine, on);
+                                         [&world = world_, &machine = machine_, on, late] {
+                                           obey(world, machine, on, late);
                                            return true;
                                          }));
     return {};
@@ -168,6 +175,25 @@ class SimSwitch final : public PowerSwitch {
   std::string describe() const override { return "simulated"; }
 
  private:
+  static void obey(const SimWorld& world, Machine& machine, bool on, Nanos late) {
+    if (late == 0s) return world.model.power(machine, on);
+    ++world.late_orders;
+    Scheduler::get().start_in(Scheduler::kOutside, [&world, &machine, late] {
+      pass(late);
+      world.model.note("the order to switch off arrives");
+      world.model.power(machine, false);
+      world.model.step();
+      --world.late_orders;
+    });
+  }
+
+  Status answers(Deadline deadline, const std::stop_token& stop) const {
+    if (steady_now() >= world_.mishaps.power_down_until) return {};
+    if (!world_.mishaps.power_hangs) return fail(Errc::io, "the power command failed");
+    if (!sleep_until(deadline, stop)) return fail(Errc::cancelled, "stopped");
+    return fail(Errc::timeout, "the power command hangs");
+  }
+
   const SimWorld& world_;
   Machine& machine_;
 };
@@ -205,14 +231,15 @@ class SimPing final : public ReachEngine {
 
 class SimKeeper final : public Keeper {
  public:
-  explicit SimKeeper(const std::filesystem::path& run_folder)
-      : folder_(run_folder), heartbeat_(send_heartbeats(run_folder)) {}
+  SimKeeper(const std::filesystem::path& run_folder, Nanos timeout)
+      : folder_(run_folder), heartbeat_(run_folder, timeout) {}
+  bool has_taken_over() override { return heartbeat_.has_lapsed(); }
   Status prove() override { return {}; }
   Status disarm(Deadline) override { return ask_keeper_to_end(folder_); }
 
  private:
   std::filesystem::path folder_;
-  Thread heartbeat_;
+  Heartbeat heartbeat_;
 };
 
 }  // namespace
@@ -246,16 +273,27 @@ Result<std::unique_ptr<ReachEngine>> SimWorld::reach(const RunClock& clock) cons
 Result<std::unique_ptr<Keeper>> SimWorld::keeper(const std::filesystem::path&,
                                                  const std::filesystem::path& run_folder,
                                                  Nanos timeout, double) const {
+  ERNSTFALL_CHECK(write_file_atomic(run_folder / "heartbeat", ""));
   ++keepers_at_work;
   Scheduler::get().start_in(Scheduler::kOutside, [this, run_folder, timeout] {
     (void)keep(run_folder, timeout, [&] {
-      return heal_as_keeper(run_folder, *this, [this](std::string_view text) {
-        model.note("keeper: " + std::string(text));
-      });
+      return heal_as_keeper(
+          run_folder, *this,
+          [this](std::string_view text) { model.note("keeper: " + std::string(text)); }, owner());
     });
     --keepers_at_work;
   });
-  return std::make_unique<SimKeeper>(run_folder);
+  pass(1ms);  // it arms itself
+  return std::make_unique<SimKeeper>(run_folder, timeout);
+}
+
+TellOwner SimWorld::owner() const {
+  return [this](const Text& why, const std::filesystem::path& /*run_folder*/) {
+    if (!line_is_up()) return false;
+    told.push_back(why.empty() ? "served again" : why.english());
+    model.note("the owner is told: " + told.back());
+    return true;
+  };
 }
 
 }  // namespace ernstfall::sim

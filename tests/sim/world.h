@@ -2,6 +2,7 @@
 #pragma once
 
 #include "harness/execution/inject/world.h"
+#include "harness/execution/run/recovery/emergency.h"
 #include "tests/sim/model.h"
 
 namespace ernstfall::sim {
@@ -14,8 +15,12 @@ struct Mishaps {
   std::uint32_t late_answers = 0;
   SteadyTime line_down_until = {};  // the harness's own
   Nanos no_login_after_boot = {};
-  bool line_stalls = false;  // meanwhile, pings cannot even be sent
-  Nanos longest_command{};   // for so long, a silent node may just be busy
+  bool line_stalls = false;          // meanwhile, pings cannot even be sent
+  Nanos longest_command{};           // for so long, a silent node may just be busy
+  SteadyTime power_down_until = {};  // every power control fails
+  bool power_hangs = false;          // meanwhile, it does so in silence
+  mutable int failing_power_ons = 0;
+  mutable Nanos power_off_late_by = {};  // the next one, which is accepted at once
 };
 
 class SimWorld final : public World {
@@ -34,6 +39,7 @@ class SimWorld final : public World {
                                          double time_scale) const override;
   Result<std::string> ask_locally(const Argv&, const std::stop_token&) const override { return ""; }
 
+  TellOwner owner() const;
   bool line_is_up() const { return steady_now() >= mishaps.line_down_until; }
 
   Model& model;
@@ -42,6 +48,8 @@ class SimWorld final : public World {
   std::function<void(const Machine&, const std::string& order)> on_order = [](auto&, auto&) {};
   mutable std::vector<std::string> acknowledged;  // the URLs of uploads, as the harness was told
   mutable int keepers_at_work = 0;
+  mutable int late_orders = 0;            // on their way
+  mutable std::vector<std::string> told;  // to the owner
 };
 
 }  // namespace ernstfall::sim

@@ -46,7 +46,7 @@ Result<LoadedRun> load_run(const fs::path& run_folder, const Catalogue& catalogu
   // The copy in the run folder is called scenario.yaml whatever the scenario's own name is.
   if (const std::string name = text_of(meta, "scenario"); !name.empty()) scenario.name = name;
   ERNSTFALL_TRY(History history, read_history(run_folder / "history"));
-  ERNSTFALL_TRY(const JournalState journal, read_journal_leniently(run_folder));
+  ERNSTFALL_TRY(const JournalState journal, read_journal(run_folder));
   const Text owed = owed_text(journal);
   // Killed between two records: nothing in the history itself says that more was to come.
   history.unfinished = !journal.ended;

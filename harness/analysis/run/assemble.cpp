@@ -126,7 +126,8 @@ RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const
       std::ranges::any_of(report.faults, [](const FaultResult& fault) { return fault.dirty; });
   if (input.journal_dirty || fault_dirty) return RunVerdict::dirty;
   // Whatever the scenario allows, the service has to come back when the fault is gone.
-  if (!facts.aftermath.repairs.empty() || !facts.aftermath.emergency.empty())
+  if (!facts.was_taken_over &&
+      (!facts.aftermath.repairs.empty() || !facts.aftermath.emergency.empty()))
     return RunVerdict::violated;
   const bool valid = facts.baseline_ok.value_or(true) &&
                      (!input.scenario.touches_anything() || facts.all_confirmed());

@@ -96,7 +96,7 @@ void add_node_settings(const std::string& node, const nlohmann::json& sections, 
 
 // The journal's record of every node before anything was touched.
 Status add_initial_state(const fs::path& run_folder, Environment& out) {
-  ERNSTFALL_TRY(const JournalState journal, read_journal_leniently(run_folder));
+  ERNSTFALL_TRY(const JournalState journal, read_journal(run_folder));
   const nlohmann::json state = journal.before();
   if (state.empty() && !journal.initial_state.empty() && journal.initial_state != "{}")
     return fail_at(Errc::corrupt, run_folder.string(), "damaged initial state in its journal");

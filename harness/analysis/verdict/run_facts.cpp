@@ -208,7 +208,8 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     if (json_text_at(json, {"section"}) == kinds::kRefusedWrites)
       facts.refusing_volumes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"is"})});
   } else if (event.kind == kinds::kAborted) {
-    facts.aborted = message_at(json, "why");
+    if (!facts.was_taken_over) facts.aborted = message_at(json, "why");
+    facts.was_taken_over = facts.aborted->id == Msg::end_taken_over;
   } else if (event.kind == kinds::kWatchEnded) {
     facts.watched_until = event.at;
   } else if (event.kind == kinds::kPowerSeen) {
@@ -287,7 +288,7 @@ bool RunFacts::all_confirmed() const {
     if (!fault.held()) return false;
     any = true;
   }
-  return any;
+  return any && !was_taken_over;
 }
 
 std::optional<TimeNs> RunFacts::undo_begin_at() const {

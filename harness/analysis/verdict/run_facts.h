@@ -181,6 +181,7 @@ struct RunFacts {
   Text baseline_why;
   std::optional<TimeNs> redundancy_at;
   std::optional<Text> aborted;
+  bool was_taken_over = false;    // by the supervisor: nobody watched the faults to their end
   std::vector<AlarmFact> alarms;  // the last one marks the end of watching
   // How often the stop condition "metric" had no value, and the last reason.
   int metric_unknown = 0;

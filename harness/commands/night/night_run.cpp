@@ -36,6 +36,7 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Nanos kAskMax = std::chrono::seconds(10);  // scaled
+constexpr Nanos kHandOverAfter = std::chrono::seconds(30);
 
 std::string now_utc() {
   return format_utc(wall_now());
@@ -86,11 +87,8 @@ class NightInProgress {
       : cluster_(cluster), settings_(settings), stop_(stop) {}
 
   Result<NightReport> go(const std::vector<Scenario>& scenarios) {
-    ERNSTFALL_TRY(const fs::path lock_path, cluster_lock_path(cluster_, ".night"));
-    ERNSTFALL_TRY(const auto lock, FileLock::try_lock(lock_path));
-    if (!lock)
-      return fail(Errc::unreachable, "another nightly run is in progress on cluster {}",
-                  cluster_.name);
+    // This comes before anything is written, because the disk may be full.
+    ERNSTFALL_CHECK(heal_earlier_runs());
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
     const std::vector<RunSummary> before = past_;
@@ -107,7 +105,7 @@ class NightInProgress {
       ERNSTFALL_CHECK(take(turns[i]));
       // A run records DRBD's settings of today, and may have measured the line.
       if (night_.runs.size() > ran) turns = with_resyncs(unpriced, {settings_.runs, cluster_});
-      ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
+      warn_on(write_report(folder_, "night", night_, language_));
     }
     settle_doubts(turns, known.nights);
     close(before);
@@ -115,7 +113,7 @@ class NightInProgress {
     if (!settings_.metrics.empty())
       warn_on(write_night_metrics(settings_.metrics, night_, past_, limits_));
     tell_end(cluster_, night_, before_ ? &*before_ : nullptr, language_, stop_);
-    ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
+    warn_on(write_report(folder_, "night", night_, language_));
     warn_on(write_trend(settings_.runs, cluster_.name, language_));
     return night_;
   }
@@ -141,25 +139,37 @@ class NightInProgress {
     return {};
   }
 
-  // What an earlier run had to leave until its resync was over. Returns what went wrong, line by line.
-  std::string finish_pending() {
-    std::string problems;
-    HealOptions options;
-    options.world = settings_.world;
-    options.by = "night";
-    options.say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); };
-    options.may_wait = [this] { return check_window_now(cluster_).has_value(); };
-    for (const fs::path& run : unhealed_runs(settings_.runs, cluster_.name)) {
-      const auto journal = read_journal(run);
-      if (!journal || !journal->is_pending() || !options.may_wait()) continue;
-      fmt::print(stderr, "-- finishing {}\n", run.string());
-      const auto healed = heal_run(run, options, stop_);
-      if (healed && healed->clean())
-        night_.finished.push_back(run.filename().string());
-      else
-        problems += (healed ? join(healed->problems, "\n") : to_string(healed.error())) + "\n";
-    }
-    return problems;
+  // A run that is in progress undoes what it owes by itself.
+  Status heal_earlier_runs() {
+    ERNSTFALL_TRY(const fs::path path, cluster_lock_path(cluster_));
+    ERNSTFALL_TRY(const auto lock, FileLock::try_lock(path));
+    if (!lock) return {};
+    for (const fs::path& run : runs_to_look_after(settings_.runs, cluster_.name)) heal(run);
+    return {};
+  }
+
+  void heal(const fs::path& run) {
+    const HealOptions options{
+        .by = Healer::night,
+        .say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); },
+        .may_wait = [this] { return check_window_now(cluster_).has_value(); },
+        .world = settings_.world,
+        .tell =
+            [this](const Text& why, const fs::path& folder) {
+              return tell_emergency(cluster_, folder, why, language_);
+            }};
+    const JournalState owed = read_journal(run).value_or(JournalState());
+    if (owed.is_pending() && !options.may_wait()) return;
+    fmt::print(stderr, "-- finishing {}\n", run.string());
+    const auto healed = heal_run(run, options, stop_);
+    if (!healed || !healed->clean())
+      unhealed_ += (healed ? join(healed->problems, "\n") : to_string(healed.error())) + "\n";
+    else if (!healed->was_clean)
+      night_.finished.push_back(run.filename().string());
+    // A supervisor without a heartbeat goes on with the recovery.
+    if (!stop_.stop_requested() && needs_keeper(read_journal(run).value_or(JournalState())))
+      warn_on(
+          settings_.world->keeper(own_image(), run, kHandOverAfter, cluster_.time_scale));
   }
 
   // Ends the night at once if no run could start.
@@ -167,12 +177,11 @@ class NightInProgress {
     ERNSTFALL_TRY(const fs::path path, cluster_lock_path(cluster_));
     ERNSTFALL_TRY(const auto lock, FileLock::try_lock(path));
     if (!lock) {
-      end(NotRun::busy, {});  // what that run owes, it undoes itself
+      end(NotRun::busy, {});
       return {};
     }
-    const std::string problems = finish_pending();
     if (const std::string owed = find_unhealed_run(settings_.runs, cluster_.name); !owed.empty()) {
-      end(NotRun::left_dirty, problems + "ernstfall heal " + shell_quote_word(owed));
+      end(NotRun::left_dirty, unhealed_ + "ernstfall heal " + shell_quote_word(owed));
       return {};
     }
     ERNSTFALL_TRY(const std::optional<Nanos> open, open_for(cluster_));
@@ -306,6 +315,9 @@ class NightInProgress {
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)
       end(NotRun::left_dirty, what_is_left(made_run->loaded.report));
+    else if (read_journal(made_run->folder).value_or(JournalState()).is_watched())
+      // The order could arrive in the middle of the next fault.
+      end(NotRun::unwell, Msg::end_order_unanswered);
     else if (const Text& why = made_run->loaded.report.aborted; why.id == Msg::rec_postponed)
       return not_begun(scenario, fail_with(Errc::postponed, why).value());
     else if (found_nothing_steady(made_run->loaded.report.aborted.id)) {
@@ -374,13 +386,25 @@ class NightInProgress {
   NightCost spent_;
   bool faults_due_ = true;
   NightPassedOver not_run_;
+  std::string unhealed_;  // the problems of earlier runs, line by line
 };
 
 }  // namespace
 
 Result<NightReport> run_night(const Cluster& cluster, const std::vector<Scenario>& scenarios,
                               const NightSettings& settings, const std::stop_token& stop) {
-  return NightInProgress(cluster, settings, stop).go(scenarios);
+  const auto told = [&](const Error& why) {
+    tell_failure(cluster, why, settings.output.language);
+    return tl::unexpected(why);
+  };
+  const auto lock = cluster_lock_path(cluster, ".night").and_then(FileLock::try_lock);
+  if (!lock) return told(lock.error());
+  if (!*lock)
+    return fail(Errc::unreachable, "another nightly run is in progress on cluster {}",
+                cluster.name);
+  auto night = NightInProgress(cluster, settings, stop).go(scenarios);
+  if (!night) return told(night.error());
+  return night;
 }
 
 }  // namespace ernstfall

@@ -48,6 +48,15 @@ Notice notice_of(const NightReport& night, NotifyConfig::Event event, Language l
   return notice;
 }
 
+Notice notice_of_now(const Cluster& cluster, NotifyConfig::Event event, ExitCode exit_code) {
+  Notice notice;
+  notice.event = event;
+  notice.cluster = cluster.name;
+  notice.from = notice.until = wall_now();
+  notice.exit_code = static_cast<int>(exit_code);
+  return notice;
+}
+
 // Returns the recipients that were not reached. A stop cancels retries, but not the first try.
 std::vector<std::size_t> tell_all(const Cluster& cluster, const std::vector<std::size_t>& whom,
                                   const Notice& notice, bool only_once,
@@ -124,19 +133,38 @@ void tell_again(const Cluster& cluster, NightReport& before, Language language,
       before.not_told.push_back(names[i]);
 }
 
-void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
+bool tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
                     const Text& why, Language language) {
-  Notice notice;
-  notice.event = NotifyConfig::Event::dirty;
-  notice.cluster = cluster.name;
+  Notice notice = notice_of_now(cluster, NotifyConfig::Event::dirty, ExitCode::dirty);
+  const std::vector<std::size_t> whom = who_wants(cluster, notice.event);
   notice.night = run_folder.filename().string();
-  notice.from = notice.until = wall_now();
-  notice.title = say(language, Text(Msg::notice_emergency, {cluster.name}));
-  notice.text = say(language, Text(Msg::notice_emergency_text,
-                                   {notice.night, inner(why),
-                                    "ernstfall heal " + shell_quote_word(run_folder.string())})) +
-                "\n";
-  notice.exit_code = static_cast<int>(ExitCode::dirty);
+  const std::string heal = "ernstfall heal " + shell_quote_word(run_folder.string());
+  Text title(Msg::notice_emergency, {cluster.name});
+  Text text(Msg::notice_emergency_text, {notice.night, inner(why), heal});
+  if (why.empty()) {
+    notice.event = NotifyConfig::Event::good;
+    notice.exit_code = static_cast<int>(ExitCode::pass);
+    title = {Msg::notice_served_again, {cluster.name}};
+    text = {Msg::notice_served_again_text, {notice.night}};
+  }
+  notice.title = say(language, title);
+  notice.text = say(language, text) + "\n";
+  return tell_all(cluster, whom, notice, false, {}).size() < whom.size();
+}
+
+TellOwner owner_of_run(const std::filesystem::path& run_folder) {
+  const std::string file = read_journal(run_folder).value_or(JournalState()).cluster_file;
+  // The file is read now, because it may be gone or half edited when it is needed.
+  return [cluster = load_cluster(file)](const Text& why, const std::filesystem::path& folder) {
+    if (!cluster) fmt::print(stderr, "!  could not notify: {}\n", to_string(cluster.error()));
+    return cluster && tell_emergency(*cluster, folder, why, Language::english);
+  };
+}
+
+void tell_failure(const Cluster& cluster, const Error& why, Language language) {
+  Notice notice = notice_of_now(cluster, NotifyConfig::Event::bad, exit_code_for(why));
+  notice.title = say(language, Text(Msg::notice_failure, {cluster.name}));
+  notice.text = to_string(why) + "\n";
   tell_all(cluster, who_wants(cluster, notice.event), notice, false, {});
 }
 

@@ -4,6 +4,7 @@
 #include <stop_token>
 
 #include "harness/analysis/night/night.h"
+#include "harness/execution/run/recovery/emergency.h"
 #include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
@@ -22,8 +23,13 @@ void tell_end(const Cluster& cluster, NightReport& night, const NightReport* bef
 void tell_again(const Cluster& cluster, NightReport& before, Language language,
                 const std::stop_token& stop);
 
-// Users are not served. For any run, at once; it goes to those who want `dirty`.
-void tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
+// Users are not served, or with an empty `why`, served again. For any run, at once; it goes to those
+// who want `dirty`. False: nobody was reached.
+bool tell_emergency(const Cluster& cluster, const std::filesystem::path& run_folder,
                     const Text& why, Language language);
+// The same for whoever has only the run folder, which names the cluster file but holds no `notify`.
+TellOwner owner_of_run(const std::filesystem::path& run_folder);
+// A nightly run has ended for a reason of its own machine, without a result.
+void tell_failure(const Cluster& cluster, const Error& why, Language language);
 
 }  // namespace ernstfall

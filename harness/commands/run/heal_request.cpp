@@ -3,9 +3,11 @@
 
 #include <fmt/core.h>
 
+#include <cstdio>
 #include <nlohmann/json.hpp>
 
 #include "harness/commands/launch/signals.h"
+#include "harness/commands/night/night_tell.h"
 #include "harness/execution/inject/keeper.h"
 #include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/run_folder.h"
@@ -34,7 +36,9 @@ Result<HealReport> heal_run_or_cluster(const HealRequest& request) {
   if (ec) return fail_at(Errc::usage, request.run, "no such run folder");
   ERNSTFALL_TRY(const Cluster cluster, load_cluster(folder / "cluster.yaml"));
   ERNSTFALL_CHECK(enter_namespace_of(cluster));
-  return heal_run(run_to_heal(folder, cluster), heal_options, stop_on_signals());
+  const std::filesystem::path run = run_to_heal(folder, cluster);
+  heal_options.tell = owner_of_run(run);
+  return heal_run(run, heal_options, stop_on_signals());
 }
 
 void print_heal_report(const HealReport& report, const HealRequest& request) {
@@ -66,13 +70,17 @@ Result<ExitCode> heal_and_report(const HealRequest& request) {
 
 Status run_keeper(const KeeperRequest& request) {
   ERNSTFALL_TRY(const Nanos timeout, parse_duration(request.timeout));
-  return keep(request.run, timeout, [&]() -> Status {
-    const auto say = [](std::string_view text) {
-      fmt::print("{} supervisor: {}\n", format_utc(wall_now()), text);
-      std::fflush(stdout);
-    };
-    return heal_as_keeper(request.run, real_world(), say);
-  });
+  const TellOwner tell = owner_of_run(request.run);
+  // Unlike fmt::print, this does not throw when the disk of the log is full.
+  const auto say = [](std::string_view text) {
+    (void)std::fputs(fmt::format("{} supervisor: {}\n", format_utc(wall_now()), text).c_str(),
+                     stdout);
+    (void)std::fflush(stdout);
+  };
+  const std::string file = read_journal(request.run).value_or(JournalState()).cluster_file;
+  if (const auto cluster = load_cluster(file)) remember_secrets(*cluster);
+  return keep(request.run, timeout,
+              [&] { return heal_as_keeper(request.run, real_world(), say, tell); });
 }
 
 }  // namespace ernstfall

@@ -38,7 +38,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.outage_left = outage_left;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
-    tell_emergency(on, folder, why, language);
+    return tell_emergency(on, folder, why, language);
   };
   made.last_guard = [named = consent.primary](const NodeSet& nodes, const Scenario& fitted,
                                               const PreflightResult& plan,
@@ -95,14 +95,14 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
       run_scenario(cluster, scenario, request.options(cluster, scenario), *progress, stop));
   progress->phase("report", outcome.folder.string());
   ERNSTFALL_TRY(LoadedRun loaded, load_run(outcome.folder, catalogue()));
-  ERNSTFALL_CHECK(
-      write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
+  // A full disk must not keep the result from whoever waits for it.
+  warn_on(write_reports(outcome.folder, loaded.report, loaded.history, request.output.language));
   MadeRun made{outcome.folder, std::move(loaded)};
   if (!is_worse_than_before(made.loaded.report) || stop.stop_requested()) return made;
   progress->phase("check", "what is wrong with the cluster now");
   if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {
-    ERNSTFALL_CHECK(write_file_atomic(made.folder / "check.html",
-                                      render(*found, {Format::html, request.output.language})));
+    warn_on(write_file_atomic(made.folder / "check.html",
+                              render(*found, {Format::html, request.output.language})));
     made.found = std::move(*found);
   } else {
     progress->warn("check: " + to_string(found.error()));

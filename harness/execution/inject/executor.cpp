@@ -29,12 +29,6 @@ constexpr Nanos kSilentWhenDown = seconds(3);
 constexpr Nanos kHungAfter = std::chrono::minutes(2);
 constexpr Nanos kPollPeriod = std::chrono::milliseconds(250);
 
-// A last check before acting: the preceding queries may have taken a long time.
-Status still_wanted(const Action& action, const std::stop_token& stop) {
-  if (!stop.stop_requested()) return {};
-  return fail(Errc::cancelled, "stopped before this was begun: {}", describe(action));
-}
-
 }  // namespace
 
 Result<std::unique_ptr<NodeSet>> NodeSet::open(const Cluster& cluster, const World& world,
@@ -66,6 +60,12 @@ Remote* NodeSet::remote(std::string_view node) const {
 Power* NodeSet::power(std::string_view node) const {
   const auto it = powers_.find(node);
   return it == powers_.end() ? nullptr : it->second.get();
+}
+
+// A last check before acting: the preceding queries may have taken a long time.
+Status Executor::still_wanted(const Action& action, const std::stop_token& stop) const {
+  if (!stop.stop_requested() && nodes_.may_act()) return {};
+  return fail(Errc::cancelled, "stopped before this was begun: {}", describe(action));
 }
 
 Result<std::string> Executor::perform(const Action& action, const std::stop_token& stop) {
@@ -138,6 +138,7 @@ Status Executor::run_remote(const RemoteAction& action, const std::stop_token& s
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", action.node);
   const std::string where = action.node + ": " + action.name;
   for (int attempt = 1;; ++attempt) {
+    ERNSTFALL_CHECK(still_wanted(action, stop));
     const Deadline deadline = Deadline::after(scaled(action.timeout));
     const auto result = remote->exec({action.argv, {}, 1U << 16U}, deadline, stop);
     if (result && (result->ok() || action.connection_dies)) return {};

@@ -1,6 +1,7 @@
 // executor: the only code that carries out a fault's actions and looks for its effects.
 #pragma once
 
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -27,12 +28,16 @@ class NodeSet {
   const World& world() const { return world_; }
   Remote* remote(std::string_view node) const;  // nullptr: no such node
   Power* power(std::string_view node) const;    // nullptr: none
+  // An Executor begins nothing once `allowed` is false, because another process has taken over.
+  void only_while(std::function<bool()> allowed) { allowed_ = std::move(allowed); }
+  bool may_act() const { return allowed_(); }
 
  private:
   const Cluster& cluster_;
   const World& world_;
   std::map<std::string, std::unique_ptr<Remote>, std::less<>> remotes_;
   std::map<std::string, std::unique_ptr<Power>, std::less<>> powers_;
+  std::function<bool()> allowed_ = [] { return true; };
 };
 
 class Executor {
@@ -58,6 +63,7 @@ class Executor {
   Result<std::string> boot_id(const std::string& node, Deadline deadline,
                               const std::stop_token& stop);
   Nanos scaled(Nanos limit) const { return nodes_.cluster().scaled(limit); }
+  const NodeSet& nodes() const { return nodes_; }
 
  private:
   struct Heard {
@@ -65,6 +71,7 @@ class Executor {
     SignOfLife sign = SignOfLife::unknown;  // looked for only when the answer is late
     bool may_be_slow() const;               // of a node that gave no boot id
   };
+  Status still_wanted(const Action& action, const std::stop_token& stop) const;
   Heard listen_to(const std::string& node, Deadline deadline, const std::stop_token& stop);
   Result<Text> see_down(const NodeWentDown& down, Deadline deadline, const std::stop_token& stop);
   // Whether only a power cycle can bring it back.

@@ -4,12 +4,14 @@
 #include <algorithm>
 #include <nlohmann/json.hpp>
 
-#include "harness/execution/inject/refused_login.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
+namespace {
+constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);  // scaled
+}  // namespace
 
 using nlohmann::json;
 
@@ -28,73 +30,6 @@ Status Injector::plan_undo(const UndoEntry& entry) {
 
 Status Injector::mark_dirty(int id, const std::string& why) {
   return journal_.record("dirty", {{"id", id}, {"why", why}});
-}
-
-UndoEntry undo_of(int id, const FaultPlan& plan) {
-  UndoEntry entry;
-  entry.id = id;
-  entry.what = plan.fault + " on " + plan.node;
-  entry.node = plan.node;
-  entry.undo = plan.undo;
-  entry.undone = plan.undone;
-  entry.disarm = plan.disarm;
-  entry.disarmed = plan.disarmed;
-  return entry;
-}
-
-namespace {
-
-constexpr Nanos kAskNodeAgain = std::chrono::seconds(1);
-constexpr Nanos kAskBootIdMax = std::chrono::seconds(20);  // scaled
-
-// The cluster may have powered the node off in response to the fault: a script's undo waits until
-// it is back.
-Result<std::string> perform_undo(Executor& executor, const Action& action, Deadline undone_by,
-                                 const std::stop_token& stop) {
-  RefusedLogin refusal(executor.scaled(RefusedLogin::kOnlyRootMax));
-  while (true) {
-    auto said = executor.perform(action, stop);
-    if (said) return said;
-    const bool is_refused = said.error().code == Errc::auth;
-    const bool away = is_refused ? refusal.may_pass() : is_missed_answer(said.error());
-    if (!away || !std::holds_alternative<ScriptAction>(action) || undone_by.expired()) return said;
-    if (!sleep_until(undone_by.at_most(is_refused ? RefusedLogin::kPeriod : kAskNodeAgain), stop))
-      return said;
-  }
-}
-
-}  // namespace
-
-Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
-                            const std::stop_token& stop, const Say& done) {
-  Text seen_by;
-  const auto perform = [&](const std::vector<Action>& actions) -> Status {
-    for (const Action& action : actions) {
-      ERNSTFALL_TRY(const std::string said, perform_undo(executor, action, undone_by, stop));
-      done(describe(action) + (said.empty() ? "" : ": " + said));
-    }
-    return {};
-  };
-  const auto observe = [&](const std::vector<Observation>& observations) -> Status {
-    for (const Observation& observation : observations) {
-      ERNSTFALL_TRY(const Text seen, executor.observe(observation, undone_by, stop));
-      done("seen: " + seen.english());
-      seen_by = clauses(seen_by, seen);
-    }
-    return {};
-  };
-  ERNSTFALL_CHECK(perform(entry.undo));
-  // A node that merely fell silent may have been running all the time. After a power cut, that would
-  // mean that another machine was switched.
-  const bool was_down =
-      entry.confirmed && std::ranges::any_of(entry.undo, [](const Action& action) {
-        return std::holds_alternative<SwitchPower>(action);
-      });
-  ERNSTFALL_CHECK(observe(was_down ? entry.undone : accepting_unchanged(entry.undone)));
-  // Only now: until the effect is proven gone the dead-man stays as a second chance.
-  ERNSTFALL_CHECK(perform(entry.disarm));
-  ERNSTFALL_CHECK(observe(entry.disarmed));
-  return seen_by;
 }
 
 // The local keeper for every fault; for those that a script on the node can undo, its timer as
@@ -249,7 +184,8 @@ Status Injector::undo(int id, const FaultPlan& plan, bool confirmed, Deadline un
 Status Injector::finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by) {
   UndoEntry entry = undo_of(id, plan);
   entry.confirmed = confirmed;
-  const auto seen = carry_out_undo(executor_, entry, undone_by, {}, [](std::string_view) {});
+  const auto seen = carry_out_undo(executor_, entry, undone_by, {}, {.overdue = on_overdue_});
+  if (!executor_.nodes().may_act()) return fail(Errc::cancelled, "the supervisor undoes it");
   if (!seen) {
     event(kinds::kFaultDirty, plan, id, put_message("why", message_of(seen.error()), {}));
     (void)mark_dirty(id, to_string(seen.error()));
@@ -258,7 +194,7 @@ Status Injector::finish_undo(int id, const FaultPlan& plan, bool confirmed, Dead
   if (confirmed && seen->id == Msg::rec_never_down)
     event(kinds::kFaultNotConfirmed, plan, id, put_message("why", *seen, {}));
   event(kinds::kFaultUndone, plan, id, put_message("by", *seen, {}));
-  return journal_.record("clean", {{"id", id}, {"by", seen->english()}});
+  return journal_.record("clean", clean_record(executor_.nodes(), entry, *seen));
 }
 
 }  // namespace ernstfall

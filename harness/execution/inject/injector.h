@@ -18,6 +18,7 @@
 #include "harness/execution/inject/keeper.h"
 #include "harness/execution/inject/node_clock.h"
 #include "harness/execution/inject/node_dead_man.h"
+#include "harness/execution/inject/undo.h"
 #include "harness/foundation/core/say.h"
 #include "harness/foundation/history/history.h"
 
@@ -66,6 +67,9 @@ class Injector {
   // Once more after undo() has failed; a proof now makes the fault clean.
   Status finish_undo(int id, const FaultPlan& plan, bool confirmed, Deadline undone_by);
 
+  // Hears why a node has not got its power back, once that has lasted for a minute.
+  void on_overdue(std::function<void(const Text& why)> hear) { on_overdue_ = std::move(hear); }
+
   // Journals an undo unrelated to a fault (the runbook's restore steps).
   Status plan_undo(const UndoEntry& entry);
   Status mark_dirty(int id, const std::string& why);
@@ -93,12 +97,7 @@ class Injector {
   SourceId run_source_;
   Keeper& keeper_;
   NodeDeadMen& dead_men_;
+  std::function<void(const Text&)> on_overdue_ = [](const Text&) {};
 };
-
-UndoEntry undo_of(int id, const FaultPlan& plan);
-// Undoes a fault and proves it, then disarms the dead-man and proves that no mark is left. Returns
-// what was seen, or the first error, after which nothing more is tried. `done` gets each step.
-Result<Text> carry_out_undo(Executor& executor, const UndoEntry& entry, Deadline undone_by,
-                            const std::stop_token& stop, const Say& done);
 
 }  // namespace ernstfall

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <cerrno>
+#include <tuple>
 
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/json.h"
@@ -21,6 +22,13 @@ std::filesystem::path journal_path(const std::filesystem::path& run_folder) {
   return run_folder / "journal.jsonl";
 }
 
+std::filesystem::path copy_path(const std::filesystem::path& run_folder) {
+  return run_folder / "journal.copy";
+}
+
+// Enough for the records of a recovery, which must not wait for space on a full disk.
+constexpr off_t kReserveBytes = 512 << 10;
+
 // A crash may leave half a line. It is cut off before more is appended, so that the next record
 // does not run into it.
 Status drop_cut_line(const std::filesystem::path& path, int fd) {
@@ -32,6 +40,24 @@ Status drop_cut_line(const std::filesystem::path& path, int fd) {
   if (::ftruncate(fd, keep) != 0 || ::fsync(fd) != 0)
     return tl::unexpected(errno_error(path, "cannot cut the incomplete last line"));
   return {};
+}
+
+// A file system without reservations has to do without.
+void reserve_space(const Fd& fd) {
+  (void)::fallocate(fd.get(), FALLOC_FL_KEEP_SIZE, ::lseek(fd.get(), 0, SEEK_END), kReserveBytes);
+}
+
+Result<Fd> open_for_appending(const std::filesystem::path& path, int flags, unsigned mode) {
+  Fd fd(::open(path.c_str(), O_WRONLY | O_APPEND | O_CLOEXEC | flags, mode));
+  if (!fd.valid()) return tl::unexpected(errno_error(path, "cannot open the journal"));
+  ERNSTFALL_CHECK(drop_cut_line(path, fd.get()));
+  return fd;
+}
+
+Status append_line(const Fd& fd, const std::filesystem::path& path, const std::string& line) {
+  Status written = write_durably(fd, path, line);
+  if (!written) (void)drop_cut_line(path, fd.get());
+  return written;
 }
 
 Result<UndoEntry::Stage> stage_from(const std::string& name) {
@@ -57,19 +83,49 @@ Status take_planned_undo(JournalState& state, const json& line) {
   entry.what = json_text_at(line, {"what"});
   entry.applied = json_text_at(line, {"stage"}) != stage_name(UndoEntry::Stage::fault);
   entry.has_dead_man = line.contains("disarm");
+  entry.steps_are_lost = true;
   ERNSTFALL_TRY(entry.stage, stage_from(line.at("stage").get<std::string>()));
   entry.node = line.at("node").get<std::string>();
   ERNSTFALL_TRY(entry.undo, actions_from_json(line.at("undo")));
   ERNSTFALL_TRY(entry.undone, observations_from_json(line.at("undone")));
-  if (!entry.has_dead_man) return {};
-  ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
-  ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
+  if (entry.has_dead_man) {
+    ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
+    ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
+  }
+  entry.steps_are_lost = false;
   return {};
+}
+
+// A record of an undo whose planning cannot be read still says that something is owed.
+UndoEntry& entry_with(JournalState& state, int id) {
+  const auto known = std::ranges::find(state.undos, id, &UndoEntry::id);
+  if (known != state.undos.end()) return *known;
+  UndoEntry& entry = state.undos.emplace_back();
+  entry.id = id;
+  entry.applied = entry.steps_are_lost = true;
+  if (id == kRunbookUndoId) entry.stage = UndoEntry::Stage::restore;
+  if (id == kResidueUndoId || id == kServiceUndoId) entry.stage = UndoEntry::Stage::residue;
+  return entry;
+}
+
+void take_progress(UndoEntry& entry, const std::string& kind, const json& line) {
+  entry.last_kind = kind;
+  entry.pending = line.value("pending", false);
+  if (kind == "applying" || kind == "applied" || kind == "confirmed") entry.applied = true;
+  if (kind == "confirmed") entry.confirmed = true;
+  if (kind == "undoing") ++entry.tries;
+  if (kind == "dirty") entry.problem = message_at(line, "why");
+  if (kind != "clean") return;
+  entry.clean = true;
+  entry.problem = {};
+  entry.watched_until_s = line.value("watched_until_s", std::time_t{0});
 }
 
 Status apply_line(JournalState& state, const json& line) {
   const auto kind = line.at("kind").get<std::string>();
+  state.last_at = json_text_at(line, {"at"});
   if (kind == "run-begin") {
+    state.cluster_file = json_text_at(line, {"cluster_file"});
     state.run_id = line.at("run_id").get<std::string>();
     state.cluster = line.at("cluster").get<std::string>();
   } else if (kind == "initial-state") {
@@ -89,21 +145,10 @@ Status apply_line(JournalState& state, const json& line) {
   } else if (kind == "accepted") {
     state.accepted = {line.value("at", ""), line.value("reason", ""),
                       line.value("differences", std::vector<std::string>{})};
+  } else if (kind == "owner-told") {
+    state.owner_is_told = line.value("emergency", false);
   } else if (line.contains("id")) {
-    const int id = line.at("id").get<int>();
-    const auto entry = std::find_if(state.undos.begin(), state.undos.end(),
-                                    [id](const UndoEntry& e) { return e.id == id; });
-    if (entry == state.undos.end())
-      return fail(Errc::corrupt, "record \"{}\" names undo {}, which was never planned", kind, id);
-    entry->last_kind = kind;
-    entry->pending = line.value("pending", false);
-    if (kind == "applying" || kind == "applied" || kind == "confirmed") entry->applied = true;
-    if (kind == "confirmed") entry->confirmed = true;
-    if (kind == "clean") {
-      entry->clean = true;
-      entry->problem = {};
-    }
-    if (kind == "dirty") entry->problem = message_at(line, "why");
+    take_progress(entry_with(state, line.at("id").get<int>()), kind, line);
   }
   return {};
 }
@@ -116,34 +161,64 @@ Status apply_text(JournalState& state, const std::string& text) {
   }
 }
 
-Result<JournalState> fold_journal(const std::filesystem::path& path, bool skips_damage) {
+struct FoldedFile {
+  JournalState state;
+  std::size_t good_lines = 0;
+};
+
+Result<FoldedFile> fold_file(const std::filesystem::path& path) {
+  FoldedFile file;
+  if (std::error_code ec; !std::filesystem::exists(path, ec)) return file;
   ERNSTFALL_TRY(const std::string content, read_file(path));
   const std::vector<std::string> lines = split(content, '\n');
-  JournalState state;
-  state.cut_line = !content.empty() && !content.ends_with('\n');
+  file.state.cut_line = !content.empty() && !content.ends_with('\n');
   for (std::size_t i = 0; i + 1 < lines.size(); ++i)
-    if (const Status applied = apply_text(state, lines[i]); !applied && !skips_damage)
-      return fail_at(Errc::corrupt, fmt::format("{}:{}", path.string(), i + 1), "{}",
-                     applied.error().what);
-  return state;
+    if (apply_text(file.state, lines[i]))
+      ++file.good_lines;
+    else
+      file.state.damaged_lines.push_back(i + 1);
+  return file;
+}
+
+bool is_better(const Result<FoldedFile>& copy, const Result<FoldedFile>& original) {
+  return copy && copy->good_lines > (original ? original->good_lines : 0);
 }
 
 }  // namespace
 
 Result<Journal> Journal::open(const std::filesystem::path& run_folder) {
   const std::filesystem::path path = journal_path(run_folder);
-  Fd fd(::open(path.c_str(), O_WRONLY | O_CREAT | O_APPEND | O_CLOEXEC, 0644));
-  if (!fd.valid()) return tl::unexpected(errno_error(path, "cannot open the journal"));
-  ERNSTFALL_CHECK(drop_cut_line(path, fd.get()));
+  ERNSTFALL_TRY(Fd fd, open_for_appending(path, O_CREAT, 0644));
+  const bool is_new = ::lseek(fd.get(), 0, SEEK_END) == 0;
+  Fd copy = open_for_appending(copy_path(run_folder), is_new ? O_CREAT : 0, 0644).value_or(Fd());
+  reserve_space(fd);
+  if (copy.valid()) reserve_space(copy);
   ERNSTFALL_CHECK(fsync_directory(run_folder));
-  return Journal(path, std::move(fd));
+  return Journal(path, std::move(fd), std::move(copy));
 }
 
 Status Journal::record(std::string_view kind, const json& fields) {
+  if (!allowed_()) return fail(Errc::cancelled, "the supervisor has taken this run over");
   json line = fields;
   line["kind"] = kind;
   line["at"] = format_utc(wall_now());
-  return write_durably(fd_, path_, dump_json(line) + "\n");
+  const std::string text = dump_json(line) + "\n";
+  ERNSTFALL_CHECK(append_line(fd_, path_, text));
+  if (copy_.valid()) (void)append_line(copy_, copy_path(run_folder()), text);
+  return {};
+}
+
+void Journal::retire() {
+  const std::filesystem::path copy = copy_path(run_folder());
+  std::error_code ec;
+  if (is_better(fold_file(copy), fold_file(path_))) {
+    std::filesystem::rename(copy, path_, ec);
+    if (!ec) fd_ = std::move(copy_);
+  } else {
+    std::filesystem::remove(copy, ec);
+  }
+  copy_.reset();
+  std::ignore = ::ftruncate(fd_.get(), ::lseek(fd_.get(), 0, SEEK_END));
 }
 
 UndoEntry residue_undo() {
@@ -188,13 +263,20 @@ bool JournalState::has_open_undo() const {
   return std::any_of(undos.begin(), undos.end(), [](const UndoEntry& e) { return !e.clean; });
 }
 
-Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
-  return fold_journal(journal_path(run_folder), false);
+bool JournalState::is_watched() const {
+  return std::ranges::any_of(undos, [](const UndoEntry& e) { return e.watched_until_s != 0; });
 }
 
-Result<JournalState> read_journal_leniently(const std::filesystem::path& run_folder) {
-  if (std::error_code ec; !std::filesystem::exists(journal_path(run_folder), ec)) return {};
-  return fold_journal(journal_path(run_folder), true);
+bool JournalState::owes_nothing() const {
+  return !has_open_undo() && !is_watched() && !files_left && lock_owner.empty();
+}
+
+Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
+  Result<FoldedFile> original = fold_file(journal_path(run_folder));
+  Result<FoldedFile> copy = fold_file(copy_path(run_folder));
+  if (is_better(copy, original)) return std::move(copy->state);
+  ERNSTFALL_CHECK(original);
+  return std::move(original->state);
 }
 
 std::string_view stage_name(UndoEntry::Stage stage) {

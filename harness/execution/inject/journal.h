@@ -6,11 +6,16 @@
 // `heal` finishes it. Beside these: files-planned before the first write into the service
 // or, with "canary_paths", onto replicated volumes, and files-removed; lock-planned before the
 // cluster's lock is taken (with "reboots", kured's too), and lock-released; service-answered
-// before the fault; accepted when the owner has accepted a residue. A last line that was cut by a crash is dropped;
-// nothing was touched before its flush.
+// before the fault; accepted when the owner has accepted a residue; owner-told when an emergency
+// was sent, or called off. A last line that was cut by a crash is dropped; nothing was touched
+// before its flush.
+//
+// Until the run owes nothing, the journal has disk space in reserve, and `journal.copy` beside it
+// holds every line again. Readers take whichever of the two has more lines that can be read.
 #pragma once
 
 #include <filesystem>
+#include <functional>
 #include <limits>
 #include <nlohmann/json_fwd.hpp>
 #include <optional>
@@ -34,12 +39,19 @@ class Journal {
   // Records why an undo stays open; a residue is planned by this. `pending`: it only waits for a
   // resync, so a night may finish it.
   Status leave_open(const UndoEntry& entry, const Text& why, bool pending);
+  // For a run that owes nothing: gives the reserve back, and keeps only the better of the two files.
+  void retire();
+  // Records are refused once `allowed` is false, because another process has taken over.
+  void only_while(std::function<bool()> allowed) { allowed_ = std::move(allowed); }
   std::filesystem::path run_folder() const { return path_.parent_path(); }
 
  private:
-  Journal(std::filesystem::path path, Fd fd) : path_(std::move(path)), fd_(std::move(fd)) {}
+  Journal(std::filesystem::path path, Fd fd, Fd copy)
+      : path_(std::move(path)), fd_(std::move(fd)), copy_(std::move(copy)) {}
   std::filesystem::path path_;
   Fd fd_;
+  Fd copy_;  // not valid: there is none
+  std::function<bool()> allowed_ = [] { return true; };
 };
 
 // One undo as the journal knows it.
@@ -59,9 +71,13 @@ struct UndoEntry {
   bool confirmed = false;  // its effect was seen
   bool clean = false;
   bool has_dead_man = false;
-  bool applied = false;  // until then, only its dead-man has touched the node
-  Text problem = {};     // of the last `dirty` record
-  bool pending = false;  // see Journal::leave_open()
+  bool applied = false;         // until then, only its dead-man has touched the node
+  Text problem = {};            // of the last `dirty` record
+  bool pending = false;         // see Journal::leave_open()
+  int tries = 0;                // how often its undo was begun
+  bool steps_are_lost = false;  // the line that planned it is damaged
+  // It is clean, but an order to switch its node off may arrive until then. 0: none is expected.
+  std::time_t watched_until_s = 0;
 };
 
 // Fault ids count up from 0 and never reach these.
@@ -89,6 +105,7 @@ struct AcceptedResidue {
 struct JournalState {
   std::string run_id;
   std::string cluster;
+  std::string cluster_file;  // the owner's, which says whom to notify
   std::vector<UndoEntry> undos;
   std::string initial_state;    // comparison key of the cluster's state before the first fault
   bool ended = false;           // run-end seen
@@ -97,20 +114,23 @@ struct JournalState {
   bool files_left = false;      // the run wrote files into the service and did not remove them
   // And a block canary's folder below each of these mounts.
   std::vector<std::string> canary_paths;
-  bool cut_line = false;  // the last line was incomplete and was dropped
+  bool cut_line = false;                   // the last line was incomplete and was dropped
+  std::vector<std::size_t> damaged_lines;  // skipped; counted from 1
+  std::string last_at;                     // UTC of the last record
+  bool owner_is_told = false;              // of an emergency that is not over
   ServiceProof service;
   std::optional<AcceptedResidue> accepted;
 
   bool has_open_undo() const;
   const UndoEntry* open(UndoEntry::Stage stage) const;  // nullptr: none of that stage is open
+  bool is_watched() const;                              // see UndoEntry::watched_until_s
+  bool owes_nothing() const;                            // no undo, watch, file or lock
   bool is_pending() const;        // something is open, and all of it only waits for a resync
   nlohmann::json before() const;  // `initial_state`; empty if it is missing or damaged
 };
 
-// Errc::corrupt with the line number when a line in the middle cannot be read.
+// No journal is an empty one. Damaged lines are skipped, because the others may switch a node on.
 Result<JournalState> read_journal(const std::filesystem::path& run_folder);
-// For reports, which show what they can: no journal is an empty one, and damaged lines are skipped.
-Result<JournalState> read_journal_leniently(const std::filesystem::path& run_folder);
 
 std::string_view stage_name(UndoEntry::Stage stage);
 nlohmann::json undo_to_json(const UndoEntry& entry);

@@ -1,10 +1,12 @@
 // keeper: arming, heartbeat, and the loop of the local dead-man.
 #include "harness/execution/inject/keeper.h"
 
+#include <fcntl.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 #include <charconv>
 #include <nlohmann/json.hpp>
 
@@ -26,12 +28,11 @@ constexpr Nanos kHeartbeatLook = std::chrono::milliseconds(250);
 // Without a heartbeat for this long the harness may have ended. Until then, skip reading its
 // journal, which can be large.
 constexpr Nanos kHeartbeatMissed = 3 * kHeartbeatPeriod;
+// Between the end of the harness's permission to act and the keeper's beginning.
+constexpr Nanos kHandOver = 2 * kHeartbeatPeriod;
 
 fs::path armed_path(const fs::path& run) {
   return run / "keeper.json";
-}
-fs::path stop_path(const fs::path& run) {
-  return run / "keeper.stop";
 }
 fs::path heartbeat_path(const fs::path& run) {
   return run / "heartbeat";
@@ -59,7 +60,10 @@ Result<ArmedRecord> read_armed(const fs::path& run) {
 
 class LocalKeeper final : public Keeper {
  public:
-  LocalKeeper(fs::path run, ArmedRecord armed) : run_(std::move(run)), armed_(armed) {}
+  LocalKeeper(fs::path run, ArmedRecord armed, Nanos timeout)
+      : run_(std::move(run)), armed_(armed), heartbeat_(run_, timeout) {}
+
+  bool has_taken_over() override { return heartbeat_.has_lapsed(); }
 
   Status prove() override {
     ERNSTFALL_TRY(const ArmedRecord now, read_armed(run_));
@@ -83,7 +87,7 @@ class LocalKeeper final : public Keeper {
  private:
   fs::path run_;
   ArmedRecord armed_;
-  Thread heartbeat_ = send_heartbeats(run_);
+  Heartbeat heartbeat_;
 };
 
 Nanos heartbeat_age(const fs::path& run) {
@@ -97,22 +101,37 @@ Nanos heartbeat_age(const fs::path& run) {
 
 bool run_has_ended(const fs::path& run) {
   const auto state = read_journal(run);
-  return state && state->ended && !state->has_open_undo();
+  return state && state->ended && !state->has_open_undo() && !state->is_watched();
 }
 
 }  // namespace
 
 Status ask_keeper_to_end(const fs::path& run_folder) {
-  return write_file_atomic(stop_path(run_folder), "stop\n");
+  if (::unlink(armed_path(run_folder).c_str()) == 0 || errno == ENOENT) return {};
+  return tl::unexpected(errno_error(armed_path(run_folder), "cannot remove"));
 }
 
-Thread send_heartbeats(const fs::path& run_folder) {
-  return Thread([run_folder](const std::stop_token& stop) {
-    do {
-      // A missed heartbeat is harmless, and a lasting failure fires the dead-man: the safe side.
-      (void)write_file_atomic(heartbeat_path(run_folder), std::to_string(steady_ns()));
-    } while (sleep_until(Deadline::after(kHeartbeatPeriod), stop));
+Heartbeat::Heartbeat(const fs::path& run_folder, Nanos timeout)
+    : file_(::open(heartbeat_path(run_folder).c_str(), O_WRONLY | O_CREAT | O_CLOEXEC, 0644)),
+      lease_(timeout - kHandOver) {
+  beat();
+  thread_ = Thread([this](const std::stop_token& stop) {
+    while (sleep_until(Deadline::after(kHeartbeatPeriod), stop) && !has_lapsed()) beat();
   });
+}
+
+// A missed heartbeat is harmless, and a lasting failure hands over to the keeper: the safe side.
+void Heartbeat::beat() {
+  const SteadyTime now = steady_now();
+  const std::string text = fmt::format("{:020}", now.time_since_epoch().count());
+  if (::pwrite(file_.get(), text.data(), text.size(), 0) != std::ssize(text)) return;
+  const std::lock_guard lock(mutex_);
+  if (steady_now() - last_beat_ <= lease_) last_beat_ = now;
+}
+
+bool Heartbeat::has_lapsed() {
+  const std::lock_guard lock(mutex_);
+  return steady_now() - last_beat_ > lease_;
 }
 
 Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::path& run_folder,
@@ -126,7 +145,7 @@ Result<std::unique_ptr<Keeper>> arm_keeper(const fs::path& program, const fs::pa
       Deadline::after(std::chrono::duration_cast<Nanos>(kKeeperStartMax * time_scale));
   while (true) {
     if (const auto armed = read_armed(run_folder); armed && armed->pid == pid) {
-      auto keeper = std::make_unique<LocalKeeper>(run_folder, *armed);
+      auto keeper = std::make_unique<LocalKeeper>(run_folder, *armed, timeout);
       ERNSTFALL_CHECK(keeper->prove());
       return keeper;
     }
@@ -145,8 +164,7 @@ Status keep(const fs::path& run_folder, Nanos timeout, const std::function<Statu
   SteadyTime last_seen = steady_now();
   while (true) {
     std::error_code ec;
-    if (fs::exists(stop_path(run_folder), ec)) return {};
-    if (!fs::exists(run_folder, ec)) return {};
+    if (!fs::exists(armed_path(run_folder), ec) && !ec) return {};
     const Nanos age = heartbeat_age(run_folder);
     const auto now = steady_now();
     if (age != Nanos::max()) last_seen = now - age;

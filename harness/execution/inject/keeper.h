@@ -5,7 +5,11 @@
 //
 //   harness --starts--> keeper (own session)  --writes--> RUN/keeper.json   = armed
 //   harness --1 Hz----> RUN/heartbeat (monotonic time)
-//   keeper: heartbeat older than the timeout -> heal the run; RUN/keeper.stop or run-end -> exit
+//   keeper: heartbeat older than the timeout -> heal the run; RUN/keeper.json removed -> exit
+//
+// The heartbeat is also the harness's permission to act. It lapses a little before the keeper would
+// begin, and for good, so that a harness that was paused never acts beside the keeper. Neither needs
+// disk space once it is armed.
 #pragma once
 
 #include <filesystem>
@@ -14,6 +18,7 @@
 #include <string>
 
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/files.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/threads.h"
 
@@ -25,8 +30,10 @@ class Keeper {
   virtual ~Keeper() = default;  // does not disarm: only disarm() does
   // The process is alive, is the one that we started, and still says so itself.
   virtual Status prove() = 0;
-  // After everything is clean.
+  // After everything is clean. A keeper that is not disarmed goes on with the recovery.
   virtual Status disarm(Deadline deadline) = 0;
+  // The heartbeat has lapsed: the harness must not act any more.
+  virtual bool has_taken_over() { return false; }
 };
 
 // Starts `program keeper RUN --timeout ...` and returns once it reports that it is armed.
@@ -34,8 +41,22 @@ Result<std::unique_ptr<Keeper>> arm_keeper(const std::filesystem::path& program,
                                            const std::filesystem::path& run_folder, Nanos timeout,
                                            double time_scale = 1);
 
-// What a Keeper does for as long as it exists, and in disarm().
-Thread send_heartbeats(const std::filesystem::path& run_folder);
+// What a Keeper sends for as long as it exists.
+class Heartbeat {
+ public:
+  Heartbeat(const std::filesystem::path& run_folder, Nanos timeout);
+  bool has_lapsed();
+
+ private:
+  void beat();
+
+  const Fd file_;
+  const Nanos lease_;
+  Mutex mutex_;
+  SteadyTime last_beat_ = steady_now();
+  Thread thread_;
+};
+
 Status ask_keeper_to_end(const std::filesystem::path& run_folder);
 
 // The keeper's side: returns when there is nothing left to guard. `heal` is called at most once.

@@ -25,6 +25,8 @@ class Power {
   virtual Status on(Deadline deadline, const std::stop_token& stop) = 0;
   virtual Status off(Deadline deadline, const std::stop_token& stop) = 0;
   virtual Result<bool> is_on(Deadline deadline, const std::stop_token& stop) = 0;
+  // An order to switch off has got no clear answer, so it may still be carried out.
+  virtual bool has_unanswered_order() const { return false; }
   // Identifies the control, without secrets.
   virtual std::string describe() const = 0;
 };

@@ -1,6 +1,7 @@
 // power_confirm: builds a Power from a PowerSwitch: switches only if needed, then polls until the
 // state is reached.
 #include <algorithm>
+#include <atomic>
 #include <optional>
 #include <utility>
 
@@ -49,6 +50,7 @@ class ConfirmedPower final : public Power {
     return failed(*verdict);
   }
 
+  bool has_unanswered_order() const override { return unanswered_; }
   std::string describe() const override { return switch_->describe(); }
 
  private:
@@ -87,6 +89,7 @@ class ConfirmedPower final : public Power {
           ordered = true;
         else
           trouble = status.error();
+        if (!want_on && !ordered && may_pass(*trouble)) unanswered_ = true;
       }
       if (trouble && !may_pass(*trouble)) return failed(std::move(*trouble));
       if (!trouble)
@@ -104,6 +107,7 @@ class ConfirmedPower final : public Power {
   const std::string node_;
   const std::unique_ptr<PowerSwitch> switch_;
   const Nanos one_try_;
+  std::atomic<bool> unanswered_ = false;
 };
 
 }  // namespace

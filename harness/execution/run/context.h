@@ -76,10 +76,15 @@ struct RunContext {
       {};                     // each repeats an undo that has failed
   MountedVolume volume = {};  // only with a `household` or `capacity`
 
-  ~RunContext() { progress.watch(nullptr); }
+  ~RunContext() {
+    progress.watch(nullptr);
+    nodes.only_while([] { return true; });
+  }
 
   std::string id() const { return folder.filename().string(); }
   bool stopped() const { return stop.stop_requested(); }
+  // This process stood still for so long that it must leave the cluster to the keeper.
+  bool is_taken_over() const { return keeper && keeper->has_taken_over(); }
   std::uint64_t undo_requests() const {
     return options.undo_requests ? options.undo_requests() : 0;
   }

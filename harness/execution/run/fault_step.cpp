@@ -30,6 +30,7 @@ struct Target {
 
 // Why the fault must end now; empty: it may go on.
 Text guard_trouble(const RunContext& run) {
+  if (run.is_taken_over()) return Msg::end_taken_over;
   if (const std::string lost = run.nodes_lock->lost(); !lost.empty()) return lost;
   if (const std::string wrong = run.metric ? run.metric->trouble() : ""; !wrong.empty())
     return wrong;
@@ -140,7 +141,7 @@ bool undo_together(RunContext& run, std::vector<Target>& targets) {
                                                                       target.withdrawn_because, by);
     if (undone) return;
     clean = false;
-    run.progress.warn("not proven undone: " + to_string(undone.error()));
+    if (!run.is_taken_over()) run.progress.warn("not proven undone: " + to_string(undone.error()));
   });
   return clean;
 }

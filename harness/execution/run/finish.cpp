@@ -1,5 +1,6 @@
 // finish: proves that the cluster is as it was before the run, and collects the evidence.
 #include "harness/execution/run/phases.h"
+#include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/state/footprint.h"
 #include "harness/execution/run/watchers/mounts.h"
 #include "harness/foundation/core/parallel.h"
@@ -79,7 +80,7 @@ void end_watch(RunContext& run) {
 void verify(RunContext& run) {
   if (!run.touched) return;
   for (const auto& undo_again : run.unproven)
-    if (!run.emergency && undo_again(run.within(kProveAgainMax)))
+    if (undo_again(run.within(kProveAgainMax)))
       run.progress.note("confirmed after all: the fault is undone");
   const auto leave = [&run](const Text& why) {
     (void)run.journal->leave_open(residue_undo(), why, run.redundancy.pending);
@@ -108,7 +109,35 @@ void verify(RunContext& run) {
                                           : "the run has left nothing on any node");
 }
 
+// An undo that is still open has had its time, and is left to the keeper.
+void heal_the_rest(RunContext& run) {
+  const JournalState owed = read_journal(run.folder).value_or(JournalState());
+  const bool was_late = !run.unproven.empty() || owed.is_watched();
+  const bool can_go_on = owed.has_open_undo() && !owed.is_pending() && !run.stopped() &&
+                         owed.open(UndoEntry::Stage::fault) == nullptr;
+  const bool is_stranded = run.emergency && owed.open(UndoEntry::Stage::restore) != nullptr;
+  if (run.is_taken_over())
+    run.event(kinds::kAborted, put_message("why", Msg::end_taken_over, {}));
+  else if (!can_go_on || !(was_late || is_stranded))
+    return;
+  run.phase("heal", "until the cluster is as it was before the run");
+  run.traffic->stop_load();
+  const auto healed = heal_run(run.folder,
+                               {.by = Healer::run,
+                                .say = run.say,
+                                .may_wait = [&run] { return !run.stopped(); },
+                                .world = &run.nodes.world(),
+                                .tell = run.options.on_emergency,
+                                .node_back_max = run.scenario.node_back_max},
+                               run.stop);
+  if (!healed) run.progress.warn(to_string(healed.error()));
+  if (healed && healed->clean() && std::exchange(run.emergency, false))
+    run.event(kinds::kEmergency, put_message("why", Text(), {}));
+}
+
 void collect(RunContext& run) {
+  // What follows touches only the run's own files, which nobody else does while it lives.
+  run.journal->only_while([] { return true; });
   run.phase("collect", "reading every recorded write back");
   run.traffic->stop_load();
   // Under a rate limit the probes would use up what the read-back needs.
@@ -145,10 +174,21 @@ Status close_run(RunContext& run) {
   if (const std::string left = run.nodes_lock->release(); !left.empty())
     run.progress.warn("the lock of the cluster was not given back everywhere, and runs out: " +
                       left);
-  ERNSTFALL_CHECK(run.journal->record("lock-released", json::object()));
-  ERNSTFALL_CHECK(run.board->close());
+  (void)run.journal->record("lock-released", json::object());
+  const Status closed = run.board->close();
   ERNSTFALL_CHECK(run.journal->record("run-end", json::object()));
-  return run.keeper->disarm(run.within(seconds(10)));
+  retire_journal(run);
+  if (needs_keeper(read_journal(run.folder).value_or(JournalState())))
+    run.progress.warn("the supervisor stays until the cluster is whole; see " +
+                      (run.folder / "keeper.log").string());
+  else
+    ERNSTFALL_CHECK(run.keeper->disarm(run.within(seconds(10))));
+  return closed;
+}
+
+void retire_journal(RunContext& run) {
+  if (const auto state = read_journal(run.folder); state && state->owes_nothing())
+    run.journal->retire();
 }
 
 }  // namespace ernstfall

@@ -55,7 +55,9 @@ void serve_users(RunContext& run);      // repairs the service if need be, or de
 
 // finish.cpp
 void verify(RunContext& run);
+void heal_the_rest(RunContext& run);  // if the phases before it could not make the cluster whole
 void collect(RunContext& run);
 Status close_run(RunContext& run);
+void retire_journal(RunContext& run);  // unless the run owes something
 
 }  // namespace ernstfall

@@ -12,6 +12,7 @@
 #include "harness/execution/inject/journal.h"
 #include "harness/foundation/core/hash.h"
 #include "harness/foundation/core/installed.h"
+#include "harness/foundation/core/json.h"
 #include "harness/foundation/core/text.h"
 
 namespace ernstfall {
@@ -34,6 +35,8 @@ Result<fs::path> create_run_folder(const fs::path& runs_root, const Cluster& clu
   ERNSTFALL_CHECK(write_file_atomic(folder / "scenario.yaml", dump_scenario(scenario)));
   ERNSTFALL_CHECK(write_file_atomic(folder / "cluster.yaml", dump_cluster(cluster)));
   ERNSTFALL_CHECK(write_file_atomic(folder / "meta.json", meta.dump(2) + "\n"));
+  // A full disk must not keep anybody from taking this lock later.
+  ERNSTFALL_CHECK(FileLock::try_lock(healing_lock_path(folder)));
   ERNSTFALL_CHECK(point_latest(folder));
   return folder;
 }
@@ -58,6 +61,10 @@ fs::path run_lock_path(const fs::path& run_folder) {
   return run_folder / "lock";
 }
 
+fs::path healing_lock_path(const fs::path& run_folder) {
+  return run_folder / "healing.lock";
+}
+
 Result<fs::path> cluster_lock_path(const Cluster& cluster, std::string_view what) {
   ERNSTFALL_TRY(const fs::path cache, cache_folder());
   const fs::path folder = cache / "locks";
@@ -73,26 +80,46 @@ Result<fs::path> cluster_lock_path(const Cluster& cluster, std::string_view what
 
 namespace {
 
-void add_unhealed(const fs::path& root, const std::string& cluster, std::vector<fs::path>& runs) {
+// The journal's first line may be the damaged one.
+std::string cluster_of(const fs::path& run, const JournalState& state) {
+  if (!state.cluster.empty()) return state.cluster;
+  return text_of(read_json(run / "meta.json").value_or(Json()), "cluster");
+}
+
+void add_runs(const fs::path& root, const std::string& cluster, bool watched_too,
+              std::vector<fs::path>& runs) {
   std::error_code ec;
   for (const fs::directory_entry& entry : fs::directory_iterator(root, ec)) {
     if (entry.is_symlink() || !entry.is_directory()) continue;
     if (is_suite_folder(entry.path())) {
-      add_unhealed(entry.path(), cluster, runs);
+      add_runs(entry.path(), cluster, watched_too, runs);
       continue;
     }
     const auto state = read_journal(entry.path());
-    if (state && state->cluster == cluster && state->has_open_undo()) runs.push_back(entry.path());
+    if (!state) continue;
+    const bool died_damaged = !state->damaged_lines.empty() && !state->lock_owner.empty();
+    if ((state->has_open_undo() || died_damaged || (watched_too && state->is_watched())) &&
+        cluster_of(entry.path(), *state) == cluster)
+      runs.push_back(entry.path());
   }
+}
+
+std::vector<fs::path> find_runs(const fs::path& runs_root, const std::string& cluster,
+                                bool watched_too) {
+  const fs::path root = fs::absolute(runs_root);
+  std::vector<fs::path> runs;
+  add_runs(is_suite_folder(root) ? root.parent_path() : root, cluster, watched_too, runs);
+  return runs;
 }
 
 }  // namespace
 
 std::vector<fs::path> unhealed_runs(const fs::path& runs_root, const std::string& cluster) {
-  const fs::path root = fs::absolute(runs_root);
-  std::vector<fs::path> runs;
-  add_unhealed(is_suite_folder(root) ? root.parent_path() : root, cluster, runs);
-  return runs;
+  return find_runs(runs_root, cluster, false);
+}
+
+std::vector<fs::path> runs_to_look_after(const fs::path& runs_root, const std::string& cluster) {
+  return find_runs(runs_root, cluster, true);
 }
 
 std::string find_unhealed_run(const fs::path& runs_root, const std::string& cluster) {

@@ -35,8 +35,10 @@ class FileLock {
   explicit FileLock(Fd fd) : fd_(std::move(fd)) {}
   Fd fd_;
 };
-// Held by whoever works on this run: the harness, heal, or the keeper when it heals.
+// Held by the run's own process for as long as it lives.
 std::filesystem::path run_lock_path(const std::filesystem::path& run_folder);
+// Held by whoever takes a round of the run's recovery.
+std::filesystem::path healing_lock_path(const std::filesystem::path& run_folder);
 // Held by whoever injects faults into the cluster from this machine. Two clusters may share a name
 // ("cluster.yaml" in two folders): the nodes' addresses tell them apart. `what`: an extra lock.
 Result<std::filesystem::path> cluster_lock_path(const Cluster& cluster, std::string_view what = {});
@@ -45,7 +47,10 @@ Result<std::filesystem::path> cluster_lock_path(const Cluster& cluster, std::str
 // is itself a suite, its siblings count too.
 std::vector<std::filesystem::path> unhealed_runs(const std::filesystem::path& runs_root,
                                                  const std::string& cluster);
-// The first of them; empty when there is none.
+// Those, and the runs whose node may yet be switched off by a late order.
+std::vector<std::filesystem::path> runs_to_look_after(const std::filesystem::path& runs_root,
+                                                      const std::string& cluster);
+// The first unhealed run; empty when there is none.
 std::string find_unhealed_run(const std::filesystem::path& runs_root, const std::string& cluster);
 
 // For a suite, the run with a pending undo, else its last run.

@@ -98,14 +98,12 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
   if (hold_baseline(run)) {
     inject_faults(run);
     // A stopped run that touched nothing has no recovery to wait for.
-    if (run.touched || !run.stopped() || run.owes_failback) {
-      settle(run);
-      restore(run);
-      serve_users(run);
-      verify(run);
-    }
-    if (run.options.rehearser) run.options.rehearser->compare_disks(run);
+    if (run.touched || !run.stopped() || run.owes_failback)
+      for (const auto phase : {settle, restore, serve_users, verify})
+        if (!run.is_taken_over()) phase(run);
+    if (run.options.rehearser && !run.is_taken_over()) run.options.rehearser->compare_disks(run);
   }
+  heal_the_rest(run);
   collect(run);
   const bool interrupted = run.stopped();
   if (interrupted) run.event(kinds::kAborted, put_message("why", Msg::rec_stopped_by_user, {}));

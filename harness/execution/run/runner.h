@@ -2,10 +2,11 @@
 // history.
 //
 //   preflight -> baseline -> [ inject -> hold (operator) -> undo ]* -> settle -> restore -> repair
-//   -> verify -> compare (after a rehearsal) -> collect
+//   -> verify -> compare (after a rehearsal) -> heal (only if something is left) -> collect
 //
 // Whatever happens after the first touch (a failed step, a stop by the user, an error of our own),
-// every fault that was touched is undone and proven before run_scenario() returns.
+// every fault that was touched is undone and proven before run_scenario() returns, or its keeper
+// goes on with it.
 #pragma once
 
 #include <cstdint>
@@ -16,6 +17,7 @@
 
 #include "harness/execution/inject/world.h"
 #include "harness/execution/run/progress.h"
+#include "harness/execution/run/recovery/emergency.h"
 #include "harness/execution/run/rehearser.h"
 #include "harness/execution/suite/price.h"
 #include "harness/foundation/core/result.h"
@@ -47,7 +49,7 @@ struct RunOptions {
   std::optional<Nanos> outage_left = {};  // of a night's budget: limits the wait for a failover
   EarlierRuns earlier = {};               // for the price
   // Called as soon as the run knows that users are not served and it cannot help it.
-  std::function<void(const Text& why, const std::filesystem::path& run_folder)> on_emergency = {};
+  TellOwner on_emergency = {};
   // A guard from a higher layer, asked after the preflight's own.
   std::function<Status(const NodeSet&, const Scenario&, const PreflightResult&,
                        const std::stop_token&)>

@@ -17,12 +17,13 @@ constexpr Nanos kStableAfterReturnMax = std::chrono::minutes(2);  // scaled
 
 // Journalled first: the run stays dirty until `heal` has seen users served.
 void declare_emergency(RunContext& run, const Text& why) {
+  if (run.is_taken_over()) return;
   if (hides_the_service(why)) return run.abort(why);
   if (std::exchange(run.emergency, true)) return;
   (void)run.journal->leave_open(service_undo(), why, false);
   run.event(kinds::kEmergency, put_message("why", why, {}));
   run.progress.warn("EMERGENCY: users are not served: " + why.english());
-  if (run.options.on_emergency) run.options.on_emergency(why, run.folder);
+  raise_emergency(*run.journal, run.options.on_emergency, why);
 }
 
 // The watch says for free whether it is worth asking for stranded pods.
@@ -44,6 +45,9 @@ class Settling {
   void go() {
     run_.last_served = steady_now();
     run_.care->repair_after(repair_waits_.after_undo);
+    const Thread power([this](const std::stop_token& settled) {
+      keep_nodes_on(run_.nodes, read_journal(run_.folder).value_or(JournalState()).undos, settled);
+    });
     replicas_.emplace([this] { return follow_replicas(); });
     const Text gave_up = follow_service();
     run_.care->repair_after(repair_waits_.later);
@@ -61,7 +65,7 @@ class Settling {
   // The failback cuts users off once more, which belongs inside the cluster's window.
   bool may_wait_longer() {
     is_long_ = true;
-    return !must_end_ && !run_.stopped() && check_window_now(run_.cluster);
+    return !must_end_ && !run_.stopped() && !run_.is_taken_over() && check_window_now(run_.cluster);
   }
 
   Redundancy follow_replicas() {
@@ -136,7 +140,7 @@ class Settling {
         run_.volume_is_dead = true;
         return {Msg::rec_volume_gave_up, {dead}};
       }
-    } while (sleep_until(Deadline::after(kLookPeriod), stop_));
+    } while (!run_.is_taken_over() && sleep_until(Deadline::after(kLookPeriod), stop_));
     return {};
   }
 
@@ -200,7 +204,7 @@ bool fail_back(RunContext& run) {
   if (const auto audit = run.traffic->audit_canary(run.within(kAuditMax), {}); !audit)
     run.progress.warn("audit of the block canary: " + to_string(audit.error()));
   const Nanos patience = run.cluster.scaled(kStableAfterReturnMax);
-  const Status back = take_failback(run.nodes, run.folder, *run.journal, patience,
+  const Status back = take_failback(run.nodes, *run.journal, patience,
                                     run.step_report(kinds::kOperatorRestore), {});
   run.care->allow_another_repair();
   if (!back) {
@@ -228,7 +232,10 @@ void serve_users(RunContext& run) {
           run.cluster.scaled(run.scenario.settle_max) &&
       !run.wait_until_stable(run.within(kStableAfterStopMax + run.scenario.stable), {}))
     trouble = run.board->service_trouble(run.clock.now(), 0);
-  if (!trouble.empty()) declare_emergency(run, trouble);
+  if (trouble.empty())
+    call_off_emergency(*run.journal, run.options.on_emergency);
+  else
+    declare_emergency(run, trouble);
 }
 
 }  // namespace ernstfall

@@ -140,8 +140,12 @@ Status open_run(RunContext& run) {
   ERNSTFALL_CHECK(note_run(*run.cluster_lock, run.folder));
   ERNSTFALL_TRY(run.run_lock, FileLock::try_lock(run_lock_path(run.folder)));
   ERNSTFALL_TRY(run.journal, Journal::open(run.folder));
-  ERNSTFALL_CHECK(
-      run.journal->record("run-begin", {{"run_id", run.id()}, {"cluster", run.cluster.name}}));
+  std::error_code no_path;
+  ERNSTFALL_CHECK(run.journal->record(
+      "run-begin",
+      {{"run_id", run.id()},
+       {"cluster", run.cluster.name},
+       {"cluster_file", std::filesystem::absolute(run.cluster.source, no_path).string()}}));
   ERNSTFALL_CHECK(
       run.journal->record("initial-state", {{"state", state_to_json(run.plan.state).dump()}}));
   ERNSTFALL_TRY(run.history, HistoryWriter::create(run.folder / "history", run.id(), run.clock));
@@ -174,6 +178,15 @@ Status prepare_run(RunContext& run) {
                                                      run.options.dead_man, run.cluster.time_scale));
   run.injector.emplace(run.executor, *run.journal, *run.board, run.source, *run.keeper,
                        run.dead_men);
+  const auto is_in_charge = [&run] { return !run.is_taken_over(); };
+  run.nodes.only_while(is_in_charge);
+  run.journal->only_while(is_in_charge);
+  run.injector->on_overdue([&run](const Text& why) {
+    run.progress.warn(why.english() + "; trying again");
+    const auto state = read_journal(run.folder);
+    if (state && users_are_cut_off(run.nodes, *state, {}))
+      raise_emergency(*run.journal, run.options.on_emergency, why);
+  });
   ERNSTFALL_CHECK(start_watchers(run, kubernetes));
   ERNSTFALL_CHECK(start_traffic(run));
   return note_what_works(run);
@@ -184,6 +197,7 @@ void abandon_run(RunContext& run, const Error& why) {
   if (run.nodes_lock) run.nodes_lock->release();
   (void)run.journal->record("lock-released", nlohmann::json::object());
   (void)run.journal->record("run-end", {{"why", to_string(why)}});
+  retire_journal(run);
 }
 
 }  // namespace ernstfall

@@ -345,6 +345,9 @@ Result<Cluster> parse_cluster(std::string_view text, const std::filesystem::path
 // part of load_cluster(): a run folder must stay readable for heal and recheck. Errors as for
 // load_cluster().
 Status check_cluster(const Cluster& cluster);
+// Keeps the cluster's secrets in memory, for a process that outlives their files: systemd removes a
+// unit's credentials when the unit ends. Call it while the process has one thread.
+void remember_secrets(const Cluster& cluster);
 // YAML that load_cluster() reads back to the same value. Secrets stay references.
 std::string dump_cluster(const Cluster& cluster);
 FileFormat cluster_format();

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/process/process.h"
 #include "harness/input/cluster/cluster.h"
 
@@ -50,6 +51,12 @@ void check_access(const WebAccess& access, const Cluster& cluster,
   check_secret(access.password, problems);
 }
 
+// By the path of their file.
+std::map<std::string, std::string>& remembered() {
+  static std::map<std::string, std::string> secrets;
+  return secrets;
+}
+
 }  // namespace
 
 Result<std::string> read_secret(const SecretRef& secret) {
@@ -61,6 +68,8 @@ Result<std::string> read_secret(const SecretRef& secret) {
       return fail(Errc::usage, "{}the environment variable {} is not set", prefix, secret.name);
     return std::string(value);
   }
+  if (const auto known = remembered().find(secret.name); known != remembered().end())
+    return known->second;
   struct stat info {};
   if (::stat(secret.name.c_str(), &info) != 0)
     return fail(Errc::usage, "{}{}: {}", prefix, secret.name,
@@ -75,6 +84,15 @@ Result<std::string> read_secret(const SecretRef& secret) {
   std::string value(trim(*content));
   if (value.empty()) return fail(Errc::usage, "{}{}: the file is empty", prefix, secret.name);
   return value;
+}
+
+void remember_secrets(const Cluster& cluster) {
+  std::vector<SecretRef> secrets = pluck(cluster.notify, &NotifyConfig::secret);
+  for (const Node& node : cluster.nodes) secrets.push_back(node.power.secret);
+  if (cluster.service) secrets.push_back(cluster.service->password);
+  for (const SecretRef& secret : secrets)
+    if (const auto value = read_secret(secret); value && secret.kind == SecretRef::Kind::file)
+      remembered()[secret.name] = *value;
 }
 
 Status check_cluster(const Cluster& cluster) {

@@ -93,7 +93,7 @@ void judge_first_screen(const Simulation& simulation) {
   EXPECT_THAT(review.problems, IsEmpty()) << render(run.report, {.one_screen = true});
 }
 
-void judge_losses(Simulation& simulation, const RpoResult& rpo) {
+void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
   const Machine* const server = simulation.model.server();
   if (server == nullptr) return;
   std::set<std::string> kept;
@@ -106,18 +106,24 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo) {
     ++acknowledged;
     lost += kept.contains(file) ? 0U : 1U;
   }
-  EXPECT_EQ(rpo.acknowledged, acknowledged);
   EXPECT_LE(rpo.lost, lost) << "it reports writes as lost that are there";
+  if (has_gaps) return;
+  EXPECT_EQ(rpo.acknowledged, acknowledged);
   EXPECT_GE(rpo.lost + rpo.unaudited, lost) << "it misses lost writes";
 }
 
 void judge_heal(Simulation& simulation) {
   // The harness's line and the neighbours are calm again.
-  simulation.world.mishaps = {};
+  const Mishaps was = std::exchange(simulation.world.mishaps, {});
+  simulation.world.mishaps.power_down_until = was.power_down_until;
+  simulation.world.mishaps.power_hangs = was.power_hangs;
+  simulation.world.mishaps.failing_power_ons = was.failing_power_ons;
   simulation.model.line_down_until = {};
   simulation.wait_for_keepers();
-  EXPECT_TRUE(!simulation.was_killed || (simulation.model.prod.on && simulation.model.load.on))
-      << "the keeper leaves a node without power";
+  EXPECT_TRUE(simulation.model.prod.on && simulation.model.load.on)
+      << "a node stays without power until somebody types a command";
+  simulation.world.mishaps = {};
+  simulation.fill_own_disk(false);
   if (simulation.last_run.empty()) return;
   simulation.model.other_resource_behind_since.reset();
   // `heal` is a new order: it finishes a failover that has left users without service.
@@ -170,9 +176,14 @@ void tell_a_story() {
     ++totals().reports;
     totals().outages += report->rto.upper_ms > 0 ? 1U : 0U;
     totals().losses += report->rpo.lost > 0 ? 1U : 0U;
-    judge_outage(simulation, scenario, report->longest_outage());
-    judge_first_screen(simulation);
-    judge_losses(simulation, report->rpo);
+    const bool was_taken_over = report->aborted.id == Msg::end_taken_over;
+    EXPECT_FALSE(was_taken_over &&
+                 (report->verdict == RunVerdict::pass || report->verdict == RunVerdict::violated));
+    // These runs have not seen, or could not record, all that happened.
+    const bool has_gaps = simulation.was_paused || simulation.disk_was_full;
+    if (!has_gaps) judge_outage(simulation, scenario, report->longest_outage());
+    if (!has_gaps) judge_first_screen(simulation);
+    judge_losses(simulation, report->rpo, has_gaps);
     std::vector<std::string> left = simulation.model.leftovers();
     // A neighbour may take the second copy of a run that touched nothing, or has looked already.
     const auto lost_at =

@@ -1,4 +1,9 @@
-// heal: finishes the undo of a run after any crash, from its run folder alone.
+// heal: the one routine of recovery, for a run that could not end whole, its keeper, `ernstfall heal`
+// and the start of a nightly run. It works from the run folder alone, in rounds:
+//
+//   read the journal -> undo what is open -> redundancy -> failback -> users -> compare the nodes
+//
+// One process at a time takes a round, and the others wait for it.
 #pragma once
 
 #include <filesystem>
@@ -9,25 +14,27 @@
 #include <vector>
 
 #include "harness/execution/inject/executor.h"
+#include "harness/execution/run/recovery/emergency.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/say.h"
 
 namespace ernstfall {
 
 struct HealReport {
-  std::vector<std::string> done;      // what was undone, in words and in order
-  std::vector<std::string> problems;  // what could not be proven; empty = clean
-  std::vector<std::string> notes;     // changes that the run cannot have caused
-  bool may_be_accepted = false;       // the only problems are differences that the owner can accept
-  bool was_clean = false;             // there was nothing to do
+  std::vector<std::string> done = {};      // what was undone, in words and in order
+  std::vector<std::string> problems = {};  // what could not be proven; empty = clean
+  std::vector<std::string> notes = {};     // changes that the run cannot have caused
+  bool may_be_accepted = false;  // the only problems are differences that the owner can accept
+  bool was_clean = false;        // there was nothing to do
 
   bool clean() const { return problems.empty(); }
 };
 
+enum class Healer { run, keeper, heal, night };
+std::string_view healer_name(Healer healer);
+
 struct HealOptions {
-  std::string by = "heal";  // or "keeper"
-  // A keeper heals even if a hung harness still holds the run's lock.
-  bool ignore_lock = false;
+  Healer by = Healer::heal;
   // For heal_cluster(): where to look for older runs of the cluster whose pending undo blocks the
   // next run. Empty: nowhere.
   std::filesystem::path runs_root = {};
@@ -38,17 +45,21 @@ struct HealOptions {
   // Asked during a long resync; false leaves the rest pending.
   std::function<bool()> may_wait = [] { return true; };
   const World* world = &real_world();
+  TellOwner tell = {};
+  Nanos node_back_max = std::chrono::minutes(5);  // scaled; in each round
 };
 
-// Undoes every open undo of the journal: faults first, newest first; then waits for redundancy;
-// then the runbook's failback; then sees to it that users are served, and compares
-// the cluster with its state before the run.
+// Repeats while another round may help: the keeper for a day, the others up to three times.
 // Errc::refused when the run is still in progress.
 Result<HealReport> heal_run(const std::filesystem::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop);
 
-// What the keeper does when the heartbeat is missing.
-Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say);
+// Whether the run owes something that more time may bring about, so that its keeper has to stay.
+bool needs_keeper(const JournalState& state);
+
+// What the keeper does when the heartbeat is missing. It also watches for a late power order.
+Status heal_as_keeper(const std::filesystem::path& run_folder, const World& world, const Say& say,
+                      const TellOwner& tell);
 
 // Without a journal: powers on every node that is off, undoes every fault whose marks are found on
 // a node, and waits for redundancy. That proves the undo of every fault of the older runs below

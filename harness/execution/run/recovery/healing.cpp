@@ -22,14 +22,15 @@ constexpr Nanos kSameStateMax = std::chrono::minutes(3);
 
 class Aftercare {
  public:
-  Aftercare(Healing& healer, const std::filesystem::path& folder, JournalState& state,
-            Journal& journal)
-      : healer_(healer), folder_(folder), state_(state), journal_(journal) {}
+  Aftercare(Healing& healer, JournalState& state, Journal& journal)
+      : healer_(healer), state_(state), journal_(journal) {
+    if (healer.has_repaired) care_.count_as_repaired();
+  }
 
   void go() {
     // Open from here on, so that a `heal` that is killed leaves the rest to the next one.
     if (!is_open(kResidueUndoId))
-      (void)journal_.record("undo-planned", undo_to_json(residue_undo()));
+      healer_.record(journal_, "undo-planned", undo_to_json(residue_undo()));
     const bool back = wait_for_replicas() && go_back();
     if (!cared_ || back) serve_users();
     if (back) compare();
@@ -57,17 +58,38 @@ class Aftercare {
     const Redundancy redundancy = healer_.wait_for_redundancy(wait);
     if (redundancy.trouble.empty()) return true;
     (void)journal_.leave_open(residue_undo(), redundancy.trouble, redundancy.pending);
-    if (const UndoEntry* failback = state_.open(UndoEntry::Stage::restore))
+    if (const UndoEntry* failback = state_.open(UndoEntry::Stage::restore);
+        failback != nullptr && !has_failed(*failback))
       (void)journal_.leave_open(*failback, Msg::end_way_back_waits, redundancy.pending);
     return false;
   }
 
+  // A failback cuts users off, so nobody begins one unasked that has failed or is out of its hours.
+  bool may_go_back(const UndoEntry& failback) {
+    constexpr int kUnattendedTriesMax = 3;
+    const HealOptions& options = healer_.options;
+    if (options.by == Healer::heal && !healer_.is_repeating) return true;
+    if (!has_failed(failback) && (failback.last_kind == "undoing" || options.may_wait()))
+      return true;
+    if (users_are_cut_off(healer_.nodes, state_, healer_.stop) &&
+        (failback.tries < kUnattendedTriesMax || options.by == Healer::heal))
+      return true;
+    const Text why = has_failed(failback) ? failback.problem : Msg::end_way_back_out_of_hours;
+    if (!has_failed(failback)) {
+      (void)journal_.leave_open(failback, why, true);
+      (void)journal_.leave_open(residue_undo(), Msg::end_not_compared, true);
+    }
+    healer_.problem("the failback: " + why.english());
+    return false;
+  }
+
   bool go_back() {
-    if (state_.open(UndoEntry::Stage::restore) == nullptr) return true;
+    const UndoEntry* failback = state_.open(UndoEntry::Stage::restore);
+    if (failback == nullptr) return true;
+    if (!may_go_back(*failback)) return false;
     healer_.say("running the failback");
-    const Status back =
-        take_failback(healer_.nodes, folder_, journal_, cluster_.scaled(kServiceBackMax),
-                      step_report(""), healer_.stop);
+    const Status back = take_failback(healer_.nodes, journal_, cluster_.scaled(kServiceBackMax),
+                                      step_report(""), healer_.stop);
     care_.allow_another_repair();
     cared_ = false;
     if (!back) healer_.problem("the failback: " + to_string(back.error()));
@@ -83,7 +105,9 @@ class Aftercare {
     const Deadline left_alone =
         Deadline::after(is_open(kServiceUndoId) ? care_.grace() / 4 : care_.grace());
     const Text trouble = care_.ensure_served(left_alone, healer_.stop);
+    healer_.has_repaired = care_.has_repaired();
     if (trouble.empty()) {
+      call_off_emergency(journal_, healer_.options.tell);
       healer_.done("users are served");
       if (is_open(kServiceUndoId)) healer_.mark_clean(service_undo(), journal_);
     } else if (healer_.stop.stop_requested()) {
@@ -93,6 +117,7 @@ class Aftercare {
     } else {
       (void)journal_.leave_open(service_undo(), trouble, false);
       healer_.problem("EMERGENCY: users are not served: " + trouble.english());
+      raise_emergency(journal_, healer_.options.tell, trouble);
     }
   }
 
@@ -103,8 +128,11 @@ class Aftercare {
 
   void compare() {
     const json before = state_.before();
-    if (before.empty() && !state_.initial_state.empty())
-      return healer_.problem("the journal's initial state cannot be read");
+    if (before.empty() && (!state_.initial_state.empty() || !state_.damaged_lines.empty())) {
+      healer_.done("not compared: the journal's record of the state before the run is damaged");
+      if (healer_.report.clean()) healer_.mark_clean(residue_undo(), journal_);
+      return;
+    }
     healer_.say("comparing with the state before the run");
     const std::string& reason = healer_.options.accept;
     const bool waits = reason.empty() && healer_.report.clean();
@@ -143,7 +171,6 @@ class Aftercare {
   }
 
   Healing& healer_;
-  const std::filesystem::path& folder_;
   JournalState& state_;
   Journal& journal_;
   const Cluster& cluster_ = healer_.nodes.cluster();
@@ -156,10 +183,14 @@ class Aftercare {
 
 }  // namespace
 
-bool Healing::mark_clean(const UndoEntry& entry, Journal& journal) {
-  const auto status = journal.record("clean", {{"id", entry.id}, {"healed_by", options.by}});
-  if (!status) problem(to_string(status.error()));
-  return status.has_value();
+void Healing::record(Journal& journal, std::string_view kind, json fields) {
+  fields["healed_by"] = healer_name(options.by);
+  if (const Status recorded = journal.record(kind, fields); !recorded)
+    unrecorded = to_string(recorded.error());
+}
+
+void Healing::mark_clean(const UndoEntry& entry, Journal& journal) {
+  record(journal, "clean", {{"id", entry.id}});
 }
 
 Redundancy Healing::wait_for_redundancy(RedundancyWait wait) {
@@ -175,9 +206,14 @@ Redundancy Healing::wait_for_redundancy(RedundancyWait wait) {
   return redundancy;
 }
 
-void finish_recovery(Healing& healer, const std::filesystem::path& run_folder, JournalState& state,
-                     Journal& journal) {
-  Aftercare(healer, run_folder, state, journal).go();
+bool has_failed(const UndoEntry& failback) {
+  return failback.last_kind == "dirty" && failback.problem.id != Msg::end_way_back_waits &&
+         failback.problem.id != Msg::end_no_way_back &&
+         failback.problem.id != Msg::end_way_back_out_of_hours;
+}
+
+void finish_recovery(Healing& healer, JournalState& state, Journal& journal) {
+  Aftercare(healer, state, journal).go();
 }
 
 }  // namespace ernstfall

@@ -12,6 +12,9 @@ struct Healing {
   const HealOptions& options;
   const std::stop_token& stop;
   HealReport report = {};
+  bool has_repaired = false;    // in this round or an earlier one
+  bool is_repeating = false;    // this is not the first round
+  std::string unrecorded = {};  // why the journal takes no records; the work goes on
 
   void say(const std::string& text) const { options.say(text); }
   void done(const std::string& text) {
@@ -22,12 +25,18 @@ struct Healing {
     say("PROBLEM: " + text);
     report.problems.push_back(text);
   }
-  bool mark_clean(const UndoEntry& entry, Journal& journal);
+  void record(Journal& journal, std::string_view kind, nlohmann::json fields);
+  void mark_clean(const UndoEntry& entry, Journal& journal);
+  // For a cluster of which no journal tells what was done to it.
+  void switch_all_on();
+  void sweep_all();
   Redundancy wait_for_redundancy(RedundancyWait wait = {});
 };
 
+// The failback was tried, and one of its steps failed.
+bool has_failed(const UndoEntry& failback);
+
 // Once a run's faults are undone: redundancy, the failback, the service, and the comparison.
-void finish_recovery(Healing& healer, const std::filesystem::path& run_folder, JournalState& state,
-                     Journal& journal);
+void finish_recovery(Healing& healer, JournalState& state, Journal& journal);
 
 }  // namespace ernstfall

@@ -3,10 +3,11 @@
 
 #include <algorithm>
 
-#include "harness/execution/run/run_folder.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/pods_runbook.h"
+#include "harness/input/cluster/roles.h"
 #include "harness/input/scenario/scenario.h"
 #include "probes/probe.h"
 
@@ -128,6 +129,12 @@ Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::s
   return runbook_actions(steps, cluster);
 }
 
+Result<std::vector<Action>> failback_of_cluster_file(const Cluster& cluster) {
+  ERNSTFALL_TRY(const auto fitted, fit_steps(runbook_of(cluster).restore, cluster, {}));
+  ERNSTFALL_TRY(const auto steps, runbook_actions(fitted, cluster));
+  return std::vector<Action>(steps.begin(), steps.end());
+}
+
 // The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
 // on `home`, are meant for a node that has failed.
 std::vector<RemoteAction> rest_of_failover(const Cluster& cluster, const std::string& home,
@@ -197,25 +204,23 @@ Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
   return {};
 }
 
-Status take_failback(const NodeSet& nodes, const std::filesystem::path& run_folder,
-                     Journal& journal, Nanos patience, const StepReport& report,
-                     const std::stop_token& stop) {
-  // The keeper and a `heal` may have waited for the same resync.
-  std::optional<FileLock> lock;
-  for (const Deadline deadline = Deadline::after(patience); !lock;) {
-    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before it was begun");
-    ERNSTFALL_TRY(lock, FileLock::try_lock(run_folder / "way-back.lock"));
-    if (!lock && deadline.expired()) return fail(Errc::busy, "another process is taking it");
-    if (!lock) sleep_until(deadline.at_most(kLookAgain), stop);
+Status take_failback(const NodeSet& nodes, Journal& journal, Nanos patience,
+                     const StepReport& report, const std::stop_token& stop) {
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before it was begun");
+  ERNSTFALL_TRY(const JournalState state, read_journal(journal.run_folder()));
+  const UndoEntry* owed = state.open(UndoEntry::Stage::restore);
+  if (owed == nullptr) return {};
+  UndoEntry entry = *owed;
+  if (entry.steps_are_lost) {
+    ERNSTFALL_TRY(entry.undo, failback_of_cluster_file(nodes.cluster()));
   }
-  ERNSTFALL_TRY(const JournalState state, read_journal(run_folder));
-  const UndoEntry* entry = state.open(UndoEntry::Stage::restore);
-  if (entry == nullptr) return {};
-  ERNSTFALL_CHECK(journal.record("undoing", {{"id", entry->id}}));
-  Status back =
-      return_step_by_step(nodes, *entry, former_primary(state.before()), patience, report);
-  if (back) return journal.record("clean", {{"id", entry->id}});
-  (void)journal.leave_open(*entry, message_of(back.error()), false);
+  std::string home = former_primary(state.before());
+  if (home.empty() && !state.damaged_lines.empty()) home = preferred_primary(nodes.cluster());
+  // Users must not wait for a disk of ours, so the failback goes on without these records.
+  (void)journal.record("undoing", {{"id", entry.id}});
+  Status back = return_step_by_step(nodes, entry, home, patience, report);
+  (void)(back ? journal.record("clean", {{"id", entry.id}})
+              : journal.leave_open(entry, message_of(back.error()), false));
   return back;
 }
 

@@ -30,9 +30,8 @@ Status check_failover(const NodeSet& nodes, const std::vector<RemoteAction>& ste
 // Takes the failback that the run's journal owes, and records the outcome there. It begins only with
 // full redundancy, and goes on only while the former Primary has current data; `patience` is how long
 // that is waited for between two steps. Once begun it ignores `stop`: users are cut off until it ends.
-Status take_failback(const NodeSet& nodes, const std::filesystem::path& run_folder,
-                     Journal& journal, Nanos patience, const StepReport& report,
-                     const std::stop_token& stop);
+Status take_failback(const NodeSet& nodes, Journal& journal, Nanos patience,
+                     const StepReport& report, const std::stop_token& stop);
 
 // The cluster file's repair steps, aimed at the node that is Primary now. Errc::refused if there is
 // no such node with good data, or it lacks the volume that was mounted before the run. If the run's

@@ -36,6 +36,7 @@ class ServiceCare {
   bool has_repaired() const { return repaired_; }
   // The service has moved, and may need another repair.
   void allow_another_repair() { repaired_ = false; }
+  void count_as_repaired() { repaired_ = true; }
 
  private:
   Text wait_until_served(Deadline deadline, const std::stop_token& stop);

@@ -49,8 +49,7 @@ Status steer_during(NodeSet& nodes, Journal& journal, const FaultPlan& plan,
   ERNSTFALL_TRY(const JournalState state, read_journal(journal.run_folder()));
   for (const UndoEntry& owed : state.undos)
     if (owed.id == undo.id && !owed.clean)
-      ERNSTFALL_CHECK(
-          carry_out_undo(executor, owed, Deadline::after(step_max), stop, [](std::string_view) {}));
+      ERNSTFALL_CHECK(carry_out_undo(executor, owed, Deadline::after(step_max), stop));
   ERNSTFALL_CHECK(journal.record("undo-planned", undo_to_json(undo)));
   Status done = [&]() -> Status {
     NodeDeadMen dead_men(nodes, step_max);
@@ -62,8 +61,7 @@ Status steer_during(NodeSet& nodes, Journal& journal, const FaultPlan& plan,
     (void)executor.observe(plan.confirm.front(), Deadline::after(step_max), stop);
     return {};
   }();
-  ERNSTFALL_CHECK(
-      carry_out_undo(executor, undo, Deadline::after(2 * step_max), {}, [](std::string_view) {}));
+  ERNSTFALL_CHECK(carry_out_undo(executor, undo, Deadline::after(2 * step_max), {}));
   ERNSTFALL_CHECK(journal.record("clean", {{"id", undo.id}}));
   return done;
 }

@@ -35,8 +35,10 @@ class JournalTest : public ::testing::Test {
   }
   std::string text() const { return *read_file(path()); }
   std::filesystem::path path() const { return folder_.path() / "journal.jsonl"; }
+  std::filesystem::path copy() const { return folder_.path() / "journal.copy"; }
   void overwrite(const std::string& content) const {
-    std::ofstream(path(), std::ios::trunc | std::ios::binary) << content;
+    for (const auto& file : {path(), copy()})
+      std::ofstream(file, std::ios::trunc | std::ios::binary) << content;
   }
 
   testing_support::TempFolder folder_;
@@ -80,21 +82,35 @@ TEST_F(JournalTest, ARecordAfterACutLineDoesNotRunIntoIt) {
   EXPECT_FALSE(state->has_open_undo());
 }
 
-TEST_F(JournalTest, ABadLineInTheMiddleIsAnErrorWithItsNumber) {
+TEST_F(JournalTest, ABadLineIsNamedAndTheOthersAreRead) {
   write_life_of_one_undo();
   std::string whole = text();
   whole.insert(whole.find('\n') + 1, "{garbage\n");
   overwrite(whole);
   const auto state = read_journal(folder_.path());
-  ASSERT_FALSE(state);
-  EXPECT_EQ(state.error().code, Errc::corrupt);
-  EXPECT_THAT(state.error().where, HasSubstr("journal.jsonl:2"));
+  ASSERT_TRUE(state);
+  EXPECT_THAT(state->damaged_lines, ::testing::ElementsAre(2));
+  ASSERT_EQ(state->undos.size(), 1U);
+  EXPECT_TRUE(state->undos.front().clean);
 }
 
-TEST_F(JournalTest, ARecordForAnUndoThatWasNeverPlannedIsCorrupt) {
+TEST_F(JournalTest, TheCopyStandsInForADamagedUndo) {
   Journal journal = *Journal::open(folder_.path());
-  ASSERT_TRUE(journal.record("clean", {{"id", 7}}));
-  EXPECT_FALSE(read_journal(folder_.path()));
+  ASSERT_TRUE(journal.record("undo-planned", undo_to_json(power_on_prod())));
+  std::fstream(path(), std::ios::in | std::ios::out) << std::string(20, '\0');
+  EXPECT_EQ(read_journal(folder_.path())->undos.at(0).undo.size(), 1U);
+  journal.retire();
+  EXPECT_FALSE(std::filesystem::exists(copy()));
+  EXPECT_THAT(text(), HasSubstr("undo-planned"));
+  EXPECT_EQ(text().find('\0'), std::string::npos);
+}
+
+TEST_F(JournalTest, ARecordForAnUndoThatWasNeverPlannedSaysThatItIsOwed) {
+  Journal journal = *Journal::open(folder_.path());
+  ASSERT_TRUE(journal.record("applied", {{"id", 7}}));
+  const JournalState state = read_journal(folder_.path()).value();
+  EXPECT_TRUE(state.has_open_undo());
+  EXPECT_TRUE(state.undos.at(0).steps_are_lost);
 }
 
 }  // namespace

@@ -136,7 +136,7 @@ TEST_F(AfterTheUndo, AnUnfinishedResyncIsPendingUntilTheNextHeal) {
 
 TEST_F(AfterTheUndo, TheFailbackGuardsItselfAndIsTakenOnce) {
   const auto go_back = [this] {
-    return take_failback(*sim_.set, folder_.path(), journal_, 0s, [](const auto&...) {}, {});
+    return take_failback(*sim_.set, journal_, 0s, [](const auto&...) {}, {});
   };
   owe_failback();
   prod_resyncs(2000, 1000);
