@@ -97,7 +97,7 @@ class AfterTheUndo : public ::testing::Test {
     const std::stop_token stop = stop_.get_token();
     Healing healing{*sim_.set, options_, stop};
     JournalState now = state();
-    finish_recovery(healing, folder_.path(), now, journal_);
+    finish_recovery(healing, now, journal_);
     return healing.report;
   }
 
