@@ -75,6 +75,7 @@ struct Restarts {
   std::vector<std::string> nodes = {};
   bool is_attended = false;
   bool peer_is_away = false;
+  bool needs_certainty = false;  // nobody would help a node up, so what is unknown forbids too
 };
 // The findings that forbid them, a line each.
 std::vector<std::string> findings_against(const Restarts& restarts, const LintFacts& facts);

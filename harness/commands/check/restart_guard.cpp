@@ -38,8 +38,9 @@ Restarts restarts_in(const Cluster& cluster, const Scenario& scenario,
 }  // namespace
 
 Status check_restarts(const NodeSet& nodes, const Scenario& scenario, const PreflightResult& plan,
-                      const std::stop_token& stop) {
-  const Restarts restarts = restarts_in(nodes.cluster(), scenario, plan);
+                      bool is_unattended, const std::stop_token& stop) {
+  Restarts restarts = restarts_in(nodes.cluster(), scenario, plan);
+  restarts.needs_certainty = is_unattended && !nodes.cluster().disposable;
   if (restarts.nodes.empty()) return {};
   const LintFacts facts = gather_node_facts(nodes, stop);
   for (const HostFacts& host : facts.hosts)

@@ -7,6 +7,6 @@ namespace ernstfall {
 
 // Errc::refused with the findings. One that the cluster file ignores forbids nothing.
 Status check_restarts(const NodeSet& nodes, const Scenario& scenario, const PreflightResult& plan,
-                      const std::stop_token& stop);
+                      bool is_unattended, const std::stop_token& stop);
 
 }  // namespace ernstfall

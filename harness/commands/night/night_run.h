@@ -11,6 +11,8 @@
 namespace ernstfall {
 
 struct NightSettings : RunRequest {
+  NightSettings() { is_unattended = true; }
+
   std::string metrics;  // folder of the node exporter; empty: nothing is written
   NightBudget budget;
   NightsConfig::Faults faults = NightsConfig::Faults::nightly;

@@ -34,17 +34,18 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   RunOptions made = run_options(runs, dead_man, seed);
   made.world = world;
   made.dry_run = dry_run;
+  made.is_unattended = is_unattended;
   made.rehearser = make_rehearser(rehearsal);
   made.outage_left = outage_left;
   made.earlier = PriceList(runs, on).earlier(scenario.name);
   made.on_emergency = [&on, language = output.language](const Text& why, const auto& folder) {
     return tell_emergency(on, folder, why, language);
   };
-  made.last_guard = [named = consent.primary](const NodeSet& nodes, const Scenario& fitted,
-                                              const PreflightResult& plan,
-                                              const std::stop_token& stop) -> Status {
+  made.last_guard = [named = consent.primary, is_unattended = is_unattended](
+                        const NodeSet& nodes, const Scenario& fitted, const PreflightResult& plan,
+                        const std::stop_token& stop) -> Status {
     ERNSTFALL_CHECK(check_expected_targets(fitted, nodes.cluster(), named));
-    return check_restarts(nodes, fitted, plan, stop);
+    return check_restarts(nodes, fitted, plan, is_unattended, stop);
   };
   return made;
 }

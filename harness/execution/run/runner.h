@@ -42,6 +42,7 @@ struct RunOptions {
   // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
+  bool is_unattended = false;  // nobody watches the run, as in a nightly run
   std::shared_ptr<const Rehearser> rehearser = {};  // required by the fault drbd.rehearse
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.
