@@ -65,6 +65,7 @@ void to_json(OrderedJson& json, const RunSummary& run) {
           {"lost", run.lost}};
   json.update(outages_of_summary(run));
   if (run.way_back_ms) json["way_back_ms"] = *run.way_back_ms;
+  if (run.loss_seen != LossSeen::on_cluster) json["loss_seen_on"] = loss_seen_name(run.loss_seen);
   if (run.rehearsal) json["rehearsal"] = past_rehearsal_json(run.rehearsal);
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
 }

@@ -33,17 +33,19 @@ OrderedJson blind_json(const BlindStretch& stretch) {
 
 OrderedJson rpo_json(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
-  return {{"acknowledged", rpo.acknowledged},
-          {"lost", rpo.lost},
-          {"lost_allowed", report.lost_allowed},
-          {"indeterminate", rpo.indeterminate},
-          {"stuck", rpo.stuck},
-          {"unaudited", rpo.unaudited},
-          {"seconds", or_null(rpo.seconds)},
-          {"rate_hz", rpo.rate_hz},
-          {"is_lower_bound", rpo.is_lower_bound},
-          {"broken", rpo.broken},
-          {"kept_in", or_null(rpo.kept_in)}};
+  OrderedJson json{{"acknowledged", rpo.acknowledged},
+                   {"lost", rpo.lost},
+                   {"lost_allowed", report.lost_allowed},
+                   {"indeterminate", rpo.indeterminate},
+                   {"stuck", rpo.stuck},
+                   {"unaudited", rpo.unaudited},
+                   {"seconds", or_null(rpo.seconds)},
+                   {"rate_hz", rpo.rate_hz},
+                   {"is_lower_bound", rpo.is_lower_bound},
+                   {"broken", rpo.broken},
+                   {"kept_in", or_null(rpo.kept_in)}};
+  if (rpo.seen != LossSeen::on_cluster) json["seen_on"] = loss_seen_name(rpo.seen);
+  return json;
 }
 
 OrderedJson blocks_json(const RunReport& report) {
@@ -277,21 +279,33 @@ OrderedJson copy_steps_json(const std::vector<RehearsalResult::Step>& steps) {
   return all;
 }
 
+OrderedJson power_cut_json(const RpoMeasurement& cut) {
+  if (cut.seen == LossSeen::nowhere) return {{"unknown_because", cut.unseen_because}};
+  return {{"acknowledged", cut.acknowledged},
+          {"lost", cut.lost.size() + cut.stuck},
+          {"unaudited", cut.unaudited},
+          {"window_ms", cut.seconds ? OrderedJson(*cut.seconds * 1000) : OrderedJson()},
+          {"is_lower_bound", cut.is_lower_bound},
+          {"takes_uploads", cut.takes_uploads}};
+}
+
 OrderedJson rehearsal_json(const RehearsalResult& rehearsal) {
-  return {{"node", rehearsal.node},
-          {"verdict", verdict_name(rehearsal.verdict)},
-          {"summary", rehearsal.summary},
-          {"evidence_level", rehearsal.evidence_level},
-          {"mounted_ms", or_null(rehearsal.mounted_ms)},
-          {"service_up_ms", or_null(rehearsal.service_up_ms)},
-          {"pause_ms", or_null(rehearsal.pause_ms)},
-          {"resync_bytes", or_null(rehearsal.resync_bytes)},
-          {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
-          {"coverage", coverage_json(rehearsal.coverage)},
-          {"tried", rehearsal.tried},
-          {"only_read", rehearsal.only_read},
-          {"not_covered", rehearsal.not_covered},
-          {"steps", copy_steps_json(rehearsal.steps)}};
+  OrderedJson json{{"node", rehearsal.node},
+                   {"verdict", verdict_name(rehearsal.verdict)},
+                   {"summary", rehearsal.summary},
+                   {"evidence_level", rehearsal.evidence_level},
+                   {"mounted_ms", or_null(rehearsal.mounted_ms)},
+                   {"service_up_ms", or_null(rehearsal.service_up_ms)},
+                   {"pause_ms", or_null(rehearsal.pause_ms)},
+                   {"resync_bytes", or_null(rehearsal.resync_bytes)},
+                   {"predicted_outage_ms", or_null(rehearsal.predicted_outage_ms)},
+                   {"coverage", coverage_json(rehearsal.coverage)},
+                   {"tried", rehearsal.tried},
+                   {"only_read", rehearsal.only_read},
+                   {"not_covered", rehearsal.not_covered},
+                   {"steps", copy_steps_json(rehearsal.steps)}};
+  if (rehearsal.power_cut) json["power_cut"] = power_cut_json(*rehearsal.power_cut);
+  return json;
 }
 
 // Each member is there only if it has something to say.
@@ -299,6 +313,12 @@ void add_aftermath_json(const RunReport& report, OrderedJson& root) {
   const Aftermath& aftermath = report.aftermath;
   if (!aftermath.price_json.empty())
     root["price"] = OrderedJson::parse(aftermath.price_json, nullptr, false);
+  if (aftermath.protection_took_ns)
+    root["protection"] = {{"took_ms", to_ms(*aftermath.protection_took_ns)}};
+  if (const auto& files = aftermath.files_at_risk)
+    root["files_at_risk"] = {{"count", files->count},
+                             {"first", files->first},
+                             {"problem", or_null(files->problem.english())}};
   if (aftermath.resync_bytes > 0)
     root["resync"] = {{"bytes", aftermath.resync_bytes},
                       {"took_ms", to_ms(aftermath.resync_took_ns)}};

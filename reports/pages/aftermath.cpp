@@ -4,6 +4,21 @@
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
+namespace {
+
+void add_files_at_risk(const Aftermath::FilesAtRisk& files, Section& section) {
+  if (!files.problem.empty())
+    section.parts.emplace_back(
+        Paragraph{{Msg::risk_incomplete, {inner(files.problem)}}, Weight::alarm});
+  if (files.count == 0) return;
+  section.parts.emplace_back(
+      Paragraph{{Msg::risk_files, {CountValue{files.count}}}, Weight::alarm});
+  Items names{Msg::risk_heading, {}};
+  for (const std::string& path : files.first) names.items.emplace_back(Text(path));
+  section.parts.emplace_back(std::move(names));
+}
+
+}  // namespace
 
 void add_aftermath(const RunReport& report, Section& section) {
   const Aftermath& aftermath = report.aftermath;
@@ -20,6 +35,9 @@ void add_aftermath(const RunReport& report, Section& section) {
   else if (!report.journal_problem.empty())
     alarm(sentences({Msg::alarm_broken, {inner(report.journal_problem)}}, Msg::alarm_finish));
   if (!report.aborted.empty()) alarm({Msg::alarm_early, {inner(report.aborted)}});
+  if (aftermath.files_at_risk) add_files_at_risk(*aftermath.files_at_risk, section);
+  if (const auto took_ns = aftermath.protection_took_ns)
+    section.parts.emplace_back(Paragraph{{Msg::run_protected, {DurationValue{to_ms(*took_ns)}}}});
   if (const auto& accepted = report.accepted_residue)
     section.parts.emplace_back(Paragraph{
         {Msg::run_accepted_residue,

@@ -40,6 +40,12 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
     pause.qualifier = {Msg::reh_resync,
                        {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
   Cards cards{{predicted, pause}};
+  if (const auto& cut = rehearsal.power_cut; cut && cut->seen == LossSeen::on_copy) {
+    const std::uint64_t lost = cut->lost.size() + cut->stuck;
+    Cards::Card& card = cards.cards.emplace_back(Cards::Card{Msg::cut_card, CountValue{lost}});
+    card.unit = {Msg::card_of, {CountValue{cut->acknowledged}}};
+    card.qualifier = Msg::loss_on_copy;
+  }
   if (const auto& coverage = rehearsal.coverage) {
     Cards::Card compared{Msg::reh_compared,
                          coverage_text(coverage->compared_share, coverage->round_ms,

@@ -95,13 +95,19 @@ Cards::Card alarm_card(const AlarmResult& alarm) {
 
 Cards::Card loss_card(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
-  Cards::Card card{Msg::run_lost, Msg::unknown};
+  Cards::Card card{rpo.seen == LossSeen::on_cluster ? Msg::run_lost : Msg::run_would_lose,
+                   Msg::unknown};
+  if (rpo.seen == LossSeen::nowhere) {
+    card.qualifier = rpo.unseen_because;
+    return card;
+  }
   if (rpo.acknowledged > 0) {
     card.value = CountValue{rpo.lost + rpo.stuck};
     card.unit = {rpo.lost == 0 && rpo.stuck > 0 ? Msg::card_of_unreadable : Msg::card_of,
                  {CountValue{rpo.acknowledged}}};
   }
-  card.qualifier = loss_qualifier(rpo);
+  card.qualifier =
+      clauses(rpo.seen == LossSeen::on_copy ? Msg::loss_on_copy : Text(), loss_qualifier(rpo));
   card.limit = {Msg::run_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
   if (report.evidence_level != "E5")

@@ -69,7 +69,9 @@ Text missed_limits(const RunReport& report) {
   const RpoResult& rpo = report.rpo;
   Text files;
   if (rpo.unusable() > report.lost_allowed)
-    files = rpo.lost > 0 ? Msg::run_missed_loss : Msg::run_missed_unreadable;
+    files = rpo.seen == LossSeen::on_copy ? Msg::run_missed_loss_on_copy
+            : rpo.lost > 0                ? Msg::run_missed_loss
+                                          : Msg::run_missed_unreadable;
   const bool is_unsafe = report.cluster_class == ClusterClass::unsafe;
   return sentences({is_unsafe ? Msg::run_broke_invariant : Text(),
                     failed_check(report, kOnVolume) != nullptr ? Msg::run_missed_volume : Text(),

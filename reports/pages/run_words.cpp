@@ -304,6 +304,9 @@ Cell outage_cell(const RunSummary& run) {
 }
 
 Text lost_count_text(const RunSummary& run) {
+  if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
+  if (run.loss_seen == LossSeen::on_copy)
+    return with_note(CountValue{run.lost + run.unreadable}, Msg::loss_on_copy);
   if (run.unreadable == 0) return CountValue{run.lost};
   return with_note(CountValue{run.lost + run.unreadable},
                    {Msg::loss_unreadable, {CountValue{run.unreadable}}});

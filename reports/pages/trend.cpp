@@ -152,11 +152,22 @@ Section newest_rows(Msg title, Table table, const View& view) {
   return {title, {std::move(table)}};
 }
 
+Text cut_loss_text(const PastRehearsal& found) {
+  if (!found.cut_lost) return Msg::unknown;
+  return with_note(CountValue{static_cast<std::uint64_t>(*found.cut_lost)},
+                   found.cut_window_ms > 0
+                       ? Text(Msg::loss_window, {DurationValue{*found.cut_window_ms}})
+                       : Text());
+}
+
 Table rehearsals_table(const TrendReport& trend) {
   Table table;
   table.columns = {{Msg::overview_col_started}, {Msg::col_outcome},     {Msg::trend_col_mounted},
                    {Msg::trend_col_service_up}, {Msg::trend_col_pause}, {Msg::trend_col_predicted},
                    {Msg::reh_compared}};
+  const bool has_cuts = std::ranges::any_of(
+      trend.rehearsals, [](const RunSummary& run) { return run.rehearsal->cut_lost.has_value(); });
+  if (has_cuts) table.columns.push_back({Msg::cut_card});
   for (const RunSummary& run : trend.rehearsals) {
     const PastRehearsal& found = *run.rehearsal;
     Cell outcome = verdict_cell(run);
@@ -166,6 +177,7 @@ Table rehearsals_table(const TrendReport& trend) {
          time_if_known(found.service_up_ms), time_if_known(found.pause_ms),
          time_if_known(found.predicted_outage_ms),
          coverage_text(found.compared_share, found.round_ms, found.differing_bytes)});
+    if (has_cuts) table.rows.back().emplace_back(cut_loss_text(found));
   }
   return table;
 }

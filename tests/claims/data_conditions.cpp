@@ -21,6 +21,8 @@ bool has_canary(C claim) {
 
 // The window reaches from the oldest lost write to one of the faults.
 bool is_loss_window(C claim) {
+  if (const auto copied_at = claim.seen.writes.copied_at)
+    return std::abs(claim.ms(0) - to_ms(*copied_at - claim.seen.writes.oldest_lost)) < kSlackMs;
   return std::ranges::any_of(claim.seen.faults, [&claim](const SeenFault& fault) {
     return std::abs(claim.ms(0) - to_ms(fault.effect - claim.seen.writes.oldest_lost)) <
            kSlackMs + to_ms(claim.seen.effect_slack());
@@ -55,7 +57,28 @@ void add_storage(Conditions& table) {
   });
 }
 
+void add_protection(Conditions& table) {
+  table.add({"run_would_lose"}, [](C c) {
+    const Writes& writes = c.seen.writes;
+    return c.seen.has("run.discarded") &&
+           (!writes.copied_at || c.shown_count() == writes.lost + writes.stuck);
+  });
+  table.add({"loss_on_copy", "rpo_on_copy", "rpo_on_copy_none"},
+            [](C c) { return c.seen.writes.copied_at.has_value(); });
+  table.add({"run_missed_loss_on_copy"}, [](C c) {
+    return c.seen.writes.copied_at && c.seen.writes.lost + c.seen.writes.stuck > 0;
+  });
+  table.add({"rpo_no_copy", "rpo_not_copied"},
+            [](C c) { return c.seen.has("run.discarded") && !c.seen.writes.copied_at; });
+  table.add({"rpo_no_uploads"},
+            [](C c) { return c.seen.has("run.cut-on-copy", "\"takes_uploads\":false"); });
+  table.add({"run_protected"}, [](C c) { return c.seen.has("run.protected"); });
+  table.add({"risk_files", "risk_incomplete", "risk_heading"},
+            [](C c) { return c.seen.has("run.files-at-risk") && !c.seen.has("run.protected"); });
+}
+
 void add_writes(Conditions& table) {
+  add_protection(table);
   table.add({"run_lost"}, [](C c) {
     const Writes& writes = c.seen.writes;
     return writes.acknowledged == 0 || c.shown_count() == writes.lost + writes.stuck;

@@ -147,7 +147,7 @@ void Oracle::read_faults() {
 }
 
 void Oracle::read_writes() {
-  std::map<std::pair<SourceId, std::uint64_t>, std::pair<TimeNs, LedgerStep>> acknowledged;
+  AcknowledgedWrites acknowledged;
   for (const LedgerRecord& record : history.ledger) {
     if (history.sources.at(record.source).kind != "ledger.webdav") continue;
     const std::pair key(record.source, record.seq);
@@ -165,6 +165,27 @@ void Oracle::read_writes() {
       ++writes.lost;
       writes.oldest_lost = std::min(writes.oldest_lost, at);
     }
+  }
+  if (has("run.discarded") && writes.lost == 0) read_copy(acknowledged);
+}
+
+// A protected fault has the loss of the copy, and without one no write counts as read.
+void Oracle::read_copy(const AcknowledgedWrites& acknowledged) {
+  const auto copies = events("run.cut-on-copy", "cut_ns");
+  if (copies.empty()) {
+    if (writes.unread + writes.stuck == 0) writes.unread = writes.acknowledged;
+    return;
+  }
+  const nlohmann::json copy = nlohmann::json::parse(copies.front()->text);
+  writes = {.copied_at = copy.at("cut_ns").get<TimeNs>()};
+  for (const auto& [key, write] : acknowledged)
+    if (write.first >= copy.at("from_ns") && write.first <= writes.copied_at) ++writes.acknowledged;
+  for (const nlohmann::json& bad : copy.at("bad")) {
+    const bool is_stuck = bad.at(2) == static_cast<int>(LedgerStep::stuck);
+    ++(bad.at(2).is_null() ? writes.unread : is_stuck ? writes.stuck : writes.lost);
+    if (!bad.at(2).is_null() && !is_stuck)
+      writes.oldest_lost =
+          std::min(writes.oldest_lost, acknowledged.at({bad.at(0), bad.at(1)}).first);
   }
 }
 

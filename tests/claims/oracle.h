@@ -2,6 +2,7 @@
 // shares no code with harness/analysis/verdict, so that a mistake there is not repeated here.
 #pragma once
 
+#include <map>
 #include <nlohmann/json.hpp>
 #include <optional>
 #include <string>
@@ -61,6 +62,7 @@ struct Writes {
   std::uint64_t stuck = 0;
   std::uint64_t unread = 0;
   TimeNs oldest_lost = kNever;
+  std::optional<TimeNs> copied_at;  // these are the writes on a copy of that moment
 };
 
 class Oracle {
@@ -96,7 +98,10 @@ class Oracle {
 
  private:
   void read_faults();
+  using AcknowledgedWrites =
+      std::map<std::pair<SourceId, std::uint64_t>, std::pair<TimeNs, LedgerStep>>;
   void read_writes();
+  void read_copy(const AcknowledgedWrites& acknowledged);
   std::vector<Failures> failures_of(const Source& probe, Nanos stable) const;
 };
 

@@ -263,6 +263,7 @@ bool Model::passes(const Machine& a, const Machine* b, std::string_view port) co
   const auto drops = [port](const Machine& on, const Machine* other) {
     return std::ranges::any_of(on.marks, [&](const auto& one) {
       const Argv& args = one.second.args;
+      if (one.second.program == "hold") return port == "443";
       return one.second.program == "filter" &&
              (args[3] == "any" ||
               (other != nullptr && contains(words_of(args[3]), other->address))) &&

@@ -125,6 +125,7 @@ class Model {
   std::string unmount(Machine& machine);
   std::string start_service(Machine& machine);
   void undo(Machine& machine, Mark& mark);
+  void write_back(Machine& machine, SteadyTime older_than);
   // What a neighbour may do: a whole resync onto the Secondary, which takes `lasts`.
   void invalidate_standby(Nanos lasts);
   // Whether packets to `port` pass; `b` is nullptr for users.
@@ -170,7 +171,6 @@ class Model {
   void step_replication();
   void connect();
   void take_over(Machine& machine);
-  void write_back(Machine& machine, SteadyTime older_than);
   void publish(Machine& machine);
   bool line_works() const;
   bool resync_does(Traits::Resync effect) const {

@@ -65,7 +65,7 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   const auto mark = machine.marks.find(token);
   if (mark == machine.marks.end() || mark->second.undo_begun)
     return fails_if("not applied: its undo has begun already");
-  if (!contains(Argv{"filter", "kill", "disconnect", "fill"}, program))
+  if (!contains(Argv{"filter", "hold", "kill", "disconnect", "fill"}, program))
     ADD_FAILURE() << "the simulation has no fault script " << program;
   mark->second.program = program;
   mark->second.applied_at = steady_now();
@@ -77,6 +77,13 @@ ExecResult apply(Machine& machine, const std::string& token, const std::string& 
   return says(fmt::format("ernstfall-{} begun {}\n", token, clock_ns(machine)));
 }
 
+ExecResult flush(Model& model, Machine& machine, const std::string& step) {
+  if (step == "secure_writes") pass(1s);
+  model.write_back(machine, SteadyTime::max());
+  const bool is_alone = step == "secure_writes" && machine.primary && !model.is_redundant();
+  return fails_if(is_alone ? "no standby is connected and UpToDate" : "");
+}
+
 // The steps of harness/execution/faults/node.sh and of the dead-man.
 ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv args) {
   const std::string& step = order.front();
@@ -86,6 +93,8 @@ ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv ar
   }
   const std::string token = args.front();
   args.erase(args.begin());
+  if (step == "flush_all" || step == "secure_writes") return flush(model, machine, step);
+  if (step == "changed_files") return says(fmt::format("{}", clock_ns(machine) / kNsPerSecond));
   if (step == "apply") return apply(machine, token, order.back(), std::move(args));
   if (step == "arm") {
     const Nanos after = std::chrono::seconds(std::stoi(args[0]));

@@ -100,6 +100,8 @@ Simulation::Simulation(Traits traits, const std::string& more, bool forces_promo
       fmt::format(kCluster, "power: {kind: command, on: [none], off: [none], status: [none]}",
                   forces_promotion ? "--force, " : "", more),
       home.path() / "cluster.yaml"));
+  // The simulation makes no copies, so most tests need the fault's own loss.
+  cluster.guards.lose_unflushed_writes = true;
   // With a key, nobody asks this machine's `ssh -G`.
   for (Node& node : cluster.nodes) node.ssh.identity_file = "/dev/null";
 }

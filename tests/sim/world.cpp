@@ -178,6 +178,7 @@ class SimSwitch final : public PowerSwitch {
   static void obey(const SimWorld& world, Machine& machine, bool on, Nanos late) {
     if (late == 0s) return world.model.power(machine, on);
     ++world.late_orders;
+    world.had_late_order = true;
     Scheduler::get().start_in(Scheduler::kOutside, [&world, &machine, late] {
       pass(late);
       world.model.note("the order to switch off arrives");

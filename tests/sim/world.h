@@ -48,6 +48,7 @@ class SimWorld final : public World {
   std::function<void(const Machine&, const std::string& order)> on_order = [](auto&, auto&) {};
   mutable std::vector<std::string> acknowledged;  // the URLs of uploads, as the harness was told
   mutable int keepers_at_work = 0;
+  mutable bool had_late_order = false;
   mutable int late_orders = 0;            // on their way
   mutable std::vector<std::string> told;  // to the owner
 };

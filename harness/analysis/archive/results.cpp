@@ -35,6 +35,18 @@ constexpr std::pair<const char*, std::optional<double> PastRehearsal::*> kCompar
     {"round_ms", &PastRehearsal::round_ms},
     {"differing_bytes", &PastRehearsal::differing_bytes}};
 
+constexpr std::pair<const char*, std::optional<double> PastRehearsal::*> kCutNumbers[] = {
+    {"acknowledged", &PastRehearsal::cut_acknowledged},
+    {"lost", &PastRehearsal::cut_lost},
+    {"window_ms", &PastRehearsal::cut_window_ms}};
+
+// Of several standbys, the worst counts.
+void take_power_cut(PastRehearsal& rehearsal, const Json& owner) {
+  const Json& cut = json_at(owner, {"power_cut"});
+  if (number_of(cut, "lost") <= rehearsal.cut_lost) return;
+  for (const auto& [key, number] : kCutNumbers) rehearsal.*number = number_of(cut, key);
+}
+
 // Of several standbys, the worst counts.
 void take_coverage(PastRehearsal& rehearsal, const Json& result) {
   for (const Json& standby : objects_of(result, "rehearsals")) {
@@ -58,6 +70,7 @@ std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
       for (const auto& [key, time] : kRehearsedTimes)
         rehearsal.*time = std::max(rehearsal.*time, number_of(standby, key));
     take_coverage(rehearsal, result);
+    for (const Json& standby : objects_of(result, "rehearsals")) take_power_cut(rehearsal, standby);
     rehearsal.summary = text_of(check, "message");
     if (const std::string verdict = text_of(check, "verdict");
         verdict != verdict_name(Verdict::unknown))
@@ -174,6 +187,9 @@ nlohmann::ordered_json past_rehearsal_json(const std::optional<PastRehearsal>& r
                    {"summary", rehearsal->summary}};
   for (const auto& [key, time] : kRehearsedTimes) json[key] = nullable((*rehearsal).*time);
   for (const auto& [key, number] : kComparedNumbers) json[key] = nullable((*rehearsal).*number);
+  if (rehearsal->cut_lost)
+    for (const auto& [key, number] : kCutNumbers)
+      json["power_cut"][key] = nullable((*rehearsal).*number);
   return json;
 }
 
@@ -185,6 +201,7 @@ std::optional<PastRehearsal> past_rehearsal_from(const Json& json) {
   rehearsal.summary = text_of(json, "summary");
   for (const auto& [key, time] : kRehearsedTimes) rehearsal.*time = number_of(json, key);
   for (const auto& [key, number] : kComparedNumbers) rehearsal.*number = number_of(json, key);
+  take_power_cut(rehearsal, json);
   return rehearsal;
 }
 
@@ -232,6 +249,7 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
       std::max(0.0, number_of(json_at(json, {"rpo"}), "stuck").value_or(0)));
   run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
   run.rehearsal = rehearsal_in_result(json);
+  run.loss_seen = loss_seen_named(json_text_at(json, {"rpo", "seen_on"}));
   run.takeover_ms = failover_ms_in_result(json, run);
   std::map<std::string, std::string> versions;
   const Json& stored_versions = json_at(json, {"versions"});

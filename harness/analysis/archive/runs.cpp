@@ -170,6 +170,7 @@ RunSummary summary_of(const StoredRun& run) {
   }
   row.acknowledged = report.rpo.acknowledged;
   row.lost = report.rpo.lost;
+  row.loss_seen = report.rpo.seen;
   row.not_read_back = report.rpo.stuck + report.rpo.unaudited;
   row.redundancy_ms = report.rto.redundancy_ms;
   row.whole_at_end = report.has_many_faults() && is_whole_at_end(report);

@@ -169,7 +169,7 @@ void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol
                                     : with_cost(Msg::opt_flush_first, Msg::opt_flush_first_cost));
   else
     report.next_steps.push_back(protocol_explains ? Msg::next_lost_again : Msg::next_lost);
-  if (!is_opencloud || report.rpo.broken == 0) return;
+  if (!is_opencloud || report.rpo.broken == 0 || report.rpo.seen != LossSeen::on_cluster) return;
   // The step may be in place already.
   if (drbd_kept_all) report.next_steps.push_back(durable.limit);
   report.next_steps.push_back(Msg::next_resume_uploads);

@@ -52,9 +52,10 @@ void take_faults(RunReport& report, const RunFacts& facts, const History& histor
 }
 
 void take_rpo(RunReport& report, const RpoMeasurement& rpo, const RunFacts& facts) {
-  report.rpo = {rpo.acknowledged,    rpo.lost.size(),       rpo.indeterminate, rpo.stuck,
-                rpo.unaudited,       rpo.seconds,           rpo.rate_hz,       rpo.is_lower_bound,
-                rpo.broken().size(), facts.evidence_folder, rpo.stuck_for_good};
+  report.rpo = {rpo.acknowledged,    rpo.lost.size(),       rpo.indeterminate,  rpo.stuck,
+                rpo.unaudited,       rpo.seconds,           rpo.rate_hz,        rpo.is_lower_bound,
+                rpo.broken().size(), facts.evidence_folder, rpo.stuck_for_good, rpo.seen,
+                rpo.unseen_because};
   report.evidence_level = rpo.acknowledged > rpo.unaudited ? "E5" : "E0";
 }
 

@@ -73,9 +73,10 @@ Text files_story(const RunReport& report) {
   Text story;
   for (const CheckResult& check : report.checks) {
     const bool tells_broken = check.name == kBrokenFiles.name && rpo.broken > 0;
-    const bool tells_lost = rpo.lost > 0
-                                ? check.name == kRpo.name
-                                : check.name == kStaleReads.name && !check.evidence.empty();
+    const bool tells_lost =
+        rpo.lost > 0 || (rpo.seen == LossSeen::on_copy && failed_check(report, kRpo) != nullptr)
+            ? check.name == kRpo.name
+            : check.name == kStaleReads.name && !check.evidence.empty();
     // Only a stuck file is broken without being lost.
     const bool is_subset = tells_broken && !story.empty() && rpo.stuck == 0;
     if (tells_broken || tells_lost)

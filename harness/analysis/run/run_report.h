@@ -70,6 +70,8 @@ struct RpoResult {
   std::uint64_t broken = 0;     // still listed, but stuck, unreadable, empty or altered
   std::string kept_in = {};     // the folder of the service in which they were kept
   std::uint64_t stuck_for_good = 0;  // of `stuck`: for long, while other files were delivered
+  LossSeen seen = LossSeen::on_cluster;
+  Text unseen_because = {};
 
   // To users, a file that stays unreadable is as bad as one that is gone.
   std::uint64_t unusable() const { return lost + stuck_for_good; }
@@ -215,6 +217,10 @@ struct PastRehearsal {
   std::optional<double> compared_share;
   std::optional<double> round_ms;
   std::optional<double> differing_bytes;
+  // Of a power cut on a copy.
+  std::optional<double> cut_acknowledged;
+  std::optional<double> cut_lost;
+  std::optional<double> cut_window_ms;
 };
 
 // A run in a few numbers: a row of an overview, a night or a trend, or another run's sibling.
@@ -242,6 +248,7 @@ struct RunSummary {
   std::uint64_t unreadable = 0;  // likewise, and not among the lost
   std::optional<Acceptance> accepted;
   std::optional<PastRehearsal> rehearsal;
+  LossSeen loss_seen = LossSeen::on_cluster;
   // If another node took over from a killed Primary: the outage without the wait for an operator.
   std::optional<double> takeover_ms;
   SharedSettings settings = make_settings({});

@@ -10,12 +10,12 @@ namespace broken_files {
 namespace {
 
 bool has_data(const History& history) {
-  return !measure_rpo(history, {}).broken().empty();
+  return !measure_on_cluster(history, {}).broken().empty();
 }
 
 CheckResult judge(const CheckContext& context) {
   const RunFacts facts = read_facts(context.history);
-  const RpoMeasurement rpo = measure_rpo(context.history, facts);
+  const RpoMeasurement rpo = measure_on_cluster(context.history, facts);
   const std::vector<LostWrite> broken = rpo.broken();
   CheckResult result;
   // They count as lost, so the same limit applies.

@@ -117,6 +117,18 @@ Text baseline_note(const History& history) {
   return note;
 }
 
+Text power_cut_text(const RpoMeasurement& cut) {
+  if (cut.seen == LossSeen::nowhere) return {Msg::cut_unknown, {inner(cut.unseen_because)}};
+  const Text lost(Msg::cut_would_lose,
+                  {CountValue{cut.lost.size() + cut.stuck}, CountValue{cut.acknowledged}});
+  Text notes;
+  if (!cut.lost.empty() && cut.seconds > 0)
+    notes = {cut.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
+             {DurationValue{*cut.seconds * 1000}}};
+  if (cut.unaudited > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{cut.unaudited}}});
+  return with_note(lost, clauses(notes, cut.takes_uploads ? Text() : Msg::rpo_no_uploads));
+}
+
 RehearsalResult judge_one(const History& history, const RunFacts& facts, const FaultFacts& fault) {
   const json steps = rehearsal_steps(history, fault);
   RehearsalResult result;
@@ -160,6 +172,10 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
         result.summary, blocks.is_null() ? Text(Msg::reh_blocks_none) : message_at(blocks, "what"));
   }
   result.summary = clauses(result.summary, baseline_note(history));
+  if (const auto* cut = find_by(facts.cuts_on_copy, &CutOnCopyFacts::node, fault.node)) {
+    result.power_cut = measure_on_copy(history, *cut);
+    result.summary = clauses(result.summary, power_cut_text(*result.power_cut));
+  }
   return result;
 }
 

@@ -2,6 +2,7 @@
 #include "harness/analysis/verdict/rpo.h"
 
 #include <algorithm>
+#include <array>
 #include <map>
 #include <set>
 #include <utility>
@@ -54,13 +55,17 @@ std::optional<TimeNs> cut_of(const RunFacts& facts, const std::vector<LostWrite>
   return nearest;
 }
 
-}  // namespace
+using Entries = std::map<std::pair<SourceId, std::uint64_t>, Entry>;
 
-RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
-  std::map<std::pair<SourceId, std::uint64_t>, Entry> entries;
+Entries entries_of(const History& history) {
+  Entries entries;
   for (const LedgerRecord& record : history.ledger)
     if (kinds::counts_as_writes(history.sources.at(record.source).kind))
       take(entries[{record.source, record.seq}], record);
+  return entries;
+}
+
+RpoMeasurement measure(const History& history, const Entries& entries, const RunFacts& facts) {
   RpoMeasurement result;
   std::set<SourceId> writers;
   for (const auto& [key, entry] : entries) writers.insert(key.first);
@@ -104,12 +109,63 @@ RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
   return result;
 }
 
+}  // namespace
+
+RpoMeasurement measure_on_cluster(const History& history, const RunFacts& facts) {
+  return measure(history, entries_of(history), facts);
+}
+
+RpoMeasurement measure_on_copy(const History& history, const CutOnCopyFacts& cut) {
+  const bool was_read = cut.unknown_because.empty();
+  Entries entries = entries_of(history);
+  std::erase_if(entries, [&](const auto& one) {
+    const std::optional<TimeNs>& at = one.second.acknowledged_at;
+    return !at || (was_read && (*at < cut.from || *at > cut.cut_at));
+  });
+  for (auto& [key, entry] : entries) {
+    const auto bad = cut.bad.find(key);
+    entry.audit = !was_read ? std::nullopt : bad == cut.bad.end() ? LedgerStep::found : bad->second;
+    entry.audited_at = cut.cut_at + kProcessingMaxNs;  // it was asked for at least that long
+  }
+  RunFacts as_if;
+  FaultFacts& fault = as_if.faults.emplace_back();
+  fault.effect_from = fault.confirmed_at = cut.cut_at;
+  RpoMeasurement result = measure(history, entries, as_if);
+  result.seen = was_read ? LossSeen::on_copy : LossSeen::nowhere;
+  result.unseen_because = cut.unknown_because;
+  result.takes_uploads = cut.takes_uploads || !was_read;
+  return result;
+}
+
+RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
+  RpoMeasurement real = measure_on_cluster(history, facts);
+  if (!facts.protection_hid_loss || !real.lost.empty() || real.stuck_for_good > 0) return real;
+  CutOnCopyFacts none;
+  none.unknown_because = Msg::rpo_not_copied;
+  RpoMeasurement copy =
+      measure_on_copy(history, facts.cuts_on_copy.empty() ? none : facts.cuts_on_copy.front());
+  // A good copy does not vouch for writes that nobody could read on the cluster.
+  const bool is_in_doubt = real.unaudited + real.stuck > 0;
+  return is_in_doubt && copy.lost.empty() && copy.stuck == 0 ? real : copy;
+}
+
 std::vector<LostWrite> RpoMeasurement::broken() const {
   std::vector<LostWrite> all = stuck_for_good > 0 ? stuck_writes : std::vector<LostWrite>();
   std::ranges::copy_if(lost, std::back_inserter(all),
                        [](const LostWrite& write) { return is_broken_file(write.found_as); });
   sort_by_age(all);
   return all;
+}
+
+std::string_view loss_seen_name(LossSeen seen) {
+  constexpr std::array<std::string_view, 3> kNames{"cluster", "copy", "nowhere"};
+  return kNames.at(static_cast<std::size_t>(seen));
+}
+
+LossSeen loss_seen_named(std::string_view name) {
+  for (const LossSeen seen : {LossSeen::on_copy, LossSeen::nowhere})
+    if (loss_seen_name(seen) == name) return seen;
+  return LossSeen::on_cluster;
 }
 
 Text found_text(LedgerStep found_as) {
@@ -184,9 +240,8 @@ Text with_the_rest(Text text, const RpoMeasurement& rpo) {
   return text;
 }
 
-CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const RpoMeasurement rpo = measure_rpo(context.history, facts);
+CheckResult judge_counts(const CheckContext& context, const RunFacts& facts,
+                         const RpoMeasurement& rpo) {
   const std::uint64_t allowed = context.scenario.expect.lost_max.value_or(0);
   CheckResult result;
   const CountValue lost{rpo.lost.size()};
@@ -221,6 +276,22 @@ CheckResult judge(const CheckContext& context) {
       result.message = {Msg::rpo_lost_allowed,
                         {inner(result.message), CountValue{allowed}, inner(window_in_words(rpo))}};
   }
+  return result;
+}
+
+CheckResult judge(const CheckContext& context) {
+  const RunFacts facts = read_facts(context.history);
+  const RpoMeasurement rpo = measure_rpo(context.history, facts);
+  if (rpo.seen == LossSeen::nowhere)
+    return {{}, Verdict::unknown, {Msg::rpo_no_copy, {inner(rpo.unseen_because)}}, {}};
+  CheckResult result = judge_counts(context, facts, rpo);
+  if (rpo.seen == LossSeen::on_cluster) return result;
+  if (!rpo.takes_uploads) {
+    result.verdict = Verdict::fail;
+    result.message = clauses(result.message, Msg::rpo_no_uploads);
+  }
+  const bool has_lost = !rpo.lost.empty() || result.verdict == Verdict::fail;
+  result.message = {has_lost ? Msg::rpo_on_copy : Msg::rpo_on_copy_none, {inner(result.message)}};
   return result;
 }
 

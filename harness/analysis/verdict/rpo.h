@@ -20,7 +20,16 @@ struct LostWrite {
   LedgerStep found_as = LedgerStep::lost;  // lost, unreadable, wrong or empty; or stuck
 };
 
+// Where a loss was measured. A fault that users were protected from shows none on the cluster.
+enum class LossSeen { on_cluster, on_copy, nowhere };
+std::string_view loss_seen_name(LossSeen seen);
+LossSeen loss_seen_named(
+    std::string_view name);  // older results name none, and saw it on the cluster
+
 struct RpoMeasurement {
+  LossSeen seen = LossSeen::on_cluster;
+  Text unseen_because;
+  bool takes_uploads = true;  // on the copy
   std::uint64_t acknowledged = 0;
   std::uint64_t acknowledged_before_effect = 0;
   std::uint64_t indeterminate = 0;  // no answer; may or may not exist
@@ -47,6 +56,9 @@ struct RpoMeasurement {
 Text found_text(LedgerStep found_as);  // "lost", "empty" ...
 Evidence evidence_for(const History& history, const LostWrite& write, std::optional<TimeNs> effect);
 
+RpoMeasurement measure_on_cluster(const History& history, const RunFacts& facts);
+RpoMeasurement measure_on_copy(const History& history, const CutOnCopyFacts& cut);
+// The one that counts for the run. A loss on the cluster always does.
 RpoMeasurement measure_rpo(const History& history, const RunFacts& facts);
 
 }  // namespace ernstfall

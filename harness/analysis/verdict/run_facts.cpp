@@ -146,12 +146,32 @@ RateFacts rates_of(const Json& json) {
   return facts;
 }
 
+CutOnCopyFacts cut_on_copy_of(const Json& json) {
+  CutOnCopyFacts cut{json_text_at(json, {"node"}),
+                     message_at(json, "why"),
+                     json_integer_at(json, {"from_ns"}).value_or(0),
+                     json_integer_at(json, {"cut_ns"}).value_or(0),
+                     {},
+                     flag_of(json, "takes_uploads")};
+  for (const Json& write : json_at(json, {"bad"}))
+    cut.bad[{write.at(0).get<SourceId>(), write.at(1).get<std::uint64_t>()}] =
+        write.at(2).is_null() ? std::nullopt
+                              : std::optional(static_cast<LedgerStep>(write.at(2).get<int>()));
+  return cut;
+}
+
 void take_aftermath(Aftermath& aftermath, const Event& event, const Json& json) {
   if (event.kind == kinds::kNote) {
     aftermath.notes.push_back({json_text_at(json, {"node"}), json_text_at(json, {"section"}),
                                json_text_at(json, {"was"}), json_text_at(json, {"is"})});
   } else if (event.kind == kinds::kEmergency) {
     aftermath.emergency = message_at(json, "why");
+  } else if (event.kind == kinds::kProtected) {
+    aftermath.protection_took_ns =
+        std::max(aftermath.protection_took_ns, json_integer_at(json, {"took_ns"}));
+  } else if (event.kind == kinds::kFilesAtRisk) {
+    aftermath.files_at_risk = {json.value("count", std::uint64_t{0}), json.value("first", Argv()),
+                               message_at(json, "problem")};
   } else if (event.kind == kinds::kResync) {
     aftermath.resync_bytes = json_integer_at(json, {"bytes"}).value_or(0);
     aftermath.resync_took_ns = json_integer_at(json, {"took_ns"}).value_or(0);
@@ -200,6 +220,10 @@ void take_run(RunFacts& facts, const Event& event, const Json& json) {
     facts.survival = {flag_of(json, "expected"), message_at(json, "means")};
   } else if (event.kind == kinds::kProduct) {
     facts.product = json_text_at(json, {"name"});
+  } else if (event.kind == kinds::kCutOnCopy) {
+    facts.cuts_on_copy.push_back(cut_on_copy_of(json));
+  } else if (event.kind == kinds::kDiscarded) {
+    facts.protection_hid_loss = true;
   } else if (event.kind == kinds::kEvidenceKept) {
     facts.evidence_folder = json_text_at(json, {"folder"});
   } else if (event.kind == kinds::kRedundancy) {

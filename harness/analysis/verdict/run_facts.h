@@ -137,6 +137,24 @@ struct Aftermath {
   std::optional<double> one_copy_max_ms;
   std::int64_t resync_bytes = 0;
   TimeNs resync_took_ns = 0;
+  std::optional<TimeNs> protection_took_ns;  // the longest; none: users were not held back
+  struct FilesAtRisk {
+    std::uint64_t count = 0;
+    std::vector<std::string> first;
+    Text problem;
+  };
+  std::optional<FilesAtRisk> files_at_risk;
+};
+
+// See kinds::kCutOnCopy.
+struct CutOnCopyFacts {
+  std::string node;
+  Text unknown_because;
+  TimeNs from = 0;
+  TimeNs cut_at = 0;
+  // By source and number; none: it could not be read. All other writes were found.
+  std::map<std::pair<SourceId, std::uint64_t>, std::optional<LedgerStep>> bad;
+  bool takes_uploads = false;
 };
 
 // What a sweep or a `for_each` recorded; see harness/execution/run/series.h.
@@ -167,6 +185,8 @@ struct RunFacts {
   std::vector<PowerOffFact> powers_off;
   std::vector<RefusingVolume> refusing_volumes;
   Aftermath aftermath;
+  std::vector<CutOnCopyFacts> cuts_on_copy;
+  bool protection_hid_loss = false;  // see kinds::kDiscarded
   SeriesFacts series;
   std::vector<BootsFact> boots;
   std::optional<Survival> survival;  // none: the scenario does not ask for it

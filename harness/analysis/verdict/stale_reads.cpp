@@ -62,7 +62,7 @@ CheckResult judge(const CheckContext& context) {
   if (!facts.effect_at() || reads.stale.front().read->at < *facts.effect_at()) return result;
   // A fault that loses writes also rolls this file back. That is one loss, and `rpo` has its limit.
   const bool left_to_rpo = context.scenario.expect.lost_max.value_or(0) > 0 ||
-                           !measure_rpo(context.history, facts).lost.empty();
+                           !measure_on_cluster(context.history, facts).lost.empty();
   if (left_to_rpo) result.verdict = Verdict::pass;
   result.message = {left_to_rpo ? Msg::stale_left_to_rpo : Msg::stale_after_fault,
                     {inner(result.message)}};

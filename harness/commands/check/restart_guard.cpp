@@ -2,19 +2,11 @@
 #include "harness/commands/check/restart_guard.h"
 
 #include "harness/analysis/check/gather.h"
+#include "harness/execution/run/protection/exposure.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
 namespace {
-
-// Both reset a node that hangs or has lost its quorum.
-bool fences_itself(const NodeState& node) {
-  const auto units = node.sections.find("units");
-  return units != node.sections.end() &&
-         std::ranges::any_of(split(units->second, '\n'), [](const std::string& line) {
-           return starts_with_any(line, {"sbd.service", "drbd-reactor.service"});
-         });
-}
 
 Restarts restarts_in(const Cluster& cluster, const Scenario& scenario,
                      const PreflightResult& plan) {

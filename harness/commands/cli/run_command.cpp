@@ -32,6 +32,8 @@ void add_rehearse(CLI::App& app, Context& context) {
   command->add_flag(
       "--compare-all", options->rehearsal.compare_all,
       "compare every block in use on both disks; only `guards.windows` ends it early");
+  command->add_flag("--power-cut", options->cuts_power_on_copy,
+                    "also measure on a copy what a power cut would lose, as a nightly run does");
   add_verbose_option(*command, options->output);
   add_language_option(*command, options->output.language);
   add_json_option(*command, options->output.json);

@@ -168,8 +168,7 @@ class NightInProgress {
       night_.finished.push_back(run.filename().string());
     // A supervisor without a heartbeat goes on with the recovery.
     if (!stop_.stop_requested() && needs_keeper(read_journal(run).value_or(JournalState())))
-      warn_on(
-          settings_.world->keeper(own_image(), run, kHandOverAfter, cluster_.time_scale));
+      warn_on(settings_.world->keeper(own_image(), run, kHandOverAfter, cluster_.time_scale));
   }
 
   // Ends the night at once if no run could start.

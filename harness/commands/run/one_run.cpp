@@ -35,6 +35,7 @@ RunOptions RunRequest::options(const Cluster& on, const Scenario& scenario) cons
   made.world = world;
   made.dry_run = dry_run;
   made.is_unattended = is_unattended;
+  made.cuts_power_on_copy = cuts_power_on_copy;
   made.rehearser = make_rehearser(rehearsal);
   made.outage_left = outage_left;
   made.earlier = PriceList(runs, on).earlier(scenario.name);

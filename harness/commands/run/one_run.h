@@ -24,6 +24,7 @@ struct RunRequest {
   std::optional<std::uint64_t> seed;  // none: random
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
+  bool cuts_power_on_copy = false;
   bool is_unattended = false;  // nobody watches the run, as in a nightly run
   RehearsalOptions rehearsal;
   std::optional<Nanos> outage_left;  // of a night's budget

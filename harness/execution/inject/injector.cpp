@@ -107,7 +107,7 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
   Text seen_by;
   const auto applied = [&]() -> Status {
     ERNSTFALL_TRY(const Began began, carry_out(plan, start, stop));
-    effect_from = began.from;
+    effect_from = start.held_since.value_or(began.from);
     json applied_fields{{"effect_from_ns", effect_from},
                         {"step", start.step},
                         {"begun_from_ns", began.from},

@@ -33,9 +33,10 @@ struct InjectOutcome {
 
 // When the targets of one step begin together, and what is known about this target's clock.
 struct StartSignal {
-  int step = 0;                    // counts the steps of the run
-  std::optional<SteadyTime> at;    // none: as soon as possible
-  std::optional<NodeClock> clock;  // of the node, measured just before
+  int step = 0;                           // counts the steps of the run
+  std::optional<SteadyTime> at;           // none: as soon as possible
+  std::optional<NodeClock> clock;         // of the node, measured just before
+  std::optional<TimeNs> held_since = {};  // users were held back for it, which counts as its effect
 };
 
 class Injector {

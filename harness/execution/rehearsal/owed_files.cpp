@@ -30,8 +30,8 @@ OwedFiles::OwedFiles(const History& history, const Scenario& scenario, TimeNs un
                                          file_bytes_of(source, scenario));
     sizes_bytes_.insert(body.size());
     if (!versioned) {
-      files_.push_back(
-          {fmt::format("{}-{}", source.name, record.seq), sha256_hex(body), record.at});
+      files_.push_back({fmt::format("{}-{}", source.name, record.seq), sha256_hex(body), record.at,
+                        record.source, record.seq});
       continue;
     }
     Overwritten& file = overwritten_[source.id];

@@ -16,6 +16,8 @@ class OwedFiles {
     std::string name;  // in the run's folder
     std::string sha256;
     TimeNs acknowledged_at = 0;
+    SourceId source = 0;
+    std::uint64_t seq = 0;
   };
 
   // What the ledgers had acknowledged by `until`.

@@ -19,17 +19,6 @@ constexpr Nanos kAskPrimaryMax = std::chrono::seconds(5);  // scaled
 constexpr Nanos kAskPrimaryPeriod = std::chrono::seconds(1);
 constexpr std::size_t kShortestSecret = 6;  // masking "true" or "80" would garble a log
 
-Result<ServedFiles> served_files(const RunContext& run) {
-  ERNSTFALL_TRY(const HttpRequest request,
-                webdav_request(*run.cluster.service, "GET", run_folder(run.id())));
-  const std::size_t host = request.url.find("//") + 2;
-  const std::size_t path = request.url.find('/', host);
-  // curl's configuration escapes a string as JSON does.
-  return ServedFiles{request.url.substr(host, path - host),
-                     "user = " + dump_json(nlohmann::json(request.user + ":" + request.password)),
-                     request.url.substr(path) + "/"};
-}
-
 Text only_first_resource(const Cluster& cluster) {
   return {Msg::reh_only_first, {join(pluck(cluster.drbd->also, &FurtherResource::resource), ", ")}};
 }
@@ -98,11 +87,33 @@ void Rehearsal::examine_replicas() {
   const Replicas replicas{on(primary_), on(standby_), *run_.cluster.drbd};
   record("generation", compare_generations(replicas));
   if (!trial_) record("verify", find_online_verify(replicas));
-  volume_ = replicas.primary(embedded::replicas_sh,
-                             {"describe_volume", replicas.drbd.disk, replicas.drbd.mount});
-  if (volume_ && volume_->size() != 3)
-    volume_ = fail_at(Errc::protocol, primary_, "it does not say what the volume holds");
+  volume_ = describe_volume();
   if (!volume_) record("copy", tl::unexpected(volume_.error()));
+}
+
+Result<Argv> Rehearsal::describe_volume() const {
+  const DrbdConfig& drbd = *run_.cluster.drbd;
+  auto volume = on(primary_)(embedded::replicas_sh, {"describe_volume", drbd.disk, drbd.mount});
+  if (volume && volume->size() != 3)
+    return fail_at(Errc::protocol, primary_, "it does not say what the volume holds");
+  return volume;
+}
+
+Result<Argv> Rehearsal::mount_copy() const {
+  Argv mounting = *volume_;
+  mounting.push_back(param("key_file").text);
+  return on_copy(embedded::copy_sh, {"mount_copy"}, mounting);
+}
+
+Result<ServedFiles> Rehearsal::served_files() const {
+  ERNSTFALL_TRY(const HttpRequest request,
+                webdav_request(*run_.cluster.service, "GET", run_folder(run_.id())));
+  const std::size_t host = request.url.find("//") + 2;
+  const std::size_t path = request.url.find('/', host);
+  // curl's configuration escapes a string as JSON does.
+  return ServedFiles{request.url.substr(host, path - host),
+                     "user = " + dump_json(nlohmann::json(request.user + ":" + request.password)),
+                     request.url.substr(path) + "/"};
 }
 
 Text Rehearsal::refusal() const {
@@ -192,9 +203,7 @@ void Rehearsal::take_steps() {
 
   const TimeNs began = run_.clock.now();
   const std::string& type = volume_->front();
-  Argv mounting = *volume_;
-  mounting.push_back(param("key_file").text);
-  const auto mounted = on_copy(embedded::copy_sh, {"mount_copy"}, mounting);
+  const auto mounted = mount_copy();
   if (!mounted) return record("mount", tl::unexpected(mounted.error()));
   const TimeNs took = run_.clock.now() - began;
   record("mount", Text(Msg::reh_mounted, {type, DurationValue{to_ms(took)}}), {{"took_ns", took}});
@@ -263,11 +272,15 @@ Status Rehearsal::prepare_service() const {
 
 // It is up when the user has logged in and read the run's oldest file.
 Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const OwedFiles& files) const {
-  const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
   const OwedFiles::File& file = files.all().front();
-  return on_copy(embedded::service_sh,
-                 {"start_service", std::to_string(limit), param("port").text, served.host,
-                  served.login, served.folder + file.name, file.sha256});
+  return start_prepared(served, served.folder + file.name, file.sha256);
+}
+
+Result<Argv> Rehearsal::start_prepared(const ServedFiles& served, const std::string& path,
+                                       const std::string& sha256) const {
+  const auto limit = run_.cluster.scaled(param("start_max").duration()) / std::chrono::seconds(1);
+  return on_copy(embedded::service_sh, {"start_service", std::to_string(limit), param("port").text,
+                                        served.host, served.login, path, sha256});
 }
 
 trial::Site Rehearsal::trial_site(const TrialRequest& request, NodeCall copy) {
@@ -294,7 +307,7 @@ Status Rehearsal::try_upgrade(const TrialRequest& request, const OwedFiles& file
   if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
   trial::Site site = trial_site(
       request, [this](std::string_view script, const Argv& call) { return on_copy(script, call); });
-  ERNSTFALL_TRY(site.served, served_files(run_));
+  ERNSTFALL_TRY(site.served, served_files());
   site.start = [&] { return start_prepared(site.served, files); };
   ERNSTFALL_CHECK(start_others());
   trial::try_upgrade(site);
@@ -321,7 +334,7 @@ bool Rehearsal::start_service(const OwedFiles& files) {
   nlohmann::json numbers;
   const auto up = [&]() -> Result<Text> {
     if (files.all().empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
-    ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+    ERNSTFALL_TRY(const ServedFiles served, served_files());
     ERNSTFALL_TRY(const Nanos before, start_others());
     ERNSTFALL_CHECK(prepare_service());
     ERNSTFALL_TRY(Nanos took, as_duration(start_prepared(served, files)));
@@ -340,7 +353,7 @@ bool Rehearsal::start_service(const OwedFiles& files) {
 
 // A service that encrypts or packs its files is the only one who can find them.
 Status Rehearsal::ask_service(OwedFiles& files) const {
-  ERNSTFALL_TRY(const ServedFiles served, served_files(run_));
+  ERNSTFALL_TRY(const ServedFiles served, served_files());
   Argv paths;
   for (const OwedFiles::File& file : files.missing()) paths.push_back(served.folder + file.name);
   if (paths.empty()) return {};

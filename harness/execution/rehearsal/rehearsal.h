@@ -16,6 +16,10 @@ void record_rehearsal_step(RunContext& run, const std::string& standby, std::str
 // In compare_phase.cpp.
 void compare_standby_disks(RunContext& run, bool every_block);
 
+// In cut_phase.cpp; see Rehearser::cut_power_on_copy().
+Status cut_power_on_standby(RunContext& run, const PlannedStep& before,
+                            const std::stop_token& stop);
+
 class Rehearsal final : public CopyExamination {
  public:
   Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<TrialRequest> trial,
@@ -25,8 +29,17 @@ class Rehearsal final : public CopyExamination {
   Text refusal() const override;
   void flush_primary() override;
   void examine_copy(const std::stop_token& stop) override;
+  // In place of all that, in cut_phase.cpp. The first says no where a copy would tell nothing, and
+  // the second needs a copy that is prepared. It returns the fields of kinds::kCutOnCopy.
+  Status can_cut_power();
+  Result<nlohmann::json> cut_power(const std::stop_token& stop);
 
  private:
+  Result<Argv> describe_volume() const;
+  Result<Argv> mount_copy() const;
+  Result<nlohmann::json> read_back(const ServedFiles& served,
+                                   std::vector<OwedFiles::File> files) const;
+  Result<ServedFiles> served_files() const;
   NodeCall on(const std::string& node) const;
   Result<Argv> on_copy(std::string_view script, Argv call, const Argv& more = {}) const;
   ParamValue param(std::string_view name) const;
@@ -40,6 +53,8 @@ class Rehearsal final : public CopyExamination {
   Result<Text> with_image_compared(Result<Text> started) const;
   Status prepare_service() const;
   Result<Argv> start_prepared(const ServedFiles& served, const OwedFiles& files) const;
+  Result<Argv> start_prepared(const ServedFiles& served, const std::string& path,
+                              const std::string& sha256) const;
   trial::Site trial_site(const TrialRequest& request, NodeCall copy);
   Status try_upgrade(const TrialRequest& request, const OwedFiles& files);
   bool start_service(const OwedFiles& files);

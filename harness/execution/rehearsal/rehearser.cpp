@@ -19,6 +19,10 @@ class StandbyRehearser final : public Rehearser {
     rehearsal->examine_replicas();
     return rehearsal;
   }
+  Status cut_power_on_copy(RunContext& run, const PlannedStep& before,
+                           const std::stop_token& stop) const override {
+    return cut_power_on_standby(run, before, stop);
+  }
   void compare_disks(RunContext& run) const override {
     compare_standby_disks(run, options_.compare_all);
   }

@@ -64,11 +64,5 @@ EOF
 flush() { # MOUNT
   findmnt --mountpoint "$1" >/dev/null || no "nothing is mounted at $1"
   sync -f "$1" || no "$1 cannot be flushed"
-  drbdsetup show "$res" | grep -qE 'protocol\s+[AB]' || return 0
-  tries=$((100 * time_scale))
-  while drbdsetup events2 --now --statistics "$res" | grep -q ' pending:[1-9]'; do
-    tries=$((tries - 1))
-    [ $tries -gt 0 ] || no "the standby does not catch up"
-    sleep 0.1
-  done
+  wait_for_standby "$res"
 }

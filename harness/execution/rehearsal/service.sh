@@ -90,14 +90,23 @@ EOF
   { perl "$room/reason.pl" "$log" "$room/harmless-log"
     journalctl -q -o cat -p warning -n 20 -u "$prefix*"; } | quotable
 }
+is_expected() { # STATUS SHA256
+  case $1:$2 in
+    207: | 405:) ;;
+    *:) return 1 ;;
+    *) sha256sum "$room/body" 2>/dev/null | grep -q "^$2" ;;
+  esac
+}
+# Without SHA256, PATH is a folder, and it is enough that the user may ask for its content.
 find_endpoint() { # PORT HOST LOGIN PATH SHA256: sets $answer
+  [ -n "$5" ] || set -- "$1" "$2" "$(printf '%s\n' "$3" 'request = PROPFIND' 'header = "Depth: 0"')" "$4" ''
   for place in $(listeners "$1"); do
     # A database would log each of our requests.
     case ${place##*:} in 3306 | 5432 | 6379) [ "$1" != 0 ] || continue ;; esac
     for scheme in http https; do
       status=$(fetch $scheme "$place" "$2" "$3" "$4")
       case $status in 000 | 3?? | 400) continue ;; esac
-      if sha256sum "$room/body" 2>/dev/null | grep -q "^$5"; then say "$scheme $place" >"$room/endpoint"; answer=good; return; fi
+      if is_expected "$status" "$5"; then say "$scheme $place" >"$room/endpoint"; answer=good; return; fi
       answer=$status
       break
     done

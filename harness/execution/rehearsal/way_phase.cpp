@@ -3,6 +3,7 @@
 #include "harness/execution/faults/node_script.h"
 #include "harness/execution/rehearsal/rehearsal.h"
 #include "harness/execution/rehearsal/way/way.h"
+#include "harness/execution/run/phases.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/kubernetes/objects.h"
@@ -55,18 +56,13 @@ void Rehearsal::try_way() {
   plan.fault = step_.fault;
   plan.node = control.name;
   plan.is_in_history = false;
-  const int id = run_.next_fault_id++;
-  Injector& injector = *run_.injector;
-  if (const Text problem = injector.prepare(id, plan, stop_).problem; problem.empty())
+  const int id = run_.next_aside_id++;
+  if (const Text problem = run_.injector->prepare(id, plan, stop_).problem; problem.empty())
     way::try_way_to_pods(site);
   else
     record("pod", fail_with(Errc::refused, problem));
-  const Status undone = injector.undo(id, plan, false, run_.within(kRemoveTestPodsMax));
-  if (undone) return run_.progress.note("confirmed: no test pod is left");
-  run_.progress.warn("not proven undone: " + to_string(undone.error()));
-  const std::lock_guard lock(run_.unproven_mutex);
-  run_.unproven.emplace_back(
-      [&injector, id, plan](Deadline by) { return injector.finish_undo(id, plan, false, by); });
+  if (undo_aside(run_, id, plan, run_.within(kRemoveTestPodsMax)))
+    run_.progress.note("confirmed: no test pod is left");
 }
 
 }  // namespace ernstfall

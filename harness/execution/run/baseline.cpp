@@ -15,7 +15,10 @@ namespace {
 
 // A younger ledger would lose all its writes, and the loss would be that of the test.
 void outlast_page_cache(RunContext& run) {
-  if (!run.scenario.outlast_page_cache || !run.scenario.writes_to_service()) return;
+  const bool cuts_a_copy =
+      std::ranges::any_of(run.scenario.faults, std::bind_front(cuts_power_on_copy, std::cref(run)));
+  if (!(run.scenario.outlast_page_cache || cuts_a_copy) || !run.scenario.writes_to_service())
+    return;
   const TimeNs began = run.board->first_acknowledged_at().value_or(run.clock.now());
   const Nanos wanted = page_cache_time(run.plan);
   const Nanos left = wanted - Nanos(run.clock.now() - began);

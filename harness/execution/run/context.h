@@ -9,6 +9,7 @@
 #include "harness/execution/inject/reboot_lock.h"
 #include "harness/execution/load/user_files.h"
 #include "harness/execution/run/preflight.h"
+#include "harness/execution/run/protection/files_at_risk.h"
 #include "harness/execution/run/recovery/redundancy.h"
 #include "harness/execution/run/recovery/service_care.h"
 #include "harness/execution/run/run_folder.h"
@@ -60,7 +61,11 @@ struct RunContext {
   TimeNs traffic_began_at = 0;
   TimeNs steady_at = 0;  // when the baseline ended
   std::atomic<int> next_fault_id = 0;
+  std::atomic<int> next_aside_id = 1'000'000;  // of what only serves a fault
   std::atomic<int> next_step = 0;
+  std::atomic<bool> has_cut_a_copy = false;
+  Mutex files_at_risk_mutex = {};
+  std::map<std::string, FilesAtRisk> files_at_risk = {};  // by node
   std::atomic<bool> touched = false;
   std::atomic<bool> aborted = false;
   std::map<std::string, std::string> boots = {};  // by node, as last read; see note_boots()
@@ -103,6 +108,8 @@ struct RunContext {
 
 // How often a waiting phase looks at the board.
 inline constexpr Nanos kLookPeriod = std::chrono::milliseconds(100);
+// How long a cut waits for an acknowledgement, so that it comes right after one.
+inline constexpr Nanos kAcknowledgementMax = std::chrono::seconds(3);
 inline constexpr Nanos kAuditMax = std::chrono::minutes(3);  // scaled
 
 }  // namespace ernstfall

@@ -3,6 +3,7 @@
 #include "harness/execution/run/guards/bad_moment.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
+#include "harness/execution/run/protection/protection.h"
 #include "harness/execution/suite/fault_reach.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/threads.h"
@@ -13,7 +14,7 @@ namespace {
 
 constexpr Nanos kGuardPeriod = std::chrono::milliseconds(250);
 constexpr Nanos kAskClockMax = std::chrono::seconds(10);  // scaled
-constexpr Nanos kAcknowledgementMax = std::chrono::seconds(3);
+constexpr Nanos kLastTryMax = std::chrono::seconds(10);   // scaled
 constexpr int kClockQuestions = 10;
 // Lead time from preparing the last target to the common start: every script must be waiting by
 // then. Never longer than a script will wait (node_script).
@@ -83,28 +84,21 @@ Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector
     if (targets.size() > 1 && target.outcome.problem.empty())
       target.clock = clock_of(run, target.plan.node, stop);
   });
-  const auto ready = [&]() -> Status {
-    if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was prepared");
-    for (const Target& target : targets)
-      if (!target.outcome.problem.empty())
-        return fail(Errc::refused, "it could not be prepared: {}",
-                    target.outcome.problem.english());
-    if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
-    if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
-      return fail(Errc::cancelled, "{}", to_string(locked.error()));
-    if (const Text why = guard_trouble(run); !why.empty())
-      return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
-    return {};
-  }();
-  if (!ready)
-    for (Target& target : targets)
-      if (target.outcome.problem.empty()) target.withdrawn_because = message_of(ready.error());
-  return ready;
+  if (stop.stop_requested()) return fail(Errc::cancelled, "stopped while it was prepared");
+  for (const Target& target : targets)
+    if (!target.outcome.problem.empty())
+      return fail(Errc::refused, "it could not be prepared: {}", target.outcome.problem.english());
+  if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
+  if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
+    return fail(Errc::cancelled, "{}", to_string(locked.error()));
+  if (const Text why = guard_trouble(run); !why.empty())
+    return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
+  return {};
 }
 
 // All begin at one stated moment: their scripts are on the nodes by then and wait for it.
 void apply_together(RunContext& run, std::vector<Target>& targets, int step,
-                    const std::stop_token& stop) {
+                    std::optional<TimeNs> held_since, const std::stop_token& stop) {
   std::optional<SteadyTime> at;
   if (targets.size() > 1) {
     Nanos slowest{};
@@ -113,7 +107,8 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
     at = steady_now() + std::clamp(3 * slowest, kLeadMin, kLeadMax);
   }
   in_parallel(targets, [&](Target& target) {
-    run.injector->apply(target.id, target.plan, target.outcome, {step, at, target.clock}, stop);
+    run.injector->apply(target.id, target.plan, target.outcome,
+                        {step, at, target.clock, held_since}, stop);
   });
 }
 
@@ -169,6 +164,18 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
   return !ended;
 }
 
+Status undo_aside(RunContext& run, int id, const FaultPlan& plan, Deadline by) {
+  Injector& injector = *run.injector;
+  Status undone = injector.undo(id, plan, false, by);
+  if (undone || run.is_taken_over()) return undone;
+  run.progress.warn("not proven undone: " + to_string(undone.error()));
+  const std::lock_guard lock(run.unproven_mutex);
+  run.unproven.emplace_back([&injector, id, plan](Deadline again) {
+    return injector.finish_undo(id, plan, false, again);
+  });
+  return undone;
+}
+
 Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop) {
   ERNSTFALL_CHECK(check_standpoint(planned, run.plan.standpoint));
   ERNSTFALL_CHECK(check_no_package_manager(run.nodes, planned, stop));
@@ -203,12 +210,26 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     targets.push_back({run.next_fault_id++, plan, {}, {}, {}});
     intended += (intended.empty() ? "" : "; ") + plan.intended.english();
   }
+  Protection protection(run, planned);
+  Status ready = protection.prepare(stop);
+  if (ready && cuts_power_on_copy(run, planned.step))
+    ready = run.options.rehearser->cut_power_on_copy(run, planned, stop);
+  if (!ready) {
+    not_applied(run, planned.step.fault, ready.error(), stop);
+    if (!protection.end(run.within(run.scenario.node_back_max))) return StepEnd::dirty;
+    return ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
+  }
   std::unique_ptr<CopyExamination> rehearsal;
   if (rehearses(planned.step)) rehearsal = run.options.rehearser->begin(run, planned, stop);
   run.phase("inject", intended);
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;
-  if (const auto ready = prepare_together(run, planned, targets, step, stop); !ready) {
+  ready = prepare_together(run, planned, targets, step, stop).and_then([&] {
+    return protection.begin(stop);
+  });
+  if (!ready) {
+    for (Target& target : targets)
+      if (target.outcome.problem.empty()) target.withdrawn_because = message_of(ready.error());
     not_applied(run, planned.step.fault, ready.error(), stop);
     end = ready.error().code == Errc::cancelled ? StepEnd::stopped : StepEnd::not_seen;
   } else if (const Text why = rehearsal ? rehearsal->refusal() : Text(); !why.empty()) {
@@ -218,9 +239,10 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   } else {
     if (rehearsal) rehearsal->flush_primary();
     // A service may flush just after it answers, so only then does a crash find a write in memory.
-    if (run.scenario.writes_to_service() && reach_of(planned.step).crashes)
+    if (run.scenario.writes_to_service() && reach_of(planned.step).crashes &&
+        !protection.began_at())
       run.board->wait_for_acknowledgement(Deadline::after(kAcknowledgementMax), stop);
-    apply_together(run, targets, step, stop);
+    apply_together(run, targets, step, protection.began_at(), stop);
     for (const Target& target : targets) {
       if (target.outcome.confirmed) continue;
       end = StepEnd::not_seen;
@@ -242,13 +264,18 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
       if (const auto held = run.injector->still_held(target.id, target.plan, stop); !held)
         not_seen(run, Text(Msg::rec_may_have_ended, {inner(message_of(held.error()))}));
   }
+  if (targets.front().outcome.begun) protection.note_outcome();
   const bool touched = std::any_of(targets.begin(), targets.end(),
                                    [](const Target& target) { return target.outcome.touched; });
   if (touched) {
     run.touched = true;
     run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
   }
-  if (!undo_together(run, targets)) return StepEnd::dirty;
+  const bool is_undone = undo_together(run, targets);
+  // A node that has not come back is not waited for twice.
+  if (!protection.end(run.within(is_undone ? run.scenario.node_back_max : kLastTryMax)) ||
+      !is_undone)
+    return StepEnd::dirty;
   if (touched)
     run.progress.note(rehearsal ? "confirmed: the copy is gone" : "confirmed: the fault is undone");
   return stop.stop_requested() ? StepEnd::stopped : end;

@@ -139,6 +139,7 @@ void collect(RunContext& run) {
   // What follows touches only the run's own files, which nobody else does while it lives.
   run.journal->only_while([] { return true; });
   run.phase("collect", "reading every recorded write back");
+  record_files_at_risk(run);
   run.traffic->stop_load();
   // Under a rate limit the probes would use up what the read-back needs.
   run.traffic->ease_probes(std::ranges::any_of(run.board->views(), &SourceView::was_turned_away));

@@ -11,6 +11,9 @@ Status prepare_run(RunContext& run);                  // locks, dead-man, watche
 void abandon_run(RunContext& run, const Error& why);  // unless prepare_run() has succeeded
 bool may_leave_files(const RunContext& run);
 
+// A rehearsal that also measures what a power cut would lose.
+bool cuts_power_on_copy(const RunContext& run, const FaultStep& step);
+
 // baseline.cpp. False: there is no steady state, or the run was stopped.
 bool hold_baseline(RunContext& run);
 
@@ -29,6 +32,8 @@ void note_boots(RunContext& run, const std::stop_token& stop);  // waits for nod
 enum class StepEnd { held, not_seen, stopped, dirty };
 StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
                   const std::stop_token& stop);
+// Undoes what only serves a fault, or leaves it to verify().
+Status undo_aside(RunContext& run, int id, const FaultPlan& plan, Deadline by);
 Status check_guards_now(RunContext& run, const PlannedStep& planned, const std::stop_token& stop);
 // Stops `work` when a stop condition of the scenario is met, and returns false then.
 bool while_guarded(RunContext& run, const std::stop_token& stop,

@@ -9,6 +9,7 @@
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/guards/runbook_reach.h"
 #include "harness/execution/run/guards/stray_pods.h"
+#include "harness/execution/run/protection/protection.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/series.h"
@@ -181,6 +182,7 @@ Result<PlannedStep> plan_guarded(const NodeSet& nodes, const FaultStep& step,
   ERNSTFALL_CHECK(check_standpoint(planned, result.standpoint));
   ERNSTFALL_CHECK(check_last_copy(planned, result.state, nodes.cluster()));
   ERNSTFALL_CHECK(check_no_empty_start(planned, result.path));
+  ERNSTFALL_CHECK(check_protection(nodes, planned, result, stop));
   return planned;
 }
 

@@ -5,6 +5,7 @@
 #include <memory>
 #include <stop_token>
 
+#include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/text.h"
 
 namespace ernstfall {
@@ -32,6 +33,10 @@ class Rehearser {
   // Reads everything from the nodes that needs no copy.
   virtual std::unique_ptr<CopyExamination> begin(RunContext& run, const PlannedStep& planned,
                                                  const std::stop_token& stop) const = 0;
+  // Records what a power cut of the Primary would lose now, or why that cannot be found out. `before`
+  // is the step that follows. An error means that the run must not go on.
+  virtual Status cut_power_on_copy(RunContext& run, const PlannedStep& before,
+                                   const std::stop_token& stop) const = 0;
   // Records what is known about the disks of each rehearsed standby, even if it may read nothing.
   virtual void compare_disks(RunContext& run) const = 0;
 };

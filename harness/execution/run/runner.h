@@ -42,7 +42,8 @@ struct RunOptions {
   // Without a heartbeat for this long the dead-men, here and on the nodes, undo the faults.
   Nanos dead_man = kDeadManDefault;
   bool dry_run = false;
-  bool is_unattended = false;  // nobody watches the run, as in a nightly run
+  bool cuts_power_on_copy = false;                  // in a rehearsal; an unattended one always does
+  bool is_unattended = false;                       // nobody watches the run, as in a nightly run
   std::shared_ptr<const Rehearser> rehearser = {};  // required by the fault drbd.rehearse
   // Number of requests to undo the active faults now and continue the scenario. Requests made while
   // no fault is active are dropped. Unset: no requests possible.

@@ -128,6 +128,11 @@ bool may_leave_files(const RunContext& run) {
          });
 }
 
+bool cuts_power_on_copy(const RunContext& run, const FaultStep& step) {
+  return rehearses(step) && !is_upgrade_trial(run.scenario) && run.scenario.writes_to_service() &&
+         (run.options.is_unattended || run.options.cuts_power_on_copy);
+}
+
 Status open_run(RunContext& run) {
   ERNSTFALL_TRY(const std::filesystem::path lock_path, cluster_lock_path(run.cluster));
   ERNSTFALL_TRY(run.cluster_lock, FileLock::try_lock(lock_path));

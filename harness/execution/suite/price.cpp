@@ -125,9 +125,12 @@ class Pricing {
     const auto also = [&](std::string_view effect) {
       add_once(price_.side_effects, fmt::format("{} on {}: {}", step.fault, step.on, effect));
     };
-    if (reach.crashes && type.traits.has(FaultTrait::peer_silent) && !cluster_.is_in_docker()) {
+    if (reach.crashes && type.traits.has(FaultTrait::peer_silent) && !cluster_.is_in_docker() &&
+        (cluster_.disposable || cluster_.guards.lose_unflushed_writes)) {
       price_.loses_unflushed_writes = true;
-      also("what real users wrote there and was not flushed yet is lost, too");
+      also(
+          "what real users wrote there and was not flushed yet is lost, and sync clients then "
+          "delete their own copies");
     }
     if (loses_memory(type.node_fate)) also("every other service and job there ends as well");
     if (type.traits.has(FaultTrait::volume_full))

@@ -87,6 +87,16 @@ inline constexpr std::string_view kSeriesStep = "run.series-step";
 inline constexpr std::string_view kSeriesEnded = "run.series-ended";  // with trouble: {"why":..}
 // Each node's boot id, where a run watches for resets: {"prod":".."}; a silent node is missing
 inline constexpr std::string_view kBoots = "run.boots";
+// Users are held back, and what they stored is on disk: {"took_ns"}
+inline constexpr std::string_view kProtected = "run.protected";
+// Without that, the fault would have discarded the node's unflushed writes: {"node"}
+inline constexpr std::string_view kDiscarded = "run.discarded";
+// A power cut on a copy: {"node","why": it is unknown}, or {"node","from_ns","cut_ns": the writes
+// acknowledged between these were read,"bad": [[source,seq,LedgerStep or null if unread]] for those
+// not found,"takes_uploads"}
+inline constexpr std::string_view kCutOnCopy = "run.cut-on-copy";
+// Real files that a fault may have damaged: {"count","first": [path],"problem": why some are missing}
+inline constexpr std::string_view kFilesAtRisk = "run.files-at-risk";
 // {"node","step","verdict","what"}; "took_ns" of mount and service, "paused" of the copy, the
 // coverage of the blocks, and "wanted": false for a step that the owner left out
 inline constexpr std::string_view kRehearsalStep = "rehearsal.step";

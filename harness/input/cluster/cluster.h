@@ -260,6 +260,7 @@ struct ClusterGuards {
   std::optional<Nanos> outage_max = {};         // of a fault that awaits a failover
   bool cross_kubelet_limits = false;
   bool test_pod = true;
+  bool lose_unflushed_writes = false;  // of real users: faults begin without protection
 };
 
 struct NightsConfig {

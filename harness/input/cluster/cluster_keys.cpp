@@ -30,6 +30,9 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
     keys.boolean(
         "cross_kubelet_limits", guards.cross_kubelet_limits,
         "ignore `spare_kubelet` in scenarios: the kubelet may then evict pods and delete images");
+  if (!keys.writing() || guards.lose_unflushed_writes)
+    keys.boolean("lose_unflushed_writes", guards.lose_unflushed_writes,
+                 "begin faults without protecting users first, so that they lose real files");
   if (!keys.writing() || !guards.test_pod)
     keys.boolean("test_pod", guards.test_pod, "let a rehearsal create a test pod for the standby");
   if (keys.writing() && guards.harness_needs.empty()) return;

@@ -93,6 +93,13 @@ void judge_first_screen(const Simulation& simulation) {
   EXPECT_THAT(review.problems, IsEmpty()) << render(run.report, {.one_screen = true});
 }
 
+// An order that arrives after its fault was given up finds users served again, and a manager or an
+// operator may promote a standby that a neighbour has cut off.
+bool promises_no_loss(const Simulation& simulation) {
+  return !simulation.cluster.guards.lose_unflushed_writes && !simulation.world.had_late_order &&
+         !simulation.model.is_split();
+}
+
 void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
   const Machine* const server = simulation.model.server();
   if (server == nullptr) return;
@@ -107,6 +114,7 @@ void judge_losses(Simulation& simulation, const RpoResult& rpo, bool has_gaps) {
     lost += kept.contains(file) ? 0U : 1U;
   }
   EXPECT_LE(rpo.lost, lost) << "it reports writes as lost that are there";
+  EXPECT_TRUE(lost == 0 || !promises_no_loss(simulation)) << "protected users lose writes";
   if (has_gaps) return;
   EXPECT_EQ(rpo.acknowledged, acknowledged);
   EXPECT_GE(rpo.lost + rpo.unaudited, lost) << "it misses lost writes";
@@ -153,6 +161,7 @@ struct Totals {
   std::uint64_t reports = 0;
   std::uint64_t outages = 0;
   std::uint64_t losses = 0;
+  std::uint64_t protected_cuts = 0;
   std::size_t digest = 0;
 };
 Totals& totals() {
@@ -165,6 +174,7 @@ void tell_a_story() {
   const SteadyTime began = steady_now();
   const bool forces_promotion = one_in(3);
   Simulation simulation(random_traits(), "", forces_promotion);
+  simulation.cluster.guards.lose_unflushed_writes = one_in(2);
   simulation.world.on_order = std::bind_front(judge_order, std::ref(simulation));
   const Scenario scenario = random_scenario(simulation);
   plan_neighbours(simulation);
@@ -176,6 +186,7 @@ void tell_a_story() {
     ++totals().reports;
     totals().outages += report->rto.upper_ms > 0 ? 1U : 0U;
     totals().losses += report->rpo.lost > 0 ? 1U : 0U;
+    totals().protected_cuts += report->rpo.seen == LossSeen::nowhere ? 1U : 0U;
     const bool was_taken_over = report->aborted.id == Msg::end_taken_over;
     EXPECT_FALSE(was_taken_over &&
                  (report->verdict == RunVerdict::pass || report->verdict == RunVerdict::violated));
@@ -231,6 +242,7 @@ TEST(Seeds, RunsAreSafeAndTheirFiguresTrue) {
   // Stories in which nothing happens would pass too.
   EXPECT_GE(all.outages, seeds / 5);
   EXPECT_GE(all.losses, seeds / 20);
+  EXPECT_GE(all.protected_cuts, seeds / 20);
 }
 
 TEST(Seeds, TheSameSeedGivesTheSameRun) {

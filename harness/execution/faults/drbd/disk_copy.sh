@@ -51,7 +51,8 @@ swappable_name() {
 }
 is_at_rest() { [ "$(dm_field suspended,tables_loaded "$1")" = Active:Live ]; } # NAME
 # The kernel suspends, swaps and resumes in one call, so no death of ours leaves the disk suspended. The table comes from stdin.
-swap_table() { dm load "$1" && { dm resume --nolockfs "$1" || dm resume --nolockfs "$1"; }; } # NAME
+swap_table() { dm load "$1" && resume_device "$1"; } # NAME
+resume_device() { dm resume --nolockfs "$1" || dm resume --nolockfs "$1"; }
 has_our_table() { # NAME [--inactive]
   local real
   real=$(dm_number "$mark-real") && [ -n "$real" ] && dm table "$@" 2>/dev/null | grep -q " snapshot-origin $real\$"
@@ -87,7 +88,7 @@ take_linear_away() {
 }
 is_diskless() { events | grep -qE " device .* volume:${1##*/} .* disk:(Diskless|Failed|Detaching)"; } # RESOURCE/VOLUME
 
-make_copy() { # BYTES for changes
+prepare_copy() { # BYTES for changes
   local name loop real sectors
   # The start of the loop device stays empty, or blkid would find a changed superblock there.
   truncate -s "$(($1 / 4096 * 4096 + 1048576))" "$room/changes" && loop=$(losetup -f --show "$room/changes") || no "no loop device is free"
@@ -101,10 +102,15 @@ make_copy() { # BYTES for changes
   # Nobody reads the snapshot before the swap, so the swap is its point in time.
   say "0 $sectors snapshot $real $(dm_number "$mark-changes") N 32" | create_hidden "$mark" || no "device-mapper made no snapshot"
   dm table "$name" | cmp -s - "$keep/table" || no "somebody is changing $disk"
-  say "0 $(awk '{all += $2} END {printf "%.0f", all}' "$keep/table") snapshot-origin $real" | swap_table "$name" ||
-    no "device-mapper does not swap the table of $disk"
+  say "0 $(awk '{all += $2} END {printf "%.0f", all}' "$keep/table") snapshot-origin $real" | dm load "$name" ||
+    no "device-mapper does not load a table for $disk"
+}
+take_copy() {
+  local name
+  read -r name <"$keep/name"
+  resume_device "$name" || no "device-mapper does not swap the table of $name"
   blockdev --flushbufs "$copy"
-  say "$real" >"$keep/origin"
+  dm_number "$mark-real" >"$keep/origin"
 }
 
 remove_device() { # NAME

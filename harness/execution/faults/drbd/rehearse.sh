@@ -1,6 +1,6 @@
 #!/bin/sh
 # rehearse: makes a writable copy of a standby's data, and takes it away with all that harness/execution/rehearsal started on it.
-# $2 the disk below DRBD, $3 bytes for changes.
+# $2 the disk below DRBD, $3 bytes for changes, $4 "later" if a step of the rehearsal is to choose the copy's moment.
 . ./disk_copy.sh
 . ../../../foundation/node_scripts/packages.sh
 
@@ -52,7 +52,8 @@ EOF
   systemd-run --quiet --collect --unit="$mark-watch" --property=OOMScoreAdjust=-1000 /bin/sh "$keep/watch" watch "$keep" "$res" "$mark" ||
     no "nothing would watch the rehearsal"
   is_replicating
-  make_copy "$bytes"
+  prepare_copy "$bytes"
+  [ "$4" = later ] || take_copy
 }
 
 confirm() {

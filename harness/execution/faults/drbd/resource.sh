@@ -1,6 +1,6 @@
 #!/bin/sh
 # resource: what the faults of DRBD share. $1 of each is the resource.
-. ../node.sh
+. ./replicated.sh
 . ../../../foundation/node_scripts/secret.sh
 
 res=$1
@@ -27,7 +27,7 @@ trouble() { # [may-resync]: what keeps the resource from being whole, nothing wh
 remember() { # role, backing disks and ports as they are now: once
   [ ! -e "$keep/was" ] || return 0
   drbdadm sh-ll-dev "$res" >"$keep/disks"
-  drbdsetup show "$res" | sed -n -e 's/.*address.*:\([0-9]*\);.*/\1/p' -e 's/.*_\(this\|remote\)_host .*:\([0-9]*\);.*/\2/p' | sort -u >"$keep/ports"
+  drbd_ports "$res" >"$keep/ports"
   [ -s "$keep/ports" ] || no "drbdsetup show $res names no port: whether its connections stand could not be seen"
   values resource role >"$keep/was.new"
   mv "$keep/was.new" "$keep/was"

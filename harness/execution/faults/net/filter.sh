@@ -100,11 +100,8 @@ nft_says() {
   command -v nft >/dev/null || { echo "it is not installed, package nftables"; return; }
   rules | nft -c -f - 2>&1 | sed -n 's/.*Error: //p' | head -n 1
 }
-# Where IP itself sends and receives: not what belongs to a bridge or a bond.
 devices() {
-  [ "$loopback" = no ] || echo lo
-  links up | grep -vxF "$(ip -o link show up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')" |
-    grep -vxF "$([ "$loopback" = yes ] || inner_links)"
+  if [ "$loopback" = no ]; then outer_links; else echo lo; ip_links; fi
 }
 ways() {
   [ "$direction" = out ] || echo ingress
@@ -253,17 +250,10 @@ confirm() {
 
 undo() {
   systemctl stop "$mark-flap.service" 2>/dev/null
-  if nft list table inet "$table" >/dev/null 2>&1; then
-    nft delete table inet "$table" || no "nft does not delete table $table"
-  fi
-  lock_node
-  remove_filters
-  rm -f "$keep/devices"
+  remove_rules
 }
 
 undone() {
   ! systemctl is-active --quiet "$mark-flap.service" || no "the flapping goes on"
-  ! nft list table inet "$table" >/dev/null 2>&1 || no "table $table is still there"
-  no_filters
-  say "no rule is left"
+  no_rules
 }

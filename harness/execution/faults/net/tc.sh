@@ -33,6 +33,11 @@ inner_links() {
     fi
   done
 }
+# Where IP itself sends and receives: not what belongs to a bridge or a bond.
+ip_links() {
+  links up | grep -vxF "$(ip -o link show up | sed -n 's/^[0-9]*: \([^:@]*\).* master .*/\1/p')"
+}
+outer_links() { ip_links | grep -vxF "$(inner_links)"; }
 kernel_has() { # MODULE...
   missing=
   for module; do [ -d "/sys/module/$module" ] || missing="$missing $module"; done
@@ -126,4 +131,18 @@ no_filters() {
     for hook in egress ingress; do [ -z "$(ours "$device" $hook)" ] || no "$device still has filters of ours at $hook"; done
   done
   for note in "$keep"/clsact-*; do [ ! -e "$note" ] || no "${note##*/} is not undone"; done
+}
+# Whether nft or tc was used.
+remove_rules() {
+  if nft list table inet "$table" >/dev/null 2>&1; then
+    nft delete table inet "$table" || no "nft does not delete table $table"
+  fi
+  lock_node
+  remove_filters
+  rm -f "$keep/devices"
+}
+no_rules() {
+  ! nft list table inet "$table" >/dev/null 2>&1 || no "table $table is still there"
+  no_filters
+  say "no rule is left"
 }

@@ -104,7 +104,8 @@ class Round {
     const bool sweeps = may_hide_a_fault(state_);
     std::reverse(state_.undos.begin(), state_.undos.end());
     for (const UndoEntry& entry : state_.undos)
-      if (!entry.clean && entry.stage == UndoEntry::Stage::fault && !entry.steps_are_lost)
+      if (!entry.clean && entry.stage == UndoEntry::Stage::fault && !entry.steps_are_lost &&
+          !without_power_.contains(entry.node))
         undo(entry);
     if (!sweeps) return;
     healer_.say("the journal is damaged: looking at every node");
@@ -128,6 +129,7 @@ class Round {
     if (seen) return healer_.record(journal_, "clean", clean_record(healer_.nodes, entry, *seen));
     healer_.record(journal_, "dirty", {{"id", entry.id}, {"why", to_string(seen.error())}});
     healer_.problem(entry.what + ": " + to_string(seen.error()));
+    if (!entry.has_dead_man) without_power_.insert(entry.node);
   }
 
   // Removes what the run wrote to volumes and the service. Each removal has its own deadline, and
@@ -169,6 +171,7 @@ class Round {
   Journal& journal_;
   JournalState state_;
   const bool is_alone_;
+  std::set<std::string> without_power_;  // waiting for them would only delay the next round
   const Cluster& cluster_ = healer_.nodes.cluster();
 };
 

@@ -79,13 +79,14 @@ Nanos page_cache_time(const std::string& settings) {
 }
 
 Nanos page_cache_time(const PreflightResult& plan) {
-  Nanos longest{};
+  std::set<std::string> names{primary_in(plan.state)};
   for (const PlannedStep& step : plan.faults)
-    for (const FaultPlan& fault : step.plans)
-      if (const auto node = plan.state.nodes.find(fault.node); node != plan.state.nodes.end())
-        longest =
-            std::max(longest, page_cache_time(patience::section_of(node->second, "sysctls") + "\n" +
-                                              patience::section_of(node->second, "mounts")));
+    for (const FaultPlan& fault : step.plans) names.insert(fault.node);
+  Nanos longest{};
+  for (const auto& [name, node] : plan.state.nodes)
+    if (names.contains(name))
+      longest = std::max(longest, page_cache_time(patience::section_of(node, "sysctls") + "\n" +
+                                                  patience::section_of(node, "mounts")));
   return longest;
 }
 

@@ -9,7 +9,7 @@
 
 namespace ernstfall {
 
-// The longest that the faults' targets keep a write in memory, with a margin.
+// The longest that the Primary and the faults' targets keep a write in memory, with a margin.
 Nanos page_cache_time(const PreflightResult& plan);
 Nanos page_cache_time(const std::string& settings);  // of one node: its sysctls and mounts
 

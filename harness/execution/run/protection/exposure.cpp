@@ -1,0 +1,159 @@
+// exposure: follows from a fault's traits, and from what in the cluster would react to it.
+#include "harness/execution/run/protection/exposure.h"
+
+#include <algorithm>
+
+#include "harness/execution/run/timing/recovery_settings.h"
+#include "harness/execution/run/timing/wait_times.h"
+#include "harness/execution/suite/fault_reach.h"
+#include "harness/foundation/core/lists.h"
+
+namespace ernstfall {
+namespace exposure {
+namespace {
+
+using Kind = Exposure::Kind;
+
+// From here on, a cluster manager may take a bad link for a dead one.
+constexpr double kSevereLossPercent = 20;
+constexpr Nanos kSevereDelay = std::chrono::seconds(1);
+
+bool runs_any(const NodeState& node, std::initializer_list<std::string_view> units) {
+  const auto listed = node.sections.find("units");
+  return listed != node.sections.end() &&
+         std::ranges::any_of(split(listed->second, '\n'),
+                             [&](const std::string& line) { return starts_with_any(line, units); });
+}
+
+class Exposed {
+ public:
+  Exposed(const std::string& name, const FaultStep& step, const PreflightResult& plan,
+          const Cluster& cluster)
+      : name_(name),
+        node_(plan.state.nodes.at(name)),
+        step_(step),
+        plan_(plan),
+        cluster_(cluster) {}
+
+  Kind by(const FaultPlan& fault) const {
+    const bool is_target = fault.node == name_;
+    if (is_target && reach_of(step_).crashes) return Kind::node_dies;
+    if (is_target && breaks_disk()) return Kind::volume_fails;
+    const bool is_cut_off = is_target && cuts_off_own_node(fault);
+    const bool passes = fault.traits.has(FaultTrait::passes) || step_.fault == "net.flap";
+    if (is_cut_off && fails_without_quorum() && !fault.traits.has(FaultTrait::node_hangs))
+      return passes ? Kind::may_be_reset : Kind::volume_fails;
+    if (is_cut_off && may_be_given_up()) return passes ? Kind::may_be_reset : Kind::may_be_given_up;
+    if (is_target && is_reset_on_trouble() && troubles_manager()) return Kind::may_be_reset;
+    // Pacemaker fences either end of a broken link, and a person may follow the runbook.
+    const bool either_end = runs_any(node_, {"pacemaker.service"}) || is_attended();
+    if (either_end && breaks_link(fault) && cluster_.runs_drbd(fault.node) &&
+        (is_target || contains(other_ends(), name_)))
+      return Kind::may_be_reset;
+    return Kind::none;
+  }
+
+ private:
+  ParamValue value(std::string_view param) const {
+    return param_of(*find_fault(step_.fault), step_, param).value_or(ParamValue());
+  }
+  bool is_attended() const { return !plan_.operator_steps.empty(); }
+  bool is_reset_on_trouble() const {
+    return fences_itself(node_) || runs_any(node_, {"pacemaker.service"});
+  }
+  bool may_be_given_up() const {
+    return is_attended() || is_reset_on_trouble() ||
+           !failover_wait(plan_, cluster_, std::nullopt).by.empty();
+  }
+  bool has_quorum_rule() const {
+    return std::ranges::any_of(node_.drbd_options.values("quorum"),
+                               [](const std::string& rule) { return rule != "off"; });
+  }
+  bool fails_without_quorum() const {
+    return has_quorum_rule() && node_.drbd_options.has("on-no-quorum", "io-error");
+  }
+
+  // DRBD hides the errors of its own disk, unless it was told to pass them on.
+  bool breaks_disk() const {
+    const bool is_hidden = node_.drbd && !node_.drbd_options.has("on-io-error", "pass_on") &&
+                           !node_.drbd_options.has("on-io-error", "call-local-io-error");
+    if (step_.fault == "disk.thin-full") return !is_hidden;
+    return step_.fault == "disk.error" &&
+           !(is_hidden && value("device").text == cluster_.drbd->disk);
+  }
+
+  bool breaks_link(const FaultPlan& fault) const {
+    if (fault.traits.has_any({FaultTrait::link_cut, FaultTrait::node_isolated})) return true;
+    const bool loses = step_.fault != "net.duplicate" && step_.fault != "net.reorder" &&
+                       std::max(value("share").number, value("loss").number) >= kSevereLossPercent;
+    return reach_of(step_).disturbs_links &&
+           (loses || std::max(value("delay").duration(), value("down").duration()) >= kSevereDelay);
+  }
+
+  // The nodes from which a fault on a link separates its target.
+  Argv other_ends() const {
+    const std::string from = value("from").text;
+    if (from.empty() || from == "*") return pluck(cluster_.nodes, &Node::name);
+    return resolve_targets(from, cluster_).value_or(Argv());
+  }
+
+  bool cuts_off_own_node(const FaultPlan& fault) const {
+    if (fault.traits.has_any(
+            {FaultTrait::node_isolated, FaultTrait::node_hangs, FaultTrait::quorum_lost}))
+      return true;
+    if (!breaks_link(fault) || !cluster_.drbd || !has_quorum_rule()) return false;
+    const Argv ends = other_ends();
+    return std::ranges::all_of(cluster_.drbd->nodes, [&](const std::string& member) {
+      return member == name_ || contains(ends, member);
+    });
+  }
+
+  bool troubles_manager() const {
+    if (contains(Argv{"disk.hang", "resource.processes"}, step_.fault)) return true;
+    if (step_.fault == "resource.memory")
+      return value("until").text == "oom" && value("unit").text.empty();
+    return std::ranges::any_of(units_hit(step_, cluster_), [](const std::string& unit) {
+      return starts_with_any(unit, {"corosync", "pacemaker", "sbd", "drbd-reactor"}) ||
+             unit.find("watchdog") != std::string::npos;
+    });
+  }
+
+  const std::string& name_;
+  const NodeState& node_;
+  const FaultStep& step_;
+  const PreflightResult& plan_;
+  const Cluster& cluster_;
+};
+
+}  // namespace
+}  // namespace exposure
+
+bool fences_itself(const NodeState& node) {
+  return exposure::runs_any(node, {"sbd.service", "drbd-reactor.service"});
+}
+
+bool holds_data(const std::string& node, const ClusterState& state, const Cluster& cluster) {
+  if (!cluster.drbd && cluster.find_node(node)->has_role("service")) return true;
+  const auto seen = state.nodes.find(node);
+  if (seen == state.nodes.end()) return false;
+  return (seen->second.drbd && seen->second.drbd->role == "Primary") ||
+         std::ranges::any_of(seen->second.other_resources,
+                             [](const auto& other) { return other.second.role == "Primary"; });
+}
+
+std::vector<Exposure> exposures_of(const PlannedStep& planned, const PreflightResult& plan,
+                                   const Cluster& cluster) {
+  std::vector<Exposure> all;
+  for (const auto& [name, node] : plan.state.nodes) {
+    // A container's writes stay in the page cache of its host.
+    if (cluster.find_node(name)->is_in_docker()) continue;
+    Exposure worst{name};
+    for (const FaultPlan& fault : planned.plans)
+      worst.kind =
+          std::max(worst.kind, exposure::Exposed(name, planned.step, plan, cluster).by(fault));
+    if (worst.kind != Exposure::Kind::none) all.push_back(std::move(worst));
+  }
+  return all;
+}
+
+}  // namespace ernstfall

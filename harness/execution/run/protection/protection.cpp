@@ -1,0 +1,189 @@
+// protection: the hold on each exposed node, and the proof that nothing acknowledged is left in memory.
+#include "harness/execution/run/protection/protection.h"
+
+#include "embedded/run.h"
+#include "harness/execution/faults/net/scope.h"
+#include "harness/execution/faults/node_script.h"
+#include "harness/execution/run/phases.h"
+#include "harness/execution/run/protection/files_at_risk.h"
+#include "harness/foundation/core/units.h"
+#include "harness/foundation/history/kinds.h"
+#include "harness/foundation/lang/stored.h"
+
+namespace ernstfall {
+namespace protection {
+namespace {
+
+constexpr Nanos kAskMax = std::chrono::seconds(20);        // scaled
+constexpr Nanos kFirstFlushMax = std::chrono::minutes(5);  // scaled; users are still served
+constexpr Nanos kLastFlushMax = std::chrono::minutes(1);   // scaled
+
+bool is_wanted(const Cluster& cluster) {
+  return !cluster.disposable && !cluster.guards.lose_unflushed_writes;
+}
+
+tl::unexpected<Error> cannot_protect(const std::string& node, const Text& why) {
+  return fail_with(Errc::refused, Text(Msg::protect_impossible, {node, inner(why)}));
+}
+
+Result<FaultPlan> plan_hold(const NodeSet& nodes, const Exposure& exposure,
+                            const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  const Node& node = *cluster.find_node(exposure.node);
+  if (exposure.kind == Exposure::Kind::may_be_reset)
+    return cannot_protect(node.name, Msg::protect_may_be_reset);
+  if (node.is_protected) return cannot_protect(node.name, Msg::protect_untouchable);
+  const Deadline deadline = Deadline::after(cluster.scaled(kAskMax));
+  Executor executor(nodes);
+  ERNSTFALL_TRY(const std::string boot_id, executor.boot_id(node.name, deadline, stop));
+  const auto control = nodes.remote(node.name)->control_path(deadline, stop);
+  if (!control && control.error().code != Errc::unsupported) return tl::unexpected(control.error());
+  const faults::net::Scope everybody{
+      "none", std::to_string(control.value_or(ControlPath()).port), "both", "any", "any", ""};
+  FaultPlan plan = plan_scripts({node, boot_id, &cluster, make_token()}, {embedded::net_hold_sh},
+                                everybody.args(), "", "");
+  plan.fault = "net.hold-answers";
+  plan.node = node.name;
+  plan.is_in_history = false;
+  plan.confirm.clear();  // only a request from outside can show that
+  if (const auto ready = executor.look(plan.preconditions.front(), deadline, stop); !ready)
+    return cannot_protect(node.name, message_of(ready.error()));
+  return plan;
+}
+
+Status flush(RunContext& run, const FaultPlan& hold, const std::string& call, Nanos limit,
+             const std::stop_token& stop) {
+  const ScriptAction action{
+      "flush", hold.node, hold.dead_man->token, node_script({embedded::protection_flush_sh}, call),
+      {},      limit};
+  ERNSTFALL_CHECK(run.executor.perform(action, stop));
+  return {};
+}
+
+}  // namespace
+}  // namespace protection
+
+Status check_protection(const NodeSet& nodes, PlannedStep& planned, const PreflightResult& plan,
+                        const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  if (!protection::is_wanted(cluster)) return {};
+  for (const Exposure& exposure : exposures_of(planned, plan, cluster)) {
+    if (!holds_data(exposure.node, plan.state, cluster)) continue;
+    ERNSTFALL_CHECK(protection::plan_hold(nodes, exposure, stop));
+    planned.price_notes.push_back(fmt::format(
+        "{} on {}: first the answers of {} are held back and its writes flushed, which adds a few "
+        "seconds to the outage; the loss is measured on a copy",
+        planned.step.fault, planned.step.on, exposure.node));
+  }
+  return {};
+}
+
+// The Primary may have moved since preflight, and a node that does not say may be one.
+std::vector<Exposure> Protection::exposed_now(const std::stop_token& stop) const {
+  std::vector<Exposure> exposed = exposures_of(planned_, run_.plan, run_.cluster);
+  const std::set<std::string> with_drbd = drbd_nodes(run_.cluster, state_to_json(run_.plan.state));
+  std::set<std::string> asked;
+  for (const Exposure& exposure : exposed)
+    if (with_drbd.contains(exposure.node)) asked.insert(exposure.node);
+  const ClusterState now = observe_replicas(run_.nodes, asked, stop);
+  std::erase_if(exposed, [&](const Exposure& exposure) {
+    return !now.unreachable.contains(exposure.node) &&
+           !holds_data(exposure.node, now, run_.cluster);
+  });
+  return exposed;
+}
+
+Status Protection::prepare(const std::stop_token& stop) {
+  if (run_.cluster.disposable) return {};
+  const std::vector<Exposure> exposed = exposed_now(stop);
+  if (!protection::is_wanted(run_.cluster)) {
+    unprotected_ = exposed;
+    for (const Exposure& exposure : exposed) note_files_at_risk(run_, exposure.node, stop);
+    return {};
+  }
+  const bool is_first_cut = contains(exposed, &Exposure::node, primary_in(run_.plan.state)) &&
+                            !run_.has_cut_a_copy.exchange(true);
+  if (is_first_cut && run_.options.rehearser && run_.scenario.writes_to_service()) {
+    ERNSTFALL_CHECK(run_.options.rehearser->cut_power_on_copy(run_, planned_, stop));
+    ERNSTFALL_CHECK(check_guards_now(run_, planned_, stop));
+  }
+  for (const Exposure& exposure : exposed) ERNSTFALL_CHECK(prepare_hold(exposure, stop));
+  return {};
+}
+
+Status Protection::prepare_hold(const Exposure& exposure, const std::stop_token& stop) {
+  ERNSTFALL_TRY(FaultPlan plan, protection::plan_hold(run_.nodes, exposure, stop));
+  // The bulk is written while users are still served.
+  const Status flushed =
+      protection::flush(run_, plan, "flush_all", protection::kFirstFlushMax, stop);
+  if (!flushed) return protection::cannot_protect(exposure.node, message_of(flushed.error()));
+  Hold& hold = holds_.emplace_back(Hold{exposure, run_.next_aside_id++, std::move(plan)});
+  hold.outcome = run_.injector->prepare(hold.id, hold.plan, stop);
+  if (hold.outcome.problem.empty()) return {};
+  return protection::cannot_protect(exposure.node, hold.outcome.problem);
+}
+
+Status Protection::secure(Hold& hold, const std::stop_token& stop) {
+  const std::string& node = hold.plan.node;
+  run_.injector->apply(hold.id, hold.plan, hold.outcome, {}, stop);
+  if (!hold.outcome.confirmed) return protection::cannot_protect(node, hold.outcome.problem);
+  // Other nodes may rightly answer, unless this one has the service's only volume.
+  const bool serves_alone = node == primary_in(run_.plan.state);
+  const bool has_page = run_.cluster.has_web_service();
+  ServiceProof answers;
+  Thread user([&](const std::stop_token& flushed) {
+    if (serves_alone)
+      answers = prove_service(run_.nodes, run_.id(), {has_page, !has_page}, flushed);
+  });
+  const Status flushed =
+      protection::flush(run_, hold.plan, "secure_writes", protection::kLastFlushMax, stop);
+  user.request_stop();
+  user.join();
+  if (!flushed) return protection::cannot_protect(node, message_of(flushed.error()));
+  if (answers.health || answers.uploads)
+    return protection::cannot_protect(node, Msg::protect_still_answers);
+  return {};
+}
+
+Status Protection::begin(const std::stop_token& stop) {
+  for (const Exposure& exposure : unprotected_) {
+    const std::lock_guard lock(run_.files_at_risk_mutex);
+    run_.files_at_risk.at(exposure.node).cuts.push_back(steady_now());
+  }
+  if (holds_.empty()) return {};
+  // The canary's own writes would never let the volume be quiet.
+  run_.traffic->pause_canary();
+  run_.touched = true;
+  began_at_ = run_.clock.now();
+  const std::vector<Status> secured =
+      in_parallel(holds_, [&](Hold& hold) { return secure(hold, stop); });
+  run_.traffic->resume_canary();
+  for (const Status& one : secured) ERNSTFALL_CHECK(one);
+  const TimeNs took_ns = run_.clock.now() - *began_at_;
+  run_.event(kinds::kProtected, {{"took_ns", took_ns}});
+  run_.progress.note(fmt::format("users are held back, and all that they stored is on disk ({})",
+                                 format_duration(Nanos(took_ns))));
+  return {};
+}
+
+bool Protection::has_discarded(const Hold& hold) const {
+  if (hold.exposure.kind != Exposure::Kind::may_be_given_up) return true;
+  const auto boot_id =
+      run_.executor.boot_id(hold.plan.node, run_.within(protection::kAskMax), std::stop_token());
+  return boot_id != hold.plan.dead_man->boot_id || has_moved(run_);
+}
+
+void Protection::note_outcome() {
+  for (const Hold& hold : holds_)
+    if (has_discarded(hold)) run_.event(kinds::kDiscarded, {{"node", hold.plan.node}});
+}
+
+bool Protection::end(Deadline by) {
+  std::atomic<bool> is_clean = true;
+  in_parallel(holds_, [&](const Hold& hold) {
+    if (!undo_aside(run_, hold.id, hold.plan, by)) is_clean = false;
+  });
+  return is_clean;
+}
+
+}  // namespace ernstfall

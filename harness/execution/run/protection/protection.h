@@ -1,0 +1,56 @@
+// protection: keeps a fault from costing real users what the service has acknowledged.
+//
+//   flush -> hold the answers back -> flush until it is quiet -> prove that the standby has it
+//
+// The hold is journalled and armed like a fault, before the fault, and ends after it. What the fault
+// would have lost without all this is measured on a copy; see Rehearser::cut_power_on_copy().
+#pragma once
+
+#include <optional>
+#include <vector>
+
+#include "harness/execution/run/context.h"
+#include "harness/execution/run/protection/exposure.h"
+
+namespace ernstfall {
+
+// For preflight. Errc::refused if users would be exposed, and cannot be protected.
+Status check_protection(const NodeSet& nodes, PlannedStep& planned, const PreflightResult& plan,
+                        const std::stop_token& stop);
+
+// Around one step. Every function does nothing unless real users are exposed.
+class Protection {
+ public:
+  Protection(RunContext& run, const PlannedStep& planned) : run_(run), planned_(planned) {}
+
+  // Before the fault is prepared. Users notice nothing of it.
+  Status prepare(const std::stop_token& stop);
+  // Right before the fault, which must not begin after an error.
+  Status begin(const std::stop_token& stop);
+  // Since when users are held back, if they are.
+  std::optional<TimeNs> began_at() const { return began_at_; }
+  // While the fault is still in effect.
+  void note_outcome();
+  // After the fault's undo. False: a hold is not proven undone.
+  bool end(Deadline by);
+
+ private:
+  struct Hold {
+    Exposure exposure;
+    int id = 0;
+    FaultPlan plan = {};
+    InjectOutcome outcome = {};
+  };
+  std::vector<Exposure> exposed_now(const std::stop_token& stop) const;
+  Status prepare_hold(const Exposure& exposure, const std::stop_token& stop);
+  Status secure(Hold& hold, const std::stop_token& stop);
+  bool has_discarded(const Hold& hold) const;
+
+  RunContext& run_;
+  const PlannedStep& planned_;
+  std::vector<Hold> holds_;
+  std::vector<Exposure> unprotected_;  // by the owner's choice
+  std::optional<TimeNs> began_at_;
+};
+
+}  // namespace ernstfall
