@@ -96,6 +96,7 @@ void add_course(Conditions& table) {
   table.add({"why_node_reset"}, has_booted_then);
   table.add({"series_disturbed"}, [](C c) { return c.scenario.expect.undisturbed; });
   table.add({"alarm_emergency"}, needs("run.emergency"));
+  table.add({"end_taken_over"}, [](C c) { return c.seen.has("run.aborted", "end_taken_over"); });
   table.add({"alarm_early"}, needs("run.aborted"));
   table.add({"run_changed", "run_nothing"}, needs("run.residue"));
   table.add({"limit_docker"}, [](C c) { return !c.seen.has("drbd."); });

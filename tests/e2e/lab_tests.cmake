@@ -28,6 +28,7 @@ lab_test(rehearsal 200 rehearsal ${two_machines} healthy missing_configuration c
          detaches_briefly same_data altered_block)
 lab_test(trial 220 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
 lab_test(own_cluster 120 own_cluster)
+lab_test(protection 150 protection short_cut skipped_flush)
 
 set(tier release)
 lab_test(owner 320 owner LOAD machine

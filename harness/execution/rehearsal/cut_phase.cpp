@@ -155,6 +155,7 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   if (files.empty()) return fail_with(Errc::unsupported, Msg::reh_no_files);
   files.erase(files.begin(),
               files.end() - std::min<std::ptrdiff_t>(std::ssize(files), cut_phase::kFilesMax));
+  const std::size_t count = files.size();
   const TimeNs oldest_at = files.front().acknowledged_at;
 
   // The run's own folder may be among what is lost.
@@ -180,6 +181,7 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   // Under protocol A the snapshot also holds what a cut would have caught on its way.
   if (bad.empty() && run_.plan.state.nodes.at(primary_).drbd_options.has("protocol", "A"))
     return fail_with(Errc::unsupported, Msg::cut_protocol_a);
+  run_.progress.note(fmt::format("{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(), count));
   return nlohmann::json{{"from_ns", oldest_at},
                         {"cut_ns", cut_at},
                         {"bad", std::move(bad)},
