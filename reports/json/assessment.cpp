@@ -85,7 +85,7 @@ OrderedJson rule_json(const RuleResult& result, const Assessment& assessment) {
           {"needed_for", cluster_class_name(entry.needed)},
           {"breaks", entry.breaks},
           {"state", rule_state_name(result.state)},
-          {"waived", result.is_waived},
+          {"waived", false},  // no rule is, but the key is promised
           {"evidence", std::move(evidence)}};
 }
 

@@ -67,8 +67,8 @@ std::string render_rubric_page() {
   page += need_rows();
   page +=
       "\n## Everyday events\n\nTheir scenarios have `expect.undisturbed`, except that the "
-      "Primary may give way when it is cut off itself. Without a run of one, the "
-      "class stands, and the report says what was not tested.\n\n| event | what happens | a "
+      "Primary may give way when it is cut off itself. Without a run of each, the "
+      "class is `unknown` where it would be `ha`.\n\n| event | what happens | a "
       "scenario "
       "is one if it has |\n|---|---|---|\n";
   for (const EverydayEntry& entry : everyday_events())

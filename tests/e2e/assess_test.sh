@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # assess_test: labs whose class is known beforehand, assessed with real runs: each has to get its own class, for
-# its own reasons. Twenty minutes for the one that has to be `ha`, which needs every fault; five for each other.
+# its own reasons. Twenty minutes for the one that has to recover from every fault; five for each other.
 # usage: assess_test PROGRAM [--output FOLDER] [VARIANT...]
 #   --output   keep the runs there; runs that count there already are not made again
 #   VARIANT    only these of the functions variant_* below: failover unfenced asynchronous
@@ -31,7 +31,9 @@ rule_is() { json_has "$work/$1.json" "any(.rules[]; .id == \"$2\" and .state == 
 variant_failover() {
   local rule
   assess failover --scenarios "$top/lab/topologies/failover/scenarios"
-  check "failover: class ha" class_is failover ha
+  check "failover: nothing rules out ha" json_has "$work/failover.json" '.at_most == "ha"' .why
+  check "failover: its scenarios have no everyday event" rule_is failover everyday untested
+  check "failover: so the class is unknown" class_is failover unknown
   for rule in one-primary no-split-brain block-loss write-order service-loss served-again unattended target redundancy fencing; do
     check "failover: $rule is met" rule_is failover "$rule" met
   done

@@ -169,6 +169,33 @@ inline AssessedRun attended_run() {
   return run;
 }
 
+// An everyday event that harms nobody; `like` is another run on the same cluster.
+inline AssessedRun everyday_run(const AssessedRun& like, const std::string& fault,
+                                const std::string& node) {
+  AssessedRun run = quiet_run({NeedKind::data_isolated, "mirror", {}}, like.cluster);
+  RunReport& report = run.run.report;
+  run.run.environment = like.run.environment;
+  report.versions = like.run.report.versions;
+  report.scenario = fault + "-" + node;
+  report.run_id = "20261123T0312-" + report.scenario;
+  run.run.folder = "runs/" + report.run_id;
+  report.series.planned = 2;
+  report.faults = {held_fault(fault, node, 10, 20), held_fault(fault, node, 60, 70)};
+  report.checks.push_back({"undisturbed", Verdict::pass, "as it was seen", {}});
+  run.scenario.expect.undisturbed = true;
+  FaultStep& step = run.scenario.faults.front();
+  step.fault = fault;
+  step.on = node;
+  if (fault == "net.drop")
+    step.sweep = NanosRange{std::chrono::seconds(2), std::chrono::seconds(30)};
+  if (fault == "node.reboot") step.for_each = ForEach::node;
+  if (fault == "unit.restart") step.for_each = ForEach::daemon;
+  run.scenario.expect.recovers = step.sweep && node != "mirror";
+  if (run.scenario.expect.recovers)
+    report.checks.push_back({"recovers", Verdict::pass, "as it was seen", {}});
+  return run;
+}
+
 // DRBD 9 with three members, a promoter, two ingresses, and a block canary.
 inline std::vector<AssessedRun> recovering_runs() {
   Cluster cluster = homelab_cluster();
@@ -183,6 +210,10 @@ inline std::vector<AssessedRun> recovering_runs() {
     if (run.run.report.faults.front().node == "prod")
       outage(run, RecoveredBy::itself, 9'100, 9'300);
   }
+  for (const char* fault : {"node.reboot", "unit.restart", "service.large-upload"})
+    runs.push_back(everyday_run(runs.front(), fault, "mirror"));
+  for (const char* node : {"mirror", "prod", "load"})
+    runs.push_back(everyday_run(runs.front(), "net.drop", node));
   return runs;
 }
 

@@ -220,7 +220,7 @@ std::string rule_ids(const Assessment& assessment, RuleState state, ClusterClass
   std::string ids;
   for (const RuleResult& result : assessment.rules) {
     const RuleEntry& entry = rule_entry(result.rule);
-    if (result.state == state && !result.is_waived && class_rank(entry.needed) <= class_rank(up_to))
+    if (result.state == state && class_rank(entry.needed) <= class_rank(up_to))
       ids += (ids.empty() ? "" : ", ") + std::string(entry.id);
   }
   return ids;
@@ -247,9 +247,7 @@ void decide(Assessment& assessment) {
         {Msg::why_ceiling, {std::string(cluster_class_name(assessment.at_most))}});
     assessment.why.push_back({Msg::why_untested, {missing}});
   } else {
-    const bool lacks = assessment.at_most == ClusterClass::ha &&
-                       contains(assessment.rules, &RuleResult::is_waived, true);
-    assessment.why.emplace_back(lacks ? Msg::why_class_as_tested : Msg::why_class);
+    assessment.why.emplace_back(Msg::why_class);
   }
   const std::string not_met = rule_ids(assessment, RuleState::not_met, ClusterClass::ha);
   if (!not_met.empty()) assessment.why.push_back({Msg::why_not_better, {not_met}});

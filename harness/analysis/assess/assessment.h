@@ -135,7 +135,6 @@ struct RuleResult {
   AssessRule rule;
   RuleState state = RuleState::untested;
   std::vector<Statement> statements;  // not met first, then untested, then met
-  bool is_waived = false;             // untested, and the class stands without it
 };
 
 // One row of the matrix: the outcome of one fault's runs. Best to worst.

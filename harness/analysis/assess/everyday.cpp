@@ -174,7 +174,6 @@ RuleResult judge_everyday(const std::vector<const AssessedRun*>& readable, const
   };
   for (const AssessedRun* run : readable)
     if (has_disturbed(*run)) add_check(RuleState::not_met, *run);
-  bool may_hide = false;
   for (const EverydayKind kind : everyday_events_of(cluster)) {
     const Text title = everyday_entry(kind).title;
     if (!everyday_entry(kind).is_judged) continue;
@@ -189,11 +188,9 @@ RuleResult judge_everyday(const std::vector<const AssessedRun*>& readable, const
       if (!has_disturbed(*run)) add_check(RuleState::met, *run);
     }
     if (is_shown) continue;
-    may_hide = may_hide || ended_badly;
     add(RuleState::untested,
         {ended_badly ? Msg::evidence_left_out : Msg::evidence_no_run, {std::vector{title}}}, {});
   }
-  result.is_waived = result.state == RuleState::untested && !may_hide;
   return result;
 }
 

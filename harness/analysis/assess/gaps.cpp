@@ -4,6 +4,7 @@
 #include <algorithm>
 #include <set>
 
+#include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/options.h"
 #include "harness/analysis/run/advice.h"
 #include "harness/analysis/run/drbd_quorum.h"
@@ -147,7 +148,12 @@ Gap gap_of(const RuleResult& result, const Assessment& assessment, const Cluster
     gap.options.push_back(canary ? GapOption{Msg::opt_canary, Msg::opt_canary_cost}
                                  : GapOption{Msg::opt_run, Msg::opt_run_cost});
   if (result.rule == AssessRule::everyday) {
-    gap.missing = result.statements[gap.evidence.front()].text;
+    for (const EverydayResult& event : assessment.everyday)
+      if (const EverydayEntry& entry = everyday_entry(event.kind);
+          entry.is_judged && event.runs.empty())
+        titles.emplace_back(entry.title);
+    gap.missing =
+        missed ? result.statements[gap.evidence.front()].text : Text(Msg::gap_untested, {titles});
     return gap;
   }
   const Msg id = !missed                          ? (canary ? Msg::gap_canary : Msg::gap_untested)
@@ -215,8 +221,7 @@ void find_gaps(Assessment& assessment, const Cluster& cluster,
        {ClusterClass::backup_like, ClusterClass::data_ha, ClusterClass::ha}) {
     NextClass next{value, {}};
     for (const RuleResult& result : assessment.rules)
-      if (rule_entry(result.rule).needed == value && result.state != RuleState::met &&
-          !result.is_waived)
+      if (rule_entry(result.rule).needed == value && result.state != RuleState::met)
         next.gaps.push_back(gap_of(result, assessment, cluster, runs, protocols, drbd_nine));
     if (!next.gaps.empty()) assessment.next.push_back(std::move(next));
   }

@@ -1,7 +1,6 @@
 // year: everyday events in an assessment, and the minutes a year.
 MESSAGE(rule_everyday, "an event that needs no failover does not reset or stop the node that serves, and short cuts end by themselves", "ein Ereignis, das kein Failover erfordert, setzt den Knoten mit dem Dienst weder zurück noch hält es ihn an, und kurze Trennungen enden von selbst")
 MESSAGE(rule_everyday_how, "the check undisturbed, in every run of one fault at a time that has it; a node may stop for its own reboot, and hand over when its own daemon restarts. Also the checks recovers and rto in runs with expect.recovers, and on-volume in every run", "die Prüfung undisturbed in jedem Lauf mit je einer Störung, der sie hat; ein Knoten darf für seinen eigenen Neustart anhalten und übergeben, wenn sein eigener Dienst neu startet. Dazu die Prüfungen recovers und rto in Läufen mit expect.recovers sowie on-volume in jedem Lauf")
-MESSAGE(why_class_as_tested, "All rules for this class are met, as far as they were tested.", "Alle Regeln für diese Einstufung sind erfüllt, soweit sie getestet wurden.")
 MESSAGE(why_not_tested, "Not tested: {0}.", "Nicht getestet: {0}.")
 MESSAGE(opt_everyday_cost, "until it is fixed, the cluster manager may cause more outages than it prevents", "bis das behoben ist, verursacht der Clustermanager womöglich mehr Ausfälle, als er verhindert")
 

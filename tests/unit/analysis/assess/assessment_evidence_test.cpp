@@ -101,7 +101,9 @@ TEST(Assess, RemovingRunsNeverMakesTheClassBetter) {
       }
       const Assessment a = assess(runs);
       EXPECT_EQ(a.cluster_class, ClusterClass::unknown) << all[left].run.report.scenario;
-      EXPECT_EQ(state_of(a, AssessRule::one_primary), RuleState::untested);
+      const bool is_everyday = all[left].run.report.is_series();
+      EXPECT_EQ(state_of(a, is_everyday ? AssessRule::everyday : AssessRule::one_primary),
+                RuleState::untested);
       EXPECT_EQ(exit_code_for(a), ExitCode::inconclusive);
     }
     for (int i = 0; i < 200; ++i) {

@@ -76,7 +76,10 @@ TEST(AssessGaps, SaysWhatStandsBeforeTheNextClassAndWhatItCosts) {
   ASSERT_EQ(a.next.size(), 2U);
   EXPECT_EQ(a.next[0].value, ClusterClass::data_ha);
   EXPECT_EQ(a.next[1].value, ClusterClass::ha);
-  const Gap& fencing = a.next[1].gaps.back();
+  const std::vector<Gap>& gaps = a.next[1].gaps;
+  EXPECT_THAT(gaps.back().missing.english(),
+              AllOf(HasSubstr("each node reboots"), HasSubstr("a large file is uploaded")));
+  const Gap& fencing = gaps.at(gaps.size() - 2);
   EXPECT_EQ(fencing.rule, AssessRule::fencing);
   EXPECT_FALSE(fencing.evidence.empty());
   EXPECT_EQ(say(Language::english, fencing.missing),

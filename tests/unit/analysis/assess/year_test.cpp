@@ -1,6 +1,7 @@
 // year_test: everyday events in the class, the minutes a year, and the best step to stop at.
 #include <gmock/gmock.h>
 
+#include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/plan/plan_report.h"
 #include "harness/foundation/core/lists.h"
 #include "reports/render.h"
@@ -31,23 +32,21 @@ Impact& add_step(AssessedRun& run, const std::string& node, double downloads_s, 
 }
 
 AssessedRun everyday_run(const std::string& fault, Verdict undisturbed = Verdict::pass) {
-  const AssessedRun sibling = mocks::recovering_runs().front();
-  AssessedRun run = mocks::quiet_run({NeedKind::data_isolated, "mirror", {}}, sibling.cluster);
-  run.run.environment = sibling.run.environment;
-  run.run.report.versions = sibling.run.report.versions;
-  run.run.folder = run.run.report.scenario = fault;
-  run.run.report.series.planned = 2;
-  run.run.report.checks.push_back({"undisturbed", undisturbed, "as it was seen", {}});
-  run.scenario.expect.undisturbed = true;
-  FaultStep& step = run.scenario.faults.front();
-  step.fault = fault;
-  if (fault == "net.drop") step.sweep = NanosRange{2s, 30s};
-  if (fault == "node.reboot") step.for_each = ForEach::node;
+  AssessedRun run = mocks::everyday_run(mocks::recovering_runs().front(), fault, "mirror");
+  run.run.report.checks.back().verdict = undisturbed;
   return run;
 }
 
-Assessment ha_with(const AssessedRun& run) {
+std::vector<AssessedRun> runs_without(const std::optional<EverydayKind>& kind) {
   std::vector<AssessedRun> runs = mocks::recovering_runs();
+  std::erase_if(runs,
+                [&kind](const AssessedRun& run) { return kind && everyday_kind(run) == kind; });
+  return runs;
+}
+
+// `run` is the only one of its event.
+Assessment ha_with(const AssessedRun& run) {
+  std::vector<AssessedRun> runs = runs_without(everyday_kind(run));
   runs.push_back(run);
   return assess(runs);
 }
@@ -62,14 +61,23 @@ double upload_minutes(const Assessment& assessment, const std::string& id) {
   return part_of(assessment, id).a_year().uploads_ms / kMsPerMinute;
 }
 
-TEST(Everyday, RunsWithoutTheseEventsKeepTheirClassAndSayWhatIsMissing) {
-  const Assessment assessment = ha_with(everyday_run("net.drop"));
-  EXPECT_EQ(assessment.cluster_class, ClusterClass::ha);
+TEST(Everyday, AnUntestedEventLeavesHaUnknownAndSaysWhatIsMissing) {
+  for (const EverydayEntry& event : everyday_events()) {
+    const Assessment assessment = assess(runs_without(event.kind));
+    EXPECT_EQ(assessment.cluster_class, event.is_judged ? ClusterClass::unknown : ClusterClass::ha);
+    EXPECT_EQ(assessment.at_most, ClusterClass::ha);
+    EXPECT_EQ(assessment.next.size(), event.is_judged ? 1U : 0U);
+  }
+  const Assessment assessment = assess(runs_without(EverydayKind::reboots));
   EXPECT_EQ(state_of(assessment, AssessRule::everyday), RuleState::untested);
-  EXPECT_THAT(assessment.next, testing::IsEmpty());
   EXPECT_THAT(
       sentences(assessment.why).english(),
-      testing::AllOf(HasSubstr("Not tested: each node reboots"), Not(HasSubstr("line drops"))));
+      testing::AllOf(HasSubstr("Not tested: each node reboots"), Not(HasSubstr("link drops"))));
+}
+
+TEST(Everyday, ALowerClassDoesNotNeedThem) {
+  EXPECT_EQ(assess(runs_without(EverydayKind::reboots), {.target_ms = 5000}).cluster_class,
+            ClusterClass::data_ha);
 }
 
 TEST(Everyday, AResetOfTheServerRulesOutHaEvenInARunThatEndedBadly) {
