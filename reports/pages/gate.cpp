@@ -49,6 +49,7 @@ Document page_of(const GateReport& gate, const View& view) {
   Document page = page_of(gate.check, view);  // what is in the way
   page.title = {Msg::gate_title, {gate.cluster}};
   page.finding = gate_finding(gate);
+  if (gate.trial) qualify_go_ahead(page.finding, *gate.trial);
   if (gate.check.verdict() == LintOutcome::State::passed) page.sections.clear();
   if (gate.trial && !gate.trial->steps.empty()) page.sections.push_back(trial_section(*gate.trial));
   // No node reported its versions, so there are no runs to show.

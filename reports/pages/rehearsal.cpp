@@ -74,4 +74,12 @@ Section trial_section(const TrialResult& trial) {
   return section;
 }
 
+void qualify_go_ahead(Finding& finding, const TrialResult& trial) {
+  if (finding.word.id != Msg::gate_open) return;
+  const bool can_go_back = trial.rollback == Verdict::pass;
+  if (!can_go_back) finding.tone = Tone::between;
+  finding.word = with_note(finding.word, clauses(can_go_back ? Text() : Msg::gate_needs_backup,
+                                                 trial.all_users ? Text() : Msg::gate_one_user));
+}
+
 }  // namespace ernstfall

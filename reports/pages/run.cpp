@@ -60,6 +60,7 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
   if (report.verdict == RunVerdict::inconclusive) page.finding.word = Msg::cmp_unknown;
   if (report.verdict == RunVerdict::violated && trial.verdict == Verdict::fail)
     page.finding.word = Msg::gate_shut;
+  qualify_go_ahead(page.finding, trial);
   // Production's figures matter here only if something happened to it.
   const bool is_only_news = report.verdict != RunVerdict::dirty &&
                             std::ranges::all_of(report.checks,

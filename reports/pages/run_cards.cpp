@@ -106,8 +106,11 @@ Cards::Card loss_card(const RunReport& report) {
     card.unit = {rpo.lost == 0 && rpo.stuck > 0 ? Msg::card_of_unreadable : Msg::card_of,
                  {CountValue{rpo.acknowledged}}};
   }
-  card.qualifier =
-      clauses(rpo.seen == LossSeen::on_copy ? Msg::loss_on_copy : Text(), loss_qualifier(rpo));
+  card.qualifier = loss_qualifier(rpo);
+  if (rpo.seen == LossSeen::on_copy)
+    card.qualifier = clauses(Msg::loss_on_copy, card.qualifier);
+  else if (rpo.acknowledged > 0)
+    card.qualifier = clauses(card.qualifier, report.gentle_cut);
   card.limit = {Msg::run_allowed, {CountValue{report.lost_allowed}}};
   card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
   if (report.evidence_level != "E5")

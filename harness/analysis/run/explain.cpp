@@ -138,6 +138,20 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
   return data.empty() ? outage : Text(Msg::why_outage_and_data, {inner(outage), inner(data)});
 }
 
+// A hypervisor lets pending writes finish. What an owner's power command switches is not known.
+Text gentle_cut(const RunReport& report, const Cluster& cluster) {
+  using Kind = PowerConfig::Kind;
+  for (const FaultResult& fault : report.faults) {
+    const Node* node = cluster.find_node(fault.node);
+    if (!fault.traits.has(FaultTrait::power_cut) || !fault.effect_at || node == nullptr) continue;
+    if (cluster.drbd && !node->has_copy()) continue;
+    if (node->power.kind == Kind::libvirt || node->power.kind == Kind::netcup)
+      return {Msg::card_virtual_cut, {node->name}};
+    if (node->power.kind == Kind::command) return {Msg::card_maybe_virtual_cut, {node->name}};
+  }
+  return {};
+}
+
 void state_limits(RunReport& report, const RunFacts& facts, const Cluster& cluster,
                   const Scenario& scenario) {
   auto& list = report.not_measured;
@@ -170,6 +184,7 @@ void explain(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   report.why = sentences(volume_story(report), report.why);
   suggest(report, facts, cluster, settings);
   state_limits(report, facts, cluster, scenario);
+  report.gentle_cut = gentle_cut(report, cluster);
 }
 
 }  // namespace ernstfall

@@ -319,7 +319,8 @@ struct RunReport {
   double watched_s = 0;  // until the probes were stopped; cleaning up follows
   std::uint64_t seed = 0;
   std::map<std::string, std::string> versions;
-  bool in_docker = false;        // so durability was not tested
+  bool in_docker = false;  // so durability was not tested
+  Text gentle_cut;  // why a real power cut may lose more than this run's; empty: no reason known
   std::optional<TwinOf> twin;    // for a lab that copies a real cluster
   std::vector<NodePower> power;  // every node, in the order of the cluster file
   std::string evidence_level;    // "E0" | "E5"

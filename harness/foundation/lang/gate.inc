@@ -1,6 +1,8 @@
 // gate: whether a cluster may be upgraded, and was as good afterwards.
 MESSAGE(gate_title, "Upgrade of {0}", "Upgrade von {0}")
 MESSAGE(gate_open, "GO AHEAD", "WEITER")
+MESSAGE(gate_needs_backup, "only with a backup", "nur mit Sicherung")
+MESSAGE(gate_one_user, "tried for one user", "für einen Benutzer geprüft")
 MESSAGE(gate_shut, "STOP", "HALT")
 MESSAGE(gate_not_now, "The cluster is not ready, so nothing was run.", "Der Cluster ist nicht bereit, daher wurde nichts ausgeführt.")
 MESSAGE(gate_not_asked, "It is unknown whether the cluster is ready, so nothing was run.", "Ob der Cluster bereit ist, ist unbekannt, daher wurde nichts ausgeführt.")
