@@ -90,6 +90,7 @@ Status write_cluster_files(const LabStore& store, const Topology& topology, doub
   Cluster cluster;
   cluster.name = store.name();
   cluster.disposable = true;
+  cluster.nights = NightsConfig{.faults = NightsConfig::Faults::nightly};
   cluster.time_scale = time_scale;
   cluster.twin = topology.twin;
   for (const LabNode& node : topology.nodes) cluster.nodes.push_back(cluster_node(store, node));

@@ -22,9 +22,9 @@ struct Objection {
   auto rank() const { return std::pair(std::count(why.begin(), why.end(), ';'), !nightly); }
 };
 
-std::vector<Objection> objections(const Cluster& cluster, const fs::path& folder) {
+std::vector<Objection> objections(const Cluster& cluster, const fs::path& given) {
   std::vector<Misfit> misfits;
-  (void)load_scenarios_for(cluster, folder, &misfits);
+  (void)load_scenarios_for(cluster, given, &misfits);
   std::vector<Objection> all;
   for (const Misfit& misfit : misfits) {
     const auto& tags = misfit.scenario.tags;
@@ -46,7 +46,7 @@ Error none_fits(const Cluster& cluster, const std::vector<Scenario>& fitting,
                         fitting.size(), cluster.name, wanted, list),
             {}};
   const fs::path folder = scenario_folder(cluster, scenarios);
-  const std::vector<Objection> all = objections(cluster, folder);
+  const std::vector<Objection> all = objections(cluster, scenarios);
   const auto nearest = std::ranges::min_element(all, {}, &Objection::rank);
   std::string why;
   if (nearest != all.end())

@@ -45,6 +45,7 @@ Cluster k3d_cluster(const std::string& lab, int web_port) {
   Cluster cluster;
   cluster.name = lab;
   cluster.disposable = true;
+  cluster.nights = NightsConfig{.faults = NightsConfig::Faults::nightly};
   cluster.nodes = k3d_lab_nodes(lab);
   ServiceConfig& service = cluster.service.emplace();
   service.url = fmt::format("http://cloud.lab.test:{}/", web_port);

@@ -75,7 +75,8 @@ power_cut() {
 night_memory() {
   local user night now_kib peak_kib=0
   user=$(stat -c %u "$home")
-  sed -i 's/faults: *"\?never"\?/faults: nightly/' "$home/home.yaml"
+  sed -i 's/^nights: .*/nights: {faults: nightly, scenarios: [kill-prod, throttle-home-link]}/' \
+    "$home/home.yaml"
   mkdir "$home/scenarios"
   cp "$top"/scenarios/{rehearsal,kill-prod,throttle-home-link}.yaml "$home/scenarios/"
   says '^VIOLATED +kill-prod' "$unpacked night --cluster home.yaml --yes" &

@@ -72,12 +72,13 @@ check "its run is what it was, and says why it is no news" has '.outcome == "goo
 check "nobody is told" heard 'VIOLATED pause-web' 1
 check "nor is Prometheus alarmed" grep -q 'ernstfall_scenario_held{.*scenario="pause-web"} 1' "$work"/ernstfall-*.prom
 
-# Without --scenarios the cluster file decides. The owner's own scenarios are next to it.
+# Without --scenarios the rehearsal is added. The owner's own scenarios are next to it.
 mkdir "$work/cluster" && cp -r "$top/tests/e2e/nights" "$work/cluster/scenarios"
-echo 'nights: {faults: weekly}' >>"$work/cluster.yaml"
+sed -i 's/^  faults: .*/  faults: weekly/' "$work/cluster.yaml"
 scenarios=()
 night --yes
 scenarios=(--scenarios "$top/tests/e2e/nights")
+sed -i 's/^  faults: .*/  faults: nightly/' "$work/cluster.yaml"
 check "a night rehearses" has '[.runs[] | .scenario, .rehearsal.could_take_over] == ["rehearsal", true]'
 check "and is good" test $status -eq 0
 check "faults have had their turn this week" has '[.passed_over[].reason] == ["not-due", "not-due"]'

@@ -22,7 +22,7 @@ bring_lab_up
 output=${output:-$work}
 cluster=$output/cluster.yaml steps=$output/plan/files runs=$output/runs
 result=$runs/latest/result.json
-[ -e "$cluster" ] || sed '$a nights: {faults: never}' "$files/cluster.yaml" >"$cluster"
+[ -e "$cluster" ] || sed 's/^  faults: .*/  faults: never/' "$files/cluster.yaml" >"$cluster"
 address=10.78.0.10 plan_options=()
 # Apache has no TUS.
 export WAYS='put move'

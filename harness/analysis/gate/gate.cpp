@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "harness/analysis/night/plan.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -44,9 +43,10 @@ std::vector<std::string> runs_before_upgrade(const Scenario& scenario,
 
 }  // namespace
 
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named) {
+bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
+                 const NightChoice& nightly) {
   if (scenario.is_suite()) return false;
-  return named.empty() ? contains(scenario.tags, kNightlyTag) : contains(named, scenario.name);
+  return named.empty() ? nightly.takes(scenario) : contains(named, scenario.name);
 }
 
 std::optional<std::string> GatePlan::next_missing(std::size_t repeats) const {

@@ -11,11 +11,13 @@
 #include "harness/analysis/archive/proof.h"
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/compare/comparison.h"
+#include "harness/analysis/night/choice.h"
 
 namespace ernstfall {
 
-// A gate runs the scenarios that are named, or else those tagged nightly, but never a suite.
-bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named);
+// A gate runs the scenarios that are named, or else those of a nightly run, but never a suite.
+bool is_for_gate(const Scenario& scenario, const std::vector<std::string>& named,
+                 const NightChoice& nightly = {});
 
 // Run folders that count, the newest last, at most kMaxGateRuns of each.
 struct GateScenario {

@@ -17,6 +17,7 @@ constexpr const char* kNoPower = R"(
 
 constexpr const char* kOnlyRehearsals = R"(
 # `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `scenarios` chooses them by name or tag, as in {faults: weekly, scenarios: [nightly, -power]}.
 nights: {faults: never}
 )";
 

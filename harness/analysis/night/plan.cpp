@@ -27,17 +27,6 @@ Nanos holds_of(const Scenario& scenario) {
   return all;
 }
 
-bool is_nightly(const Scenario& scenario) {
-  if (is_night_rehearsal(scenario)) return true;
-  return std::find(scenario.tags.begin(), scenario.tags.end(), kNightlyTag) != scenario.tags.end();
-}
-
-// A runbook fits only one cluster, a soak takes hours and a ramp slows everybody down, so they need the tag.
-bool takes_turns(const Scenario& scenario) {
-  return is_nightly(scenario) || (!scenario.attended && !scenario.soak && !scenario.capacity &&
-                                  scenario.touches_anything());
-}
-
 int nights_at(Nanos all, const std::optional<Nanos>& budget) {
   if (!budget || budget->count() <= 0) return 1;
   return static_cast<int>(
@@ -95,12 +84,14 @@ NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past)
 }
 
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
-                                   const std::vector<RunSummary>& past, const NightBudget& budget) {
+                                   const std::vector<RunSummary>& past, const NightBudget& budget,
+                                   const NightChoice& choice) {
   const Versions today = newest_versions(past);
   const Proofs proofs(past, today);
   std::vector<NightTurn> turns;
   for (const Scenario& scenario : scenarios)
-    if (!scenario.threshold && (budget.is_set() ? takes_turns(scenario) : is_nightly(scenario)))
+    if ((is_night_rehearsal(scenario) && !scenario.threshold) ||
+        choice.takes(scenario, budget.is_set()))
       turns.push_back(turn_of(scenario, past));
   // All runs inform the cost, but only those with today's scenario and versions are proof.
   for (NightTurn& turn : turns)

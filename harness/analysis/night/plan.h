@@ -3,6 +3,7 @@
 //   always first      the rehearsal, which no budget counts
 //   without a budget  every scenario with the tag `nightly`
 //   with one          all scenarios in turn, as many a night as fit into it
+//   either way        `nights.scenarios` can choose others (choice.h)
 //
 // A scenario's duration and outage are estimated from its latest runs, or from its file if it never
 // ran. Threshold searches are not part of a night.
@@ -13,6 +14,7 @@
 #include <vector>
 
 #include "harness/analysis/archive/results.h"
+#include "harness/analysis/night/choice.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/execution/suite/price.h"
 #include "harness/foundation/core/clock.h"
@@ -20,7 +22,6 @@
 
 namespace ernstfall {
 
-inline constexpr const char* kNightlyTag = "nightly";
 inline constexpr const char* kNightRehearsal = "rehearsal";  // the scenario's name
 inline bool is_night_rehearsal(const Scenario& scenario) {
   return scenario.name == kNightRehearsal && is_rehearsal(scenario);
@@ -71,7 +72,8 @@ struct NightTurn {
 // Estimates a scenario's cost; leaves `last_proof` empty.
 NightTurn turn_of(const Scenario& scenario, const std::vector<RunSummary>& past);
 std::vector<NightTurn> night_turns(const std::vector<Scenario>& scenarios,
-                                   const std::vector<RunSummary>& past, const NightBudget& budget);
+                                   const std::vector<RunSummary>& past, const NightBudget& budget,
+                                   const NightChoice& choice = {});
 // Makes room for the resync that `price` foresees.
 NightTurn with_resync(NightTurn turn, const Price& price);
 // Whether it can run now, after `spent`; `open_for`: time left in the cluster's window, if any.

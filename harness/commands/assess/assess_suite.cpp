@@ -7,8 +7,8 @@
 #include "harness/analysis/archive/runs.h"
 #include "harness/analysis/assess/everyday.h"
 #include "harness/analysis/assess/plan.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/catalogue.h"
-#include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/plan/journals.h"
@@ -117,8 +117,9 @@ Result<ExitCode> run_planned(const AssessSuite& suite, const Cluster& cluster,
 
 Result<SuiteRuns> run_assess_suite(const AssessSuite& suite) {
   ERNSTFALL_TRY(const Cluster cluster, vetted(open_cluster(suite.cluster), suite));
-  ERNSTFALL_TRY(const std::vector<Scenario> scenarios,
-                load_scenarios_for(cluster, suite.scenarios));
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, suite.scenarios));
+  note_hidden_scenarios(found);
+  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, load_scenarios(cluster, found.files));
   const auto none = [&] {
     return tl::unexpected(none_fits(cluster, scenarios, suite.scenarios,
                                     "makes a fault that an assessment asks for"));

@@ -7,7 +7,7 @@
 
 #include "harness/analysis/archive/cost/price_list.h"
 #include "harness/analysis/night/plan.h"
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/units.h"
@@ -71,7 +71,9 @@ Status list_scenarios_for(const ClusterOption& option, const std::filesystem::pa
                           bool json) {
   ERNSTFALL_TRY(const Cluster cluster, read_cluster(option));
   std::vector<Misfit> misfits;
-  ERNSTFALL_TRY(std::vector<Scenario> fitting, load_scenarios_for(cluster, {}, &misfits));
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, {}));
+  note_hidden_scenarios(found);
+  ERNSTFALL_TRY(std::vector<Scenario> fitting, load_scenarios(cluster, found.files, &misfits));
   set_aside_without_login(cluster, fitting, misfits);
   ERNSTFALL_TRY(const Remembered known, recall(runs, cluster.name));
   const PriceList prices(runs, cluster);

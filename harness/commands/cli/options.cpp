@@ -51,8 +51,8 @@ void add_primary_option(CLI::App& command, Consent& consent) {
 
 void add_scenarios_option(CLI::App& command, std::string& folder) {
   command.add_option("--scenarios", folder,
-                     "folder of scenarios (default: home/scenarios next to home.yaml, else "
-                     "./scenarios, else the shipped ones)");
+                     "take only this folder's scenarios, not the shipped ones or those in "
+                     "home/scenarios next to home.yaml or ./scenarios");
 }
 
 }  // namespace ernstfall::cli

@@ -1,6 +1,6 @@
 // gate: chooses the scenarios of a gate, and reports it.
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/gate/gate_run.h"
-#include "harness/commands/launch/scenario_check.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/run/awake.h"
@@ -14,7 +14,11 @@ namespace {
 namespace fs = std::filesystem;
 
 Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
-  ERNSTFALL_TRY(std::vector<Scenario> all, load_scenarios_for(cluster, settings.scenarios));
+  ERNSTFALL_CHECK(check_chosen_words(cluster, settings.scenarios));
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, settings.scenarios));
+  ERNSTFALL_TRY(std::vector<Scenario> all, settings.wanted.empty()
+                                               ? load_nightly_scenarios(cluster, found, false)
+                                               : load_scenarios(cluster, found.files));
   std::vector<std::string> wanted = settings.wanted;
   for (std::string& file : wanted) {
     if (std::error_code ec; !fs::is_regular_file(file, ec)) continue;
@@ -27,17 +31,19 @@ Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const
   const auto none = [&cluster, &settings, fitting = all] {
     return tl::unexpected(
         none_fits(cluster, fitting, settings.scenarios,
-                  "has the tag \"nightly\" and is run once (--scenario names one)"));
+                  "belongs to a nightly run and is run once (--scenario names one)"));
   };
   if (all.empty()) return none();
   std::vector<std::string> names = pluck(all, &Scenario::name);
   for (const std::string& name : wanted) {
     if (contains(names, name)) continue;
+    note_hidden_scenarios(found);
     const auto nearest = nearest_name(name, names);
     return fail(Errc::usage, "--scenario {}: none of that name fits cluster {}{}", name,
                 cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
   }
-  std::erase_if(all, [&wanted](const Scenario& one) { return !is_for_gate(one, wanted); });
+  const NightChoice nightly = night_choice(cluster);
+  std::erase_if(all, [&](const Scenario& one) { return !is_for_gate(one, wanted, nightly); });
   if (all.empty()) return none();
   return all;
 }

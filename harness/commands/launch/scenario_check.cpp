@@ -3,6 +3,7 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "harness/analysis/verdict/check.h"
 #include "harness/commands/launch/catalogue.h"
@@ -18,6 +19,11 @@ namespace fs = std::filesystem;
 
 bool is_yaml(const fs::path& path) {
   return path.extension() == ".yaml" || path.extension() == ".yml";
+}
+
+bool has_stem(const std::vector<fs::path>& files, const fs::path& like) {
+  return std::ranges::any_of(files,
+                             [&like](const fs::path& file) { return file.stem() == like.stem(); });
 }
 
 }  // namespace
@@ -116,11 +122,38 @@ fs::path scenario_folder(const Cluster& cluster, const fs::path& given) {
   return fs::is_directory("scenarios", ec) ? fs::path("scenarios") : data_folder() / "scenarios";
 }
 
+Result<ScenarioFiles> scenario_files_of(const Cluster& owner, const fs::path& given) {
+  ScenarioFiles found;
+  found.folder = scenario_folder(owner, given);
+  found.files = yaml_files(found.folder);
+  if (found.files.empty()) return fail_at(Errc::usage, found.folder.string(), "no scenarios there");
+  if (!given.empty()) return found;
+  const std::vector<fs::path> shipped = yaml_files(data_folder() / "scenarios");
+  for (const fs::path& file : shipped)
+    if (!has_stem(found.files, file)) found.hidden.push_back(file);
+  if (found.hidden.empty()) return found;
+  bool has_fault = false;
+  for (const fs::path& file : found.files) {
+    ERNSTFALL_TRY(const Scenario own, read_scenario(file.string()));
+    if (!own.may_disturb() || is_rehearsal(own)) continue;
+    has_fault = true;
+    if (found.copied.empty() && has_stem(shipped, file)) found.copied = own.name;
+  }
+  if (has_fault && (!owner.nights || owner.nights->scenarios.empty())) return found;
+  std::ranges::copy(std::exchange(found.hidden, {}), std::back_inserter(found.files));
+  std::ranges::sort(found.files, {}, [](const fs::path& file) { return file.filename(); });
+  return found;
+}
+
 Result<std::vector<Scenario>> load_scenarios_for(const Cluster& cluster, const fs::path& given,
                                                  std::vector<Misfit>* misfits) {
-  const fs::path folder = scenario_folder(cluster, given);
-  const std::vector<fs::path> files = yaml_files(folder);
-  if (files.empty()) return fail_at(Errc::usage, folder.string(), "no scenarios there");
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, given));
+  return load_scenarios(cluster, found.files, misfits);
+}
+
+Result<std::vector<Scenario>> load_scenarios(const Cluster& cluster,
+                                             const std::vector<fs::path>& files,
+                                             std::vector<Misfit>* misfits) {
   std::vector<Scenario> scenarios;
   for (const fs::path& file : files) {
     ERNSTFALL_TRY(Scenario scenario, read_scenario(file.string()));

@@ -39,10 +39,25 @@ std::filesystem::path scenarios_beside(const std::filesystem::path& cluster_file
 std::filesystem::path scenario_folder(const Cluster& cluster, const std::filesystem::path& given);
 std::vector<std::filesystem::path> yaml_files(const std::filesystem::path& folder);  // in order
 
-// Every scenario of that folder that fits the cluster, with the cluster's names. One that is wrong for
-// every cluster is an error.
+// The files from which a command chooses its scenarios.
+struct ScenarioFiles {
+  std::filesystem::path folder;  // see scenario_folder()
+  std::vector<std::filesystem::path> files;
+  std::vector<std::filesystem::path> hidden;  // shipped ones that the owner's folder keeps out
+  std::string copied;                         // a shipped fault scenario that this folder replaces
+};
+// A given folder stands alone. So does the owner's if it has a fault, because it may be a selection,
+// unless `nights.scenarios` makes one. Otherwise it lies over the shipped scenarios.
+Result<ScenarioFiles> scenario_files_of(const Cluster& owner, const std::filesystem::path& given);
+
+// Every one of them that fits the cluster, with the cluster's names. One that is wrong for every
+// cluster is an error.
+Result<std::vector<Scenario>> load_scenarios(const Cluster& cluster,
+                                             const std::vector<std::filesystem::path>& files,
+                                             std::vector<Misfit>* misfits = nullptr);
+// Does both.
 Result<std::vector<Scenario>> load_scenarios_for(const Cluster& cluster,
-                                                 const std::filesystem::path& folder,
+                                                 const std::filesystem::path& given,
                                                  std::vector<Misfit>* misfits = nullptr);
 
 // Takes out those that upload, if the cluster file has no login. Only for lists: a run may still try,

@@ -144,7 +144,10 @@ Result<ExitCode> measure_limits_on_twin(LimitsRequest request) {
   request.in_place = true;
   if (request.only.empty()) return ExitCode::pass;
   ERNSTFALL_TRY(const Cluster twin, start_limits_twin(cluster, agenda));
-  auto ended = load_scenarios_for(twin, scenario_folder(cluster, request.scenarios))
+  auto ended = scenario_files_of(cluster, request.scenarios)
+                   .and_then([&twin](const ScenarioFiles& found) {
+                     return load_scenarios(twin, found.files);
+                   })
                    .and_then([&](const std::vector<Scenario>& scenarios) {
                      return measure_limits(twin, scenarios, request, stop_on_signals());
                    });

@@ -1,5 +1,7 @@
 // night: chooses the cluster and the scenarios of a night, and reports it.
-#include "harness/commands/launch/scenario_check.h"
+#include <fmt/core.h>
+
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/none_fits.h"
@@ -12,45 +14,82 @@ namespace {
 
 namespace fs = std::filesystem;
 
-// Applies `nights` of the cluster file. A folder without a rehearsal gets the shipped one.
-Status follow_cluster_file(const Cluster& cluster, NightSettings& settings,
-                           std::vector<Scenario>& scenarios) {
-  const NightsConfig config = cluster.nights.value_or(NightsConfig());
-  settings.faults = config.faults;
+// A folder without a rehearsal gets the shipped one, unless --scenarios has named it.
+Status place_rehearsal(const Cluster& cluster, const NightSettings& settings,
+                       std::vector<Scenario>& scenarios) {
+  const bool is_given = !settings.scenarios.empty();
   // A twin's standby says nothing about the real one.
-  if (!config.rehearse || settings.on_twin) {
+  if (!cluster.nights.value_or(NightsConfig()).rehearse || (settings.on_twin && !is_given)) {
     std::erase_if(scenarios, is_night_rehearsal);
-  } else if (!contains(scenarios, &Scenario::name, kNightRehearsal)) {
+  } else if (!is_given && !contains(scenarios, &Scenario::name, kNightRehearsal)) {
     ERNSTFALL_TRY(const Scenario shipped, read_scenario(kNightRehearsal));
     if (auto fitted = scenario_for(shipped, cluster)) scenarios.push_back(std::move(*fitted));
   }
-  if (config.faults == NightsConfig::Faults::never &&
-      std::ranges::none_of(scenarios, is_night_rehearsal))
-    return fail_at(Errc::usage, cluster.source.string(),
-                   "nothing to run: nights.faults is never, and the rehearsal {}",
-                   config.rehearse ? "does not fit this cluster" : "is turned off");
   return {};
+}
+
+Result<std::vector<Scenario>> night_scenarios(const Cluster& cluster,
+                                              const NightSettings& settings) {
+  // A twin has a cluster file of its own, but runs its owner's scenarios.
+  ERNSTFALL_TRY(const Cluster owner,
+                settings.on_twin ? load_cluster(settings.cluster.file) : Result<Cluster>(cluster));
+  ERNSTFALL_CHECK(
+      check_accepted_scenarios(cluster, scenario_folder(owner, settings.scenarios).string()));
+  ERNSTFALL_CHECK(check_chosen_words(cluster, settings.scenarios));
+  ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(owner, settings.scenarios));
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios,
+                settings.faults == NightsConfig::Faults::never
+                    ? load_scenarios(cluster, found.files)
+                    : load_nightly_scenarios(cluster, found, settings.budget.is_set()));
+  ERNSTFALL_CHECK(place_rehearsal(cluster, settings, scenarios));
+  return scenarios;
+}
+
+void note_idle_words(const NightChoice& choice, const std::vector<NightTurn>& turns) {
+  for (const std::string& word : choice.included)
+    if (std::ranges::none_of(turns, [&word](const NightTurn& turn) {
+          return has_name_or_tag(*turn.scenario, word);
+        }))
+      fmt::print(stderr,
+                 "!  nights.scenarios: {} adds nothing: it is excluded, does not fit this cluster "
+                 "or cannot run at night\n",
+                 word);
+}
+
+Status check_something_runs(const Cluster& cluster, const std::vector<Scenario>& scenarios,
+                            const NightSettings& settings) {
+  const NightsConfig config = cluster.nights.value_or(NightsConfig());
+  const NightChoice choice = night_choice(cluster);
+  const std::vector<NightTurn> turns = night_turns(scenarios, {}, settings.budget, choice);
+  note_idle_words(choice, turns);
+  if (turns.empty())
+    return tl::unexpected(none_fits(cluster, scenarios, settings.scenarios,
+                                    !config.scenarios.empty() ? "is chosen by nights.scenarios"
+                                    : settings.budget.is_set()
+                                        ? "takes turns in a nightly run"
+                                        : "has the tag \"nightly\" (--budget takes all in turn)"));
+  if (config.faults != NightsConfig::Faults::never ||
+      std::ranges::any_of(turns, &NightTurn::rehearses))
+    return {};
+  return fail_at(Errc::usage, cluster.source.string(),
+                 "nothing to run: nights.faults is never{}, and the rehearsal {}",
+                 cluster.nights ? "" : " by default",
+                 !config.rehearse             ? "is turned off"
+                 : settings.scenarios.empty() ? "does not fit this cluster"
+                                              : "is not added to --scenarios");
 }
 
 }  // namespace
 
 Result<ExitCode> night_on_cluster(NightSettings settings) {
-  const bool scenarios_given = !settings.scenarios.empty();
-  // Looked up here because a twin has a cluster file of its own.
-  if (settings.scenarios.empty()) settings.scenarios = scenarios_beside(settings.cluster.file);
   if (settings.on_twin && settings.cluster.file.empty())
     return fail(Errc::usage, "--on-twin needs --cluster FILE");
   ERNSTFALL_TRY(const Cluster cluster, settings.on_twin
                                            ? vetted(open_twin(settings.cluster.file), settings)
                                            : open_as_it_stands(settings));
-  ERNSTFALL_CHECK(check_accepted_scenarios(cluster, settings.scenarios));
-  ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios_for(cluster, settings.scenarios));
-  if (!scenarios_given) ERNSTFALL_CHECK(follow_cluster_file(cluster, settings, scenarios));
-  if (night_turns(scenarios, {}, settings.budget).empty())
-    return tl::unexpected(none_fits(cluster, scenarios, settings.scenarios,
-                                    settings.budget.is_set()
-                                        ? "takes turns in a nightly run"
-                                        : "has the tag \"nightly\" (--budget takes all in turn)"));
+  settings.faults = cluster.nights.value_or(NightsConfig()).faults;
+  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, night_scenarios(cluster, settings));
+  ERNSTFALL_CHECK(check_something_runs(cluster, scenarios, settings));
   if (settings.dry_run) {
     ERNSTFALL_CHECK(print_night_plan(cluster, scenarios, settings));
     return ExitCode::pass;

@@ -39,8 +39,8 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
                         const NightSettings& settings) {
   ERNSTFALL_TRY(const Remembered known, recall(settings.runs, cluster.name));
   const PriceList prices(settings.runs, cluster);
-  const std::vector<NightTurn> turns =
-      with_resyncs(night_turns(scenarios, known.runs, settings.budget), prices);
+  const std::vector<NightTurn> turns = with_resyncs(
+      night_turns(scenarios, known.runs, settings.budget, night_choice(cluster)), prices);
   ERNSTFALL_TRY(std::optional<Nanos> open, open_for(cluster));
   const bool due = faults_are_due(settings.faults, known.nights, format_utc(wall_now()));
   NightCost spent;
@@ -71,6 +71,7 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
   }
   fmt::print("altogether {}; {}\n", format_duration(spent.time + rehearsal.time),
              outage_words(spent.outage + rehearsal.outage));
+  if (!due) fmt::print("{}\n", not_run_text(NotRun::not_due).english());
   if (due && settings.budget.is_set())
     fmt::print("each scenario has its turn within {} nightly runs\n",
                nights_for_all(turns, settings.budget));

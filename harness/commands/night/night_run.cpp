@@ -92,7 +92,8 @@ class NightInProgress {
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
     const std::vector<RunSummary> before = past_;
-    const std::vector<NightTurn> unpriced = night_turns(scenarios, past_, settings_.budget);
+    const std::vector<NightTurn> unpriced =
+        night_turns(scenarios, past_, settings_.budget, night_choice(cluster_));
     std::vector<NightTurn> turns = with_resyncs(unpriced, {settings_.runs, cluster_});
     ERNSTFALL_CHECK(open(turns, known.nights));
     faults_due_ = faults_are_due(settings_.faults, known.nights, night_.started_utc);

@@ -5,7 +5,7 @@
 
 #include "harness/analysis/check/lint.h"
 #include "harness/analysis/remedy/remedy.h"
-#include "harness/commands/launch/scenario_check.h"
+#include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/output.h"
 #include "harness/execution/inject/power.h"
@@ -47,6 +47,7 @@ Status examine_cluster(FileFinding& finding) {
   ERNSTFALL_CHECK(runbook_actions(repair, *finding.cluster));
   // The owner's own scenarios may lie anywhere.
   warn_on(check_accepted_scenarios(*finding.cluster, {}));
+  warn_on(check_chosen_words(*finding.cluster, {}));
   return check_cluster(*finding.cluster);
 }
 

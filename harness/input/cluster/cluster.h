@@ -266,7 +266,10 @@ struct ClusterGuards {
 struct NightsConfig {
   enum class Faults { nightly, weekly, monthly, never };
   bool rehearse = true;
-  Faults faults = Faults::nightly;  // how often scenarios other than the rehearsal run
+  Faults faults = Faults::never;            // how often scenarios other than the rehearsal run
+  std::vector<std::string> scenarios = {};  // names or tags; "-word" excludes
+  std::string scenarios_place = {};         // "file:line:col"
+  bool detach = false;                      // the rehearsal may detach the standby's disk
 };
 
 struct Cluster {

@@ -47,6 +47,14 @@ void nights_keys(Keys& keys, NightsConfig& nights) {
   keys.boolean("rehearse", nights.rehearse, "begin every nightly run with the rehearsal");
   keys.choice("faults", nights.faults, {"nightly", "weekly", "monthly", "never"},
               "how often the other scenarios run: `nightly`, `weekly`, `monthly` or `never`");
+  keys.distinct_words("scenarios", nights.scenarios, yaml::any_text(),
+                      {"names or tags of the scenarios that run; `-word` excludes, and wins",
+                       "those tagged `nightly`"});
+  keys.refuse_empty("scenarios", "scenarios: the list is empty; to run none, say `faults: never`");
+  keys.place(nights.scenarios_place, "scenarios");
+  keys.boolean("detach", nights.detach,
+               "let the rehearsal detach a standby's disk that is no plain LVM volume; otherwise "
+               "it only compares the disks, unless the cluster is `disposable`");
 }
 
 // Keys keep their meaning from earlier releases, where `openssh` used the user root and port 22

@@ -56,6 +56,7 @@ runbook:
     - {name: "restart the service", on: "{service-node}", run: "systemctl restart {service}", timeout: 120s, attempts: 1}
 
 # `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `scenarios` chooses them by name or tag, as in {faults: weekly, scenarios: [nightly, -power]}.
 nights: {faults: never}
 
 # When runs may begin, in local time:

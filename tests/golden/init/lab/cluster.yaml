@@ -46,6 +46,7 @@ prometheus: {url: "http://10.77.0.14:9090"}
 #   power: {kind: command, on: [./power, NODE, "on"], off: [./power, NODE, "off"], status: [./power, NODE, status]}
 
 # `ernstfall night` only rehearses a failover, which cuts nobody off. To allow real faults too: monthly, weekly or nightly.
+# `scenarios` chooses them by name or tag, as in {faults: weekly, scenarios: [nightly, -power]}.
 nights: {faults: never}
 
 # When runs may begin, in local time:

@@ -40,6 +40,9 @@ TEST(Gate, RunsTheNamedScenariosOrElseTheNightlyOnes) {
   EXPECT_FALSE(is_for_gate(gated("fill"), {}));
   EXPECT_TRUE(is_for_gate(gated("fill"), {"fill"}));
   EXPECT_FALSE(is_for_gate(nightly, {"fill"}));
+  EXPECT_FALSE(is_for_gate(nightly, {}, {.included = {}, .excluded = {"kill"}}));
+  EXPECT_TRUE(is_for_gate(nightly, {"kill"}, {.included = {}, .excluded = {"kill"}}));
+  EXPECT_TRUE(is_for_gate(gated("fill"), {}, {.included = {"fill"}, .excluded = {}}));
   nightly.repeat.at_most = 3;
   EXPECT_FALSE(is_for_gate(nightly, {"kill"}));
 }

@@ -71,6 +71,30 @@ TEST(NightPlan, OldestProofFirstAndNeverProvenBeforeAll) {
   EXPECT_THAT(names(night_turns(scenarios, past, hour)), ElementsAre("c", "d", "b", "a"));
 }
 
+TEST(NightPlan, TheOwnerChoosesByNameOrTagAndAnExclusionWins) {
+  std::vector<Scenario> all{scenario("cut"), scenario("slow"), scenario("drop", false),
+                            scenario("by-hand", false), scenario("rehearsal", false)};
+  all[0].tags.emplace_back("power");
+  all[2].tags = {"network"};
+  all[3].tags = all[4].tags = {"power"};
+  all[3].attended.emplace();
+  all[4].faults.front().fault = "drbd.rehearse";
+  const auto chosen = [&all](const Argv& words, const NightBudget& budget = {}) {
+    Cluster cluster;
+    cluster.nights.emplace().scenarios = words;
+    return join(names(night_turns(all, {}, budget, night_choice(cluster))), " ");
+  };
+  EXPECT_EQ(chosen({"drop"}), "rehearsal drop");
+  EXPECT_EQ(chosen({"nightly", "network"}), "rehearsal cut slow drop");
+  EXPECT_EQ(chosen({"-power"}), "rehearsal slow");
+  EXPECT_EQ(chosen({"-power", "cut"}), "rehearsal");
+  EXPECT_EQ(chosen({"power"}), "rehearsal cut") << "a runbook has to be named";
+  EXPECT_EQ(chosen({"by-hand"}), "rehearsal by-hand");
+  const NightBudget hour{std::chrono::minutes(60), {}};
+  EXPECT_EQ(chosen({"-cut"}, hour), "rehearsal slow drop");
+  EXPECT_EQ(chosen({"slow"}, hour), "rehearsal slow");
+}
+
 TEST(NightPlan, WhatWasProvenBeforeAnUpgradeIsNotProven) {
   const std::vector<Scenario> scenarios{scenario("a"), scenario("b")};
   const std::vector<RunSummary> past{run("a", 4), run("b", 6)};  // with an upgrade on day 5

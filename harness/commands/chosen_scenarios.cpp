@@ -1,0 +1,85 @@
+// chosen_scenarios: refuses where the owner's wish is in doubt, and says what to write.
+#include "harness/commands/chosen_scenarios.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+
+#include "harness/analysis/night/plan.h"
+#include "harness/foundation/core/lists.h"
+#include "harness/input/config/yaml_decoder.h"
+
+namespace ernstfall {
+namespace {
+
+namespace fs = std::filesystem;
+
+// Those of scenarios that do not fit count too, so that an exclusion holds whatever fits today.
+Argv names_and_tags(const Cluster& cluster, const fs::path& given) {
+  std::vector<fs::path> files = scenario_files(cluster.source);
+  std::ranges::copy(yaml_files(given), std::back_inserter(files));
+  Argv words;
+  for (const fs::path& file : files) {
+    add_once(words, file.stem().string());
+    if (const auto scenario = read_scenario(file.string()))
+      for (const std::string& tag : scenario->tags) add_once(words, tag);
+  }
+  return words;
+}
+
+Argv names_of_faults(const std::vector<Scenario>& scenarios, bool in_turn) {
+  Argv names;
+  for (const Scenario& scenario : scenarios)
+    if (!is_rehearsal(scenario) && NightChoice().takes(scenario, in_turn))
+      names.push_back(scenario.name);
+  return names;
+}
+
+}  // namespace
+
+Status check_chosen_words(const Cluster& cluster, const fs::path& given) {
+  if (!cluster.nights || cluster.nights->scenarios.empty()) return {};
+  const std::string& place = cluster.nights->scenarios_place;
+  const NightChoice choice = night_choice(cluster);
+  if (contains(choice.excluded, kNightRehearsal))
+    return fail_at(Errc::usage, place,
+                   "nights.scenarios chooses only faults; for no rehearsal, say `rehearse: false`");
+  const Argv known = names_and_tags(cluster, given);
+  for (const Argv& words : {choice.included, choice.excluded})
+    for (const std::string& word : words)
+      if (!contains(known, word))
+        return fail_at(Errc::usage, place,
+                       "nights.scenarios: no scenario has the name or tag \"{}\"{}", word,
+                       yaml::suggestion(word, known));
+  return {};
+}
+
+void note_hidden_scenarios(const ScenarioFiles& found) {
+  if (found.hidden.empty()) return;
+  fmt::print(stderr,
+             "!  only the scenarios in {} count; with `nights.scenarios` in the cluster file, the "
+             "shipped ones do too\n",
+             found.folder.string());
+}
+
+Result<std::vector<Scenario>> load_nightly_scenarios(const Cluster& cluster,
+                                                     const ScenarioFiles& found, bool in_turn) {
+  ERNSTFALL_TRY(std::vector<Scenario> scenarios, load_scenarios(cluster, found.files));
+  ERNSTFALL_TRY(const std::vector<Scenario> hidden, load_scenarios(cluster, found.hidden));
+  const Argv own = names_of_faults(scenarios, in_turn);
+  const Argv ended = names_of_faults(hidden, in_turn);
+  if (ended.empty()) return scenarios;
+  if (found.copied.empty() && !own.empty()) {
+    note_hidden_scenarios(found);
+    return scenarios;
+  }
+  return fail_at(
+      Errc::usage, found.folder.string(),
+      "this folder {}, and would keep out the shipped {}. Say in the cluster file's `nights` which "
+      "faults are to run: `scenarios: [{}]` includes the shipped ones with that tag{}",
+      found.copied.empty() ? "has no nightly fault" : "has a copy of " + found.copied,
+      join(ended, ", "), kNightlyTag,
+      own.empty() ? "" : fmt::format(", `scenarios: [{}]` only yours", join(own, ", ")));
+}
+
+}  // namespace ernstfall

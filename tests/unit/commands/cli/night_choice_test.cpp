@@ -1,0 +1,119 @@
+// night_choice_test: which faults a nightly run and a gate take, by the cluster file and the owner's
+// folder of scenarios.
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include "harness/foundation/core/text.h"
+#include "tests/unit/commands/cli/program_testing.h"
+
+namespace ernstfall::night_choice_test {
+namespace {
+
+using testing::AllOf;
+using testing::Contains;
+using testing::ElementsAre;
+using testing::HasSubstr;
+using testing::IsEmpty;
+using testing::Not;
+
+class NightsKey : public program_testing::Program {
+ protected:
+  ProcessResult dry_run(const std::string& nights, Argv command = {"night"}) {
+    const auto cluster = write("home.yaml", R"(cluster: home
+nodes:
+  prod:
+    address: 192.0.2.11
+    roles: [drbd-primary, service]
+    ssh: {transport: local}
+    power: {kind: command, on: [echo], off: [echo], status: [echo, "on"]}
+  mirror: {address: 192.0.2.12, roles: [drbd-secondary], ssh: {transport: local}}
+drbd: {resource: r0, nodes: [prod, mirror]}
+service: {url: "http://127.0.0.1:9/"}
+)" + (nights.empty() ? "" : "nights: {" + nights + "}\n"));
+    command.insert(command.end(), {"--dry-run", "--cluster", cluster.string()});
+    return run(command);
+  }
+  Argv due(const std::string& nights, const Argv& command = {"night"}) {
+    const ProcessResult plan = dry_run(nights, command);
+    EXPECT_EQ(plan.exit_code, 0) << plan.err;
+    Argv names;
+    for (const std::string& line : split(plan.out, '\n'))
+      if (const Argv words = words_of(line);
+          words.size() > 1 && words[1] == "runs" && words[0] != "rehearsal")
+        names.push_back(words[0]);
+    return names;
+  }
+  std::string refusal(const std::string& nights, const Argv& command = {"night"}) {
+    const ProcessResult result = dry_run(nights, command);
+    EXPECT_EQ(result.exit_code, 64) << result.out << result.err;
+    return result.err;
+  }
+  // Returns the owner's folder.
+  std::string copy(const std::string& shipped, const std::string& name) {
+    const std::string text = read_file("scenarios/" + shipped + ".yaml").value();
+    return write("home/scenarios/" + name + ".yaml", text).parent_path().string();
+  }
+};
+
+TEST_F(NightsKey, WithoutFaultsNoneIsDue) {
+  EXPECT_THAT(due("faults: nightly"), Contains("kill-prod"));
+  for (const char* nights : {"", "rehearse: true", "scenarios: [kill-prod]"}) {
+    EXPECT_THAT(due(nights), IsEmpty()) << nights;
+    EXPECT_THAT(due(nights, {"night", "--budget", "9h"}), IsEmpty()) << nights;
+  }
+  EXPECT_THAT(dry_run("").out, HasSubstr("nights.faults"));
+}
+
+TEST_F(NightsKey, HoldsForAFolderOnTheCommandLine) {
+  copy("isolate-mirror", "quiet");
+  const Argv night{"night", "--scenarios", copy("kill-prod", "cut")};
+  EXPECT_THAT(due("faults: nightly", night), ElementsAre("cut", "quiet"));
+  EXPECT_THAT(due("faults: nightly, scenarios: [-power]", night), ElementsAre("quiet"));
+  for (const char* nights : {"", "faults: never"})
+    EXPECT_THAT(refusal(nights, night), HasSubstr("nights.faults is never"));
+}
+
+TEST_F(NightsKey, AWordThatChoosesNothingIsNamed) {
+  for (const char* command : {"night", "gate"})
+    EXPECT_THAT(refusal("scenarios: [-powr]", {command}),
+                AllOf(HasSubstr("home.yaml:11:"), HasSubstr("did you mean \"power\"")));
+  EXPECT_THAT(refusal("scenarios: [-rehearsal]"), HasSubstr("rehearse: false"));
+  EXPECT_THAT(refusal("scenarios: []"), HasSubstr("faults: never"));
+  EXPECT_THAT(dry_run("faults: nightly, scenarios: [kill-prod, kill-pod]").err,
+              AllOf(HasSubstr("kill-pod adds nothing"), Not(HasSubstr("kill-prod"))));
+}
+
+TEST_F(NightsKey, ACopyOfTheRehearsalChangesNoFault) {
+  const Argv before = due("faults: nightly");
+  copy("rehearsal", "rehearsal");
+  EXPECT_EQ(due("faults: nightly"), before);
+  EXPECT_THAT(due(""), IsEmpty());
+}
+
+TEST_F(NightsKey, ACopyOfAFaultNeedsAChoice) {
+  const Argv before = due("faults: nightly");
+  copy("kill-prod", "kill-prod");
+  for (const char* command : {"night", "gate"})
+    EXPECT_THAT(refusal("faults: nightly", {command}),
+                AllOf(HasSubstr("isolate-mirror"), HasSubstr("scenarios: [nightly]"),
+                      HasSubstr("scenarios: [kill-prod]")));
+  EXPECT_THAT(due("faults: never"), IsEmpty()) << "the rehearsal goes on";
+  EXPECT_EQ(due("faults: nightly, scenarios: [nightly]"), before);
+  EXPECT_THAT(due("faults: nightly, scenarios: [kill-prod]"), ElementsAre("kill-prod"));
+  copy("disconnect-drbd", "kill-prod");
+  EXPECT_THAT(due("faults: nightly, scenarios: [nightly]"), Not(Contains("kill-prod")))
+      << "the owner's file replaces the shipped one";
+}
+
+TEST_F(NightsKey, AFolderOfOwnFaultsStandsAloneAndSaysSo) {
+  copy("disconnect-drbd", "not-at-night");
+  EXPECT_THAT(refusal("faults: nightly"), HasSubstr("has no nightly fault"));
+  const std::string folder = copy("kill-prod", "cut");
+  EXPECT_THAT(due("faults: nightly"), ElementsAre("cut"));
+  for (const Argv& command : {Argv{"night"}, Argv{"assess"}})
+    EXPECT_THAT(dry_run("faults: nightly", command).err,
+                HasSubstr("only the scenarios in " + folder));
+}
+
+}  // namespace
+}  // namespace ernstfall::night_choice_test
