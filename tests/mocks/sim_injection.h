@@ -13,6 +13,16 @@
 
 namespace ernstfall::sim {
 
+inline constexpr std::string_view kHealthyReplica =
+    "== events2\n"
+    "exists resource name:r0 role:Secondary suspended:no\n"
+    "exists connection name:r0 peer-node-id:0 conn-name:peer connection:Connected role:Secondary\n"
+    "exists device name:r0 volume:0 minor:0 disk:UpToDate size:262108 read:0 written:0 al-writes:0 "
+    "bm-writes:0 upper-pending:0 lower-pending:0 al-suspended:no blocked:no\n"
+    "exists peer-device name:r0 peer-node-id:0 conn-name:peer volume:0 replication:Established "
+    "peer-disk:UpToDate resync-suspended:no received:0 sent:0 out-of-sync:0 pending:0 unacked:0\n"
+    "exists -\n";
+
 class QuietProgress final : public Progress {
  public:
   void folder(std::string_view) override {}
@@ -97,6 +107,7 @@ class SimInjection {
     RunOptions options;
     options.rehearser = make_rehearser({});
     options.seed = seed;
+    options.is_unattended = is_unattended;
     if (plan.faults.empty())
       for (const FaultStep& step : scenario.faults) plan.faults.push_back({step, {}});
     if (service) {
@@ -133,6 +144,7 @@ class SimInjection {
 
   // The service's only answer since the baseline, so that the baseline is repeated; none: not watched.
   std::optional<Outcome> service;
+  bool is_unattended = false;
   PreflightResult plan;
   QuietProgress progress;
 

@@ -23,6 +23,12 @@ Text only_first_resource(const Cluster& cluster) {
   return {Msg::reh_only_first, {join(pluck(cluster.drbd->also, &FurtherResource::resource), ", ")}};
 }
 
+// While the disk is detached, the Primary has the only copy of new writes.
+bool may_detach_disk(const RunContext& run) {
+  return !run.options.is_unattended || run.cluster.disposable ||
+         run.cluster.nights.value_or(NightsConfig()).detach;
+}
+
 }  // namespace
 
 void record_rehearsal_step(RunContext& run, const std::string& standby, std::string_view step,
@@ -44,6 +50,7 @@ Rehearsal::Rehearsal(RunContext& run, const PlannedStep& planned, std::optional<
       standby_(planned.plans.front().node),
       token_(planned.plans.front().dead_man->token),
       primary_(primary_in(run.plan.state)),
+      may_copy_(planned.keeps_replicating || may_detach_disk(run)),
       stop_(std::move(stop)),
       deadline_(run.within(step_.hold)) {
   if (run.cluster.service)
@@ -88,6 +95,7 @@ void Rehearsal::examine_replicas() {
   record("generation", compare_generations(replicas));
   if (!trial_) record("verify", find_online_verify(replicas));
   volume_ = describe_volume();
+  if (volume_ && !may_copy_) volume_ = fail_with(Errc::refused, Msg::reh_would_detach);
   if (!volume_) record("copy", tl::unexpected(volume_.error()));
 }
 

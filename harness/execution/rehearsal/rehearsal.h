@@ -66,6 +66,7 @@ class Rehearsal final : public CopyExamination {
   const std::string standby_;
   const std::string token_;
   const std::string primary_;
+  const bool may_copy_;
   std::stop_token stop_;
   Deadline deadline_;
   Result<std::vector<ConfinedContainer>> containers_;

@@ -13,6 +13,7 @@ MESSAGE(reh_copy_paused, "device-mapper snapshot, with replication paused", "Dev
 MESSAGE(reh_copy_lvm, "LVM snapshot, with replication running", "LVM-Snapshot bei laufender Replikation")
 MESSAGE(reh_copy_live, "snapshot, with replication running", "Snapshot bei laufender Replikation")
 MESSAGE(reh_copy_detached, "snapshot, with replication running except for a moment at each end, when the disk was detached: had the Primary died then, the standby would have lacked its last writes", "Snapshot bei laufender Replikation, bis auf je einen Moment am Anfang und am Ende, in dem die Platte abgehängt war: wäre der Primary da ausgefallen, hätten dem Standby seine letzten Schreibvorgänge gefehlt")
+MESSAGE(reh_would_detach, "the disks were only compared, because a copy would detach the standby's disk for a moment; allow that with `nights.detach`, or run `ernstfall rehearse` yourself", "die Platten wurden nur verglichen, weil eine Kopie die Platte des Standby kurz abhängen würde; das erlaubt `nights.detach`, oder man startet `ernstfall rehearse` selbst")
 MESSAGE(reh_blocks_round, "every block in use was compared within the last {0} {0|nightly run|nights}, except those written since ({1} in use)", "jeder belegte Block wurde innerhalb von {0} {0|Nachtlauf|Nachtläufen} verglichen, außer den seither geschriebenen ({1} belegt)")
 MESSAGE(reh_blocks_so_far, "only {0} % of the {1} in use were compared so far", "erst {0} % der belegten {1} wurden verglichen")
 MESSAGE(reh_blocks_none, "users' files were not compared", "die Dateien der Nutzer wurden nicht verglichen")

@@ -15,16 +15,6 @@ namespace {
 using ::testing::IsEmpty;
 using namespace std::chrono_literals;
 
-constexpr std::string_view kHealthy =
-    "== events2\n"
-    "exists resource name:r0 role:Secondary suspended:no\n"
-    "exists connection name:r0 peer-node-id:0 conn-name:peer connection:Connected role:Secondary\n"
-    "exists device name:r0 volume:0 minor:0 disk:UpToDate size:262108 read:0 written:0 al-writes:0 "
-    "bm-writes:0 upper-pending:0 lower-pending:0 al-suspended:no blocked:no\n"
-    "exists peer-device name:r0 peer-node-id:0 conn-name:peer volume:0 replication:Established "
-    "peer-disk:UpToDate resync-suspended:no received:0 sent:0 out-of-sync:0 pending:0 unacked:0\n"
-    "exists -\n";
-
 // How a node that is asked something behaves.
 enum class Manner { prompt, late, half, never };
 
@@ -42,7 +32,7 @@ class StoppedRun {
       Node& node = sim_.cluster.nodes[i];
       node.address = "192.0.2." + std::to_string(i + 1);
       node.roles = roles[i];
-      sim_[node.name].state_text = kHealthy;
+      sim_[node.name].state_text = sim::kHealthyReplica;
       // A rehearsal copies only a file system that it knows.
       sim_[node.name].script = [](const RemoteCommand& command) {
         ExecResult result;
