@@ -25,7 +25,7 @@ lab_test(kill_prod 120 lab test_kill_prod)
 lab_test(killed_harness 140 lab ${two_machines} "kill_at baseline 1" "kill_at inject 0" "kill_at hold 2")
 lab_test(dead_man 370 dead_man)
 lab_test(rehearsal 200 rehearsal ${two_machines} healthy missing_configuration cannot_be_found "killed_at mount: 0" plain_disk
-         detaches_briefly same_data altered_block)
+         detaches_briefly only_compares_at_night same_data altered_block)
 lab_test(trial 220 trial ${two_machines} units does_not_start no_way_back loses_files migrates_in_background)
 lab_test(own_cluster 120 own_cluster)
 lab_test(protection 150 protection short_cut skipped_flush)

@@ -25,6 +25,20 @@ detaches_briefly() {
   check "both gaps were measured" json_has "$result" '.rehearsals[0].pause_ms > 0' .rehearsals
   say "pause: $(jq .rehearsals[0].pause_ms "$result") ms"
 }
+only_compares_at_night() {
+  sed 's/^disposable: .*/disposable: false/; s/^  faults: .*/  faults: never/' \
+    "$files/cluster-plain.yaml" >"$work/owner.yaml"
+  plant mirror 'dmesg >/run/dmesg-before'
+  "$program" lab exec --lab "$lab" -- "$program" night --cluster "$work/owner.yaml" \
+    --runs "$work/owner-nights" --yes >"$work/night.out" 2>"$work/log"
+  check "the night is inconclusive" test $? = 2
+  say "$(head -n 8 "$work/night.out")"
+  check "it names the key" grep -q nights.detach "$work/night.out"
+  check "DRBD saw no event" not_seen mirror 'dmesg | diff /run/dmesg-before - | grep "^>.*drbd"'
+  check "the disks were compared" json_has "$work/owner-nights/latest/result.json" \
+    '.rehearsals[0].steps.blocks.verdict == "pass"' .rehearsals
+  check "nothing is left" is_standby_again
+}
 
 healthy() {
   dry_run_says 'replication goes on throughout' 'without a second copy  none'
