@@ -8,7 +8,7 @@
 # ERNSTFALL_DRBD9 name.
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
-topology=${topology:-$top/lab/topologies/practice.yaml}
+topology=${topology:-$top/tests/e2e/topologies/busy.yaml}
 bring_lab_up
 . "$top/tests/e2e/as_owner.sh"
 . "$top/tests/e2e/taking_steps.sh"
@@ -22,14 +22,14 @@ node_with() { # ROLE
 url=$(lab_says url) user=$(lab_says user) entry=$(lab_says resolve)
 url=${url%/}/
 primary=$(node_with drbd-primary) standby=$(node_with drbd-secondary)
-way=put large_bytes=500000
+way=put large_bytes=300000
 if on_node "$primary" 'test -x /usr/local/bin/opencloud'; then way=tus large_bytes=10000000; fi
 at_exit() {
   stop_users
   [ -z "$output" ] || cp -r "$work"/home/runs "$work"/*.log "$output"
 }
 
-check "init" init root --url "$url" --ca "$files/ca.pem" --user "$user" \
+check "init" init root --name "$lab" --url "$url" --ca "$files/ca.pem" --user "$user" \
   --password-file "$files/password" || exit 1
 cp "$cluster" "$work/from-init.yaml"
 with_guard() { { cat "$work/from-init.yaml"; echo "guards: {$1: true}"; } >"$cluster"; }

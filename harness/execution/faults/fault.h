@@ -50,6 +50,14 @@ enum class Takes {
   node,     // the whole node
 };
 
+// How a fault that leaves its node running can still cost the node its unflushed writes.
+enum class Strain {
+  none,
+  disk_errors,
+  stalls_node,    // a watchdog may reset it
+  loses_packets,  // a cluster manager may take the link for dead
+};
+
 struct FaultType {
   std::string_view name;     // area.verb
   std::string_view summary;  // one line
@@ -61,6 +69,7 @@ struct FaultType {
   std::string_view undone_by;
   // Pure. Errc::refused when the target does not allow it.
   Result<FaultPlan> (*plan)(const FaultRequest&);
+  Strain strain = Strain::none;
   bool works_in_docker = false;  // with the programs of K3s' image, and without reaching the host
   bool needs_power_control = false;  // refused where the power cannot be switched back on
   // Refused in a container: its clock, memory, processors and disks belong to the host.

@@ -15,7 +15,7 @@ stop_users() {
 }
 has_uploaded() { [ -n "$(ls "$work/$1/owed" 2>/dev/null)" ]; } # NAME
 start_users() {
-  local name sizes=(4096 100000 "$large_bytes")
+  local name sizes=(4096 $((large_bytes / 10)) "$large_bytes")
   round=$((round + 1))
   for name in $(user_names); do
     mkdir "$work/$name"

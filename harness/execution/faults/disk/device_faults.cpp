@@ -123,6 +123,7 @@ std::vector<FaultType> device_faults() {
        .undone_by = "the old table is reloaded and DRBD reattached if necessary; proven by the "
                     "table, DRBD's state and a read",
        .plan = plan_error,
+       .strain = Strain::disk_errors,
        .needs_own_kernel = true,
        .takes = Takes::copy,
        .traits = {FaultTrait::disk_fails}},
@@ -135,6 +136,7 @@ std::vector<FaultType> device_faults() {
        .confirmed_by = "a direct read waits in the kernel",
        .undone_by = "the device is resumed; proven by its table and by a read",
        .plan = plan_hang,
+       .strain = Strain::stalls_node,
        .needs_own_kernel = true,
        .takes = Takes::copy,
        .traits = {FaultTrait::disk_fails}},
@@ -169,6 +171,7 @@ std::vector<FaultType> device_faults() {
            "the fault's own volume is discarded and removed, even after a reboot; proven by its "
            "absence, and by a pool that takes writes; DRBD's disks in it are attached again",
        .plan = plan_thin_full,
+       .strain = Strain::disk_errors,
        .needs_own_kernel = true,
        .traits = {FaultTrait::volume_full}},
   };

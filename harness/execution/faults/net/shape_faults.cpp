@@ -165,7 +165,8 @@ std::vector<FaultType> shape_faults() {
        .precondition = kShapeNeeds,
        .confirmed_by = "the queue has counted lost packets",
        .undone_by = kShapeUndoneBy,
-       .plan = plan_burst_loss},
+       .plan = plan_burst_loss,
+       .strain = Strain::loses_packets},
 
       {.name = "net.corrupt",
        .summary = "flip a bit in some of the packets between a node and others",
@@ -173,7 +174,8 @@ std::vector<FaultType> shape_faults() {
        .precondition = kCaptureNeeds,
        .confirmed_by = "test packets leave the queue altered",
        .undone_by = kShapeUndoneBy,
-       .plan = plan_corrupt},
+       .plan = plan_corrupt,
+       .strain = Strain::loses_packets},
 
       {.name = "net.delay",
        .summary = "delay packets between a node and others",
@@ -215,6 +217,7 @@ std::vector<FaultType> shape_faults() {
                        "the delay, the queue has counted lost packets, a burst was held back",
        .undone_by = kShapeUndoneBy,
        .plan = plan_link,
+       .strain = Strain::loses_packets,
        .only_by_name = true},
 
       {.name = "net.loss",
@@ -223,7 +226,8 @@ std::vector<FaultType> shape_faults() {
        .precondition = kShapeNeeds,
        .confirmed_by = "the queue has counted lost packets",
        .undone_by = kShapeUndoneBy,
-       .plan = plan_loss},
+       .plan = plan_loss,
+       .strain = Strain::loses_packets},
 
       {.name = "net.reorder",
        .summary = "reorder some packets between a node and others",

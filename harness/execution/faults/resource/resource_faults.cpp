@@ -174,6 +174,7 @@ std::vector<FaultType> resource_faults() {
        .undone_by = "the fault's own unit is stopped, a service's limits are put back, and "
                     "services that ran before run again; proven by each of these",
        .plan = plan_memory,
+       .strain = Strain::stalls_node,
        .needs_own_kernel = true,
        .traits = {FaultTrait::ends_by_itself}},
 
@@ -185,6 +186,7 @@ std::vector<FaultType> resource_faults() {
        .confirmed_by = "processes are started until the kernel says EAGAIN",
        .undone_by = "kernel.threads-max is put back; proven by its value",
        .plan = plan_processes,
+       .strain = Strain::stalls_node,
        .needs_own_kernel = true},
   };
 }

@@ -40,7 +40,7 @@ class Exposed {
     if (is_target && reach_of(step_).crashes) return Kind::node_dies;
     if (is_target && breaks_disk()) return Kind::volume_fails;
     const bool is_cut_off = is_target && cuts_off_own_node(fault);
-    const bool passes = fault.traits.has(FaultTrait::passes) || step_.fault == "net.flap";
+    const bool passes = fault.traits.has(FaultTrait::passes) || value("down").duration() > Nanos();
     if (is_cut_off && fails_without_quorum() && !fault.traits.has(FaultTrait::node_hangs))
       return passes ? Kind::may_be_reset : Kind::volume_fails;
     if (is_cut_off && may_be_given_up()) return passes ? Kind::may_be_reset : Kind::may_be_given_up;
@@ -55,7 +55,7 @@ class Exposed {
 
  private:
   ParamValue value(std::string_view param) const {
-    return param_of(*find_fault(step_.fault), step_, param).value_or(ParamValue());
+    return param_of(type_, step_, param).value_or(ParamValue());
   }
   bool is_attended() const { return !plan_.operator_steps.empty(); }
   bool is_reset_on_trouble() const {
@@ -77,14 +77,14 @@ class Exposed {
   bool breaks_disk() const {
     const bool is_hidden = node_.drbd && !node_.drbd_options.has("on-io-error", "pass_on") &&
                            !node_.drbd_options.has("on-io-error", "call-local-io-error");
-    if (step_.fault == "disk.thin-full") return !is_hidden;
-    return step_.fault == "disk.error" &&
-           !(is_hidden && value("device").text == cluster_.drbd->disk);
+    const std::string device = value("device").text;
+    return type_.strain == Strain::disk_errors &&
+           !(is_hidden && (device.empty() || device == cluster_.drbd->disk));
   }
 
   bool breaks_link(const FaultPlan& fault) const {
     if (fault.traits.has_any({FaultTrait::link_cut, FaultTrait::node_isolated})) return true;
-    const bool loses = step_.fault != "net.duplicate" && step_.fault != "net.reorder" &&
+    const bool loses = type_.strain == Strain::loses_packets &&
                        std::max(value("share").number, value("loss").number) >= kSevereLossPercent;
     return reach_of(step_).disturbs_links &&
            (loses || std::max(value("delay").duration(), value("down").duration()) >= kSevereDelay);
@@ -109,9 +109,9 @@ class Exposed {
   }
 
   bool troubles_manager() const {
-    if (contains(Argv{"disk.hang", "resource.processes"}, step_.fault)) return true;
-    if (step_.fault == "resource.memory")
-      return value("until").text == "oom" && value("unit").text.empty();
+    // Memory that is only taken up to a level, or from one unit, stalls nothing else.
+    if (type_.strain == Strain::stalls_node)
+      return value("until").text != "level" && value("unit").text.empty();
     return std::ranges::any_of(units_hit(step_, cluster_), [](const std::string& unit) {
       return starts_with_any(unit, {"corosync", "pacemaker", "sbd", "drbd-reactor"}) ||
              unit.find("watchdog") != std::string::npos;
@@ -121,6 +121,7 @@ class Exposed {
   const std::string& name_;
   const NodeState& node_;
   const FaultStep& step_;
+  const FaultType& type_ = *find_fault(step_.fault);
   const PreflightResult& plan_;
   const Cluster& cluster_;
 };

@@ -39,11 +39,16 @@ class RunPrice : public ::testing::Test {
   Cluster cluster_ = usual_cluster();
 };
 
+TEST_F(RunPrice, APowerCutTakesRealFilesOnlyWithConsent) {
+  EXPECT_FALSE(price("kill-prod").loses_unflushed_writes);
+  cluster_.guards.lose_unflushed_writes = true;
+  EXPECT_TRUE(price("kill-prod").loses_unflushed_writes);
+}
+
 // Measured on a lab with these settings: 48 minutes, and 4 min 34 s with checksums.
 TEST_F(RunPrice, APowerCutCostsTheActivityLog) {
   const Price plain = price("kill-prod-attended");
   EXPECT_EQ(plain.line_bytes, 4948ULL << 20U);
-  EXPECT_TRUE(plain.loses_unflushed_writes);
   EXPECT_GT(plain.resync_min, 30min);
   EXPECT_LT(plain.resync_min, 48min);
   EXPECT_GT(plain.resync_max, 48min);
@@ -66,6 +71,7 @@ TEST_F(RunPrice, EveryResourceCountsWithItsOwnSettingsAndSize) {
 }
 
 TEST_F(RunPrice, OtherFaultsCostNoActivityLog) {
+  cluster_.guards.lose_unflushed_writes = true;
   for (const char* name : {"reboot-mirror", "isolate-prod", "throttle-home-link"}) {
     EXPECT_EQ(price(name).resync_bytes, 0U) << name;
     EXPECT_GT(price(name).one_copy_max, 0s) << name;

@@ -2,6 +2,9 @@
 #include "harness/analysis/verdict/rpo.h"
 
 #include <gtest/gtest.h>
+#include <gmock/gmock.h>
+#include <map>
+#include <nlohmann/json.hpp>
 
 #include "harness/analysis/verdict/check.h"
 #include "tests/mocks/synthetic_run.h"
@@ -46,6 +49,51 @@ TEST(Rpo, NothingLostPasses) {
   const CheckResult result = judge_rpo(out.finish());
   EXPECT_EQ(result.verdict, Verdict::pass);
   EXPECT_EQ(result.message, "0 of 50 acknowledged writes were lost");
+}
+
+// Fifty writes that all survive a fault from which users were protected.
+void add_protected_cut(HistoryBuilder& out) {
+  add_found(out, 50);
+  add_fault(out, 6);
+  out.run_event(8, kinds::kDiscarded, R"({"node":"prod"})");
+}
+// It is taken after the fortieth write.
+CheckResult judge_with_copy(const std::map<std::uint64_t, LedgerStep>& bad, bool takes_uploads = true) {
+  HistoryBuilder out;
+  add_protected_cut(out);
+  HistoryBuilder same;
+  add_found(same, 1);
+  const SourceId source = same.finish().ledger.front().source;
+  nlohmann::json copy{{"node", "mirror"}, {"from_ns", 0}, {"cut_ns", seconds_ns(4.05)},
+                      {"bad", nlohmann::json::array()}, {"takes_uploads", takes_uploads}};
+  for (const auto& [seq, step] : bad) copy["bad"].push_back({source, seq, static_cast<int>(step)});
+  out.run_event(9, kinds::kCutOnCopy, copy.dump());
+  return judge_rpo(out.finish());
+}
+
+TEST(Rpo, AProtectedCutHasTheLossOfItsCopy) {
+  const CheckResult result = judge_with_copy({{39, LedgerStep::empty}, {40, LedgerStep::lost}});
+  EXPECT_EQ(result.verdict, Verdict::fail);
+  EXPECT_THAT(result.message.english(),
+              testing::HasSubstr("on a copy cut off without a flush, 2 of 40 acknowledged writes"));
+  EXPECT_EQ(judge_with_copy({}).verdict, Verdict::pass);
+  EXPECT_EQ(judge_with_copy({{40, LedgerStep::stuck}}).verdict, Verdict::fail);
+  EXPECT_EQ(judge_with_copy({}, false).verdict, Verdict::fail);
+}
+
+TEST(Rpo, AProtectedCutWithoutACopyProvesNothing) {
+  HistoryBuilder out;
+  add_protected_cut(out);
+  EXPECT_EQ(judge_rpo(out.finish()).verdict, Verdict::unknown);
+}
+
+TEST(Rpo, ALossInSpiteOfProtectionCounts) {
+  HistoryBuilder out;
+  add_protected_cut(out);
+  out.ledger(50, LedgerStep::lost, 101);
+  const CheckResult result = judge_rpo(out.finish());
+  EXPECT_EQ(result.verdict, Verdict::fail);
+  EXPECT_THAT(result.message.english(), testing::StartsWith("1 of 50"));
 }
 
 class Accused : public testing::TestWithParam<LedgerStep> {};

@@ -1,0 +1,88 @@
+// exposure_test: which faults can cost prod its unflushed writes, on which kind of cluster.
+#include "harness/execution/run/protection/exposure.h"
+
+#include <gmock/gmock.h>
+
+#include "harness/foundation/core/lists.h"
+#include "tests/mocks/sim_nodes.h"
+#include "tests/mocks/sim_replicas.h"
+
+namespace ernstfall {
+namespace {
+
+using Exposed = Exposure::Kind;
+
+class ExposedPrimary : public ::testing::Test {
+ protected:
+  ExposedPrimary() {
+    sim_.cluster.drbd = DrbdConfig{"r0", {"prod", "mirror", "load"}};
+    for (const Node& node : sim_.cluster.nodes) plan_.state.nodes[node.name];
+    prod().drbd.emplace().role = "Primary";
+  }
+  NodeState& prod() { return plan_.state.nodes.at("prod"); }
+  void set(const std::string& key, const std::string& value) {
+    prod().drbd_options.all.push_back({{}, key, value, value});
+  }
+  Exposed by(const std::string& fault, const std::string& node, const Params& params = {}) const {
+    PlannedStep planned = sim::step_on(fault, node, params);
+    planned.plans.front().traits = find_fault(fault)->traits;
+    const std::vector<Exposure> all = exposures_of(planned, plan_, sim_.cluster);
+    const Exposure* found = find_by(all, &Exposure::node, "prod");
+    return found == nullptr ? Exposed::none : found->kind;
+  }
+  static Params text(const std::string& name, const std::string& value) {
+    return {{name, {ParamValue::Kind::text, value}}};
+  }
+
+  sim::SimCluster sim_{{"prod", "mirror", "load"}};
+  PreflightResult plan_;
+};
+
+TEST_F(ExposedPrimary, WhereNothingTakesOverOnlyItsDeathAndItsDiskCount) {
+  Argv faults;
+  for (const FaultType* type : all_faults())
+    if (by(std::string(type->name), "prod", text("device", "/dev/mapper/luks")) != Exposed::none)
+      faults.emplace_back(type->name);
+  EXPECT_THAT(faults, ::testing::ElementsAre("disk.error", "disk.thin-full", "node.crash",
+                                             "node.power-cycle", "node.power-off"));
+  EXPECT_EQ(by("node.power-off", "mirror"), Exposed::none);
+  EXPECT_EQ(by("node.reboot", "prod", {{"force", {ParamValue::Kind::boolean, "true", 1}}}),
+            Exposed::node_dies);
+}
+
+TEST_F(ExposedPrimary, DrbdHidesTheErrorsOfItsOwnDiskUnlessItPassesThemOn) {
+  const Params own_disk = text("device", sim_.cluster.drbd->disk);
+  EXPECT_EQ(by("disk.error", "prod", own_disk), Exposed::none);
+  set("on-io-error", "pass_on");
+  EXPECT_EQ(by("disk.error", "prod", own_disk), Exposed::volume_fails);
+}
+
+TEST_F(ExposedPrimary, ARunbookGivesAnIsolatedPrimaryUp) {
+  plan_.operator_steps.emplace_back();
+  EXPECT_EQ(by("net.isolate", "prod"), Exposed::may_be_given_up);
+  EXPECT_EQ(by("node.freeze", "prod"), Exposed::may_be_given_up);
+}
+
+TEST_F(ExposedPrimary, ItsVolumeFailsOnlyWhenItLosesEveryOtherVote) {
+  set("quorum", "majority");
+  set("on-no-quorum", "io-error");
+  EXPECT_EQ(by("net.isolate", "prod"), Exposed::volume_fails);
+  EXPECT_EQ(by("net.partition", "prod", text("from", "mirror,load")), Exposed::volume_fails);
+  EXPECT_EQ(by("net.partition", "prod", text("from", "mirror")), Exposed::none);
+  EXPECT_EQ(by("net.isolate", "mirror"), Exposed::none);
+}
+
+TEST_F(ExposedPrimary, PacemakerMayResetItForTroubleThatUsersWouldNotNotice) {
+  prod().sections["units"] = "pacemaker.service loaded active running\n";
+  EXPECT_EQ(by("net.partition", "prod", text("from", "mirror")), Exposed::may_be_reset);
+  EXPECT_EQ(by("net.isolate", "mirror"), Exposed::may_be_reset);
+  EXPECT_EQ(by("net.drop", "prod"), Exposed::may_be_reset);
+  EXPECT_EQ(by("unit.kill", "prod", text("unit", "corosync.service")), Exposed::may_be_reset);
+  EXPECT_EQ(by("resource.memory", "prod", text("until", "oom")), Exposed::may_be_reset);
+  EXPECT_EQ(by("resource.memory", "prod"), Exposed::none);
+  EXPECT_EQ(by("unit.kill", "prod", text("unit", "apache2.service")), Exposed::none);
+  EXPECT_EQ(by("net.throttle", "mirror"), Exposed::none);
+}
+
+}  // namespace
+}  // namespace ernstfall
