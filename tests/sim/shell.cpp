@@ -120,6 +120,12 @@ ExecResult fault_step(Model& model, Machine& machine, const Argv& order, Argv ar
   return says("seen\n");
 }
 
+ExecResult sweep(Model& model, Machine& machine) {
+  for (auto& [token, mark] : machine.marks) model.undo(machine, mark);
+  machine.marks.clear();
+  return says("");
+}
+
 ExecResult runbook_step(Model& model, Machine& machine, const Argv& argv) {
   const std::string line = join(argv, " ");
   if (line.starts_with("drbdadm primary"))
@@ -148,6 +154,7 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (auto said = model.own_script ? model.own_script(machine, order, argv) : std::nullopt)
     return *said;
   if (order == "state") return state(model, machine, argv[2]);
+  if (order == "sweep") return sweep(model, machine);
   if (order == "cluster_lock") return cluster_lock(machine, {argv.begin() + 3, argv.end()});
   if (order == "mounts")
     return says(machine.is_off_volume ? "unit cloud.service (process 70) has /data on /dev/vda1 "

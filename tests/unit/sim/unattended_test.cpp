@@ -31,7 +31,8 @@ TEST(Unattended, AFailedPowerOnIsRepeated) {
 TEST(Unattended, TheSupervisorOutlastsADeadPowerControlAndTheOwnerHearsTwice) {
   in_simulated_time(1, [] {
     Simulation simulation;
-    simulation.at("hold", 1s, [&] { simulation.world.mishaps.power_down_until = steady_now() + 2h; });
+    simulation.at("hold", 1s,
+                  [&] { simulation.world.mishaps.power_down_until = steady_now() + 2h; });
     EXPECT_EQ(simulation.run(simulation.scenario("kill-prod")).value().verdict, RunVerdict::dirty);
     expect_whole_without_a_command(simulation);
     EXPECT_THAT(simulation.world.told,
@@ -99,7 +100,8 @@ TEST(Unattended, TheNextNightHealsWhatACrashOfOurMachineLeft) {
       pass(20h);
       ASSERT_EQ(simulation.model.server(), nullptr);
       simulation.as_harness([&] {
-        const auto night = run_night(simulation.cluster, {}, simulation.request<NightSettings>(), {});
+        const auto night =
+            run_night(simulation.cluster, {}, simulation.request<NightSettings>(), {});
         EXPECT_THAT(night.value().finished, ElementsAre(simulation.last_run.filename().string()));
       });
       expect_whole_without_a_command(simulation);

@@ -1,8 +1,9 @@
 // rpo_test: what counts as lost, what counts as nothing, and where the verdict turns.
 #include "harness/analysis/verdict/rpo.h"
 
-#include <gtest/gtest.h>
 #include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
 #include <map>
 #include <nlohmann/json.hpp>
 
@@ -58,14 +59,18 @@ void add_protected_cut(HistoryBuilder& out) {
   out.run_event(8, kinds::kDiscarded, R"({"node":"prod"})");
 }
 // It is taken after the fortieth write.
-CheckResult judge_with_copy(const std::map<std::uint64_t, LedgerStep>& bad, bool takes_uploads = true) {
+CheckResult judge_with_copy(const std::map<std::uint64_t, LedgerStep>& bad,
+                            bool takes_uploads = true) {
   HistoryBuilder out;
   add_protected_cut(out);
   HistoryBuilder same;
   add_found(same, 1);
   const SourceId source = same.finish().ledger.front().source;
-  nlohmann::json copy{{"node", "mirror"}, {"from_ns", 0}, {"cut_ns", seconds_ns(4.05)},
-                      {"bad", nlohmann::json::array()}, {"takes_uploads", takes_uploads}};
+  nlohmann::json copy{{"node", "mirror"},
+                      {"from_ns", 0},
+                      {"cut_ns", seconds_ns(4.05)},
+                      {"bad", nlohmann::json::array()},
+                      {"takes_uploads", takes_uploads}};
   for (const auto& [seq, step] : bad) copy["bad"].push_back({source, seq, static_cast<int>(step)});
   out.run_event(9, kinds::kCutOnCopy, copy.dump());
   return judge_rpo(out.finish());
