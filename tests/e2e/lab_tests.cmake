@@ -42,6 +42,10 @@ lab_test(steps 2000 steps take wrong_keys lost_witness "drops 4 7 8.5" drop_whil
          LOAD machine COVERS remedies/ tests/e2e/ordinary_days)
 lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resync pending LOAD machine
          COVERS harness/execution/run/recovery/ harness/execution/run/guards/ harness/execution/run/settle)
+set(protection_code harness/execution/run/protection/ harness/execution/faults/net/hold.sh
+                    harness/execution/rehearsal/cut tests/e2e/protection)
+lab_test(protection_whole 600 protection answers_pass without_protection attended "copy_loses some"
+         COVERS ${protection_code})
 lab_test(every_fault 530 faults COVERS harness/execution/faults/ tests/e2e/faults.tsv)
 lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays
@@ -84,6 +88,8 @@ lab_test(threshold 380 threshold COVERS harness/execution/suite/ harness/command
 set(survival_code harness/execution/run/timing/means harness/analysis/verdict/survives)
 lab_test(survival 600 survival restart entry_point COVERS ${survival_code})
 lab_test(survival_promotion 600 survival --topology failover promotion COVERS ${survival_code})
+lab_test(protection_nightly 2400 protection nightly)
+lab_test(protection_k3s 3600 protection --topology owner-k3s attended nightly LOAD machine)
 lab_test(unstable_build 1300 unstable_build LOAD machine)
 lab_test(two_resources 200 in_use two_resources COVERS harness/execution/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/execution/run/state/residue harness/execution/run/state/footprint harness/commands/run/heal)
@@ -163,6 +169,8 @@ foreach(case capacity "space video" "space photo" "memory video" "memory photo" 
 endforeach()
 lab_test(trial_opencloud 1600 trial ${with_registry} opencloud_users opencloud_unprepared opencloud_loses_a_user opencloud_prepared
          opencloud_for_real LOAD machine)
+lab_test(loss_on_copy 1500 protection "copy_agrees 10" take_durable_uploads "copy_loses nothing"
+         LOAD machine)
 lab_test(gap 18000 gap LOAD machine)
 lab_test(archive_memory 600 archive "bare_system bookworm" night_memory LOAD machine
          BUILD 700 quickstart --archive x86_64)

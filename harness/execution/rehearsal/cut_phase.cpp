@@ -181,7 +181,8 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   // Under protocol A the snapshot also holds what a cut would have caught on its way.
   if (bad.empty() && run_.plan.state.nodes.at(primary_).drbd_options.has("protocol", "A"))
     return fail_with(Errc::unsupported, Msg::cut_protocol_a);
-  run_.progress.note(fmt::format("{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(), count));
+  run_.progress.note(fmt::format(
+      "{} of {} acknowledged uploads are missing or unusable on the copy", bad.size(), count));
   return nlohmann::json{{"from_ns", oldest_at},
                         {"cut_ns", cut_at},
                         {"bad", std::move(bad)},
