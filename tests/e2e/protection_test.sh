@@ -73,7 +73,9 @@ skipped_flush() {
 answers_pass() {
   local boot
   boot=$(node "$primary" 'cat /proc/sys/kernel/random/boot_id')
-  plant "$primary" 'ln -s /bin/true /usr/local/sbin/nft'
+  # This nft takes no rules, and says that it has.
+  plant "$primary" 'echo "[ \$1 = -f ] || exec /usr/sbin/nft \"\$@\"" >/usr/local/sbin/nft &&
+    chmod +x /usr/local/sbin/nft'
   ernstfall inject node.power-off --on "$primary" --cluster "$cluster" --yes >"$work/inject.log" 2>&1
   plant "$primary" 'rm /usr/local/sbin/nft'
   check "a hold without effect is noticed" grep -q 'still answers' "$work/inject.log"

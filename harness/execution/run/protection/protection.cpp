@@ -72,7 +72,7 @@ Status check_protection(const NodeSet& nodes, PlannedStep& planned, const Prefli
     ERNSTFALL_CHECK(protection::plan_hold(nodes, exposure, stop));
     planned.price_notes.push_back(fmt::format(
         "{} on {}: first the answers of {} are held back and its writes flushed, which adds a few "
-        "seconds to the outage; the loss is measured on a copy",
+        "seconds to the outage",
         planned.step.fault, planned.step.on, exposure.node));
   }
   return {};
