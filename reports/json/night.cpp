@@ -66,7 +66,6 @@ NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
   run.latency_during_ms = number_of(json, "latency_during_ms");
   run.lost = static_cast<std::uint64_t>(std::max(0.0, number_of(json, "lost").value_or(0)));
   run.accepted = acceptance_from(json.value("accepted", Json()), run.scenario);
-  run.loss_seen = loss_seen_named(text_of(json, "loss_seen_on"));
   run.rehearsal = past_rehearsal_from(json_at(json, {"rehearsal"}));
   one.news = value_named(kNightNews, text_of(json, "news")).value_or(one.news);
   one.since_utc = text_of(json, "since");

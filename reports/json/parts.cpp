@@ -47,10 +47,12 @@ void to_json(OrderedJson& json, const Impact& step) {
 }
 
 OrderedJson outages_of_summary(const RunSummary& run) {
-  return {{"fault_outage_ms", run.outage},
-          {"all_outages_ms", or_null(run.all_outages)},
-          {"survived", or_null(run.survived)},
-          {"unreadable", run.unreadable}};
+  OrderedJson json{{"fault_outage_ms", run.outage},
+                   {"all_outages_ms", or_null(run.all_outages)},
+                   {"survived", or_null(run.survived)},
+                   {"unreadable", run.unreadable}};
+  if (run.loss_seen != LossSeen::on_cluster) json["loss_seen_on"] = loss_seen_name(run.loss_seen);
+  return json;
 }
 
 void to_json(OrderedJson& json, const RunSummary& run) {
@@ -65,7 +67,6 @@ void to_json(OrderedJson& json, const RunSummary& run) {
           {"lost", run.lost}};
   json.update(outages_of_summary(run));
   if (run.way_back_ms) json["way_back_ms"] = *run.way_back_ms;
-  if (run.loss_seen != LossSeen::on_cluster) json["loss_seen_on"] = loss_seen_name(run.loss_seen);
   if (run.rehearsal) json["rehearsal"] = past_rehearsal_json(run.rehearsal);
   if (run.accepted) json["accepted"] = acceptance_json(run.accepted);
 }

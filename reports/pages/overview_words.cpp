@@ -192,6 +192,7 @@ Cell latency_cell(const OverviewScenario& row) {
 
 Cell lost_cell(const OverviewScenario& row) {
   Cell cell(lost_of_text(row.lost, row.acknowledged));
+  if (row.has_loss_on_copy) cell.notes.emplace_back(Msg::loss_on_copy);
   if (row.not_read_back > 0) cell.notes.push_back(number_text(Msg::card_unread, row.not_read_back));
   if (row.loss_known > 0 && row.loss_known < row.counted)
     cell.notes.push_back(
@@ -245,7 +246,9 @@ Text started_text(const RunSummary& run) {
 }
 
 Text lost_text(const RunSummary& run) {
+  if (run.loss_seen == LossSeen::nowhere) return Msg::unknown;
   Text lost = lost_of_text(run.lost, run.acknowledged);
+  if (run.loss_seen == LossSeen::on_copy) lost = with_note(lost, Msg::loss_on_copy);
   if (run.not_read_back == 0) return lost;
   return with_note(lost, number_text(Msg::card_unread, run.not_read_back));
 }

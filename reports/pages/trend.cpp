@@ -297,7 +297,7 @@ Table run_table(const TrendScenario& row) {
                               ? Cell(run->run_id)
                               : Cell(Link{run->run_id + "/report.html", run->run_id}),
                           UtcValue{run->started_utc}, verdict_cell(*run), outage_cell(*run),
-                          latency_text(*run), CountValue{run->lost}});
+                          latency_text(*run), lost_count_text(*run)});
   return table;
 }
 

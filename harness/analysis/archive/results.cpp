@@ -162,6 +162,7 @@ void take_outages(RunSummary& run, const Json& json) {
   run.unreadable =
       static_cast<std::uint64_t>(std::max(0.0, number_of(json, "unreadable").value_or(0)));
   if (json_at(json, {"survived"}).is_boolean()) run.survived = flag_of(json, "survived");
+  run.loss_seen = loss_seen_named(text_of(json, "loss_seen_on"));
 }
 
 std::optional<bool> survived_in_result(const Json& result) {

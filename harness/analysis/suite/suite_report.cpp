@@ -110,7 +110,8 @@ void take_run(SuiteRunResult& result, const LoadedRun& run, const Threshold* thr
   result.versions = run.report.versions;
   result.outage_lower_ms = run.report.longest_outage().lower_ms;
   result.outage_upper_ms = run.report.longest_outage().upper_ms;
-  if (run.report.rpo.acknowledged > 0) result.lost = run.report.rpo.unusable();
+  if (run.report.rpo.acknowledged > 0 && run.report.rpo.seen != LossSeen::nowhere)
+    result.lost = run.report.rpo.unusable();
 }
 
 // Adds the run's own result. An interrupted run is not judged, whatever it shows.

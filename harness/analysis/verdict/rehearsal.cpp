@@ -176,6 +176,8 @@ RehearsalResult judge_one(const History& history, const RunFacts& facts, const F
     result.power_cut = measure_on_copy(history, *cut);
     result.summary = clauses(result.summary, power_cut_text(*result.power_cut));
   }
+  if (!result.power_cut || result.power_cut->seen == LossSeen::nowhere)
+    result.not_covered.emplace_back(Msg::reh_cut_not_covered);
   return result;
 }
 

@@ -205,7 +205,7 @@ MESSAGE(heading_notes, "Changed meanwhile, not by this run", "Währenddessen ge�
 MESSAGE(run_predicted, "predicted {0} to {1}", "erwartet {0} bis {1}")
 MESSAGE(by_repair, "by repair steps", "durch Reparaturschritte")
 MESSAGE(run_nothing, "nothing", "nichts")
-MESSAGE(run_would_lose, "writes that a real fault would lose", "Verlust bei echter Störung")
+MESSAGE(run_would_lose, "a real fault would lose", "Verlust bei echter Störung")
 MESSAGE(run_missed_loss_on_copy, "A real fault would lose acknowledged writes; users were protected from this one.", "Eine echte Störung würde bestätigte Schreibvorgänge kosten; vor dieser waren die Nutzer geschützt.")
 MESSAGE(loss_on_copy, "on a copy", "auf einer Kopie")
 MESSAGE(run_protected, "Before the fault, users' answers were held back and their writes flushed. That took {0}, which counts towards the outage.", "Vor der Störung wurden die Antworten an die Nutzer zurückgehalten und ihre Daten auf die Platte geschrieben. Das dauerte {0} und zählt zum Ausfall.")

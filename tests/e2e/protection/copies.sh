@@ -8,7 +8,7 @@ copy_loses() { # some|nothing
   check "passes, and says that a power cut would lose $1" json_has "$result" \
     ".verdict == \"pass\" and (.rehearsals[0].power_cut | .takes_uploads and .lost $expected)" .why
   say "$(jq -c '.rehearsals[0].power_cut' "$result")"
-  ernstfall trend --cluster "$cluster" >"$work/trend.log" 2>&1
+  ernstfall trend >"$work/trend.log" 2>&1
   check "the trend shows it" grep -q 'a power cut would lose' "$work/trend.log"
 }
 
@@ -18,19 +18,21 @@ take_durable_uploads() {
 }
 
 # The copy would end as soon as the standby missed its peer, or users were cut off.
+ping_seldom() { plant "$standby" 'drbdadm net-options --ping-int=120 r0'; }
 let_the_copy_outlive_a_cut() {
-  plant "$standby" 'drbdadm net-options --ping-int=120 r0'
-  mkdir -p "$work/scenarios"
+  ping_seldom
+  mkdir -p "$work/home/scenarios"
   sed '/^stop_when:/,/^$/d; s/rate_max: 2Hz/rate: 5Hz/' "$top/scenarios/rehearsal.yaml" \
-    >"$work/scenarios/rehearsal.yaml"
+    >"$work/home/scenarios/rehearsal.yaml"
 }
 cut_with_the_copy() { # LOG
   node "$standby" 'for _ in $(seq 9000); do
     set -- /var/lib/ernstfall/*/origin; [ -e "$1" ] && exit; sleep 0.02; done; exit 1' || return
-  "$program" lab power off "$primary" --lab "$lab" >/dev/null
+  "$program" lab power "$primary" off --lab "$lab" >/dev/null
   eventually 100 grep -qE 'unusable on the copy|is unknown' "$1"
   plant "$standby" 'drbdadm disconnect --force r0 && drbdadm connect r0'
-  "$program" lab power on "$primary" --lab "$lab" >/dev/null
+  ping_seldom
+  "$program" lab power "$primary" on --lab "$lab" >/dev/null
 }
 is_whole() {
   on_node "$primary" 'drbdadm dstate r0 | grep -x UpToDate/UpToDate && mountpoint /srv/cloud'
@@ -56,5 +58,6 @@ copy_agrees() { # COUNT
     say "trial $trial"
     one_trial
   done
-  rm -r "$work/scenarios"
+  rm -r "$work/home/scenarios"
+  plant "$standby" 'drbdadm adjust r0'
 }

@@ -41,7 +41,7 @@ class RunsFolder : public testing::Test {
         {"why", "nobody promotes mirror"},
         {"rto", {{"lower_ms", 40'000}, {"upper_ms", outage_ms}, {"outage_observed", true}}},
         {"latency", {{"before", {{"p50_ms", 20.5}}}, {"during", {{"p50_ms", 61.5}}}}},
-        {"rpo", {{"lost", 3}}},
+        {"rpo", {{"lost", 3}, {"seen_on", "copy"}}},
         {"versions", {{"drbd@prod", "9.2.10"}}}};
     write(name + "/result.json", result.dump());
     write(name + "/cluster.yaml", "cluster: home\n");
@@ -82,6 +82,7 @@ TEST_F(RunsFolder, WhatIsReadBackIsWhatTheFolderSays) {
   EXPECT_EQ(run.latency_before_ms, 20.5);
   EXPECT_EQ(run.latency_during_ms, 61.5);
   EXPECT_EQ(run.lost, 3U);
+  EXPECT_EQ(run.loss_seen, LossSeen::on_copy);
   EXPECT_EQ(run.duration_s, 180.5);
   EXPECT_EQ(run.settings->values, straight.settings->values);
   EXPECT_EQ(run.settings->values.at("version: drbd@prod"), "9.2.10");

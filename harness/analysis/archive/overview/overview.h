@@ -106,6 +106,7 @@ struct OverviewScenario {
   SampleSummary latency;         // typical good answers during the fault
   SampleSummary redundancy;
   std::size_t loss_known = 0;  // runs
+  bool has_loss_on_copy = false;
   std::uint64_t acknowledged = 0;
   std::uint64_t lost = 0;
   std::uint64_t not_read_back = 0;

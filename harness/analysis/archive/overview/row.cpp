@@ -47,8 +47,9 @@ void take_faults_of(OverviewScenario& row, const RunReport& report) {
 }
 
 void take_loss(OverviewScenario& row, const RunSummary& run) {
-  if (run.acknowledged == 0) return;
+  if (run.acknowledged == 0 || run.loss_seen == LossSeen::nowhere) return;
   ++row.loss_known;
+  if (run.loss_seen == LossSeen::on_copy) row.has_loss_on_copy = true;
   row.acknowledged += run.acknowledged;
   row.lost += run.lost;
   row.not_read_back += run.not_read_back;
