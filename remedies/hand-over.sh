@@ -14,7 +14,7 @@ can_hand_over() {
   ! changes_live || return 0
   [ "$(drbdadm sh-resources | wc -w)" = 1 ] || die "DRBD has further resources here, which this step would stop"
   [ "$node" != "$primary" ] || [ -e "$kept/units" ] || [ "$(good_copies)" -ge 2 ] || die "both copies must be UpToDate"
-  [ -c /dev/watchdog0 ] || modprobe --dry-run softdog || die "there is no watchdog"
+  first_watchdog >/dev/null || modprobe --dry-run softdog || die "there is no watchdog"
   can_adjust
   can_unmount "$volume"
 }
@@ -70,8 +70,35 @@ ExecStop=/usr/local/sbin/free-volume $(drbdadm sh-dev "$resource")
 END
 }
 
+# That of Intel AMT only raises an alarm, and resets nothing.
+first_watchdog() {
+  for device in /dev/watchdog?; do
+    [ -c "$device" ] || continue
+    grep -qsx iamt_wdt "/sys/class/watchdog/${device##*/}/identity" || { echo "$device"; return; }
+  done
+  return 1
+}
+
+# Watchdogs are numbered as their drivers load, so AMT's may have another number after a boot.
+link_watchdog() { # UNIT
+  put /usr/local/sbin/link-watchdog 755 <<'END'
+#!/bin/sh
+# link-watchdog: gives a fixed name to the first watchdog that is not Intel AMT's.
+for device in /dev/watchdog?; do
+  [ -c "$device" ] || continue
+  grep -qsx iamt_wdt "/sys/class/watchdog/${device##*/}/identity" ||
+    exec ln -sfn "$device" /dev/resetting-watchdog
+done
+echo "there is no watchdog that resets this node" >&2
+exit 1
+END
+  printf '[Service]\nExecStartPre=/usr/local/sbin/link-watchdog\n' |
+    put "/etc/systemd/system/$1.d/watchdog-link.conf"
+  /usr/local/sbin/link-watchdog
+}
+
 find_watchdog() { # UNIT: the one that will feed it
-  if [ ! -c /dev/watchdog0 ] || [ -d /sys/module/softdog ]; then
+  if ! first_watchdog >/dev/null || [ -d /sys/module/softdog ]; then
     # Unlike modules-load.d, this works where a kernel package has put watchdogs on a blacklist.
     printf '[Service]\nExecStartPre=/sbin/modprobe softdog\n' | put "/etc/systemd/system/$1.d/softdog.conf"
     # Some kernels cannot stop it by default, and would reset a node that has left in good order.
@@ -79,8 +106,10 @@ find_watchdog() { # UNIT: the one that will feed it
     modprobe softdog
     echo "$node has no hardware watchdog: softdog cannot reset a kernel that hangs" >&2
   fi
-  for device in /dev/watchdog?; do [ ! -c "$device" ] || { echo "$device"; return; }; done
-  die "there is no watchdog"
+  first=$(first_watchdog) || die "there is no watchdog"
+  grep -qsx iamt_wdt /sys/class/watchdog/*/identity || { echo "$first"; return; }
+  link_watchdog "$1"
+  echo /dev/resetting-watchdog
 }
 
 other_copy() { if [ "$node" = "$standby" ]; then echo "$primary"; else echo "$standby"; fi; }
