@@ -1,4 +1,5 @@
 // node_reach: asks whether a node is there: by ICMP echo, a TCP connection or its SSH greeting.
+#include <algorithm>
 #include <array>
 
 #include "harness/foundation/core/threads.h"
@@ -15,9 +16,8 @@ constexpr ParamSpec kParams[] = {
     {"by", ParamValue::Kind::text, "auto", false,
      "icmp: the kernel echoes. tcp: the node's SSH port accepts; a refusal counts as degraded, for "
      "the kernel lives and only nobody listens. ssh: the daemon greets; a refusal is a failure. "
-     "auto: icmp where this process may send it, else tcp. Some SSH daemons (OpenSSH 9.8 and "
-     "newer) "
-     "shut out who connects often without logging in: ask them by tcp or ssh once in 2 s at most"},
+     "auto: icmp where this process may send it, else tcp once in 2 s at most, because OpenSSH "
+     "9.8 and newer shut out who connects more often without logging in"},
 };
 
 // What a person who asks "is the node there?" expects to read.
@@ -92,6 +92,15 @@ Result<Kind> kind_of(const std::string& by, const ReachEngine& engine) {
               near ? fmt::format("; did you mean \"{}\"?", *near) : "");
 }
 
+// OpenSSH's PerSourcePenalties would refuse the run's own logins too. Whoever names tcp or ssh
+// knows the daemon, and gets the rate as written.
+double harmless_rate_hz(const ProbeContext& context, const ProbeSpec& spec) {
+  constexpr double kConnectionsMaxHz = 0.5;
+  const auto by = param_or_default(kParams, spec.params, "by");
+  const bool falls_back = by && by->text == "auto" && !context.reach.can_icmp();
+  return falls_back ? std::min(spec.rate_hz, kConnectionsMaxHz) : spec.rate_hz;
+}
+
 Result<std::unique_ptr<Probe>> make_node_reach(const ProbeContext& context, const ProbeSpec& spec,
                                                const Node* node) {
   if (node == nullptr) return fail(Errc::usage, "node.reach needs a node");
@@ -127,6 +136,7 @@ const ProbeType kNodeReach{
     .needs_node = true,
     // A container's address can pass to another one during the run.
     .applies = [](const Cluster&, const Node& node) { return !node.is_in_docker(); },
+    .harmless_rate_hz = node_reach::harmless_rate_hz,
 };
 
 }  // namespace ernstfall

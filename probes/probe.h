@@ -81,6 +81,8 @@ struct ProbeType {
   bool per_resource = false;       // made once more for each of Cluster::further_resources()
   bool needs_login = false;        // it stores files
   bool works_with_client = false;  // see client_engine.h
+  // The rate to use, if that of the spec could do harm here. nullptr: any rate will do.
+  double (*harmless_rate_hz)(const ProbeContext&, const ProbeSpec&) = nullptr;
 };
 
 // What the names of a further resource's sources end with: "/db". Empty for the first resource.

@@ -77,6 +77,7 @@ class Runner final : public ProbeRunner {
       spec.rate_hz = spec.rate_max_hz > 0 ? spec.rate_max_hz : type->default_rate_hz;
     if (spec.rate_hz > kMaxRateHz)
       return fail(Errc::usage, "{}: a rate of {} Hz is more than 1 kHz", spec.probe, spec.rate_hz);
+    if (type->harmless_rate_hz != nullptr) spec.rate_hz = type->harmless_rate_hz(context, spec);
     if (spec.timeout <= Nanos::zero()) spec.timeout = type->default_timeout;
     ERNSTFALL_TRY(const std::vector<const Node*> nodes, nodes_of(*type, spec, context.cluster));
     for (const Node* node : nodes) {

@@ -98,6 +98,33 @@ TEST_F(ProbeRunnerTest, TargetsBecomeSourcesOfTheirOwn) {
   EXPECT_EQ(history.sources[3].timeout_ns, kNsPerSecond);
 }
 
+// It sends nothing.
+class EngineWithRights final : public ReachEngine {
+ public:
+  explicit EngineWithRights(bool may_ping) : may_ping_(may_ping) {}
+  bool can_icmp() const override { return may_ping_; }
+  bool submit(ReachRequest, Done) override { return false; }
+
+ private:
+  bool may_ping_;
+};
+
+TEST_F(ProbeRunnerTest, WithoutIcmpTheSshPortIsAskedOnceInTwoSecondsAtMost) {
+  const auto period_s = [this](bool may_ping, const char* by, double rate_hz) {
+    EngineWithRights engine(may_ping);
+    const ProbeContext usual = world_.context();
+    ProbeSpec spec = reach("prod", rate_hz, fmt::format("{}-{}-{}", by, may_ping, rate_hz));
+    spec.params["by"].text = by;
+    EXPECT_TRUE(ProbeRunner::start(
+        {usual.history, usual.cluster, usual.run_id, usual.http, engine, usual.remote}, {spec}));
+    return to_seconds(world_.recorded().sources.back().period_ns);
+  };
+  EXPECT_EQ(period_s(false, "auto", 2), 2);
+  EXPECT_EQ(period_s(false, "auto", 0.25), 4);
+  EXPECT_EQ(period_s(true, "auto", 2), 0.5);
+  EXPECT_EQ(period_s(false, "tcp", 2), 0.5);
+}
+
 TEST_F(ProbeRunnerTest, DrbdIsWatchedOnlyWhereItRuns) {
   for (const char* name : {"prod", "mirror"})
     world_.remote(name).down(Error{Errc::unreachable, "off", {}});
