@@ -167,9 +167,13 @@ ExecResult execute(Model& model, Machine& machine, const RemoteCommand& command)
   if (order == "resources")
     return says(fmt::format("== system-mounts\n/\n== system-0\n100 {} 5 15 0 0 0\n== end\n",
                             machine.root_free_percent));
-  // `check` finds nothing out here.
-  if (contains(Argv{"settings", "host", "drbd", "k8s", "timeouts", "journals"}, order))
-    return says("== end\n");
+  // `check` finds out only that the node will boot.
+  if (order == "host") return says("== mounts\n== fstab\n== on-drbd\n== boot-flaws\n== end\n");
+  if (order == "drbd")
+    return says(
+        "== config\nresource r0 { net { protocol C; } }\n"
+        "== modules\n== boot-service\ndisabled\n== end\n");
+  if (contains(Argv{"settings", "k8s", "timeouts", "journals"}, order)) return says("== end\n");
   if (!command.stdin_text.empty())
     return fault_step(model, machine, words_of(order), {argv.begin() + 3, argv.end()});
   if (order.ends_with("boot_id")) return says(boot_id(machine));

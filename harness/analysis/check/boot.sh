@@ -1,5 +1,5 @@
 #!/bin/sh
-# boot: what a node's next boot would leave to a person.
+# boot: what a node's next boot or hang would leave to a person.
 . ../../foundation/node_scripts/any_drbd.sh
 . ../../foundation/node_scripts/engines.sh
 
@@ -27,12 +27,35 @@ started_by_hand() { # UNIT...
     }'
 }
 
-# Owners also start DRBD from units and scripts of their own.
-nothing_starts_drbd() {
-  [ -z "$(managers)" ] && [ ! -d /var/lib/linstor.d ] || return 1
-  [ "$(systemctl show -p UnitFileState drbd.service)" = UnitFileState=disabled ] || return 1
-  every_resource | grep -q '^exists resource' || return 1
-  ! grep -Rqsi drbd /etc/systemd/system /etc/rc.local /etc/cron.d /var/spool/cron
+# Owners also start DRBD from units and scripts of their own. The units that drbd-utils enables by
+# itself start no resource, and drbd@NAME.target starts only one.
+own_file_starts_drbd() {
+  grep -Rlsi drbd /etc/systemd/system/ /etc/rc.local /etc/cron.d /var/spool/cron |
+    grep -Eqv '/drbd(-configured[.]target|-graceful-[a-z]*[.]service|@[^/]*[.]target)$'
+}
+is_wanted() { # UNIT
+  for link in /etc/systemd/system/*.wants/"$1" /etc/systemd/system/*.requires/"$1"; do
+    [ ! -e "$link" ] || return 0
+  done
+  return 1
+}
+disabled_drbd_units() {
+  [ -z "$(managers)" ] && [ ! -d /var/lib/linstor.d ] || return 0
+  [ "$(systemctl show -p UnitFileState drbd.service)" = UnitFileState=disabled ] || return 0
+  ! own_file_starts_drbd || return 0
+  resources=$(every_resource) || return 1
+  has_targets=
+  set --
+  for name in $(printf '%s\n' "$resources" | sed -n 's/^exists resource name:\([^ ]*\).*/\1/p'); do
+    target=drbd@$(systemd-escape "$name").target
+    if is_wanted "$target" || is_wanted "drbd@$name.target"; then
+      has_targets=yes
+    else
+      set -- "$@" "$target"
+    fi
+  done
+  [ $# -gt 0 ] || return 0
+  if [ -n "$has_targets" ]; then printf '%s\n' "$@"; else echo drbd.service; fi
 }
 
 disabled_units() {
@@ -41,7 +64,7 @@ disabled_units() {
   # On a node with data, these may be meant to follow the volume.
   has_drbd || set -- "$@" haproxy nginx caddy traefik
   started_by_hand "$@"
-  if has_drbd && nothing_starts_drbd; then echo drbd.service; fi
+  ! has_drbd || disabled_drbd_units
 }
 
 disabled_service() { # UNITS VOLUME...
@@ -49,4 +72,16 @@ disabled_service() { # UNITS VOLUME...
   shift
   # shellcheck disable=SC2086 # a list
   [ -n "$(managers)" ] || is_active keepalived || started_by_hand $boot_units "$@"
+}
+
+# A line for each: "active" or "inactive", after "alarm-" for that of Intel AMT, which resets
+# nothing. "unread" where the kernel does not tell, and "slow" where feed-watchdog has said so.
+watchdogs() {
+  states=$(for device in /sys/class/watchdog/*; do
+    [ -r "$device/state" ] || continue
+    ! grep -qsx iamt_wdt "$device/identity" || printf alarm-
+    cat "$device/state"
+  done)
+  if [ -n "$states" ]; then echo "$states"; elif [ -e /dev/watchdog ]; then echo unread; fi
+  [ ! -e /run/feed-watchdog.slow ] || echo slow
 }

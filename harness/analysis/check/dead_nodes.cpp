@@ -10,6 +10,7 @@ namespace {
 constexpr Nanos kFirstAnswerMax = std::chrono::seconds(4);
 constexpr Nanos kKnockMax = std::chrono::seconds(3);
 constexpr Nanos kPowerStatusMax = std::chrono::seconds(6);
+constexpr Nanos kPowerStatusAtLeisureMax = std::chrono::seconds(30);  // scaled
 
 std::optional<DeadNode> look_for_life(const NodeSet& nodes, const std::string& node,
                                       const std::stop_token& stop) {
@@ -36,6 +37,23 @@ DeadNodes find_dead_nodes(const NodeSet& nodes, const std::stop_token& stop) {
   for (std::size_t i = 0; i < all.size(); ++i)
     if (const auto& one = found[i]) dead.emplace(all[i].name, *one);
   return dead;
+}
+
+std::map<std::string, Status> try_power_controls(const NodeSet& nodes, bool hurries,
+                                                 const std::stop_token& stop) {
+  const Deadline deadline =
+      Deadline::after(hurries ? kPowerStatusMax : nodes.cluster().scaled(kPowerStatusAtLeisureMax));
+  std::map<std::string, Status> answers;
+  for (const Node& node : nodes.cluster().nodes)
+    if (nodes.power(node.name) != nullptr && !node.is_in_docker()) answers[node.name] = {};
+  in_parallel(answers, [&](auto& answer) {
+    const Result<bool> is_on = nodes.power(answer.first)->is_on(deadline, stop);
+    if (is_on) return;
+    Error why = is_on.error();
+    if (hurries && why.code == Errc::timeout) why.code = Errc::cancelled;
+    answer.second = tl::unexpected(std::move(why));
+  });
+  return answers;
 }
 
 }  // namespace ernstfall

@@ -82,7 +82,7 @@ struct HostFacts {
   Result<std::vector<std::string>> ours;           // traces of a current or past Ernstfall run
   Result<std::string> panic;                       // seconds until a kernel that panicked restarts
   Result<std::vector<std::string>> memory_errors;  // "FILE COUNT" of each controller
-  Result<std::vector<std::string>> watchdogs;      // "active", "inactive"
+  Result<std::vector<std::string>> watchdogs;      // "active", "inactive" ...; see boot.sh
   Result<bool> journal_kept;
   Result<bool> reboot_required;
   Result<std::vector<std::string>> degraded_raids;
@@ -106,6 +106,7 @@ struct HostFacts {
   Result<std::vector<StepFinding>> steps;
   Result<std::vector<std::string>> off_volume;  // mounts of the service that are not on DRBD
   Result<std::vector<NodeContainer>> containers;
+  Result<std::vector<std::string>> boot_flaws;        // as next_boot.sh prints them
   Result<std::vector<std::string>> locked_disks;      // that ask for a passphrase
   Result<std::vector<std::string>> disabled_units;    // that the cluster needs
   Result<std::vector<std::string>> disabled_service;  // its units and mounts
@@ -172,6 +173,8 @@ struct LintFacts {
   EntryFacts entry;
   UpgradeTarget target;
   Argv switched_off;  // silent nodes, by the word of their power control
+  // By node: whether its power control has told its state. Errc::cancelled: nobody waited for it.
+  std::map<std::string, Status> power_controls;
 
   // Where a node has mounted what lies on DRBD.
   std::set<std::string> replicated_places() const;

@@ -190,8 +190,14 @@ LintReport check_cluster_now(const NodeSet& nodes, const LintChoice& choice,
   const DeadNodes dead = choice.hurries && !nodes.cluster().is_in_docker()
                              ? find_dead_nodes(nodes, stop)
                              : DeadNodes();
+  Task power_controls([&] {
+    return choice.takes(*find_lint_rule("host.power-control"))
+               ? try_power_controls(nodes, !dead.empty(), stop)
+               : std::map<std::string, Status>();
+  });
   LintFacts facts = Gathering(nodes, Deadline::after(nodes.cluster().scaled(kAskMax)), stop, dead)
                         .of_everything(choice.target);
+  facts.power_controls = power_controls.get();
   in_parallel(facts.hosts, [&](HostFacts& host) {
     if (dead.empty())
       verify_steps(nodes, host, stop);

@@ -5,6 +5,7 @@
 . ../../foundation/node_scripts/any_drbd.sh
 . ./boot.sh
 . ./ha.sh
+. ./next_boot.sh
 . ../../foundation/node_scripts/thin_pools.sh
 . ../../foundation/node_scripts/kubernetes.sh
 . ../../foundation/node_scripts/engines.sh
@@ -31,10 +32,6 @@ ours() {
 
 memory_errors() { # none where the board does not count them
   for count in /sys/devices/system/edac/mc/mc*/ue_count; do [ ! -r "$count" ] || { printf '%s ' "$count"; cat "$count"; }; done
-}
-
-watchdogs() {
-  for state in /sys/class/watchdog/*/state; do [ ! -r "$state" ] || cat "$state"; done
 }
 
 automatic_reboot() { apt-config dump Unattended-Upgrade::Automatic-Reboot && apt-config dump Unattended-Upgrade::Automatic-Reboot-Time; }
@@ -133,6 +130,7 @@ tell reboot-required reboot_required
 ! command -v apt-config >/dev/null || tell automatic-reboot automatic_reboot
 ! command -v smartctl >/dev/null || tell dying-disks dying_disks
 tell_thin_pools
+tell boot-flaws boot_flaws
 tell locked-disks locked_disks
 if command -v systemctl >/dev/null; then
   tell disabled-units disabled_units

@@ -147,7 +147,7 @@ bool HostFacts::shares_its_kernel() const {
 HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   answers.must_have({"clock", "kernel", "virtualization", "mounts", "space", "inodes", "fstab",
                      "failed-units", "ext4-errors", "ours", "panic", "memory-errors", "watchdogs",
-                     "journal", "reboot-required", "time-sync"});
+                     "journal", "reboot-required", "time-sync", "boot-flaws"});
   const auto word = [&answers](const std::string& section) {
     return read_answer(answers, section,
                        [](const std::string& text) { return std::string(trim(text)); });
@@ -212,6 +212,7 @@ HostFacts host_facts(const std::string& node, Answers answers, AskedAt asked) {
   host.route_keeper = word("route-keeper");
   host.node_dns = word("node-dns");
   host.containers = read_containers(answers);
+  host.boot_flaws = answers.lines("boot-flaws");
   host.locked_disks = answers.lines("locked-disks");
   host.disabled_units = answers.lines("disabled-units");
   host.disabled_service = answers.lines("disabled-service");

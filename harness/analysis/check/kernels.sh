@@ -27,6 +27,7 @@ release_of() {
 }
 
 # Its entry that is the default, by number, title or identifier, each level of the menu behind a `>`.
+# An entry is printed as "KERNEL INITRAMFS...".
 grub() {
   for menu in /boot/grub/grub.cfg /boot/grub2/grub.cfg; do [ ! -e "$menu" ] || break; done
   [ -e "$menu" ] || return 1
@@ -44,20 +45,27 @@ grub() {
       id[depth] = match($0, /(menuentry_id_option|--id)[ \t=]+/) ? quoted(substr($0, RSTART + RLENGTH)) : ""
       number[depth] = count[depth]++
       count[++depth] = 0
+      entry++
     }
     /^[ \t]*[}][ \t]*$/ && depth > 0 { depth-- }
+    $1 ~ /^initrd/ || ($1 ~ /^module2?$/ && /initr/) {
+      for (i = 2; i <= NF; i++) if ($i ~ /\//) files[entry] = files[entry] " " $i
+    }
     /^[ \t]*(linux|linux16|linuxefi|module|module2)[ \t]/ && depth > 0 {
       image = $2 ~ /^-/ ? $3 : $2
       if (image !~ /vmlinu[xz]/) next
-      if (first == "") first = image
+      if (first == "") { first = image; first_entry = entry }
       want = once != "" ? once : chosen ~ /saved_entry/ ? saved : chosen
       levels = split(want, part, ">")
       hit = 1
       for (i = 0; i < depth; i++)
         if (i < levels ? part[i + 1] != number[i] "" && part[i + 1] != title[i] && part[i + 1] != id[i] : number[i] != 0) hit = 0
-      if (hit && found == "") found = image
+      if (hit && found == "") { found = image; found_entry = entry }
     }
-    END { if (found != "") print found; else if (first != "") print first; else exit 1 }' "$@"
+    END {
+      if (first == "") exit 1
+      if (found != "") print found files[found_entry]; else print first files[first_entry]
+    }' "$@"
 }
 # The entries of systemd-boot, and of a GRUB that reads the same files: the default, else all of them.
 boot_entries() {
@@ -73,9 +81,20 @@ boot_entries() {
   for entry in "$entries/entries/"*.conf; do
     [ -r "$entry" ] || return 1
     # shellcheck disable=SC2254 # a pattern
-    case ${entry##*/} in *fallback* | *rescue*) ;; ${chosen:-*} | $chosen.conf) some="$some $(awk '$1 == "linux" {print $2}' "$entry")" ;; esac
+    case ${entry##*/} in *fallback* | *rescue*) ;; ${chosen:-*} | $chosen.conf) some="$some
+$(files_of_entry "$entry")" ;; esac
   done
-  [ -n "$some" ] && printf '%s\n' $some
+  printf '%s\n' "$some" | grep .
+}
+files_of_entry() { # FILE
+  awk '$1 == "linux" { image = $2 }
+    $1 == "initrd" { for (i = 2; i <= NF; i++) files = files " " $i }
+    END { if (image != "") print image files }' "$1"
+}
+# Those that may start next. It fails with 1 where there is no menu, and with 2 where it is unreadable.
+menu_entries() {
+  grub
+  case $? in 0) ;; 2) return 2 ;; *) boot_entries ;; esac
 }
 # Of /boot, the newest last. An empty file is none.
 kernels() { # ENDING
@@ -91,16 +110,25 @@ raspberry_pi() {
   case $running in *rpi-*) kernels "-${running##*-}" | tail -n 1 | grep . ;; *) return 1 ;; esac
 }
 
+# What starts whatever a menu says.
+kernel_without_menu() {
+  for pin in /etc/kernel/next-boot-pin /etc/kernel/proxmox-boot-pin; do
+    [ -s "$pin" ] || continue
+    read -r release <"$pin"
+    echo "vmlinuz-$release"
+    return
+  done
+  raspberry_pi
+}
+
 # "RELEASE VERSION" of the kernel that starts next. Where several may, they have to agree on DRBD.
 next_kernel() {
-  for pin in /etc/kernel/next-boot-pin /etc/kernel/proxmox-boot-pin ''; do [ ! -s "$pin" ] || break; done
-  if [ -n "$pin" ]; then
-    read -r release <"$pin"
-    images=vmlinuz-$release
-  else
-    images=$(raspberry_pi) || images=$(grub)
-    case $? in 0) ;; 2) return 1 ;; *) images=$(boot_entries) || images=$(kernels '') ;; esac
-  fi
+  images=$(kernel_without_menu) || images=$(menu_entries)
+  case $? in
+    0) images=$(printf '%s\n' "$images" | cut -d ' ' -f 1) ;;
+    2) return 1 ;;
+    *) images=$(kernels '') ;;
+  esac
   said='' majors=' '
   for image in $images; do
     release=$(release_of "$image")

@@ -165,6 +165,10 @@ std::string_view lint_state_name(LintOutcome::State state) {
   return "unknown";
 }
 
+bool LintChoice::takes(const LintRule& rule) const {
+  return (!for_upgrade || rule.blocks_upgrade) && (rules.empty() || contains(rules, rule.id));
+}
+
 LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   LintReport report;
   report.cluster = facts.cluster.name;
@@ -173,8 +177,7 @@ LintReport lint(const LintFacts& facts, const LintChoice& choice) {
   for (const Node& node : facts.cluster.nodes)
     if (node.is_in_docker()) report.nodes.push_back(node.name);
   for (const LintRule* rule : lint_rules()) {
-    if (choice.for_upgrade && !rule->blocks_upgrade) continue;
-    if (!choice.rules.empty() && !contains(choice.rules, rule->id)) continue;
+    if (!choice.takes(*rule)) continue;
     Look look;
     std::visit(Asking{facts, look}, rule->judge);
     report.outcomes.emplace_back(*rule, std::move(look), facts);
@@ -194,11 +197,18 @@ Argv findings_against(const Restarts& restarts, const LintFacts& facts) {
   for (const LintRule* rule : lint_rules())
     if (rule->forbids != Forbids::nothing) choice.rules.emplace_back(rule->id);
   Argv lines;
-  for (const LintOutcome& outcome : lint(facts, choice).outcomes)
+  for (const LintOutcome& outcome : lint(facts, choice).outcomes) {
+    const LintRule& rule = *outcome.rule;
     for (const LintPlace& place : outcome.found)
-      if (is_forbidden(restarts, outcome.rule->forbids, place.node, facts.cluster))
-        lines.push_back(fmt::format("{} on {}: {}", outcome.rule->id, place.node,
-                                    with_note(outcome.rule->title, place.what).english()));
+      if (is_forbidden(restarts, rule.forbids, place.node, facts.cluster))
+        lines.push_back(fmt::format("{} on {}: {}", rule.id, place.node,
+                                    with_note(rule.title, place.what).english()));
+    for (const LintPlace& place : outcome.unknown)
+      if (restarts.needs_certainty &&
+          is_forbidden(restarts, rule.forbids, place.node, facts.cluster))
+        add_once(lines, fmt::format("{} on {} is unknown, and nobody watches this run: {}", rule.id,
+                                    place.node, place.what.english()));
+  }
   return lines;
 }
 

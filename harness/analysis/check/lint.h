@@ -44,6 +44,8 @@ struct LintChoice {
   bool for_upgrade = false;        // only those that say whether the cluster may be touched now
   UpgradeTarget target = {};
   bool hurries = false;  // a person waits: if a node is dead, slow answers stay unknown
+
+  bool takes(const LintRule& rule) const;
 };
 
 struct LintReport {

@@ -17,7 +17,7 @@ enum class QuorumSupport { unknown, none, there };
 QuorumSupport quorum_support(const std::string& drbd_version);
 
 // The value of DRBD's option `quorum` on a node: "off" where options are recorded without it;
-// nullopt where none are.
+// nullopt where none are. With `allow-remote-read no` it is a text that counts as no quorum.
 std::optional<std::string> quorum_option(const Environment& environment, const std::string& node);
 
 }  // namespace ernstfall

@@ -34,5 +34,10 @@ Result<DrbdOptions> parse_drbd_options(std::string_view text);
 // Whether option `quorum` lets only one part of a cluster that falls apart go on: majority, all, or a number that is more than
 // half of the members.
 bool is_drbd_quorum(std::string_view option, std::size_t members);
+// `allow-remote-read no` takes a peer off the voters, so a node may have the quorum all alone.
+inline constexpr std::string_view kRemoteRead = "allow-remote-read";
+inline bool drops_voters(const DrbdOptions& options) {
+  return options.has(kRemoteRead, "no");
+}
 
 }  // namespace ernstfall

@@ -43,9 +43,15 @@ MESSAGE(lint_time_sync_why, "It drifts by seconds a day, until certificates and 
 MESSAGE(lint_panic, "after a kernel panic the node stays dead", "nach einer Kernel-Panic bleibt der Knoten stehen")
 MESSAGE(lint_panic_why, "It waits until somebody presses reset; with kernel.panic it restarts by itself.",
         "Er wartet, bis jemand den Reset-Knopf drückt; mit kernel.panic startet er von selbst neu.")
-MESSAGE(lint_watchdog, "the watchdog is not in use", "der Watchdog wird nicht benutzt")
+MESSAGE(lint_watchdog, "no watchdog resets the node in time", "kein Watchdog setzt den Knoten rechtzeitig zurück")
 MESSAGE(lint_watchdog_why, "A hung node stays hung; a watchdog would restart it after a minute.",
         "Ein hängender Knoten bleibt hängen; mit Watchdog startet er nach einer Minute neu.")
+MESSAGE(lint_watchdog_none, "it has none; softdog helps unless the kernel itself hangs", "er hat keinen; softdog hilft, solange nicht der Kernel selbst hängt")
+MESSAGE(lint_watchdog_alarm, "that of Intel AMT (iamt_wdt) only raises an alarm", "der von Intel AMT (iamt_wdt) löst nur einen Alarm aus")
+MESSAGE(lint_watchdog_slow, "its watchdog has refused the timeout that feed-watchdog asks for", "sein Watchdog hat die Frist abgelehnt, die feed-watchdog verlangt")
+MESSAGE(lint_power_control, "a power control does not say whether its node is on", "eine Stromsteuerung sagt nicht, ob ihr Knoten eingeschaltet ist")
+MESSAGE(lint_power_control_why, "Without it no run can switch the node on, and in an outage nothing proves that the node is off. Check its address, and its password or token.",
+        "Ohne sie kann kein Testlauf den Knoten einschalten, und bei einem Ausfall beweist nichts, dass er aus ist. Adresse und Passwort oder Token prüfen.")
 MESSAGE(lint_journal, "the journal is lost at each restart", "das Journal geht bei jedem Neustart verloren")
 MESSAGE(lint_journal_why, "The logs leading up to a crash are gone just when you need them.",
         "Was zum Absturz führte, ist genau dann weg, wenn es jemand lesen will.")
@@ -57,6 +63,11 @@ MESSAGE(lint_fstab_why, "On a Secondary it cannot be mounted, and the node ends 
 MESSAGE(lint_barriers, "a file system does not flush the disk's cache", "ein Dateisystem leert den Cache der Platte nicht")
 MESSAGE(lint_barriers_why, "A power cut loses acknowledged writes and may corrupt the file system.",
         "Ein Stromausfall kostet bestätigte Schreibvorgänge und kann das Dateisystem beschädigen.")
+MESSAGE(lint_next_boot, "the node may not boot again", "der Knoten startet womöglich nicht wieder")
+MESSAGE(lint_next_boot_why, "Its next kernel is not completely installed, often because /boot was full. Make room there, and install that kernel's package again.",
+        "Sein nächster Kernel ist nicht vollständig installiert, oft weil /boot voll war. Dort Platz schaffen und das Paket dieses Kernels erneut installieren.")
+MESSAGE(lint_boot_file, "the boot menu needs {0}, which is missing or empty", "das Bootmenü braucht {0}; die Datei fehlt oder ist leer")
+MESSAGE(lint_initramfs, "{0} starts next, and has no initramfs", "{0} startet als Nächstes und hat kein initramfs")
 MESSAGE(lint_passphrase, "an encrypted disk asks for a passphrase at boot", "eine verschlüsselte Platte fragt beim Start nach einer Passphrase")
 MESSAGE(lint_passphrase_why, "After a restart, the node or its data stays away until somebody types it.", "Nach einem Neustart fehlen der Knoten oder seine Daten, bis jemand sie eingibt.")
 MESSAGE(lint_not_enabled, "a unit that the cluster needs is not enabled", "eine Unit, die der Cluster braucht, ist nicht aktiviert")

@@ -112,6 +112,39 @@ TEST(SimulatedNights, HeadroomThatRunsOutIsToldOnceAndLeavesTheOutcomeAlone) {
   });
 }
 
+TEST(SimulatedNights, AskThePowerControlsAlsoWithoutAFault) {
+  in_simulated_time(1, [] {
+    Nights nights({});
+    const auto refusing = [&nights] {
+      Argv nodes;
+      const NightReport night = nights.night({}).value();
+      for (const NightFinding& finding : night.findings)
+        if (finding.rule == "host.power-control") nodes.push_back(finding.node);
+      return nodes;
+    };
+    EXPECT_THAT(refusing(), IsEmpty());
+    nights.world.mishaps.power_down_until = SteadyTime::max();
+    EXPECT_THAT(refusing(), ElementsAre("load", "prod"));
+    nights.world.mishaps.power_hangs = true;
+    EXPECT_THAT(refusing(), ElementsAre("load", "prod"));
+  });
+}
+
+TEST(SimulatedNights, RestartNoNodeOfWhoseNextBootNothingIsKnown) {
+  for (const bool is_disposable : {false, true})
+    in_simulated_time(1, [is_disposable] {
+      Nights nights({});
+      nights.cluster.disposable = is_disposable;
+      nights.model.own_script = [](const Machine&, const std::string& order, const Argv&) {
+        return order == "host" ? std::optional(ExecResult{0, "", "== end\n", ""}) : std::nullopt;
+      };
+      const int boots = nights.model.prod.boots;
+      const std::string told = render_json(nights.night({"kill-prod"}).value());
+      EXPECT_EQ(nights.model.prod.boots > boots, is_disposable);
+      EXPECT_EQ(told.find("host.next-boot on prod is unknown") == std::string::npos, is_disposable);
+    });
+}
+
 TEST(SimulatedNights, AnErrorOfCheckMakesTheNightBadAndAWarningIsToldOnce) {
   in_simulated_time(1, [] {
     Nights nights({});

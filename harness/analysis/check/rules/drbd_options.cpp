@@ -43,6 +43,9 @@ std::string quorum_of(const DrbdOptions& options) {
 bool has_quorum(const DrbdFacts& drbd, const DrbdOptions& options) {
   return is_drbd_quorum(quorum_of(options), drbd.members.size());
 }
+void refuse_dropped_voters(const DrbdFacts& drbd, Look& look) {
+  refuse_values(drbd, look, kRemoteRead, {"no"}, "net { allow-remote-read yes; }");
+}
 
 constexpr Nanos kLongResync = std::chrono::minutes(10);
 // Without drbd.line_rate, a resync counts as short only if it is short over a home line too.
@@ -93,9 +96,8 @@ const LintRule kDrbdOptionRules[] = {
          [](const DrbdFacts& drbd, Look& look) {
            const DrbdOptions* options = look.need(drbd.options);
            const std::string* version = look.need(drbd.version);
-           if (options == nullptr || version == nullptr || has_quorum(drbd, *options) ||
-               fences(*options))
-             return;
+           if (options == nullptr || version == nullptr || fences(*options)) return;
+           if (has_quorum(drbd, *options)) return refuse_dropped_voters(drbd, look);
            if (version->starts_with("8"))
              return look.found("fencing dont-care", fence_drbd_peer(drbd));
            const std::string what =
@@ -198,12 +200,11 @@ const LintRule kDrbdOptionRules[] = {
      .title = Msg::lint_remote_read,
      .why = Msg::lint_remote_read_why,
      .source = "https://github.com/LINBIT/drbd: drbd_state.c, calc_quorum()",
+     .cost = LintCost::copies_diverge,
      .judge =
          [](const DrbdFacts& drbd, Look& look) {
            const DrbdOptions* options = look.need(drbd.options);
-           if (options != nullptr && has_quorum(drbd, *options))
-             refuse_values(drbd, look, "allow-remote-read", {"no"},
-                           "net { allow-remote-read yes; }");
+           if (options != nullptr && has_quorum(drbd, *options)) refuse_dropped_voters(drbd, look);
          }},
     {.id = "drbd.quorum-of-two",
      .severity = LintSeverity::warning,

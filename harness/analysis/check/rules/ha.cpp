@@ -32,9 +32,9 @@ void judge_watchdog(const HostFacts& host, Look& look) {
   if (units->at("sbd.service") != "active")
     return look.found(labelled("sbd.service", units->at("sbd.service")),
                       "systemctl status sbd.service");
-  // A kernel that does not show its watchdogs' state lists none.
+  // Where the kernel does not show its watchdogs, a running SBD is taken to have one.
   const auto* states = look.need(host.watchdogs);
-  if (states != nullptr && !states->empty() && !contains(*states, "active"))
+  if (states != nullptr && !contains(*states, "unread") && !contains(*states, "active"))
     look.found(Msg::lint_ha_watchdog_what, "sbd query-watchdog");
 }
 

@@ -10,6 +10,47 @@ namespace {
 
 constexpr double kClockSeconds = 1;
 
+constexpr std::string_view kFeedWatchdog =
+    "mkdir -p /etc/systemd/system.conf.d && printf '[Manager]\\nRuntimeWatchdogSec=60s\\n' > "
+    "/etc/systemd/system.conf.d/watchdog.conf && systemctl daemon-reexec";
+
+// These need the watchdog for themselves, drbd-reactor only while its node serves.
+bool has_watchdog_user(const HostFacts& host) {
+  return host.ha_units && (host.ha_units->contains("sbd.service") ||
+                           host.ha_units->contains("drbd-reactor.service"));
+}
+
+void judge_hangs(const HostFacts& host, Look& look) {
+  if (host.shares_its_kernel()) return;
+  const Argv* states = look.need(host.watchdogs);
+  if (states == nullptr) return;
+  if (contains(*states, "slow")) return look.found(Msg::lint_watchdog_slow, "wdctl");
+  if (contains(*states, "active")) return;
+  const bool is_taken = has_watchdog_user(host);
+  if (contains(*states, "alarm-active") || (!is_taken && contains(*states, "alarm-inactive")))
+    return look.found(Msg::lint_watchdog_alarm,
+                      "echo blacklist mei_wdt > /etc/modprobe.d/mei_wdt.conf  # and reboot");
+  if (is_taken) return;
+  if (contains(*states, "unread")) return look.unknown("the kernel does not show its watchdogs");
+  if (!states->empty()) return look.found("/dev/watchdog", std::string(kFeedWatchdog));
+  look.found(
+      Msg::lint_watchdog_none,
+      fmt::format("modprobe softdog && echo softdog > /etc/modules-load.d/softdog.conf && {}",
+                  kFeedWatchdog));
+}
+
+void judge_power_controls(const LintFacts& facts, Look& look) {
+  for (const auto& [node, answered] : facts.power_controls) {
+    look.at(node);
+    if (answered)
+      look.judged();
+    else if (answered.error().code == Errc::cancelled)
+      look.unknown(answered.error().what);
+    else
+      look.about({}).found(answered.error().what);
+  }
+}
+
 const LintRule kHostRecoveryRules[] = {
     {.id = "host.clock",
      .severity = LintSeverity::warning,
@@ -67,18 +108,13 @@ const LintRule kHostRecoveryRules[] = {
      .why = Msg::lint_watchdog_why,
      .source = "systemd-system.conf(5): RuntimeWatchdogSec=",
      .cost = LintCost::node_stays_hung,
-     .judge =
-         [](const HostFacts& host, Look& look) {
-           const auto* states = look.need(host.watchdogs);
-           // These need the watchdog for themselves, drbd-reactor only while its node serves.
-           for (const char* unit : {"sbd.service", "drbd-reactor.service"})
-             if (host.ha_units && host.ha_units->contains(unit)) return;
-           if (states != nullptr && !states->empty() && !contains(*states, "active"))
-             look.found("/dev/watchdog",
-                        "mkdir -p /etc/systemd/system.conf.d && printf "
-                        "'[Manager]\\nRuntimeWatchdogSec=60s\\n' > "
-                        "/etc/systemd/system.conf.d/watchdog.conf && systemctl daemon-reexec");
-         }},
+     .judge = judge_hangs},
+    {.id = "host.power-control",
+     .severity = LintSeverity::warning,
+     .title = Msg::lint_power_control,
+     .why = Msg::lint_power_control_why,
+     .source = "docs/reference/cluster-file.md",
+     .judge = judge_power_controls},
     {.id = "host.journal",
      .severity = LintSeverity::notice,
      .title = Msg::lint_journal,

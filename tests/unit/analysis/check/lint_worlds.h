@@ -56,6 +56,7 @@ class LintWorld {
     facts.cluster = cluster_;
     facts.today = "2026-12-19";
     facts.service = service_;
+    facts.power_controls["prod"] = {};
     if (service_) facts.target = parse_upgrade_target({"k3s=1.32.5", "opencloud=7.2"}).value();
     for (const auto& node : cluster_.nodes) {
       for (const char* family : {"host", "drbd", "k8s"}) {

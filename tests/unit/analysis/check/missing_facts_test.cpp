@@ -79,6 +79,7 @@ const std::vector<LosableFact>& all_facts() {
       FACT(hosts, HostFacts, steps),
       FACT(hosts, HostFacts, off_volume),
       FACT(hosts, HostFacts, containers),
+      FACT(hosts, HostFacts, boot_flaws),
       FACT(hosts, HostFacts, locked_disks),
       FACT(hosts, HostFacts, disabled_units),
       FACT(hosts, HostFacts, disabled_service),
@@ -140,6 +141,7 @@ LintFacts with_defect(std::string_view rule) {
   LintFacts facts = world.facts();
   if (rule.ends_with("-path") || rule == "upgrade.search-index")
     facts.target = parse_upgrade_target({"k3s=1.33", "opencloud=9.1"}).value();
+  if (rule == "host.power-control") facts.power_controls["prod"] = fail(Errc::auth, "refused");
   if (rule == "host.reachable") facts.hosts[0].answered = fail(Errc::timeout, "no answer");
   return facts;
 }

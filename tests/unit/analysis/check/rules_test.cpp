@@ -68,7 +68,7 @@ TEST(LintRules, EachHasItsPlantedDefect) {
       "service.login",        "service.maintenance",     "service.certificate",
       "service.plain-text",   "service.durable-uploads", "upgrade.kubernetes-path",
       "upgrade.service-path", "path.one-node",           "path.failback",
-      "ha.flush-proxy",       "upgrade.search-index"};
+      "ha.flush-proxy",       "upgrade.search-index",    "host.power-control"};
   for (const Planted& one : kPlanted) planted.insert(one.rule);
   for (const LintRule* rule : lint_rules())
     EXPECT_TRUE(planted.contains(rule->id)) << rule->id << " has no line in kPlanted";
@@ -82,7 +82,8 @@ TEST(LintRules, SayNothingGoodOfANodeThatIsAway) {
   const LintReport report = lint(world.facts(), {});
   for (const LintOutcome& outcome : report.outcomes) {
     if (outcome.rule->id.starts_with("service.") ||
-        contains(Argv{"upgrade.service-path", "upgrade.search-index"}, outcome.rule->id))
+        contains(Argv{"upgrade.service-path", "upgrade.search-index", "host.power-control"},
+                 outcome.rule->id))
       continue;  // who is asked from here
     if (outcome.rule->id == "host.reachable")
       EXPECT_THAT(found_on(outcome, "mirror"), testing::ElementsAre("no answer within 10 s"));

@@ -6,7 +6,9 @@
 
 #include <nlohmann/json.hpp>
 
+#include "harness/analysis/run/drbd_quorum.h"
 #include "harness/foundation/core/files.h"
+#include "harness/foundation/drbd/options.h"
 #include "tests/mocks/temp_folder.h"
 
 namespace ernstfall {
@@ -78,6 +80,15 @@ TEST(Environment, IsFilesAndNodesAsOneFlatList) {
       Contains(Pair("node: prod drbd-options resource \"r0\" connection net protocol", "C")));
   EXPECT_THAT(environment, Contains(Pair("node: prod sysctl /proc/sys/vm/swappiness", "60")));
   EXPECT_THAT(environment, Contains(Pair("node: prod unit k3s.service", "running")));
+}
+
+TEST(Environment, AQuorumThatLacksVotersCountsAsNone) {
+  const std::string resource = "node: prod drbd-options resource r0 ";
+  for (const auto& [reads, counts] : {std::pair("yes", true), {"no", false}, {"yes, no", false}}) {
+    const Environment recorded{{resource + "options quorum", "majority"},
+                               {resource + "connection net allow-remote-read", reads}};
+    EXPECT_EQ(is_drbd_quorum(quorum_option(recorded, "prod").value_or(""), 3), counts) << reads;
+  }
 }
 
 TEST(Environment, EachPlantedChangeIsSeen) {
