@@ -34,6 +34,7 @@ OrderedJson of_member(const Member& member) {
           {"generations", json_list(member.generations, of_generation)},
           {"uses_quorum", member.uses_quorum},
           {"quorum_is_overridden", member.quorum_is_overridden},
+          {"quorum_lacks_voters", member.quorum_lacks_voters},
           {"is_synchronous", member.is_synchronous},
           {"waits_at_boot", member.waits_at_boot},
           {"can_be_demoted", member.can_be_demoted},

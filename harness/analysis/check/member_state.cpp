@@ -87,7 +87,11 @@ void add_resource(const DrbdFacts& drbd, Member& member) {
   }
   for (const auto& [name, connection] : state.connections) add_link(drbd, name, connection, member);
   const bool uses_quorum = has_quorum_option(drbd.options, drbd.members.size());
-  member.uses_quorum = member.uses_quorum && uses_quorum;
+  // The file also shows the options of a node that is away.
+  const bool lacks_voters =
+      (drbd.options && drops_voters(*drbd.options)) || (drbd.config && drops_voters(*drbd.config));
+  member.uses_quorum = member.uses_quorum && uses_quorum && !lacks_voters;
+  if (uses_quorum && lacks_voters) member.quorum_lacks_voters = true;
   if (drbd.options && !uses_quorum && has_quorum_option(drbd.config, drbd.members.size()))
     member.quorum_is_overridden = true;
   // DRBD 8.4 forgets the options of a connection that stands alone.

@@ -1,6 +1,7 @@
 // commands: those that need no member of DRBD, and the order of all.
 #include "harness/analysis/outage/commands.h"
 
+#include "harness/analysis/outage/parts.h"
 #include "harness/analysis/outage/script.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
@@ -29,11 +30,16 @@ void add_power_command(Script& script, const Action& action) {
         sentences(script.commands.note, {Msg::now_switch_off_by_hand, {action.node}});
 }
 
-// Nothing can be read or changed on a node that is off, so the owner can only be warned.
+// Nothing can be changed on a node that is off, so without a quorum the owner can only be warned.
 void warn_of_second_primary(Script& script, const Action& action) {
   const Member* const returning = script.state.find(action.node);
   const bool may_boot = action.act == Act::start_node || action.act == Act::reach_node;
   if (!may_boot || returning == nullptr || !returning->has_copy) return;
+  if (returns_cut_off(script.state, *returning)) {
+    script.commands.note =
+        sentences(script.commands.note, {Msg::now_returns_cut_off, {action.node}});
+    return;
+  }
   for (const Member& writer : script.state.members)
     if (writer.can_write())
       script.commands.note = sentences(script.commands.note,
@@ -41,9 +47,8 @@ void warn_of_second_primary(Script& script, const Action& action) {
 }
 
 void explain_disconnect(Script& script, const Action& action) {
-  if (action.act == Act::disconnect && contains(script.actions, &Action::act, Act::repair_link))
-    script.commands.note =
-        sentences(script.commands.note, {Msg::now_disconnect_first, {action.node}});
+  if (action.act == Act::repair_link && script.actions.front().act == Act::disconnect)
+    script.commands.note = sentences(script.commands.note, Msg::now_disconnect_first);
 }
 
 // Without force a pod would stay until its silent node has ended it.

@@ -21,11 +21,12 @@ const Member* reachable_instead(const State& state, const Member& member) {
   return nullptr;
 }
 
+bool waits_for(const Member& end, const Member& peer) {
+  const Link* const link = end.link_to(peer);
+  return link != nullptr && link->connection == Connection::connecting;
+}
+
 bool is_cut(const Member& one, const Member& other) {
-  const auto waits_for = [](const Member& end, const Member& peer) {
-    const Link* const link = end.link_to(peer);
-    return link != nullptr && link->connection == Connection::connecting;
-  };
   return waits_for(one, other) && waits_for(other, one);
 }
 
@@ -51,7 +52,7 @@ void connect_all(const State& state, std::vector<Action>& actions) {
   };
   for (const Member& one : state.members)
     for (const Member& other : state.members) {
-      if (!stands_alone(one, other)) continue;
+      if (!stands_alone(one, other) || (one.has_copy && returns_cut_off(state, other))) continue;
       const bool is_split =
           one.has_copy && other.has_copy && !discards(other, one) &&
           compare_generations(one.generations, other.generations) == DataAge::diverged;

@@ -18,11 +18,17 @@ void get_around_network(const State& state, const Member& cut_off, const Member&
 void choose_side(const State& state, const Member& one, const Member& other, Advice& advice);
 // keep_apart.cpp: disconnects a copy first, in each option after which DRBD could overwrite it.
 void keep_apart(const State& state, Advice& advice);
+// keep_apart.cpp: a node connects again when it boots, so the other end has to refuse too.
+void disconnect_both_ends(const Member& copy, const Member& other, Option& option);
+// keep_apart.cpp: whether a copy that is away stays disconnected until its data has been seen.
+bool returns_cut_off(const State& state, const Member& member);
 
 // The copies apart from `member`.
 std::vector<const Member*> other_copies(const State& state, const Member& member);
 // A copy with data that the entry point reaches while it does not reach `member`, or nullptr.
 const Member* reachable_instead(const State& state, const Member& member);
+// `end` is trying to connect to `peer`.
+bool waits_for(const Member& end, const Member& peer);
 // Both ends are trying to connect.
 bool is_cut(const Member& one, const Member& other);
 // `end` has given up connecting to `peer`.

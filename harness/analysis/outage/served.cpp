@@ -95,6 +95,7 @@ class Redundancy {
     Option look{{Msg::now_do_look, {dropped.node}}};
     if (!is_readable && dropped.manager.empty())
       look.actions = {{Act::open_for_reading, dropped.node}};
+    disconnect_both_ends(dropped, kept, look);
     if (serving_ != nullptr) advice_.options.push_back(look);
     // DRBD would forget the order to discard at the next restart, so it waits for the link.
     if (is_cut(kept, dropped) && serving_ != nullptr) return;
@@ -107,6 +108,11 @@ class Redundancy {
         {dropped.can_be_demoted ? Act::release : Act::switch_off, dropped.node});
     if (dropped.can_be_demoted) discard.actions.push_back({Act::discard, dropped.node, kept.node});
     connect_all(state_, discard.actions);
+    // DRBD connects only what stands alone, and the owner may have skipped the look.
+    const Action refusal{Act::disconnect, kept.node, dropped.node};
+    if (serving_ != nullptr && contains(look.actions, refusal))
+      discard.actions.insert(discard.actions.end(),
+                             {refusal, {Act::connect, kept.node, dropped.node}});
     advice_.options.push_back(discard);
   }
 

@@ -55,6 +55,7 @@ struct Member {
 
   bool uses_quorum = false;           // by the options in its kernel
   bool quorum_is_overridden = false;  // only its file has a quorum
+  bool quorum_lacks_voters = false;   // it is switched on, but proves nothing
   bool is_synchronous = true;
   bool waits_at_boot = false;  // for a peer; what is ordered after DRBD cannot start meanwhile
   bool can_be_demoted = true;

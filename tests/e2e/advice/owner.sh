@@ -62,10 +62,6 @@ is_possible() { # ACTION NODE
 before_pasting() { # ACTION NODE OTHER
   case $1 in
     start-node) [ -z "$can_repair" ] || repair_links_of "$2" ;;
-    reach-node)
-      repair_links_of "$2"
-      runs "$2" || power_cycle "$2"
-      ;;
     free-space) run_on "$2" 'rm /srv/cloud/filler && sync' ;;
   esac
 }
@@ -75,8 +71,16 @@ after_pasting() { # ACTION NODE
     switch-off) ! is_off "$2" || condition[$2]=off ;;
   esac
 }
-# The advice asks for its commands before the link returns.
-repair_at_last() { [ "$1" != repair-link ] || repair_link "$2" "$3"; } # ACTION NODE OTHER
+# The advice asks for its commands before the link or the node returns.
+repair_at_last() { # ACTION NODE OTHER
+  case $1 in
+    repair-link) repair_link "$2" "$3" ;;
+    reach-node)
+      repair_links_of "$2"
+      runs "$2" || power_cycle "$2"
+      ;;
+  esac
+}
 each_action() { # FUNCTION NUMBER
   local action node other
   while read -r action node other <&4; do

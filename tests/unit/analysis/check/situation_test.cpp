@@ -108,6 +108,8 @@ TEST_F(RealOutage, EachMissingProofTakesSafeAway) {
            {"mirror", "quorum:yes", "quorum:no", "forced-promotion unsafe"},
            {"mirror", "\tmajority", "\toff", "failover only-if"},
            {"load", "\tmajority", "\toff", "failover only-if"},
+           {"mirror", "allow-remote-read\tyes", "allow-remote-read no", "failover only-if"},
+           {"load", "wfc-timeout ", "allow-remote-read no; wfc-timeout ", "failover only-if"},
            {"mirror", "protocol        \tC", "protocol A", "failover only-if"},
            {"mirror", "exists -", "", "no-copy unsafe"}}) {
     world = before;
@@ -174,6 +176,50 @@ TEST_F(RealOutage, ASplitBrainKeepsTheSideThatServesAndDiscardsLast) {
   EXPECT_EQ(verdict(now()), "degraded not-needed");
 }
 
+TEST_F(RealOutage, ACopyThatIsSetAsideIsDisconnectedAtBothEndsWhateverTheQuorumIsWorth) {
+  world.service().page = 200;
+  cut_off_prod();
+  promote_mirror();
+  tell("prod", "stopped-service\ncloud.service", "host");
+  tell("prod", std::string("generations\n") + kOther);
+  tell("mirror", std::string("generations\n") + kLater);
+  for (const char* node : {"prod", "prod", "mirror", "mirror"})
+    plant(node, "out-of-sync:0", "out-of-sync:8");
+  const auto both_ends = AllOf(Contains("prod: drbdadm disconnect r0:mirror"),
+                               Contains("mirror: drbdadm disconnect r0:prod"));
+  EXPECT_THAT(typed(now().procedures.at(0)), both_ends);
+  for (const char* node : {"prod", "mirror"})
+    plant(node, "allow-remote-read\tyes", "allow-remote-read no");
+  EXPECT_THAT(typed(now().procedures.at(0)), both_ends);
+  plant("prod", "mirror connection:Connecting", "mirror connection:StandAlone");
+  EXPECT_THAT(typed(now().procedures.at(1)), Contains("mirror: drbdadm connect r0:prod"))
+      << "the first procedure has disconnected it";
+}
+
+TEST_F(RealOutage, ANodeIsCutOffBeforeItStartsOnlyWhereThatLeavesItWithoutAQuorum) {
+  world.service().page = 200;
+  promote_mirror();
+  const Procedure start = without_prod().procedures.at(0);
+  EXPECT_THAT(typed(start), ElementsAre("mirror: drbdadm disconnect r0:prod"));
+  EXPECT_THAT(start.note.english(), HasSubstr("disconnected before it returns"));
+  const LintWorld waiting = world;
+  plant("mirror", "prod connection:Connecting", "prod connection:StandAlone");
+  EXPECT_THAT(typed(now({"prod"}).procedures.at(0)), IsEmpty()) << "it stays cut off";
+  // Otherwise only the connection keeps it from becoming a second Primary.
+  for (const bool is_alone : {false, true}) {
+    world = waiting;
+    if (is_alone) {
+      part("mirror", "load");
+      part("load", "mirror");
+    } else {
+      plant("mirror", "\tmajority", "\toff");
+    }
+    const Procedure warned = now({"prod"}).procedures.at(0);
+    EXPECT_THAT(typed(warned), IsEmpty()) << is_alone;
+    EXPECT_THAT(warned.note.english(), HasSubstr("makes itself Primary")) << is_alone;
+  }
+}
+
 TEST_F(RealOutage, TheFirstBrokenHopGetsTheSmallestFix) {
   const LintWorld before = world;
   for (const auto& [from, to, expected, command] : std::vector<std::array<const char*, 4>>{
@@ -232,6 +278,32 @@ TEST(RestartFindings, ForbidOnlyTheRestartsThatWouldGoWrong) {
               ElementsAre(HasSubstr("drbd.boot-wait")));
   world.cluster().ignored = {{"host.manual-start", "", "", "on purpose", "2099-01-01"}};
   EXPECT_THAT(against({{"prod"}}), IsEmpty());
+}
+
+TEST(RestartFindings, ANodeThatMayNotBootIsNeitherRestartedNorUpgraded) {
+  LintWorld world("home");
+  ASSERT_TRUE(world.plant("mirror", "host", "== boot-flaws\n", "== boot-flaws\nmissing /a\n"));
+  EXPECT_THAT(findings_against({.nodes = {"mirror"}, .is_attended = true}, world.facts()),
+              ElementsAre(HasSubstr("host.next-boot on mirror")));
+  EXPECT_THAT(findings_against({{"prod"}}, world.facts()), IsEmpty());
+  EXPECT_EQ(lint(world.facts(), {.rules = {}, .for_upgrade = true}).verdict(),
+            LintOutcome::State::found);
+}
+
+TEST(RestartFindings, WhatIsUnknownForbidsARestartThatNobodyWatches) {
+  LintWorld world("home");
+  const auto against = [&world](const char* node, bool needs_certainty) {
+    return findings_against({.nodes = {node}, .needs_certainty = needs_certainty}, world.facts());
+  };
+  EXPECT_THAT(against("mirror", true), IsEmpty());
+  ASSERT_TRUE(world.plant("mirror", "host", "== boot-flaws\n", "!! boot-flaws no access\n"));
+  EXPECT_THAT(
+      against("mirror", true),
+      ElementsAre(AllOf(HasSubstr("host.next-boot on mirror is unknown"), HasSubstr("no access"))));
+  EXPECT_THAT(against("mirror", false), IsEmpty());
+  EXPECT_THAT(against("prod", true), IsEmpty());
+  world.cluster().ignored = {{"host.next-boot", "mirror", "no access", "known", "2099-01-01"}};
+  EXPECT_THAT(against("mirror", true), IsEmpty());
 }
 
 }  // namespace

@@ -74,6 +74,7 @@ class Judge {
       if (advice_.users_served == true) leaves_users_served(option);
       follow(option);
       keeps_split_copies_apart(option);
+      keeps_returning_copies_apart(option);
     }
     if (advice_.users_served == false && advice_.which != Case::changing) leads_forward();
     if (advice_.users_served == true && advice_.which == Case::healthy) is_redundant();
@@ -96,8 +97,9 @@ class Judge {
     for (const Action& action : option.actions) {
       const bool stops =
           contains(std::array{Act::release, Act::switch_off, Act::discard, Act::outdate,
-                              Act::open_for_reading, Act::restart_service, Act::disconnect},
-                   action.act);
+                              Act::open_for_reading, Act::restart_service},
+                   action.act) ||
+          (action.act == Act::disconnect && sees(*state_.find(action.node), action.other));
       expect(!stops || (serving != Argv{action.node} && state_.find(action.node)->is_up()),
              "it stops a node that may serve users");
       if (action.act == Act::restart_drbd)
@@ -136,13 +138,34 @@ class Judge {
     for (const Member& copy : state_.members)
       for (const Member& other : state_.members) {
         if (!copy.uses_quorum || !holds_data(copy) || !holds_data(other) ||
-            !waits_for(copy, other) || !waits_for(other, copy) || !may_have_more(copy, other))
+            !may_have_more(copy, other))
           continue;
         const bool reconnects = contains(option.actions, &Action::act, Act::repair_link) &&
                                 !is_writer(copy) && may_have_more(other, copy);
-        expect(!(reconnects || does(Act::serve, other)) || does(Act::disconnect, copy) ||
-                   does(Act::disconnect, other),
-               "it lets DRBD overwrite a copy unasked");
+        if (!reconnects && !does(Act::serve, other) && !does(Act::open_for_reading, copy)) continue;
+        const bool copy_waits = waits_for(copy, other) && !does(Act::disconnect, copy);
+        const bool other_waits = waits_for(other, copy) && !does(Act::disconnect, other);
+        expect(!copy_waits || !other_waits, "it lets DRBD overwrite a copy unasked");
+        expect(!copy_waits && !other_waits, "one boot would connect the copies again");
+      }
+  }
+
+  // A Primary that has its quorum from the third member would overwrite a copy that nobody has seen.
+  void keeps_returning_copies_apart(const Option& option) {
+    for (const Member& writer : state_.members)
+      for (const Action& action : option.actions) {
+        const Member* const away =
+            state_.find(action.act == Act::connect ? action.other : action.node);
+        if (!is_writer(writer) || !writer.uses_quorum || !writer.has_copy ||
+            !sees(writer, "load") || away == nullptr || !away->has_copy || !away->is_away() ||
+            state_.sighting_of(*away) != nullptr)
+          continue;
+        expect(action != Action{Act::connect, writer.node, away->node},
+               "it connects a copy that nobody has seen");
+        if (action.act == Act::start_node || action.act == Act::reach_node)
+          expect(!waits_for(writer, *away) ||
+                     option.actions.front() == Action{Act::disconnect, writer.node, away->node},
+                 "it lets a copy return that is not cut off");
       }
   }
 

@@ -34,6 +34,7 @@ Member member_of(const Json& one) {
     member.generations.push_back({generation["current"], texts_of(generation, "earlier")});
   member.uses_quorum = one["uses_quorum"];
   member.quorum_is_overridden = one["quorum_is_overridden"];
+  member.quorum_lacks_voters = one.value("quorum_lacks_voters", false);
   member.is_synchronous = one["is_synchronous"];
   member.waits_at_boot = one["waits_at_boot"];
   member.can_be_demoted = one["can_be_demoted"];

@@ -181,6 +181,10 @@ TEST(Promises, CatchBadAdviceUnderAQuorum) {
   for (Member& copy : split.members) give_past(copy, Past::went_on_alone);
   EXPECT_THAT(broken_by(split, Case::split_brain, {{Act::repair_link, "prod", "mirror"}}),
               HasSubstr("overwrite a copy unasked"));
+  EXPECT_THAT(
+      broken_by(split, Case::split_brain,
+                {{Act::disconnect, "mirror", "prod"}, {Act::repair_link, "prod", "mirror"}}),
+      HasSubstr("one boot would connect"));
   EXPECT_THAT(broken_by(split, Case::split_brain, {{Act::restart_drbd, "mirror", "prod"}}),
               HasSubstr("restarts DRBD where users need it"));
 
@@ -188,6 +192,16 @@ TEST(Promises, CatchBadAdviceUnderAQuorum) {
   State stuck{{prod, mirror}, "prod", true};
   set_link(stuck.members[0], stuck.members[1], Connection::connected);
   EXPECT_THAT(broken_by(stuck, Case::healthy, {}), HasSubstr("a copy that stays behind"));
+  EXPECT_THAT(broken_by(stuck, Case::degraded, {{Act::disconnect, "prod", "mirror"}}),
+              HasSubstr("stops a node"));
+
+  State away{{prod, {"mirror", true, Presence::off}, {"load", false}}, "prod", true};
+  set_link(away.members[0], away.members[1], Connection::connecting);
+  set_link(away.members[0], away.members[2], Connection::connected);
+  EXPECT_THAT(broken_by(away, Case::degraded, {{Act::start_node, "mirror"}}),
+              HasSubstr("not cut off"));
+  EXPECT_THAT(broken_by(away, Case::degraded, {{Act::connect, "prod", "mirror"}}),
+              HasSubstr("nobody has seen"));
 }
 
 TEST(Cases, AreAllInTheManual) {
