@@ -10,7 +10,24 @@ has_ended() {
 is_ready() { is_cron_job || kube get pods --selector "$selector" -o 'jsonpath={..conditions[?(@.type=="Ready")].status}' | grep -q True; }
 set_suspend() { kube patch "$workload" --type merge --patch '{"spec": {"suspend": '"$1"'}}'; }
 stop_pods() { if is_cron_job; then set_suspend true; else kube scale "$workload" --replicas=0; fi; }
-start_pods() { if is_cron_job; then set_suspend false; else kube scale "$workload" --replicas="$replicas"; fi; }
+start_pods() {
+  if ! is_cron_job; then
+    kube scale "$workload" --replicas="$replicas"
+  elif ! grep -sqxF "${namespace:-}:$workload:true" "$kept/suspended"; then
+    set_suspend false
+  fi
+}
+tell_suspension() {
+  is_cron_job || return 0
+  suspended=$(kube get "$workload" -o 'jsonpath={.spec.suspend}')
+  echo "${namespace:-}:$workload:$suspended"
+}
+# A second `apply` must not take the pause of the first for the owner's.
+keep_suspensions() {
+  [ ! -e "$kept/suspended" ] || return 0
+  each_workload tell_suspension >"$kept/suspended.new"
+  mv "$kept/suspended.new" "$kept/suspended"
+}
 
 in_place() {
   # shellcheck disable=SC2046 # a list
@@ -37,6 +54,7 @@ apply() {
   [ -n "${pods:-}" ] || { service_units | xargs systemctl stop; return; }
   mkdir -p "$kept"
   [ -s "$kept/node" ] || serving_node >"$kept/node"
+  keep_suspensions
   each_workload stop_pods
 }
 
@@ -51,7 +69,7 @@ resume_service() {
   # A pod that follows the volume finds it by itself, also where a promoter has moved it.
   served_on=$(of_service_pods follows_label || cat "$kept/node" 2>/dev/null || true)
   only_on_node "$served_on" start_all_pods
-  rm -f "$kept/node"
+  rm -f "$kept/node" "$kept/suspended"
 }
 
 undo() {

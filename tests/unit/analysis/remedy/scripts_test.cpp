@@ -300,6 +300,19 @@ esac)");
   EXPECT_EQ(commands_with("cloud"), "--replicas=0\n--replicas=1\n");
 }
 
+TEST(RemedyScripts, ResumeOnlyTheCronJobsThatTheyHaveSuspended) {
+  StandIn node("durable-uploads", "pause-service.sh",
+               {{"workloads", "a:cronjob/owners:1:@a:cronjob/ours:1:"}});
+  node.tool("k3s", R"(case $* in
+  *'get cronjob/owners'*) echo true ;;
+  *'get cronjob/ours'*) cat /etc/ours 2>/dev/null || echo false ;;
+  *patch*'"suspend": true'*) echo true >/etc/ours ;;
+  *patch*) echo "$*" >&2 ;;
+esac)");
+  EXPECT_THAT(node.run("{ apply; apply; undo; } 2>&1"),
+              AllOf(HasSubstr("cronjob/ours"), Not(HasSubstr("cronjob/owners"))));
+}
+
 TEST(RemedyScripts, OpenTheNodesAgainEvenIfTheyAreKilled) {
   StandIn node("pod-follows-volume", "mover.sh");
   node.tool("k3s", R"(case $* in
