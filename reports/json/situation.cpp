@@ -63,7 +63,10 @@ OrderedJson of_state(const State& state) {
 
 OrderedJson of_procedure(const Procedure& one) {
   const auto of_step = [](const OperatorStep& step) -> OrderedJson {
-    return {{"node", or_null(step.on)}, {"command", printable_command(step, Secrets::shown)}};
+    return {{"node", or_null(step.on)},
+            {"command", printable_command(step, Secrets::masked)},
+            {"masked", has_secrets(step)},
+            {"place", or_null(step.place)}};
   };
   const auto of_action = [](const outage::Action& action) -> OrderedJson {
     return {

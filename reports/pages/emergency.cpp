@@ -55,16 +55,19 @@ Document emergency_page(const Cluster& cluster, const LintReport& check,
       Text(Msg::sos_current, {standby}),
       Text(Msg::sos_force, {primary, standby, cluster.drbd ? cluster.drbd->resource : "RESOURCE"})};
   page.sections.push_back({Msg::sos_first, {Items{{}, before, true}}});
-  const auto add = [&page](const Procedure& procedure, const Text& proof) {
-    page.sections.emplace_back(procedure_section(procedure, Secrets::masked))
+  const auto add = [&](const Procedure& procedure, Direction direction, const Text& proof) {
+    const Procedure kept =
+        leaving_suspended(procedure, check.situation.suspensions, cluster, direction);
+    page.sections.emplace_back(procedure_section(kept, Secrets::masked))
         .parts.emplace_back(Paragraph{proof});
   };
   Procedure failover = failover_procedure(cluster, {primary}, standby);
   if (!failover.steps.empty() && cluster.runbook && cluster.runbook->restore_after_takeover)
     failover.note = Msg::sos_automatic;
-  add(failover, sentences(last_proof(cluster, runs, primary, &RunSummary::takeover_ms),
-                          last_rehearsal(runs, primary)));
-  add(failback_procedure(cluster, primary == home ? standby : primary),
+  add(failover, Direction::other,
+      sentences(last_proof(cluster, runs, primary, &RunSummary::takeover_ms),
+                last_rehearsal(runs, primary)));
+  add(failback_procedure(cluster, primary == home ? standby : primary), Direction::failback,
       last_proof(cluster, runs, home, &RunSummary::way_back_ms));
   return page;
 }

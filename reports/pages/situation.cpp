@@ -3,44 +3,21 @@
 
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/command_line.h"
+#include "harness/input/cluster/step_secrets.h"
 
 namespace ernstfall {
 namespace {
 
-// Each pair is what stands before a secret, and the characters that end it.
-std::string without_secrets(std::string line) {
-  constexpr const char* kWordEnd = " &'\"";
-  constexpr const char* kHeaderEnd = "'\"";
-  for (const auto& [before, ends] : std::initializer_list<std::pair<std::string_view, const char*>>{
-           {"password=", kWordEnd},
-           {"-password ", kWordEnd},
-           {"token=", kWordEnd},
-           {"-token ", kWordEnd},
-           {"secret=", kWordEnd},
-           {"apikey=", kWordEnd},
-           {"api_key=", kWordEnd},
-           {"authorization: ", kHeaderEnd},
-           {"token: ", kHeaderEnd},
-           {"-key: ", kHeaderEnd}})
-    for (std::size_t at = 0; (at = lower_case(line).find(before, at)) != std::string::npos;) {
-      at = std::min(line.find_first_not_of("'\"", at + before.size()), line.size());
-      const std::size_t length = line.find_first_of(ends, at) - at;
-      // What a shell fills in, as in "Bearer $(cat FILE)", is no secret itself.
-      if (!matches_glob("$*", line.substr(at, length)) &&
-          !matches_glob("* $*", line.substr(at, length)))
-        line.replace(at, length, "***");
-    }
-  std::string previous;
-  for (const std::string& word : words_of(line)) {
-    const bool is_url = matches_glob("*://*:*@*", word);
-    const std::size_t colon = word.find(':', is_url ? word.find("//") : 0);
-    if (is_url || ((previous == "-u" || previous == "--user") && colon != std::string::npos))
-      line = replace_all(
-          line, word,
-          word.substr(0, colon) + ":***" + (is_url ? word.substr(word.rfind('@')) : ""));
-    previous = word;
+// Says where the whole commands are; empty if nothing is masked.
+Text note_on_masks(const Procedure& procedure) {
+  Text note;
+  for (const OperatorStep& step : procedure.steps) {
+    if (!has_secrets(step)) continue;
+    if (note.empty()) note = Msg::now_masked;
+    if (!step.place.empty())
+      note = sentences(note, {Msg::now_masked_step, {step.name, step.place}});
   }
-  return line;
+  return note;
 }
 
 Finding promotion_finding(const outage::Advice& advice) {
@@ -67,10 +44,14 @@ Msg users_sentence(const Situation& situation) {
 
 }  // namespace
 
+bool has_secrets(const OperatorStep& step) {
+  return !mask_command(step.run, step.public_words).secrets.empty();
+}
+
 std::string printable_command(const OperatorStep& step, Secrets secrets) {
   constexpr int kPollingAttempts = 10;
-  const std::string line =
-      secrets == Secrets::masked ? without_secrets(as_typed(step.run)) : as_typed(step.run);
+  const std::string line = as_typed(
+      secrets == Secrets::masked ? mask_command(step.run, step.public_words).words : step.run);
   // Only a wait repeats itself: a promotion that DRBD refuses must not slip through later.
   const bool polls = step.attempts >= kPollingAttempts && step.name.starts_with("wait ");
   return polls ? "until " + line + "; do sleep 1; done" : line;
@@ -80,11 +61,9 @@ std::string printable_command(const OperatorStep& step, Secrets secrets) {
 Section procedure_section(const Procedure& procedure, Secrets secrets) {
   if (procedure.steps.empty() && procedure.note.empty())
     return {{}, {Paragraph{Text(procedure.title) += "."}}};
-  const bool is_masked = std::ranges::any_of(procedure.steps, [secrets](const OperatorStep& step) {
-    return printable_command(step, secrets) != printable_command(step, Secrets::shown);
-  });
   Section section{procedure.title};
-  if (const Text note = sentences(procedure.note, is_masked ? Msg::now_masked : Text());
+  if (const Text note =
+          sentences(procedure.note, secrets == Secrets::masked ? note_on_masks(procedure) : Text());
       !note.empty())
     section.parts.emplace_back(Paragraph{note});
   std::optional<std::string> node;
@@ -112,8 +91,8 @@ void add_situation(const Situation& situation, const View& view, Document& page)
   if (!head.parts.empty()) page.sections.push_back(head);
   // A page is kept and passed on, while the console is there to be pasted from.
   for (const Procedure& one : situation.procedures)
-    page.sections.push_back(
-        procedure_section(one, view.brief() ? Secrets::shown : Secrets::masked));
+    page.sections.push_back(procedure_section(
+        one, view.brief() && situation.may_show_secrets ? Secrets::shown : Secrets::masked));
   const bool has_commands = std::ranges::any_of(
       situation.procedures, [](const Procedure& one) { return !one.steps.empty(); });
   if (situation.is_outage() && !situation.procedures.empty())

@@ -6,9 +6,10 @@
 
 namespace ernstfall {
 
-// `masked`: whatever looks like a password or a token becomes "***".
+// `masked`: each argument that is not known to be harmless becomes "***".
 enum class Secrets : std::uint8_t { shown, masked };
 
+bool has_secrets(const OperatorStep& step);
 std::string printable_command(const OperatorStep& step, Secrets secrets);
 Section procedure_section(const Procedure& procedure, Secrets secrets);
 void add_situation(const Situation& situation, const View& view, Document& page);

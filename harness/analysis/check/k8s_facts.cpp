@@ -202,8 +202,9 @@ K8sFacts k8s_facts(const std::string& node, const Cluster& cluster, Answers answ
       answers, "persistent-volumes", [&names](const Json& one) { return read_volume(one, names); });
   facts.budgets = read_list<K8sBudget>(answers, "budgets", read_budget);
   facts.outdated_traefik = answers.lines("traefik").and_then(outdated_for_traefik_3);
-  if (cluster.serves_from_pods())
-    facts.path = path_through_pods(cluster, ApiLists(answers), primary);
+  const ApiLists api(answers);
+  facts.suspensions = found_suspensions(api);
+  if (cluster.serves_from_pods()) facts.path = path_through_pods(cluster, api, primary);
   if (facts.path) facts.hops = facts.path->hops;
   return facts;
 }

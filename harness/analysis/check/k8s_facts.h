@@ -7,6 +7,7 @@
 
 #include "harness/execution/path/path.h"
 #include "harness/foundation/core/result.h"
+#include "harness/input/kubernetes/as_found.h"
 
 namespace ernstfall {
 
@@ -87,7 +88,8 @@ struct K8sFacts {
   Result<std::vector<K8sVolume>> volumes;
   Result<std::vector<K8sBudget>> budgets;
   Result<std::vector<std::string>> outdated_traefik;  // only read before an upgrade
-  Result<UserPath> path;                              // only read if pods run the service
+  FoundObjects suspensions;
+  Result<UserPath> path;  // only read if pods run the service
   std::vector<Hop> hops;  // of that path, also while a node is down and it cannot be completed
 };
 

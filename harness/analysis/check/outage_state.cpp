@@ -137,6 +137,7 @@ Situation situation_of(const LintFacts& facts) {
     if (now.is_outage() && (member.has_copy || !member.is_up()))
       now.nodes.push_back(labelled(member.node, line_of(facts, member)));
   }
+  if (const K8sFacts* api = facts.k8s_that_answers()) now.suspensions = api->suspensions;
   now.procedures = procedures_of(now, facts.cluster, replicas);
   return now;
 }

@@ -112,7 +112,6 @@ tell backends backends
 ! command -v openssl >/dev/null || tell certificate-names certificate_names
 if has_key; then
   tell_cluster
-  tell applications if_installed argoproj.io/v1alpha1/applications
   tell application-sets if_installed argoproj.io/v1alpha1/applicationsets
 fi
 whole

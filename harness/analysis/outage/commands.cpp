@@ -5,6 +5,7 @@
 #include "harness/analysis/outage/script.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/step_secrets.h"
 
 namespace ernstfall::outage {
 namespace {
@@ -24,7 +25,10 @@ void add_power_command(Script& script, const Action& action) {
   const Node* const node = script.cluster.find_node(action.node);
   if (node == nullptr || (action.act != Act::start_node && action.act != Act::switch_off)) return;
   if (Argv command = power_command(*node, action.act == Act::start_node); !command.empty())
-    script.add({}, std::move(command));
+    script.add(Steps{{.name = {},
+                      .on = {},
+                      .run = std::move(command),
+                      .public_words = public_words_of(script.cluster)}});
   else if (action.act == Act::switch_off)
     script.commands.note =
         sentences(script.commands.note, {Msg::now_switch_off_by_hand, {action.node}});

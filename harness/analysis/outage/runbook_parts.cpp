@@ -1,20 +1,12 @@
-// runbook_parts: a step is recognised by its words, and one that is not stays where it is.
+// runbook_parts: a step whose action is not known stays where it is.
 #include "harness/analysis/outage/runbook_parts.h"
 
-#include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/roles.h"
+#include "harness/input/cluster/step.h"
 #include "harness/input/scenario/directions.h"
 
 namespace ernstfall::outage {
 namespace {
-
-bool has_words(const OperatorStep& step, const Argv& words) {
-  return std::ranges::all_of(words, [&step](const std::string& word) {
-    return std::ranges::any_of(step.run, [&word](const std::string& own) {
-      return own == word || own.ends_with("bin/" + word);
-    });
-  });
-}
 
 Result<Steps> half_of_failback(const Cluster& cluster, const std::string& from,
                                const std::string& to, bool leaves) {
@@ -50,15 +42,24 @@ Result<Steps> arriving_steps(const Cluster& cluster, const std::string& from,
 }
 
 bool mounts(const OperatorStep& step, const std::string& mount) {
-  return has_words(step, {"mount", mount}) || has_words(step, {"start", mount_unit(mount)});
+  const ParsedStep parsed = parse_step(step.run);
+  return parsed.only_does(StepAction::mount, mount) ||
+         parsed.only_does(StepAction::start, mount_unit(mount));
 }
 
 bool unmounts(const OperatorStep& step, const std::string& mount) {
-  return has_words(step, {"umount", mount}) || has_words(step, {"stop", mount_unit(mount)});
+  const ParsedStep parsed = parse_step(step.run);
+  return parsed.only_does(StepAction::unmount, mount) ||
+         parsed.only_does(StepAction::stop, mount_unit(mount));
 }
 
 bool promotes(const OperatorStep& step, const std::string& resource) {
-  return has_words(step, {"drbdadm", "primary", resource});
+  return parse_step(step.run).only_does(StepAction::promote, resource);
+}
+
+bool demotes(const OperatorStep& step, const std::string& resource) {
+  const ParsedStep parsed = parse_step(step.run);
+  return !parsed.is_forced && parsed.only_does(StepAction::demote, resource);
 }
 
 }  // namespace ernstfall::outage

@@ -20,5 +20,7 @@ Result<Steps> arriving_steps(const Cluster& cluster, const std::string& from,
 bool mounts(const OperatorStep& step, const std::string& mount);
 bool unmounts(const OperatorStep& step, const std::string& mount);
 bool promotes(const OperatorStep& step, const std::string& resource);
+// A forced demotion does not count: it only ends the waiting of those who hold the volume.
+bool demotes(const OperatorStep& step, const std::string& resource);
 
 }  // namespace ernstfall::outage

@@ -7,7 +7,7 @@
 namespace ernstfall::outage {
 
 void Script::add(const std::string& node, Argv run) {
-  commands.steps.push_back({{}, node, std::move(run)});
+  commands.steps.push_back({.name = {}, .on = node, .run = run, .public_words = std::move(run)});
 }
 
 void Script::add(const Steps& steps) {

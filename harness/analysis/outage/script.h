@@ -13,7 +13,7 @@ struct Script {
   std::vector<Replica> replicas;  // as the commands so far leave them
   Commands commands = {};
 
-  void add(const std::string& node, Argv run);
+  void add(const std::string& node, Argv run);  // of words that are no secrets
   void add(const Steps& steps);
   // On a control node that is left.
   void add_on_control(Steps steps);

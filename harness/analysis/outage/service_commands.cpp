@@ -96,7 +96,7 @@ class ServiceCommands {
   }
 
   // By the runbook, which knows what else holds the volume. It may demote the node as well.
-  void stop_and_unmount(bool demotes) {
+  void stop_and_unmount(bool with_demotion) {
     Steps steps = leaving_steps(cluster_, node_, partner().node).value_or(Steps());
     const auto is_unmount = [this](const OperatorStep& step) {
       return std::ranges::any_of(
@@ -104,7 +104,7 @@ class ServiceCommands {
     };
     const auto last = std::find_if(steps.rbegin(), steps.rend(), is_unmount);
     const bool is_usable = last != steps.rend();
-    if (!demotes || !is_usable) steps.erase(last.base(), steps.end());
+    if (!with_demotion || !is_usable) steps.erase(last.base(), steps.end());
     if (!is_usable) tell_parts("stop", all_parts());
     for (Replica* replica : replicas_) {
       if (!replica->is_mounted)
@@ -127,12 +127,11 @@ class ServiceCommands {
         here({"drbdadm", "secondary", "--force", replica->resource});
     if (!keeps_pods) stop_using_volume();
     for (Replica* replica : replicas_) {
-      const Argv demote{"drbdadm", "secondary", replica->resource};
       const bool is_done =
           keeps_pods || std::ranges::any_of(script_.commands.steps, [&](const auto& step) {
-            return step.on == node_ && step.run == demote;
+            return step.on == node_ && demotes(step, replica->resource);
           });
-      if (!is_done) here(demote);
+      if (!is_done) here({"drbdadm", "secondary", replica->resource});
       if (replica->state) replica->state->role = "Secondary";
     }
   }

@@ -2,6 +2,7 @@
 #include "harness/analysis/outage/situation.h"
 
 #include "harness/analysis/outage/runbook_parts.h"
+#include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/roles.h"
 
@@ -24,15 +25,29 @@ Text Situation::move() const {
 std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,
                                      const std::vector<outage::Replica>& replicas) {
   if (!situation.is_outage() && !situation.moved_from.empty())
-    return {failback_procedure(cluster, situation.primary)};
+    return {leaving_suspended(failback_procedure(cluster, situation.primary), situation.suspensions,
+                              cluster, Direction::failback)};
   std::vector<Procedure> procedures;
   for (const outage::Option& option : situation.advice.options) {
     const outage::Commands commands =
         outage::commands_for(option.actions, situation.state, cluster, replicas);
-    procedures.push_back(
-        {option.title, commands.steps, sentences(option.may_lose, commands.note), option});
+    procedures.push_back(leaving_suspended(
+        {option.title, commands.steps, sentences(option.may_lose, commands.note), option},
+        situation.suspensions, cluster, Direction::other));
   }
   return procedures;
+}
+
+Procedure leaving_suspended(Procedure procedure, const FoundObjects& found, const Cluster& cluster,
+                            Direction direction) {
+  const Argv unknown = unknown_suspensions(pluck(procedure.steps, &OperatorStep::run), found);
+  const Argv left =
+      keep_as_found(procedure.steps, &OperatorStep::run, found.levels, cluster, direction);
+  if (!left.empty())
+    procedure.note = sentences(procedure.note, {Msg::now_stays_suspended, {join(left, ", ")}});
+  if (!unknown.empty())
+    procedure.note = sentences(procedure.note, {Msg::now_may_be_suspended, {join(unknown, ", ")}});
+  return procedure;
 }
 
 Procedure failover_procedure(const Cluster& cluster, const Argv& gone, const std::string& standby) {

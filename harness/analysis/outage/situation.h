@@ -4,6 +4,7 @@
 
 #include "harness/analysis/outage/advice.h"
 #include "harness/analysis/outage/commands.h"
+#include "harness/input/kubernetes/as_found.h"
 
 namespace ernstfall {
 
@@ -21,7 +22,9 @@ struct Situation {
   std::string primary_since_utc;
   std::string moved_from;   // the file's Primary, if another node is
   std::vector<Text> nodes;  // a line for each copy, and for each silent node
+  FoundObjects suspensions;
   std::vector<Procedure> procedures;
+  bool may_show_secrets = true;  // on the console; false where that is a run's log
 
   bool is_outage() const { return advice.which != outage::Case::healthy; }
   Text move() const;  // "The service has been on mirror since ..."
@@ -30,6 +33,11 @@ struct Situation {
 // A procedure for each option of the advice. On a healthy cluster that has moved, the failback.
 std::vector<Procedure> procedures_of(const Situation& situation, const Cluster& cluster,
                                      const std::vector<outage::Replica>& replicas);
+
+// Without the steps that would resume what is suspended now. Replicas and cordons are not looked at,
+// because in an outage they may be left from commands that were only half typed.
+Procedure leaving_suspended(Procedure procedure, const FoundObjects& found, const Cluster& cluster,
+                            Direction direction);
 
 // Each says why, if the runbook cannot do it. `gone` begins with the Primary.
 Procedure failover_procedure(const Cluster& cluster, const Argv& gone, const std::string& standby);

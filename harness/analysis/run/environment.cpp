@@ -15,6 +15,7 @@
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/drbd/options.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/step_secrets.h"
 
 namespace ernstfall {
 namespace {
@@ -31,6 +32,12 @@ void flatten(const std::string& key, const YAML::Node& node, int depth, Environm
   if (node.IsMap()) {
     for (const auto& entry : node)
       flatten(key + "." + entry.first.Scalar(), entry.second, depth + 1, out);
+  } else if (node.IsSequence() && key.ends_with(".run")) {
+    // Today's files and old runs have their steps whole, and must equal a run that has them masked.
+    Argv words;
+    for (const auto& word : node) words.push_back(word.Scalar());
+    words = mask_command(words, {}, kStoredMask).words;
+    for (std::size_t i = 0; i < words.size(); ++i) out[fmt::format("{}.{}", key, i)] = words[i];
   } else if (node.IsSequence()) {
     for (std::size_t i = 0; i < node.size(); ++i)
       flatten(fmt::format("{}.{}", key, i), node[i], depth + 1, out);

@@ -11,6 +11,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 namespace {
@@ -67,7 +68,9 @@ bool is_run_of_suite(const Scenario& made, const Scenario& scenario, const std::
   expected.cause = made.cause;
   expected.effect = made.effect;
   expected.tags = made.tags;
-  return dump_scenario(made) == dump_scenario(expected);
+  // A suite that an earlier release began has its steps whole.
+  return dump_scenario(with_masked_steps(made, {})) ==
+         dump_scenario(with_masked_steps(expected, {}));
 }
 
 SuiteReport without_runs(const fs::path& folder, const SuiteState& state,

@@ -12,6 +12,7 @@
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/step.h"
 #include "probes/probe.h"
 
 namespace ernstfall {
@@ -130,21 +131,14 @@ void add_helper_calls(const CheckContext& context, std::vector<Evidence>& signs)
   }
 }
 
-bool separates_on_purpose(const Argv& argv) {
-  return std::ranges::any_of(argv, [](const std::string& word) {
-    return word == "disconnect" || word == "down" || word.find("drbdadm disconnect") != word.npos ||
-           word.find("drbdadm down") != word.npos;
-  });
-}
-
 // Did a step of the runbook take the connection down around `at`?
 bool asked_for(const Scenario& scenario, const RunFacts& facts, TimeNs at) {
   if (!scenario.attended) return false;
   for (const OperatorFacts& done : facts.operator_steps) {
     const auto& steps = done.restore ? scenario.attended->restore : scenario.attended->steps;
     for (const OperatorStep& step : steps)
-      if (step.name == done.step && separates_on_purpose(step.run) && at >= done.begin &&
-          at <= done.end.value_or(facts.end) + kStepAftermath)
+      if (step.name == done.step && parse_step(step.run).does(StepAction::disconnect) &&
+          at >= done.begin && at <= done.end.value_or(facts.end) + kStepAftermath)
         return true;
   }
   return false;

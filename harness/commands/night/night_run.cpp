@@ -26,6 +26,7 @@
 #include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/roles.h"
+#include "harness/input/cluster/stored_cluster.h"
 #include "reports/json/night.h"
 #include "reports/pages/emergency.h"
 #include "reports/render.h"
@@ -215,8 +216,9 @@ class NightInProgress {
     if (check_.situation.primary.empty() || check_.situation.is_outage()) return {};
     const Document page = emergency_page(cluster_, check_, past_, now_utc());
     const std::string stem = fs::path(settings_.runs) / emergency_page_stem(cluster_);
-    ERNSTFALL_CHECK(write_file_atomic(stem + ".txt", write_console(page, false, language_)));
-    return write_file_atomic(stem + ".html", write_html(page, language_));
+    ERNSTFALL_CHECK(
+        write_file_atomic(stem + ".txt", write_console(page, false, language_), kPrivateMode));
+    return write_file_atomic(stem + ".html", write_html(page, language_), kPrivateMode);
   }
 
   // Before any fault, and never beside another run's: either would pass for the cluster's state.

@@ -2,6 +2,7 @@
 #include "harness/analysis/remedy/step_script.h"
 #include "harness/commands/plan/plan.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/input/cluster/stored_cluster.h"
 
 namespace ernstfall {
 namespace {
@@ -45,7 +46,11 @@ Status write_step_files(const fs::path& folder, const Step& step, const Cluster&
   if (!step.scripts.empty())
     ERNSTFALL_CHECK(write_file_atomic(
         folder / kStepScriptFile, step_script(step, cluster, variables, own_program().string())));
-  return write_file_atomic(folder / kStepClusterFile, dump_cluster(after));
+  // It replaces the owner's file, so it has the steps whole.
+  const std::string text = dump_cluster(after);
+  if (text == dump_cluster(with_masked_steps(after)))
+    return write_file_atomic(folder / kStepClusterFile, text);
+  return write_file_atomic(folder / kStepClusterFile, text, kPrivateMode);
 }
 
 Result<fs::path> write_plan(const PlanRequest& request, const PlanSubject& subject,

@@ -105,6 +105,7 @@ Result<MadeRun> run_once(const Cluster& cluster, const Scenario& scenario,
   if (auto found = check_until_fit(cluster, {}, {}, stop, *request.world)) {
     warn_on(write_file_atomic(made.folder / "check.html",
                               render(*found, {Format::html, request.output.language})));
+    found->situation.may_show_secrets = false;
     made.found = std::move(*found);
   } else {
     progress->warn("check: " + to_string(found.error()));

@@ -10,6 +10,7 @@
 #include "harness/execution/suite/suite.h"
 #include "harness/foundation/core/text.h"
 #include "harness/input/cluster/roles.h"
+#include "harness/input/cluster/stored_cluster.h"
 
 namespace ernstfall {
 namespace {
@@ -35,7 +36,7 @@ Result<ExitCode> resume_named_suite(const ScenariosRequest& options) {
   const auto folder = std::filesystem::canonical(options.resume, ec);
   if (ec || !is_suite_folder(folder))
     return fail_at(Errc::usage, options.resume, "not the folder of a suite");
-  ERNSTFALL_TRY(Cluster cluster, load_cluster(folder / "cluster.yaml"));
+  ERNSTFALL_TRY(Cluster cluster, load_whole_cluster(folder));
   ERNSTFALL_CHECK(enter_namespace_of(cluster));
   ERNSTFALL_TRY(cluster, vetted(cluster, options));
   ERNSTFALL_TRY(const Scenario scenario, scenario_of_suite(folder));

@@ -19,6 +19,8 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/stored_cluster.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 namespace {
@@ -152,6 +154,12 @@ Result<ExitCode> go(const fs::path& folder, const Cluster& cluster, const Scenar
   return exit_code_for(report);
 }
 
+// Only a suite that may be resumed needs its steps whole.
+Result<ExitCode> leave_no_secrets(const fs::path& folder, Result<ExitCode> ended) {
+  if (ended && !has_trials_left(folder)) remove_private_twins(folder);
+  return ended;
+}
+
 }  // namespace
 
 Result<std::string> plan_suite(const Cluster& cluster, const Scenario& written,
@@ -163,7 +171,7 @@ Result<std::string> plan_suite(const Cluster& cluster, const Scenario& written,
 }
 
 Result<Scenario> scenario_of_suite(const fs::path& folder) {
-  ERNSTFALL_TRY(Scenario scenario, load_scenario(folder / "scenario.yaml", catalogue()));
+  ERNSTFALL_TRY(Scenario scenario, load_whole_scenario(folder, catalogue()));
   ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
   if (!state.scenario.empty()) scenario.name = state.scenario;
   return scenario;
@@ -184,14 +192,14 @@ Result<ExitCode> start_suite(const Cluster& cluster, const Scenario& written,
   const std::uint64_t seed = run_options(request.runs, request.dead_man, request.seed).seed;
   ERNSTFALL_TRY(const fs::path folder,
                 create_suite_folder(request.runs, cluster, scenario, seed, ERNSTFALL_VERSION));
-  return go(folder, cluster, scenario, seed, request, stop);
+  return leave_no_secrets(folder, go(folder, cluster, scenario, seed, request, stop));
 }
 
 Result<ExitCode> resume_suite(const fs::path& folder, const Cluster& cluster,
                               const RunRequest& request, const std::stop_token& stop) {
   ERNSTFALL_TRY(const Scenario scenario, scenario_of_suite(folder));
   ERNSTFALL_TRY(const SuiteState state, read_suite(folder));
-  return go(folder, cluster, scenario, state.seed, request, stop);
+  return leave_no_secrets(folder, go(folder, cluster, scenario, state.seed, request, stop));
 }
 
 }  // namespace ernstfall

@@ -95,11 +95,15 @@ std::vector<Observation> accepting_unchanged(std::vector<Observation> observatio
   return observations;
 }
 
+MaskedCommand RemoteAction::masked(std::string_view mask) const {
+  return public_words ? mask_command(argv, *public_words, mask) : MaskedCommand{argv, {}};
+}
+
 std::string describe(const Action& action) {
   return std::visit(
       Overloaded{[](const RemoteAction& a) {
                    return fmt::format("{}{}on {}: {}", a.name, a.name.empty() ? "" : " ", a.node,
-                                      shell_quote(a.argv));
+                                      shell_quote(a.masked().words));
                  },
                  [](const SwitchPower& a) {
                    return fmt::format("power {} {}", operation_name(a.operation), a.node);
@@ -146,7 +150,7 @@ json actions_to_json(const std::vector<Action>& actions) {
               return json{{"kind", "remote"},
                           {"name", a.name},
                           {"node", a.node},
-                          {"argv", a.argv},
+                          {"argv", a.masked(kStoredMask).words},
                           {"timeout_ns", a.timeout.count()},
                           {"attempts", a.attempts},
                           {"connection_dies", a.connection_dies}};

@@ -15,6 +15,7 @@
 #include "harness/foundation/history/fault_traits.h"
 #include "harness/foundation/history/node_fate.h"
 #include "harness/foundation/lang/text.h"
+#include "harness/input/cluster/step_secrets.h"
 
 namespace ernstfall {
 
@@ -27,6 +28,10 @@ struct RemoteAction {
   int attempts = 1;  // one second apart
   bool connection_dies =
       false;  // the command takes the node down: losing the connection is success
+  // Set for an owner's step, which may hold secrets: see mask_command().
+  std::optional<Argv> public_words = {};
+
+  MaskedCommand masked(std::string_view mask = kShownMask) const;
 };
 
 // Switches a node's power through its power control.

@@ -137,10 +137,14 @@ Status Executor::run_remote(const RemoteAction& action, const std::stop_token& s
   Remote* remote = nodes_.remote(action.node);
   if (remote == nullptr) return fail(Errc::internal, "no such node \"{}\"", action.node);
   const std::string where = action.node + ": " + action.name;
+  const MaskedCommand masked = action.masked();
+  RemoteCommand command{action.argv, {}, 1U << 16U};
+  if (!masked.secrets.empty()) command.masked_argv = masked.words;
   for (int attempt = 1;; ++attempt) {
     ERNSTFALL_CHECK(still_wanted(action, stop));
     const Deadline deadline = Deadline::after(scaled(action.timeout));
-    const auto result = remote->exec({action.argv, {}, 1U << 16U}, deadline, stop);
+    auto result = remote->exec(command, deadline, stop);
+    if (result) result->err = masked.mask_output(result->err);
     if (result && (result->ok() || action.connection_dies)) return {};
     if (!result && action.connection_dies && is_missed_answer(result.error())) return {};
     if (!result && result.error().code == Errc::cancelled) return tl::unexpected(result.error());

@@ -11,6 +11,7 @@
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/stored_cluster.h"
 
 namespace ernstfall {
 
@@ -130,6 +131,7 @@ Status apply_line(JournalState& state, const json& line) {
     state.cluster = line.at("cluster").get<std::string>();
   } else if (kind == "initial-state") {
     state.initial_state = line.at("state").get<std::string>();
+    state.found = line.value("found", FoundLevels());
   } else if (kind == "service-answered") {
     state.service = {line.value("health", false), line.value("uploads", false)};
   } else if (kind == "run-end") {
@@ -218,6 +220,7 @@ void Journal::retire() {
     std::filesystem::remove(copy, ec);
   }
   copy_.reset();
+  remove_private_twins(run_folder());
   std::ignore = ::ftruncate(fd_.get(), ::lseek(fd_.get(), 0, SEEK_END));
 }
 

@@ -25,6 +25,7 @@
 #include "harness/execution/faults/plan.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/result.h"
+#include "harness/input/kubernetes/as_found.h"
 
 namespace ernstfall {
 
@@ -39,7 +40,8 @@ class Journal {
   // Records why an undo stays open; a residue is planned by this. `pending`: it only waits for a
   // resync, so a night may finish it.
   Status leave_open(const UndoEntry& entry, const Text& why, bool pending);
-  // For a run that owes nothing: gives the reserve back, and keeps only the better of the two files.
+  // For a run that owes nothing: gives the reserve back, keeps only the better of the two files,
+  // and removes the private twins, which hold the secrets of steps.
   void retire();
   // Records are refused once `allowed` is false, because another process has taken over.
   void only_while(std::function<bool()> allowed) { allowed_ = std::move(allowed); }
@@ -85,6 +87,7 @@ inline constexpr int kResidueUndoId = std::numeric_limits<int>::max();
 inline constexpr int kRunbookUndoId = kResidueUndoId - 1;
 inline constexpr int kServiceUndoId = kResidueUndoId - 2;
 inline constexpr int kSteeringUndoId = kResidueUndoId - 3;
+inline constexpr int kResumeUndoId = kResidueUndoId - 4;
 // These have no steps: they are clean once the nodes are as before, or users are served.
 UndoEntry residue_undo();
 UndoEntry service_undo();
@@ -108,6 +111,7 @@ struct JournalState {
   std::string cluster_file;  // the owner's, which says whom to notify
   std::vector<UndoEntry> undos;
   std::string initial_state;    // comparison key of the cluster's state before the first fault
+  FoundLevels found;            // of what the runbook resumes, scales up or uncordons
   bool ended = false;           // run-end seen
   std::string lock_owner;       // the cluster's lock is still held in this name; empty: released
   bool reboots_locked = false;  // kured's lock too, same name

@@ -35,7 +35,7 @@ HopLoss usual_loss_of_pods(const UserPath& path, const Cluster& cluster, const H
   if (!hop.is_only_on(node)) return {hop, Until::not_ready, path.node_grace_ms};
   if (hop.spares.empty()) return {hop, Until::node_back, 0, why_nowhere_else(hop)};
   if (node == path.primary && ((hop.follows_volume && !hop.stays_ms) || replaces_pods(path, hop))) {
-    const auto calls = std::ranges::count(path.failover, "kubectl", &RunbookCommand::program);
+    const auto calls = std::ranges::count(path.failover, "kubectl", &StepCommand::program);
     return {hop, Until::failover, hop.start_ms + (path.kubectl_ms * static_cast<double>(calls))};
   }
   if (!hop.stays_ms) return {hop, Until::node_back, 0, Msg::loss_never_evicted};

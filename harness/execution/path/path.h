@@ -8,11 +8,11 @@
 #include <string>
 #include <vector>
 
-#include "harness/execution/path/runbook_commands.h"
 #include "harness/foundation/core/answers.h"
 #include "harness/foundation/core/json_fwd.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/cluster/cluster.h"
+#include "harness/input/cluster/step.h"
 
 namespace ernstfall {
 
@@ -100,7 +100,7 @@ struct UserPath {
   std::vector<std::string> unread;      // optional lists that the API refused
   std::vector<Text> unrecognised;       // parts of the path whose nodes are not known
   std::map<std::string, Argv> only_on;  // by node: what runs nowhere else, apart from the hops
-  std::vector<RunbookCommand> failover;
+  std::vector<StepCommand> failover;
   std::shared_ptr<const Answers> lists;  // of the API; they hold ConfigMaps, so are never recorded
 
   const Hop* find(HopKind kind) const;

@@ -34,6 +34,16 @@ Result<UserPath> read_path(const NodeSet& nodes, const std::string& primary,
   return path;
 }
 
+Answers read_api_lists(const NodeSet& nodes, const std::stop_token& stop) {
+  const Cluster& cluster = nodes.cluster();
+  for (const std::string& control : nodes_with_api_key(cluster))
+    if (Answers answers = ask_sections(nodes, control, embedded::api_lists_sh, {"default"},
+                                       Deadline::after(cluster.scaled(kAskListsMax)), stop);
+        answers.text("nodes"))
+      return answers;
+  return Answers(Error{Errc::unreachable, "no node could ask the API", {}});
+}
+
 void complete_path(UserPath& path, const NodeSet& nodes, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   if (cluster.service && !cluster.service->has_client() && cluster.service->resolve_address.empty())

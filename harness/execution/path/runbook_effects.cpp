@@ -28,7 +28,7 @@ bool selector_fits(const std::string& selector, const std::string& labels) {
   });
 }
 
-bool acts_on_node(const UserPath& path, const RunbookCommand& command, const std::string& node) {
+bool acts_on_node(const UserPath& path, const StepCommand& command, const std::string& node) {
   if (command.kind != "node" || !path.kubernetes.contains(node)) return false;
   if (const std::string selector = command.option("--selector"); !selector.empty())
     return selector_fits(selector, path.kubernetes.at(node).labels);
@@ -37,14 +37,14 @@ bool acts_on_node(const UserPath& path, const RunbookCommand& command, const std
                              [&](const auto& word) { return means_node(path, word, node); });
 }
 
-bool acts_in_namespace_of(const RunbookCommand& command, const Hop& hop) {
+bool acts_in_namespace_of(const StepCommand& command, const Hop& hop) {
   const std::string named = command.option("--namespace");
   return command.option("--all-namespaces") == "true" ||
          (named.starts_with('{') && hop.kind == HopKind::pod) ||
          (named.empty() ? "default" : named) == hop.workload.pods.name_space;
 }
 
-bool deletes_pods_of(const UserPath& path, const RunbookCommand& command, const Hop& hop) {
+bool deletes_pods_of(const UserPath& path, const StepCommand& command, const Hop& hop) {
   if (command.verb != "delete" || command.kind != "pod" || !acts_in_namespace_of(command, hop))
     return false;
   for (const std::string& field : split(command.option("--field-selector"), ','))
@@ -91,7 +91,7 @@ std::string lines_to_add(const char* where, const std::vector<OperatorStep>& ste
 Json node_after_failover(const UserPath& path, const std::string& name, Json node) {
   // The step pod-follows-volume gives this label to the node that mounts the volume.
   change_node("label", "volume=cloud", node);
-  for (const RunbookCommand& command : path.failover) {
+  for (const StepCommand& command : path.failover) {
     if (!acts_on_node(path, command, name)) continue;
     if (command.verb.ends_with("cordon")) node["spec"]["unschedulable"] = command.verb == "cordon";
     if (command.verb == "uncordon") change_node("taint", "node.kubernetes.io/unschedulable-", node);
@@ -102,7 +102,7 @@ Json node_after_failover(const UserPath& path, const std::string& name, Json nod
 
 Json spec_after_failover(const UserPath& path, const Hop& hop, Json pod_spec) {
   const Argv owner = split(hop.workload.name, '/');
-  for (const RunbookCommand& command : path.failover) {
+  for (const StepCommand& command : path.failover) {
     if (command.verb != "patch" || command.kind != owner.front() || path.standbys.empty() ||
         !contains(command.names, owner.back()) || !acts_in_namespace_of(command, hop))
       continue;
@@ -120,7 +120,7 @@ bool replaces_pods(const UserPath& path, const Hop& hop) {
   const auto gives_node_up = [](const std::string& taint) {
     return taint.starts_with("node.kubernetes.io/out-of-service") && !taint.ends_with('-');
   };
-  return std::ranges::any_of(path.failover, [&](const RunbookCommand& command) {
+  return std::ranges::any_of(path.failover, [&](const StepCommand& command) {
     if (!acts_on_node(path, command, path.primary)) return deletes_pods_of(path, command, hop);
     return command.verb == "delete" ||
            (command.verb == "taint" && std::ranges::any_of(command.changes, gives_node_up));
@@ -147,15 +147,15 @@ PodSteering steering_for(const UserPath& path, const std::string& standby) {
 
 std::optional<FailbackDefect> failback_defect(const UserPath& path, const Cluster& cluster,
                                               const Runbook& runbook) {
-  const std::vector<RunbookCommand> there = parse_commands(runbook.steps);
-  const std::vector<RunbookCommand> back = parse_commands(runbook.restore);
+  const std::vector<StepCommand> there = parse_commands(runbook.steps);
+  const std::vector<StepCommand> back = parse_commands(runbook.restore);
   if (path.kubernetes.empty() || path.standbys.empty() || back.empty() ||
       !unknown_commands(back).empty())
     return std::nullopt;
   const PodSteering steering = steering_for(path, path.standbys.front());
   const std::string control = nodes_with_api_key(cluster).front();
   const auto does_to_primary = [&path](const auto& commands, const char* verb) {
-    return std::ranges::any_of(commands, [&](const RunbookCommand& command) {
+    return std::ranges::any_of(commands, [&](const StepCommand& command) {
       return command.verb == verb && acts_on_node(path, command, path.primary);
     });
   };
@@ -163,7 +163,7 @@ std::optional<FailbackDefect> failback_defect(const UserPath& path, const Cluste
       !does_to_primary(back, "uncordon"))
     return FailbackDefect{{Msg::failback_cordoned, {path.primary}},
                           lines_to_add("first", open_primary(control, steering))};
-  if (std::ranges::any_of(back, [](const RunbookCommand& command) {
+  if (std::ranges::any_of(back, [](const StepCommand& command) {
         return command.kind == "node" ? contains(Argv{"cordon", "taint", "label"}, command.verb)
                                       : matches_glob("*node*", command.option("--patch"));
       }))
@@ -172,7 +172,7 @@ std::optional<FailbackDefect> failback_defect(const UserPath& path, const Cluste
     if (!hop.on_volume || hop.schedulable.empty()) continue;
     FailbackDefect defect{
         {Msg::failback_unsteered, {inner(hop.title()), join(hop.schedulable, ", ")}}, {}};
-    if (std::ranges::any_of(back, [](const RunbookCommand& command) {
+    if (std::ranges::any_of(back, [](const StepCommand& command) {
           return contains(Argv{"scale", "delete", "restart"}, command.verb);
         }))
       defect.lines = lines_to_add("before the step that starts the pod",

@@ -5,6 +5,7 @@
 
 #include "harness/execution/path/read_path.h"
 #include "harness/execution/run/guards/bad_moment.h"
+#include "harness/execution/run/guards/found_state.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/guards/runbook_reach.h"
@@ -300,6 +301,7 @@ Result<PreflightResult> preflight(const NodeSet& nodes, const Scenario& scenario
     ERNSTFALL_CHECK(plan_steps(nodes, step, result, stop));
   ERNSTFALL_CHECK(check_blast_radius(result.faults, cluster));
   ERNSTFALL_CHECK(fit_runbook_to_faults(nodes, scenario, result, stop));
+  if (scenario.may_disturb()) ERNSTFALL_CHECK(fit_steps_to_found(nodes, result, stop));
   if (scenario.may_disturb()) ERNSTFALL_CHECK(check_no_maintenance(nodes, stop));
   if (!result.faults.empty()) {
     ERNSTFALL_CHECK(check_no_package_manager(nodes, result.faults.front(), stop));
@@ -380,6 +382,8 @@ std::string describe_plan(const PreflightResult& result, const Scenario& scenari
   for (const RemoteAction& step : result.restore_steps) add("restore", describe(Action(step)));
   if (!result.repair_steps.empty()) text += "only if users are not served after the undo:\n";
   for (const RemoteAction& step : result.repair_steps) add("repair", describe(Action(step)));
+  if (!result.left_paused.empty())
+    text += "stays paused, as it is now: " + join(result.left_paused, ", ") + "\n";
   return text;
 }
 

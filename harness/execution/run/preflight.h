@@ -16,6 +16,7 @@
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/execution/suite/price.h"
 #include "harness/execution/suite/sweep.h"
+#include "harness/input/kubernetes/as_found.h"
 #include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
@@ -54,6 +55,8 @@ struct PreflightResult {
   std::vector<RemoteAction> operator_steps;
   std::vector<RemoteAction> restore_steps;
   std::vector<RemoteAction> repair_steps;  // as they would run now
+  FoundLevels found;                       // see fit_steps_to_found()
+  Argv left_paused;
   Standpoint standpoint;
   Price price;
   Survival survival;

@@ -14,6 +14,9 @@
 #include "harness/foundation/core/installed.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/text.h"
+#include "harness/input/cluster/step_secrets.h"
+#include "harness/input/cluster/stored_cluster.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 
@@ -32,8 +35,10 @@ Result<fs::path> create_run_folder(const fs::path& runs_root, const Cluster& clu
                   {"seed", seed},
                   {"started", format_utc(clock.wall_base)},
                   {"program_version", ERNSTFALL_VERSION}};
-  ERNSTFALL_CHECK(write_file_atomic(folder / "scenario.yaml", dump_scenario(scenario)));
-  ERNSTFALL_CHECK(write_file_atomic(folder / "cluster.yaml", dump_cluster(cluster)));
+  ERNSTFALL_CHECK(
+      write_file_atomic(folder / "scenario.yaml",
+                        dump_scenario(with_masked_steps(scenario, public_words_of(cluster)))));
+  ERNSTFALL_CHECK(store_cluster(folder, cluster));
   ERNSTFALL_CHECK(write_file_atomic(folder / "meta.json", meta.dump(2) + "\n"));
   // A full disk must not keep anybody from taking this lock later.
   ERNSTFALL_CHECK(FileLock::try_lock(healing_lock_path(folder)));

@@ -169,7 +169,9 @@ bool plan_failback(RunContext& run) {
   undo.stage = UndoEntry::Stage::restore;
   undo.what = "the failback";
   undo.undo.assign(run.plan.restore_steps.begin(), run.plan.restore_steps.end());
-  const Status planned = run.injector->plan_undo(undo);
+  const Status planned = store_whole_failback(run.folder, run.plan.restore_steps).and_then([&] {
+    return run.injector->plan_undo(undo);
+  });
   if (!planned) run.abort(Text(Msg::rec_no_way_back, {inner(message_of(planned.error()))}));
   run.owes_failback = planned.has_value();
   return run.owes_failback;

@@ -151,8 +151,9 @@ Status open_run(RunContext& run) {
       {{"run_id", run.id()},
        {"cluster", run.cluster.name},
        {"cluster_file", std::filesystem::absolute(run.cluster.source, no_path).string()}}));
-  ERNSTFALL_CHECK(
-      run.journal->record("initial-state", {{"state", state_to_json(run.plan.state).dump()}}));
+  ERNSTFALL_CHECK(run.journal->record(
+      "initial-state",
+      {{"state", state_to_json(run.plan.state).dump()}, {"found", run.plan.found}}));
   ERNSTFALL_TRY(run.history, HistoryWriter::create(run.folder / "history", run.id(), run.clock));
   run.board.emplace(*run.history);
   if (run.scenario.stop_when.service_error_rate)

@@ -8,6 +8,8 @@
 
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/lang/stored.h"
+#include "harness/input/cluster/stored_cluster.h"
+#include "harness/input/scenario/stored_scenario.h"
 
 namespace ernstfall {
 namespace {
@@ -59,8 +61,8 @@ Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& c
   const RunClock clock;
   const std::string stem = format_utc_compact(clock.wall_base) + "-" + scenario.name + "-suite";
   ERNSTFALL_TRY(const fs::path folder, make_unique_folder(runs_root, stem));
-  ERNSTFALL_CHECK(write_file_atomic(folder / "scenario.yaml", dump_scenario(scenario)));
-  ERNSTFALL_CHECK(write_file_atomic(folder / "cluster.yaml", dump_cluster(cluster)));
+  ERNSTFALL_CHECK(store_suite_scenario(folder, scenario, cluster));
+  ERNSTFALL_CHECK(store_cluster(folder, cluster));
   const nlohmann::json first{
       {"kind", "suite-begin"},
       {"schema_version", 1},

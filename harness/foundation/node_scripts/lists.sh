@@ -8,6 +8,14 @@ if_installed() { # GROUP/VERSION/KIND
   case $groups in *"\"${1%/*}\""*) ;; *APIGroupList*) return 0 ;; esac
   api "/apis/$1" || true
 }
+# The objects of Argo CD and Flux. A silent API is not waited for once more.
+first_installed() { # GROUP/VERSION/KIND...
+  [ -n "$groups" ] || return 0
+  for versioned_kind; do
+    if_installed "$versioned_kind" | grep . && break
+  done
+  return 0
+}
 node_grace() { printf '%s\n' "$kubernetes_settings" | sed -n 's/.*node-monitor-grace-period=//p' | tail -n 1; }
 # shellcheck disable=SC2086 # no word, or two
 get() { timeout $((15 * time_scale)) $sudo $client --kubeconfig "$key" --cache-dir=/dev/null get "$@"; }
@@ -64,6 +72,11 @@ END
   tell http-routes if_installed gateway.networking.k8s.io/v1/httproutes
   tell traefik-routes if_installed traefik.io/v1alpha1/ingressroutes
   tell traefik-2-routes if_installed traefik.containo.us/v1alpha1/ingressroutes
+  tell applications first_installed argoproj.io/v1alpha1/applications
+  tell kustomizations first_installed kustomize.toolkit.fluxcd.io/v1/kustomizations \
+    kustomize.toolkit.fluxcd.io/v1beta2/kustomizations
+  tell helmreleases first_installed helm.toolkit.fluxcd.io/v2/helmreleases \
+    helm.toolkit.fluxcd.io/v2beta2/helmreleases helm.toolkit.fluxcd.io/v2beta1/helmreleases
 }
 
 tell_namespace() { # NAMESPACE

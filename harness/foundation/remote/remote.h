@@ -57,6 +57,7 @@ struct RemoteCommand {
   std::size_t max_output_bytes = 1U << 20U;
   bool keep_stdin = false;  // of a stream, without stdin_text: its stdin stays open, for write()
   bool by_sudo = false;     // set by with_sudo()
+  Argv masked_argv = {};    // for the trace, if an owner has put a secret into `argv`
 
   // Of the script on stdin: "state", or with its step "undo filter". Empty for anything else. The
   // script carries it, so that it also survives in a journal.

@@ -33,7 +33,10 @@ class TracedRemote final : public WrappedRemote {
                           const std::stop_token& stop) override {
     const auto began = steady_now();
     auto result = inner().exec(command, deadline, stop);
-    write_line(command, began, result ? result->summary() : to_string(result.error()));
+    std::string end = result ? result->summary() : to_string(result.error());
+    // What a command says may quote its secret.
+    if (result && !command.masked_argv.empty()) end = end.substr(0, end.find(':'));
+    write_line(command, began, end);
     return result;
   }
   Result<std::unique_ptr<LineStream>> stream(const RemoteCommand& command, Deadline deadline,
@@ -47,9 +50,10 @@ class TracedRemote final : public WrappedRemote {
  private:
   void write_line(const RemoteCommand& command, SteadyTime began, const std::string& end) const {
     const Nanos took = steady_now() - began;
+    const Argv& words = command.masked_argv.empty() ? command.argv : command.masked_argv;
     std::string line =
         fmt::format("{} {} {} {}: {}", format_utc(wall_now()), node_, format_duration(took), end,
-                    elide(shell_quote(command.argv), kMaxCommandBytes));
+                    elide(shell_quote(words), kMaxCommandBytes));
     if (const std::string name = command.name(); !name.empty()) line += "  # " + name;
     for (char& c : line)
       if (c == '\n') c = ' ';

@@ -33,13 +33,23 @@ ShellLine split_shell_line(std::string_view line) {
     if (ends_command) split.commands.emplace_back();
     Argv& words = split.commands.back();
     const bool separates = ends_command || (quote == 0 && (letter == ' ' || letter == '\t'));
-    if (!std::exchange(in_word, !separates) && !separates) words.emplace_back();
+    if (!std::exchange(in_word, !separates) && !separates) {
+      words.emplace_back();
+      split.spans.emplace_back(escapes ? i - 1 : i, i);
+    }
+    if (!separates) split.spans.back().second = i + 1;
     if (quote == 0 ? letter == '"' || letter == '\'' : letter == quote)
       quote = quote == 0 ? letter : '\0';
     else if (!separates)
       words.back() += line[i];
   }
   return split;
+}
+
+std::string with_shell_arguments(std::string word, const Argv& arguments) {
+  for (std::size_t i = 0; i < arguments.size(); ++i)
+    word = replace_all(word, fmt::format("${}", i), arguments[i]);
+  return word;
 }
 
 Result<Argv> parse_command_line(std::string_view line) {

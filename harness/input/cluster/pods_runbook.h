@@ -5,8 +5,6 @@
 
 namespace ernstfall {
 
-inline constexpr const char* kArgoSuspends = "argocd.argoproj.io/skip-reconcile";
-
 // The scheduler knows nothing of DRBD, so a runbook cordons the nodes without the volume. Nodes are
 // named as Kubernetes knows them.
 struct PodSteering {

@@ -9,6 +9,8 @@
 
 namespace ernstfall {
 
+inline constexpr const char* kArgoSuspends = "argocd.argoproj.io/skip-reconcile";
+
 // One step of the owner's runbook: argv on a node. Words in braces stand for parts of the cluster: see
 // fit_scenario().
 struct OperatorStep {
@@ -19,6 +21,7 @@ struct OperatorStep {
   int attempts = 1;              // a careful operator tries again; one second apart
   std::string place = {};        // "file:line:col" of its `on`; empty when it comes from no file
   bool only_after_move = false;  // left out, until with_primary() turns the roles around
+  Argv public_words = {};        // that a page may show although their program is not known
 };
 
 bool calls_kubectl(const OperatorStep& step);

@@ -65,10 +65,6 @@ void restore_after_takeover_key(Keys& keys, Runbook& runbook) {
     keys.refuse(kKey, "restore_after_takeover: expected \"restore\" steps beside it");
 }
 
-bool calls_kubectl(const OperatorStep& step) {
-  return matches_glob("*kubectl *", join(step.run, " "));
-}
-
 std::string systemd_escaped(std::string_view text) {
   std::string name;
   for (const char c : text) {

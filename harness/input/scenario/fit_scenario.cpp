@@ -5,6 +5,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/input/cluster/pods_runbook.h"
 #include "harness/input/cluster/roles.h"
+#include "harness/input/cluster/step_secrets.h"
 #include "harness/input/scenario/fit_to_docker.h"
 #include "harness/input/scenario/scenario.h"
 
@@ -179,6 +180,7 @@ class Fitting {
       text(step.on, step.place);
       units(step);
       for (std::string& word : step.run) text(word, step.place);
+      step.public_words = public_words_of(cluster_);
     }
   }
 

@@ -10,6 +10,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/step.h"
 
 namespace ernstfall {
 namespace {
@@ -69,7 +70,7 @@ std::optional<Milestone> by_operator(const RecoveryInput& input, const StepType&
   if (!input.scenario.attended) return std::nullopt;
   std::optional<Milestone> found;
   for (const OperatorStep& step : input.scenario.attended->steps) {
-    if (!does(step.run)) continue;
+    if (!does(parse_step(step.run))) continue;
     for (const OperatorFacts& fact : input.facts.operator_steps) {
       if (fact.restore || fact.failed || !fact.end || fact.step != step.name) continue;
       if (found && found->at >= *fact.end) continue;
@@ -80,8 +81,10 @@ std::optional<Milestone> by_operator(const RecoveryInput& input, const StepType&
   return found;
 }
 
-bool names_any(const Argv& run, std::string_view word) {
-  return std::ranges::any_of(run, [&](const std::string& part) { return has(part, word); });
+bool starts_unit(const ParsedStep& step, std::string_view suffix) {
+  return step.does(StepAction::start) &&
+         std::ranges::any_of(step.units(),
+                             [suffix](const auto& unit) { return unit.ends_with(suffix); });
 }
 
 // The units that the scenario names, or else the service's. May be empty.
@@ -92,7 +95,7 @@ std::vector<std::string> named_units(const Scenario& scenario, const Cluster& cl
       units.push_back(unit->second.text);
   if (scenario.attended)
     for (const OperatorStep& step : scenario.attended->steps)
-      for (const std::string& part : step.run)
+      for (const std::string& part : parse_step(step.run).units())
         if (part.ends_with(".service")) units.push_back(part);
   if (units.empty() && cluster.service) return cluster.service->units;
   return units;
@@ -146,10 +149,8 @@ FoundStep mounted_on_node(const StepSearch& search) {
   if (auto found = find_line(input, after_promotion(search), search.answered_at(), step::kMounted,
                              true, of_volume))
     return {found, {}};
-  const auto mounts = [](const Argv& run) {
-    return std::ranges::any_of(run, [](const std::string& part) {
-      return part == "mount" || part.ends_with("/mount") || part.ends_with(".mount");
-    });
+  const auto mounts = [](const ParsedStep& one) {
+    return one.does(StepAction::mount) || starts_unit(one, ".mount");
   };
   if (auto found = by_operator(input, step::kMounted, mounts)) return {found, {}};
   return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_mount};
@@ -173,9 +174,7 @@ FoundStep started_on_node(const StepSearch& search) {
     return {std::nullopt, Msg::gap_no_pod_start};
   if (auto found = find_line(input, after, until, step::kStarted, true, starts)) return {found, {}};
   if (auto found = find_line(input, after, until, step::kStarted, true, pods)) return {found, {}};
-  const auto by_hand = [](const Argv& run) {
-    return names_any(run, ".service") && names_any(run, "start");
-  };
+  const auto by_hand = [](const ParsedStep& one) { return starts_unit(one, ".service"); };
   if (auto found = by_operator(input, step::kStarted, by_hand)) return {found, {}};
   return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_start};
 }

@@ -4,6 +4,7 @@
 #include "harness/execution/path/forecast.h"
 #include "harness/execution/run/recovery/runbook_steps.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/input/cluster/step.h"
 #include "harness/input/scenario/directions.h"
 
 namespace ernstfall {
@@ -38,12 +39,17 @@ Status fit_failover(const Cluster& cluster, const Operator& attended, PreflightR
   return {};
 }
 
+bool promotes_its_node(const RemoteAction& step) {
+  const ParsedStep parsed = parse_step(step.argv);
+  const StepCommand* const command = parsed.only();
+  return command != nullptr && !command->is_nested && command->action == StepAction::promote;
+}
+
 // Otherwise the run would end with the service on another node than it began.
 Status check_failback_leads_home(const PreflightResult& plan) {
   const std::string primary = primary_in(plan.state);
   for (const RemoteAction& step : plan.restore_steps)
-    if (!primary.empty() && step.node != primary &&
-        join(step.argv, " ").starts_with("drbdadm primary "))
+    if (!primary.empty() && step.node != primary && promotes_its_node(step))
       return fail(Errc::refused,
                   "the runbook's failback promotes {}, but the Primary is {}. `ernstfall init` "
                   "writes a runbook for both directions",
@@ -71,11 +77,15 @@ Status check_failback_script(const NodeSet& nodes, const RemoteAction& step,
 void restore_cordon(const Cluster& cluster, PreflightResult& plan) {
   const auto node = plan.path.kubernetes.find(cluster.moved_from);
   if (node == plan.path.kubernetes.end() || !node->second.is_cordoned) return;
-  const Argv opens{"kubectl", "uncordon", node->second.in_api};
-  if (const auto* step = find_by(plan.operator_steps, &RemoteAction::argv, opens))
+  const std::string& name = node->second.in_api;
+  const auto step = std::ranges::find_if(plan.operator_steps, [&name](const RemoteAction& one) {
+    return parse_step(one.argv).only_does(StepAction::uncordon,
+                                          kubernetes_target("node", {}, name));
+  });
+  if (step != plan.operator_steps.end())
     plan.restore_steps.push_back({"keep pods off " + node->first,
                                   step->node,
-                                  {"kubectl", "cordon", opens.back()},
+                                  {"kubectl", "cordon", name},
                                   step->timeout,
                                   step->attempts});
 }

@@ -15,6 +15,7 @@
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/http/engine.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/input/cluster/stored_cluster.h"
 #include "probes/service_folder.h"
 
 namespace ernstfall {
@@ -256,7 +257,7 @@ bool needs_keeper(const JournalState& state) {
 
 Result<HealReport> heal_run(const fs::path& run_folder, const HealOptions& options,
                             const std::stop_token& stop) {
-  ERNSTFALL_TRY(const Cluster cluster, load_cluster(run_folder / "cluster.yaml"));
+  ERNSTFALL_TRY(const Cluster cluster, load_whole_cluster(run_folder));
   ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
   Healing healer{*nodes, options, stop, {.was_clean = true}};
   const bool is_keeper = options.by == Healer::keeper;

@@ -8,6 +8,8 @@
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/pods_runbook.h"
 #include "harness/input/cluster/roles.h"
+#include "harness/input/cluster/step.h"
+#include "harness/input/cluster/stored_cluster.h"
 #include "harness/input/scenario/scenario.h"
 #include "probes/probe.h"
 
@@ -29,9 +31,7 @@ tl::unexpected<Error> not_current(const std::string& node, const DrbdNodeState* 
 }
 
 bool forces_promotion(const RemoteAction& step) {
-  const std::string line = join(step.argv, " ");
-  return line.find("--force") != std::string::npos ||
-         line.find("--overwrite-data-of-peer") != std::string::npos;
+  return parse_step(step.argv).is_forced;
 }
 
 std::string former_primary(const nlohmann::json& before) {
@@ -69,18 +69,19 @@ bool holds_all(const Cluster& cluster, const ClusterState& state, const std::str
 // `mount` and `umount` fail if their work is done already: after a lost answer, when the failback
 // begins again after a crash, or when the failover never got as far as mounting.
 bool is_done_already(const NodeSet& nodes, const RemoteAction& step, const std::stop_token& stop) {
-  const Argv& argv = step.argv;
-  const std::string program = std::filesystem::path(argv.front()).filename();
-  if ((program != "mount" && program != "umount") || !argv.back().starts_with('/') ||
-      join(argv, " ").find("remount") != std::string::npos)
+  const ParsedStep parsed = parse_step(step.argv);
+  const StepCommand* const command = parsed.only();
+  if (command == nullptr || command->is_nested || command->targets.empty()) return false;
+  const bool mounts = command->action == StepAction::mount;
+  const Argv& places = command->targets;
+  if ((!mounts && command->action != StepAction::unmount) || !places.back().starts_with('/'))
     return false;
-  Argv find{"findmnt", argv.back()};
-  const bool names_device =
-      program == "mount" && argv.size() > 2 && argv.end()[-2].starts_with("/dev/");
-  if (names_device) find = {"findmnt", "--source", argv.end()[-2], "--mountpoint", argv.back()};
+  Argv find{"findmnt", places.back()};
+  if (mounts && places.size() > 1 && places.end()[-2].starts_with("/dev/"))
+    find = {"findmnt", "--source", places.end()[-2], "--mountpoint", places.back()};
   const auto found = nodes.remote(step.node)->exec(
       {find}, Deadline::after(nodes.cluster().scaled(step.timeout)), stop);
-  return found && found->signal.empty() && found->exit_code == (program == "mount" ? 0 : 1);
+  return found && found->signal.empty() && found->exit_code == (mounts ? 0 : 1);
 }
 
 Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::string home,
@@ -102,7 +103,9 @@ Status return_step_by_step(const NodeSet& nodes, const UndoEntry& entry, std::st
     }
     const auto* step = std::get_if<RemoteAction>(&action);
     if (step == nullptr) return fail(Errc::corrupt, "no step of a runbook: {}", describe(action));
-    ERNSTFALL_CHECK(take_steps(nodes, {*step}, report, {}));
+    RemoteAction owners = *step;
+    owners.public_words = public_words_of(nodes.cluster());
+    ERNSTFALL_CHECK(take_steps(nodes, {owners}, report, {}));
   }
   return {};
 }
@@ -124,24 +127,49 @@ Status check_mounted(const Cluster& cluster, const nlohmann::json& before,
   return {};
 }
 
-Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::string& primary) {
-  ERNSTFALL_TRY(const auto steps, fit_repair(cluster, primary));
+Result<std::vector<RemoteAction>> repair_on(const Cluster& cluster, const std::string& primary,
+                                            const FoundLevels& found) {
+  ERNSTFALL_TRY(auto steps, fit_repair(cluster, primary));
+  keep_as_found(steps, &OperatorStep::run, found, cluster, Direction::other);
   return runbook_actions(steps, cluster);
 }
 
-Result<std::vector<Action>> failback_of_cluster_file(const Cluster& cluster) {
-  ERNSTFALL_TRY(const auto fitted, fit_steps(runbook_of(cluster).restore, cluster, {}));
+Result<std::vector<Action>> failback_of_cluster_file(const Cluster& cluster,
+                                                     const FoundLevels& found) {
+  ERNSTFALL_TRY(auto fitted, fit_steps(runbook_of(cluster).restore, cluster, {}));
+  keep_as_found(fitted, &OperatorStep::run, found, cluster, Direction::failback);
   ERNSTFALL_TRY(const auto steps, runbook_actions(fitted, cluster));
   return std::vector<Action>(steps.begin(), steps.end());
+}
+
+std::filesystem::path whole_failback_path(const std::filesystem::path& run_folder) {
+  return private_twin(run_folder / "journal.jsonl");
+}
+
+bool is_masked(const Action& action) {
+  const auto* step = std::get_if<RemoteAction>(&action);
+  return step != nullptr && has_stored_mask(step->argv);
+}
+
+// From the journal, else from its private twin, else from the cluster file.
+Result<std::vector<Action>> whole_failback(const Cluster& cluster, const UndoEntry& entry,
+                                           const JournalState& state,
+                                           const std::filesystem::path& run_folder) {
+  if (!entry.steps_are_lost && std::ranges::none_of(entry.undo, is_masked)) return entry.undo;
+  const auto twin = read_json(whole_failback_path(run_folder)).and_then([](const Json& stored) {
+    return actions_from_json(json_at(stored, {"undo"}));
+  });
+  return twin && !twin->empty() ? twin : failback_of_cluster_file(cluster, state.found);
 }
 
 // The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
 // on `home`, are meant for a node that has failed.
 std::vector<RemoteAction> rest_of_failover(const Cluster& cluster, const std::string& home,
-                                           const std::string& primary) {
+                                           const std::string& primary, const FoundLevels& found) {
   if (!cluster.runbook || primary == home) return {};
-  const auto fitted = fit_steps(cluster.runbook->steps, cluster, home);
+  auto fitted = fit_steps(cluster.runbook->steps, cluster, home);
   if (!fitted) return {};
+  keep_as_found(*fitted, &OperatorStep::run, found, cluster, Direction::other);
   auto steps = runbook_actions(*fitted, cluster).value_or(std::vector<RemoteAction>());
   steps.erase(steps.begin(), std::ranges::find(steps, primary, &RemoteAction::node));
   std::erase_if(steps, [&home](const RemoteAction& step) { return step.node == home; });
@@ -160,9 +188,24 @@ Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep
     if (nodes.size() != 1)
       return fail(Errc::usage, R"(operator step "{}": "{}" names {} nodes; expected one)",
                   step.name, step.on, nodes.size());
-    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false});
+    if (has_stored_mask(step.run))
+      return fail_at(Errc::usage, step.place,
+                     "step \"{}\" has {} in place of an argument, as in a run folder; expected the "
+                     "whole command, as in your own file",
+                     step.name, kStoredMask);
+    actions.push_back({step.name, nodes.front(), step.run, step.timeout, step.attempts, false,
+                       public_words_of(cluster)});
   }
   return actions;
+}
+
+Status store_whole_failback(const std::filesystem::path& run_folder,
+                            std::vector<RemoteAction> steps) {
+  if (std::ranges::all_of(steps, [](const auto& step) { return step.masked().secrets.empty(); }))
+    return {};
+  for (RemoteAction& step : steps) step.public_words.reset();
+  const Json stored{{"undo", actions_to_json({steps.begin(), steps.end()})}};
+  return write_file_atomic(whole_failback_path(run_folder), dump_json(stored) + "\n", kPrivateMode);
 }
 
 Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
@@ -211,14 +254,14 @@ Status take_failback(const NodeSet& nodes, Journal& journal, Nanos patience,
   const UndoEntry* owed = state.open(UndoEntry::Stage::restore);
   if (owed == nullptr) return {};
   UndoEntry entry = *owed;
-  if (entry.steps_are_lost) {
-    ERNSTFALL_TRY(entry.undo, failback_of_cluster_file(nodes.cluster()));
-  }
+  const auto steps = whole_failback(nodes.cluster(), entry, state, journal.run_folder());
+  if (steps) entry.undo = *steps;
   std::string home = former_primary(state.before());
   if (home.empty() && !state.damaged_lines.empty()) home = preferred_primary(nodes.cluster());
   // Users must not wait for a disk of ours, so the failback goes on without these records.
   (void)journal.record("undoing", {{"id", entry.id}});
-  Status back = return_step_by_step(nodes, entry, home, patience, report);
+  Status back = steps ? return_step_by_step(nodes, entry, home, patience, report)
+                      : Status(tl::unexpected(steps.error()));
   (void)(back ? journal.record("clean", {{"id", entry.id}})
               : journal.leave_open(entry, message_of(back.error()), false));
   return back;
@@ -227,17 +270,18 @@ Status take_failback(const NodeSet& nodes, Journal& journal, Nanos patience,
 Result<std::vector<RemoteAction>> plan_repair(const NodeSet& nodes, const JournalState& run,
                                               const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
-  if (!cluster.drbd) return repair_on(cluster, {});
+  if (!cluster.drbd) return repair_on(cluster, {}, run.found);
   const ClusterState state = observe_cluster(nodes, StateDepth::proof, stop);
   const std::string primary = primary_in(state);
   if (primary.empty()) return fail_with(Errc::refused, Msg::end_no_primary);
   ERNSTFALL_CHECK(check_all_may_return(cluster, state, primary));
   const Status mounted = check_mounted(cluster, run.before(), state, primary);
   if (!mounted && run.open(UndoEntry::Stage::restore) != nullptr)
-    if (auto rest = rest_of_failover(cluster, former_primary(run.before()), primary); !rest.empty())
+    if (auto rest = rest_of_failover(cluster, former_primary(run.before()), primary, run.found);
+        !rest.empty())
       return rest;
   ERNSTFALL_CHECK(mounted);
-  return repair_on(cluster, primary);
+  return repair_on(cluster, primary, run.found);
 }
 
 }  // namespace ernstfall

@@ -18,6 +18,9 @@ using StepReport = std::function<void(const RemoteAction& step, std::string_view
 
 Result<std::vector<RemoteAction>> runbook_actions(const std::vector<OperatorStep>& steps,
                                                   const Cluster& cluster);
+// The journal masks the failback's secrets, so this has to come before it is planned there.
+Status store_whole_failback(const std::filesystem::path& run_folder,
+                            std::vector<RemoteAction> steps);
 // Ends at the first step that fails.
 Status take_steps(const NodeSet& nodes, const std::vector<RemoteAction>& steps,
                   const StepReport& report, const std::stop_token& stop);

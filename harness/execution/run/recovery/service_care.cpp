@@ -4,6 +4,7 @@
 #include <nlohmann/json.hpp>
 
 #include "harness/execution/faults/fault.h"
+#include "harness/execution/run/recovery/repair_steps.h"
 #include "harness/execution/run/recovery/steer_pods.h"
 #include "harness/execution/run/watchers/mounts.h"
 #include "harness/foundation/core/hash.h"
@@ -158,7 +159,8 @@ Text ServiceCare::ensure_served(Deadline left_alone, const std::stop_token& stop
   const Status repaired = plan_repair(nodes_, run_, stop).and_then([&](const auto& steps) {
     repaired_ = true;
     return with_pods_steered(
-        nodes_, journal_, [&] { return take_steps(nodes_, steps, report_, stop); }, stop);
+        nodes_, journal_, [&] { return take_repair(nodes_, journal_, steps, report_, stop); },
+        stop);
   });
   if (!repaired)
     return clauses(trouble, {Msg::end_repair_failed, {inner(message_of(repaired.error()))}});

@@ -5,6 +5,7 @@
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/threads.h"
+#include "harness/input/cluster/step.h"
 
 namespace ernstfall {
 namespace {
@@ -37,7 +38,7 @@ std::map<std::string, std::set<std::string>> units_of(const Cluster& cluster,
     for (const std::string& unit : units_hit(fault, cluster)) add(fault.on, unit);
   if (scenario.attended)
     for (const OperatorStep& step : scenario.attended->steps)
-      for (const std::string& part : step.run) add(step.on, part);
+      for (const std::string& unit : parse_step(step.run).units()) add(step.on, unit);
   return units;
 }
 

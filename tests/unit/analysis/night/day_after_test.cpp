@@ -69,18 +69,38 @@ TEST(DayAfter, ThePageTakesNoProofFromTheOtherDirection) {
               ContainsRegex("service to prod.*No run has proven.*move back.*22.0 s"));
 }
 
-TEST(DayAfter, OnlyPagesHideWhatLooksLikeASecretAndTheySaySo) {
+TEST(DayAfter, ThePageResumesNothingThatIsSuspendedAndSaysIfThatIsNotKnown) {
+  Cluster cluster = pair_of_nodes();
+  cluster.runbook->restore.push_back({"resume", "load", {"flux", "resume", "kustomization", "a"}});
+  const auto page_with = [&cluster](const FoundObjects& found) {
+    LintReport check;
+    check.situation.primary = "prod";
+    check.situation.suspensions = found;
+    return write_markdown(emergency_page(cluster, check, {}, {}), Language::english);
+  };
+  const std::string target = "kustomization/flux-system/a";
+  EXPECT_THAT(page_with({{{target, 0}}, {"kustomization"}}),
+              testing::AllOf(Not(HasSubstr("flux resume")), HasSubstr("suspended already")));
+  EXPECT_THAT(page_with({{{target, 1}}, {"kustomization"}}),
+              testing::AllOf(HasSubstr("flux resume"), Not(HasSubstr("suspended"))));
+  EXPECT_THAT(page_with({}),
+              testing::AllOf(HasSubstr("flux resume"), HasSubstr("If you have suspended")));
+}
+
+TEST(DayAfter, PagesHideWhatMayBeASecretAndSayWhereItIs) {
   const auto page_with = [](const Argv& run, Format format) {
     LintReport check;
-    check.situation.procedures = {{"To move", {{{}, "prod", run}}}};
+    check.situation.procedures = {{"To move", {{"dns", "prod", run, {}, 1, "home.yaml:7:9"}}}};
+    EXPECT_THAT(render_json(check), Not(HasSubstr("hush")));
     return render(check, {.format = format});
   };
   for (const Argv& run :
        {Argv{"curl", "-H", "Authorization: Bearer hush"}, Argv{"curl", "-u", "me:hush"},
         Argv{"curl", "https://me:hush@dns.example/?token=hush&a=b"},
-        Argv{"env", "PGPASSWORD=hush", "psql"}, Argv{"tool", "--password", "hush"}}) {
+        Argv{"env", "PGPASSWORD=hush", "psql"}, Argv{"tool", "--password", "hush"},
+        Argv{"mysqladmin", "-phush"}}) {
     EXPECT_THAT(page_with(run, Format::markdown),
-                testing::AllOf(Not(HasSubstr("hush")), HasSubstr("Put your secret")));
+                testing::AllOf(Not(HasSubstr("hush")), HasSubstr("home.yaml:7:9")));
     EXPECT_THAT(page_with(run, Format::console),
                 testing::AllOf(HasSubstr("hush"), Not(HasSubstr("***"))));
   }

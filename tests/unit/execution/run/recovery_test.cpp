@@ -184,6 +184,31 @@ TEST_F(AfterTheUndo, BrokenUploadsAreRepairedWhereTheServiceIsWithoutWaitingForT
   EXPECT_THAT(steps_, ElementsAre("restart on mirror", "stop on mirror", "promote on prod"));
 }
 
+TEST_F(AfterTheUndo, NeitherARepairNorALostFailbackResumesWhatTheOwnerHadSuspended) {
+  record("initial-state",
+         {{"state", state().initial_state}, {"found", {{"kustomization/flux-system/a", 0}}}});
+  uploads_break(true);
+  Runbook& runbook = *sim_.cluster.runbook;
+  runbook.repair = {{"pause", "prod", {"flux", "suspend", "kustomization", "a"}},
+                    {"restart", "prod", {"restart"}},
+                    {"go on", "prod", {"flux", "resume", "kustomization", "a"}}};
+  runbook.steps = runbook.restore = {runbook.repair.back(), {"back", "prod", {"promote"}}};
+  record("undoing", {{"id", kRunbookUndoId}});
+  after_step_ = [this] { service_.set_read_only(steps_.size() < 3); };
+  EXPECT_THAT(heal().problems, IsEmpty());
+  EXPECT_THAT(steps_, ElementsAre("promote on prod", "flux on prod", "restart on prod"));
+}
+
+TEST_F(AfterTheUndo, AMaskIsNeverRunInPlaceOfASecret) {
+  primary_is("mirror");
+  sim_.cluster.runbook.emplace().steps = {{"go", "mirror", {"promote"}}};
+  sim_.cluster.runbook->restore = {{"stop", "mirror", {"stop"}},
+                                   {"promote", "prod", {"promote", "{masked}"}}};
+  record("undoing", {{"id", kRunbookUndoId}});
+  EXPECT_THAT(heal().problems, ElementsAre(HasSubstr("{masked} in place of an argument")));
+  EXPECT_THAT(steps_, IsEmpty());
+}
+
 TEST_F(AfterTheUndo, AServiceThatWorksIsNotRepaired) {
   uploads_break(true);
   service_.set_read_only(false);
