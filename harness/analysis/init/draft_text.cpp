@@ -1,4 +1,5 @@
 // draft_text: the file that an owner goes on with.
+#include <algorithm>
 #include <nlohmann/json.hpp>
 
 #include "harness/analysis/init/draft.h"
@@ -10,7 +11,7 @@ namespace ernstfall {
 namespace {
 
 constexpr const char* kNoPower = R"(
-# How the power of a node is switched. Without it a node is never powered off, and scenarios that need it are refused.
+# How the power of a node is switched. Without it, a power cut is a kernel crash that ends by itself.
 # Under the node, one of `command`, `libvirt`, `netcup`, `amt`, `redfish` and `ipmi`:
 #   power: {kind: command, on: [./power, NODE, "on"], off: [./power, NODE, "off"], status: [./power, NODE, status]}
 )";
@@ -81,7 +82,11 @@ Argv ssh_settings(const Node& node) {
   return keys;
 }
 
-// All nodes get the same control from `init`, and its commands end with the node and the order.
+bool has_switch(const Node& node) {
+  return node.power.kind != PowerConfig::Kind::none;
+}
+
+// All nodes with a switch get the same control from `init`, and its commands end with the node and the order.
 std::string shared_power_text(PowerConfig power) {
   if (power.kind == PowerConfig::Kind::docker) return "  power: {kind: docker}\n";
   if (power.kind != PowerConfig::Kind::command) return {};
@@ -104,16 +109,23 @@ std::string node_text(const Node& node, const Argv& shared_ssh) {
   return ssh.empty() ? text : text + "    ssh: {" + join(ssh, ", ") + "}\n";
 }
 
-std::string nodes_text(const std::vector<Node>& nodes) {
+std::string nodes_text(const Draft& draft) {
+  const std::vector<Node>& nodes = draft.cluster.nodes;
+  const auto switched = std::ranges::find_if(nodes, has_switch);
   Argv ssh = nodes.size() > 1 ? ssh_settings(nodes.front()) : Argv();
   for (const Node& node : nodes)
     std::erase_if(ssh, [own = ssh_settings(node)](const std::string& setting) {
       return setting.starts_with("host:") || !contains(own, setting);
     });
   const std::string shared = (ssh.empty() ? "" : "  ssh: {" + join(ssh, ", ") + "}\n") +
-                             shared_power_text(nodes.front().power);
+                             (switched == nodes.end() ? "" : shared_power_text(switched->power));
   std::string text = shared.empty() ? "nodes:\n" : "all_nodes:\n" + shared + "\nnodes:\n";
-  for (const Node& node : nodes) text += node_text(node, ssh);
+  for (const Node& node : nodes) {
+    text += node_text(node, ssh);
+    if (const auto why = draft.notes.find("nodes." + node.name + ".power");
+        why != draft.notes.end())
+      text += "    power: {kind: none}  # " + why->second + "\n";
+  }
   return text;
 }
 
@@ -140,9 +152,9 @@ class DraftWriter {
         "# All keys: docs/reference/cluster-file.md, or `ernstfall schema cluster --markdown`\n"
         "cluster: {}\n{}\n",
         today, yaml_text(cluster.name), time_scale());
-    text += nodes_text(cluster.nodes);
+    text += nodes_text(draft_);
     return text + drbd() + service() + workloads() + runbook() + repair() + prometheus() +
-           (cluster.nodes.front().power.kind == PowerConfig::Kind::none ? kNoPower : "") +
+           (std::ranges::none_of(cluster.nodes, has_switch) ? kNoPower : "") +
            (cluster.drbd ? kOnlyRehearsals : "") + kDraftEnd;
   }
 

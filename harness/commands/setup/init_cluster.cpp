@@ -46,15 +46,27 @@ Argv typed_command(const std::string& text, const fs::path& output) {
   return argv;
 }
 
-// The command must know every node; asking for its state changes nothing.
-Status check_power(const Cluster& cluster) {
-  for (const Node& node : cluster.nodes) {
+// Asking for a state changes nothing. A command that knows no node at all is a mistake.
+Status try_power(Draft& draft) {
+  Cluster& cluster = draft.cluster;
+  Status first_refusal;
+  bool knows_any = false;
+  for (Node& node : cluster.nodes) {
     if (node.power.kind == PowerConfig::Kind::none) continue;
     ERNSTFALL_TRY(const auto power, make_power(node, cluster.time_scale));
-    ERNSTFALL_CHECK(
-        power->is_on(Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop_on_signals()));
+    const auto is_on =
+        power->is_on(Deadline::after(cluster.scaled(std::chrono::seconds(30))), stop_on_signals());
+    knows_any = knows_any || is_on.has_value();
+    if (is_on) continue;
+    const Error& why = is_on.error();
+    if (node.is_in_docker() || why.code == Errc::timeout || why.code == Errc::cancelled)
+      return tl::unexpected(why);
+    if (first_refusal) first_refusal = tl::unexpected(why);
+    node.power = {};
+    draft.notes["nodes." + node.name + ".power"] =
+        "no switch, since the power command does not know this node: " + on_one_line(why.what);
   }
-  return {};
+  return knows_any ? Status() : first_refusal;
 }
 
 // Where DNS does not know the service's name, it is looked for where users arrive.
@@ -150,7 +162,7 @@ Result<ExitCode> init_cluster(InitRequest arguments) {
                                     : draft_cluster(nodes, choice));
   find_service(draft);
   try_service(draft);
-  ERNSTFALL_CHECK(check_power(draft.cluster));
+  ERNSTFALL_CHECK(try_power(draft));
   const std::string today = format_utc(wall_now()).substr(0, 10);
   const std::string text = as_usable_here(draft_text(draft, today));
   // A draft that does not parse is a bug in Ernstfall, and must not leave a file behind.

@@ -41,7 +41,7 @@ runbook:  # not seen, so add it: where the volume is mounted, and how users are 
 
 prometheus: {url: "http://10.77.0.14:9090"}
 
-# How the power of a node is switched. Without it a node is never powered off, and scenarios that need it are refused.
+# How the power of a node is switched. Without it, a power cut is a kernel crash that ends by itself.
 # Under the node, one of `command`, `libvirt`, `netcup`, `amt`, `redfish` and `ipmi`:
 #   power: {kind: command, on: [./power, NODE, "on"], off: [./power, NODE, "off"], status: [./power, NODE, status]}
 
