@@ -92,7 +92,7 @@ void add_writes(Conditions& table) {
   table.add({"card_read_back"}, [](C c) {
     return c.seen.writes.lost + c.seen.writes.stuck + c.seen.writes.unread == 0;
   });
-  table.add({"card_virtual_cut", "card_maybe_virtual_cut"}, [](C c) {
+  table.add({"card_virtual_cut", "card_maybe_virtual_cut", "card_crash_cut"}, [](C c) {
     return std::ranges::any_of(c.seen.faults, [&c](const SeenFault& fault) {
       return fault.name.starts_with("node.power-") && fault.node == c.words(0);
     });

@@ -48,6 +48,7 @@ inline Scenario power_cut_on(const std::string& on) {
   FaultStep step;
   step.fault = "node.power-off";
   step.on = on;
+  step.params["by"].text = "switch";
   scenario.faults = {step};
   return scenario;
 }

@@ -17,7 +17,7 @@ inline const Catalogue& test_catalogue() {
         "cut the power for a moment",
         {{"off_for", Kind::duration, "2s", false, "how long"}},
         true},
-       {"node.power-off", "cut the power", {}, true}},
+       {"node.power-off", "cut the power", {{"by", Kind::text, "auto", false, "how"}}, true}},
       {{"drbd.state",
         "the state of DRBD",
         {{"grace", Kind::duration, "3s", false, "how late the stream may be"}},

@@ -102,6 +102,9 @@ Simulation::Simulation(Traits traits, const std::string& more, bool forces_promo
       home.path() / "cluster.yaml"));
   // The simulation makes no copies, so most tests need the fault's own loss.
   cluster.guards.lose_unflushed_writes = true;
+  // Its nodes have no kernel to crash, and no uptime.
+  cluster.guards.rely_on_power_control = true;
+  cluster.guards.settle_before_cut = 0s;
   // With a key, nobody asks this machine's `ssh -G`.
   for (Node& node : cluster.nodes) node.ssh.identity_file = "/dev/null";
 }

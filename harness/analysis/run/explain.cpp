@@ -138,13 +138,14 @@ Text why(const RunReport& report, const RunFacts& facts, const Cluster& cluster)
   return data.empty() ? outage : Text(Msg::why_outage_and_data, {inner(outage), inner(data)});
 }
 
-// A hypervisor lets pending writes finish. What an owner's power command switches is not known.
+// A hypervisor or a crash lets pending writes finish. What an owner's power command switches is not known.
 Text gentle_cut(const RunReport& report, const Cluster& cluster) {
   using Kind = PowerConfig::Kind;
   for (const FaultResult& fault : report.faults) {
     const Node* node = cluster.find_node(fault.node);
-    if (!fault.traits.has(FaultTrait::power_cut) || !fault.effect_at || node == nullptr) continue;
-    if (cluster.drbd && !node->has_copy()) continue;
+    if (!fault.effect_at || node == nullptr || (cluster.drbd && !node->has_copy())) continue;
+    if (fault.traits.has(FaultTrait::timed_crash)) return {Msg::card_crash_cut, {node->name}};
+    if (!fault.traits.has(FaultTrait::power_cut)) continue;
     if (node->power.kind == Kind::libvirt || node->power.kind == Kind::netcup)
       return {Msg::card_virtual_cut, {node->name}};
     if (node->power.kind == Kind::command) return {Msg::card_maybe_virtual_cut, {node->name}};

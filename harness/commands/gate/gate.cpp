@@ -13,6 +13,14 @@ namespace {
 
 namespace fs = std::filesystem;
 
+// A node without a switch may never have been crashed, and a refusal would end the whole gate.
+bool lacks_a_switch(Scenario scenario, const Cluster& cluster) {
+  for (FaultStep& step : scenario.faults)
+    if (find_fault(step.fault)->needs_power_control && !step.params.contains("by"))
+      step.params["by"].text = "switch";
+  return !check_fault_plans(scenario, cluster);
+}
+
 Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const Cluster& cluster) {
   ERNSTFALL_CHECK(check_chosen_words(cluster, settings.scenarios));
   ERNSTFALL_TRY(const ScenarioFiles found, scenario_files_of(cluster, settings.scenarios));
@@ -43,7 +51,9 @@ Result<std::vector<Scenario>> gate_scenarios(const GateSettings& settings, const
                 cluster.name, nearest ? "; did you mean " + *nearest + "?" : "");
   }
   const NightChoice nightly = night_choice(cluster);
-  std::erase_if(all, [&](const Scenario& one) { return !is_for_gate(one, wanted, nightly); });
+  std::erase_if(all, [&](const Scenario& one) {
+    return !is_for_gate(one, wanted, nightly) || (wanted.empty() && lacks_a_switch(one, cluster));
+  });
   if (all.empty()) return none();
   return all;
 }

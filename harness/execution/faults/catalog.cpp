@@ -93,11 +93,6 @@ Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step) {
   if (node.is_protected)
     return fail_at(Errc::refused, node.name,
                    "the cluster file protects this node from every fault");
-  if (type->needs_power_control && node.power.kind == PowerConfig::Kind::none)
-    return fail_at(Errc::refused, node.name,
-                   "{} needs a power control that can switch the node on again, and this node has "
-                   "none; node.crash with mode: reset is the only power fault allowed there",
-                   type->name);
   if (type->destructive && (target.cluster == nullptr || !target.cluster->may_be_destroyed())) {
     const std::string cluster = target.cluster == nullptr ? "unknown" : target.cluster->name;
     return fail_at(
@@ -119,6 +114,10 @@ Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step) {
   plan.node = node.name;
   plan.node_fate = type->node_fate;
   plan.traits = type->traits;
+  if (plan.restarts_after) {
+    plan.traits.remove(FaultTrait::power_cut);
+    plan.traits.add(FaultTrait::timed_crash);
+  }
   return plan;
 }
 

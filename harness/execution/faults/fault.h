@@ -27,6 +27,7 @@ struct FaultTarget {
   std::string token = "00000000";    // our mark for this fault on this node
   ControlPath control = {};          // exempt from every fault; without a source there is none
   DockerAddresses docker_addresses = {};  // empty while a scenario is only checked
+  Nanos longest_hold = {};                // if the run may hold the fault for longer than written
 };
 
 struct FaultType;
@@ -71,7 +72,7 @@ struct FaultType {
   Result<FaultPlan> (*plan)(const FaultRequest&);
   Strain strain = Strain::none;
   bool works_in_docker = false;  // with the programs of K3s' image, and without reaching the host
-  bool needs_power_control = false;  // refused where the power cannot be switched back on
+  bool needs_power_control = false;  // unless the node can be crashed in its place
   // Refused in a container: its clock, memory, processors and disks belong to the host.
   bool needs_own_kernel = false;
   Takes takes = Takes::nothing;
@@ -92,7 +93,7 @@ bool is_rehearsal(const Scenario& scenario);
 inline constexpr const char* kUpgradeTrialTag = "upgrade-trial";
 bool is_upgrade_trial(const Scenario& scenario);
 
-// find_fault + the guards that hold for every fault (protected node, power control) + plan.
+// find_fault + the guards that hold for every fault (protected node, destruction) + plan.
 Result<FaultPlan> plan_fault(const FaultTarget& target, const FaultStep& step);
 
 // Whether every fault of the scenario could be planned on its targets, without reaching a node:

@@ -149,6 +149,8 @@ struct FaultPlan {
   Nanos confirm_max = std::chrono::seconds(60);  // scaled, from the end of `apply`
   // The target is meant to recover without undo (a power cycle): hold ends early once it has.
   bool ends_by_itself = false;
+  // Of a timed crash: the node restarts this long after `apply`, whatever happens to Ernstfall.
+  std::optional<Nanos> restarts_after;
   std::vector<Action> undo;  // idempotent; right even when apply ran only in part
   std::vector<Observation> undone;
   std::vector<Action> disarm;  // of the dead-man, once undone is proven

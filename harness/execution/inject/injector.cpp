@@ -80,8 +80,11 @@ Result<Injector::Began> Injector::carry_out(const FaultPlan& plan, const StartSi
       return fail_at(Errc::cancelled, plan.node, "stopped before the fault was applied");
     const TimeNs sent = clock.now();
     if (script != nullptr) {
-      ERNSTFALL_TRY(const Executor::Begun said, executor_.begin(*script, at_ns, stop));
-      if (first) begun_ns = said.begun_ns;
+      const auto said = executor_.begin(*script, at_ns, stop);
+      // A crash may overtake the answer.
+      if (!said && !(plan.restarts_after && is_missed_answer(said.error())))
+        return tl::unexpected(said.error());
+      if (first && said) begun_ns = said->begun_ns;
     } else {
       ERNSTFALL_CHECK(executor_.perform(action, stop));
     }
@@ -108,6 +111,9 @@ void Injector::apply(int id, const FaultPlan& plan, InjectOutcome& outcome,
   const auto applied = [&]() -> Status {
     ERNSTFALL_TRY(const Began began, carry_out(plan, start, stop));
     effect_from = start.held_since.value_or(began.from);
+    if (plan.restarts_after)
+      outcome.restarts_at = Deadline::at(
+          history_.clock().steady(began.node_ns ? began.until : began.from) + *plan.restarts_after);
     json applied_fields{{"effect_from_ns", effect_from},
                         {"step", start.step},
                         {"begun_from_ns", began.from},
@@ -154,7 +160,7 @@ bool Injector::was_restarted(const NodeDeadMan& dead_man, const std::stop_token&
 }
 
 Status Injector::still_held(int id, const FaultPlan& plan, const std::stop_token& stop) {
-  if (!plan.dead_man) return {};
+  if (!plan.dead_man || plan.restarts_after) return {};
   const auto proven = dead_men_.prove(plan.dead_man->token, stop);
   // A node that does not answer now proves nothing either way.
   if (proven || proven.error().code != Errc::refused) return {};

@@ -28,7 +28,8 @@ struct InjectOutcome {
   bool touched = false;  // a dead-man or the fault may be on the node
   bool begun = false;    // apply was attempted: the fault may be there, whole or in part
   bool confirmed = false;
-  Text problem;  // why it was not applied or not confirmed
+  Text problem;                              // why it was not applied or not confirmed
+  std::optional<Deadline> restarts_at = {};  // after a timed crash
 };
 
 // When the targets of one step begin together, and what is known about this target's clock.

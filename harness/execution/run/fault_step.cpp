@@ -1,9 +1,11 @@
 // fault_step: one step of a scenario. All its targets are prepared (journal, dead-man) before the first
 // is touched; then they begin together and end together.
 #include "harness/execution/run/guards/bad_moment.h"
+#include "harness/execution/run/guards/fresh_start.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
 #include "harness/execution/run/protection/protection.h"
+#include "harness/execution/run/timed_crashes.h"
 #include "harness/execution/suite/fault_reach.h"
 #include "harness/foundation/core/parallel.h"
 #include "harness/foundation/core/threads.h"
@@ -127,13 +129,48 @@ Status undo_applied(RunContext& run, const Target& target, Deadline by) {
   return undone;
 }
 
+// The undo itself waits so long with a power order that a timely return cannot be due to one.
+Status undo_crash(RunContext& run, Target& target, Deadline restarts_at, Deadline by) {
+  const bool is_early = !restarts_at.expired();
+  const Nanos more = cut_crash_short(run, target.plan, restarts_at);
+  const std::string boot_before = target.plan.dead_man.value_or(NodeDeadMan()).boot_id;
+  ERNSTFALL_CHECK(undo_applied(run, target, Deadline::at(by.time() + more)));
+  if (is_early) return {};
+  const auto boot = run.executor.boot_id(target.plan.node, run.within(kLastTryMax), {});
+  if (boot && *boot != boot_before) note_return(run, target.plan, restarts_at);
+  return {};
+}
+
+Status undo_one(RunContext& run, Target& target) {
+  const Deadline by = run.within(run.scenario.node_back_max);
+  const InjectOutcome& outcome = target.outcome;
+  if (!outcome.begun)
+    return run.injector->withdraw(target.id, target.plan, target.withdrawn_because, by);
+  if (outcome.confirmed && outcome.restarts_at)
+    return undo_crash(run, target, *outcome.restarts_at, by);
+  return undo_applied(run, target, by);
+}
+
+std::optional<Deadline> last_restart(const std::vector<Target>& targets) {
+  std::optional<Deadline> last;
+  for (const Target& target : targets)
+    if (const auto& at = target.outcome.restarts_at; at && (!last || at->time() > last->time()))
+      last = at;
+  return last;
+}
+
+// Before the first fault, the preflight has waited already.
+Status settle_between_cuts(RunContext& run, const PlannedStep& planned,
+                           const std::stop_token& stop) {
+  if (!run.touched) return {};
+  ERNSTFALL_TRY(const bool has_waited, let_targets_settle(run.nodes, planned, run.progress, stop));
+  return has_waited ? check_guards_now(run, planned, stop) : Status();
+}
+
 bool undo_together(RunContext& run, std::vector<Target>& targets) {
   std::atomic<bool> clean = true;
   in_parallel(targets, [&](Target& target) {
-    const Deadline by = run.within(run.scenario.node_back_max);
-    const auto undone = target.outcome.begun ? undo_applied(run, target, by)
-                                             : run.injector->withdraw(target.id, target.plan,
-                                                                      target.withdrawn_because, by);
+    const Status undone = undo_one(run, target);
     if (undone) return;
     clean = false;
     if (!run.is_taken_over()) run.progress.warn("not proven undone: " + to_string(undone.error()));
@@ -211,7 +248,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     intended += (intended.empty() ? "" : "; ") + plan.intended.english();
   }
   Protection protection(run, planned);
-  Status ready = protection.prepare(stop);
+  Status ready = settle_between_cuts(run, planned, stop);
+  if (ready) ready = protection.prepare(stop);
   if (ready && cuts_power_on_copy(run, planned.step))
     ready = run.options.rehearser->cut_power_on_copy(run, planned, stop);
   if (!ready) {
@@ -257,7 +295,8 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     run.progress.note(rehearsal ? "confirmed: the copy is there"
                                 : "confirmed: the fault is in effect");
     const auto hold = [&](const std::stop_token& over) {
-      rehearsal ? rehearsal->examine_copy(over) : hold_fault(run, planned, lane, over);
+      rehearsal ? rehearsal->examine_copy(over)
+                : hold_fault(run, planned, lane, last_restart(targets), over);
     };
     if (!while_guarded(run, stop, hold)) end = StepEnd::stopped;
     for (const Target& target : targets)

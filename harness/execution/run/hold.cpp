@@ -13,8 +13,11 @@ namespace {
 // The time in which a fault stays, after any runbook.
 class Hold {
  public:
-  Hold(RunContext& run, const PlannedStep& planned)
-      : run_(run), step_(planned.step), targets_(pluck(planned.plans, &FaultPlan::node)) {}
+  Hold(RunContext& run, const PlannedStep& planned, std::optional<Deadline> fixed_end)
+      : run_(run),
+        step_(planned.step),
+        targets_(pluck(planned.plans, &FaultPlan::node)),
+        fixed_end_(fixed_end) {}
 
   Deadline as_written() const { return after(step_.hold); }
 
@@ -26,7 +29,8 @@ class Hold {
                                  : step_.end_when_recovered && run_.board->service_recovered(
                                                                    confirmed_at_, run_.clock.now(),
                                                                    run_.scenario.stable.count());
-      if (run_.undo_requests() == before && !has_recovered) continue;
+      const bool may_end = has_recovered && (!fixed_end_ || run_.scenario.capacity);
+      if (run_.undo_requests() == before && !may_end) continue;
       // A hold that has run its course does not end early.
       if (!is_longer_ && as_written().expired()) return;
       if (has_recovered && run_.scenario.capacity) return;  // the fault stays for the ramp
@@ -41,6 +45,7 @@ class Hold {
   Deadline after(Nanos time) const { return Deadline::at(run_.clock.steady(confirmed_at_) + time); }
 
   Deadline end() {
+    if (fixed_end_) return *fixed_end_;
     const Deadline overdue = until_failover_is_overdue();
     return Deadline::at(std::max(overdue.time(), until_decided().time()));
   }
@@ -81,6 +86,7 @@ class Hold {
   RunContext& run_;
   const FaultStep& step_;
   const std::vector<std::string> targets_;
+  const std::optional<Deadline> fixed_end_;
   const TimeNs confirmed_at_ = run_.clock.now();
   const FailoverWait failover_ = failover_wait(run_.plan, run_.cluster, run_.options.outage_left);
   const Nanos to_decide_ = time_to_decide_survival(run_.scenario, run_.plan.survival);
@@ -151,14 +157,12 @@ void run_operator(RunContext& run, const std::stop_token& stop) {
   if (done) wait_after_runbook(run, stop);
 }
 
-}  // namespace
-
-void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
-                const std::stop_token& stop) {
+void attend_fault(RunContext& run, const PlannedStep& planned, int lane,
+                  std::optional<Deadline> restarts_at, const std::stop_token& stop) {
   const FaultStep& step = planned.step;
   const TimeNs confirmed_at = run.clock.now();
   if (run.clocks) run.clocks->ask_soon("a fault took effect");
-  Hold hold(run, planned);
+  Hold hold(run, planned, planned.plans.front().ends_by_itself ? std::nullopt : restarts_at);
   if (run.scenario.attended && lane == 0 && !run.runbook_begun) {
     run.phase("hold", fmt::format("the operator reacts after {}",
                                   format_duration(run.scenario.attended->reaction)));
@@ -173,6 +177,8 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
       wait_for_own_recovery(run, plan, hold.as_written(), stop);
     if (run.plan.survival.is_expected && !run.service_stable()) hold.wait(stop);
     return;
+  } else if (const std::optional<Nanos> down = planned.plans.front().restarts_after) {
+    run.phase("hold", fmt::format("{} stays in effect for {}", step.fault, format_duration(*down)));
   } else {
     run.phase("hold",
               fmt::format("{} stays in effect for {}{}", step.fault,
@@ -184,6 +190,16 @@ void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
   hold.wait(stop);
   if (run.scenario.capacity && run.undo_requests() == requests)
     apply_user_load(run, targets, hold.as_written(), stop);
+}
+
+}  // namespace
+
+void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
+                std::optional<Deadline> restarts_at, const std::stop_token& stop) {
+  const std::uint64_t requests = run.undo_requests();
+  attend_fault(run, planned, lane, restarts_at, stop);
+  while (restarts_at && !restarts_at->expired() && run.undo_requests() == requests)
+    if (!sleep_until(restarts_at->at_most(kLookPeriod), stop)) return;
 }
 
 }  // namespace ernstfall

@@ -42,7 +42,9 @@ void not_applied(RunContext& run, const std::string& fault, const Error& why,
                  const std::stop_token& stop);
 
 // hold.cpp. Waits while a fault is in effect; on lane 0 the operator may follow the runbook meanwhile.
-void hold_fault(RunContext& run, const PlannedStep& planned, int lane, const std::stop_token& stop);
+// A timed crash is held until `restarts_at`, neither longer nor shorter.
+void hold_fault(RunContext& run, const PlannedStep& planned, int lane,
+                std::optional<Deadline> restarts_at, const std::stop_token& stop);
 
 // user_load.cpp. The scenario's `household`, until `until`, or its `capacity`. False: it ended early.
 bool prepare_user_load(RunContext& run);  // before the fault

@@ -142,11 +142,17 @@ Status update_plan(const NodeSet& nodes, PlannedStep& planned, std::uint64_t see
     const auto control = nodes.remote(target)->control_path(deadline, stop);
     if (!control && control.error().code != Errc::unsupported)
       return tl::unexpected(control.error());
-    const PlannedStep::Target now{target, boot_id, control.value_or(ControlPath{}), addresses};
+    const PlannedStep::Target now{target, boot_id, control.value_or(ControlPath{}), addresses,
+                                  planned.longest_hold};
     FaultPlan& plan = planned.plans[i];
     if (planned.planned_for[i] != now) {
-      const FaultTarget facts{
-          *cluster.find_node(target), boot_id, &cluster, make_token(), now.control, addresses};
+      const FaultTarget facts{*cluster.find_node(target),
+                              boot_id,
+                              &cluster,
+                              make_token(),
+                              now.control,
+                              addresses,
+                              now.longest_hold};
       ERNSTFALL_TRY(plan, plan_fault(facts, step));
       planned.planned_for[i] = now;
     }

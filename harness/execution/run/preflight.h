@@ -31,12 +31,14 @@ struct PlannedStep {
     std::string boot_id;
     ControlPath control;
     DockerAddresses docker_addresses = {};
+    Nanos longest_hold = {};
     bool operator==(const Target&) const = default;
   };
   std::vector<Target> planned_for = {};
   std::vector<std::string> price_notes = {};  // what only the nodes could tell
   bool crosses_kubelet_limit = false;
   bool keeps_replicating = false;  // although on other disks it would not
+  Nanos longest_hold = {};         // set where the run may hold it for longer than written
 };
 
 // One entry of a soak's schedule, and why it would be skipped if it began now.

@@ -2,8 +2,10 @@
 #include "harness/execution/run/runner.h"
 
 #include "harness/execution/run/guards/bad_moment.h"
+#include "harness/execution/run/guards/fresh_start.h"
 #include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/phases.h"
+#include "harness/execution/run/timed_crashes.h"
 #include "harness/execution/run/timing/means.h"
 #include "harness/execution/run/timing/wait_times.h"
 #include "harness/foundation/core/lists.h"
@@ -25,30 +27,45 @@ EarlierRuns with_product(EarlierRuns earlier, const Scenario& scenario, const No
   return earlier;
 }
 
-// A fault that awaits a failover or a recovery is priced by its longest hold.
+// Gives a fault that awaits a failover or a recovery its longest hold, and says why. Empty: it has it.
+std::string stretch_hold(FaultStep& step, const Scenario& scenario, const FailoverWait& wait,
+                         const Survival& survival) {
+  const bool is_promoted = !wait.by.empty() || scenario.attended;
+  const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
+  const Nanos to_decide = wait.limited(time_to_decide_survival(scenario, survival));
+  const bool awaits_failover = step.await_takeover && is_promoted && longest > step.hold;
+  if (!awaits_failover && to_decide <= step.hold) return {};
+  step.hold = awaits_failover ? longest : to_decide;
+  step.end_when_recovered = true;
+  if (awaits_failover)
+    return fmt::format("{} on {} stays until {} has moved the service, for up to {}", step.fault,
+                       step.on, wait.by.empty() ? "the runbook" : wait.by, format_roughly(longest));
+  const std::string means = survival.means.english();
+  return fmt::format("{} on {} stays until users are served again, for up to {}{}", step.fault,
+                     step.on, format_roughly(to_decide), means.empty() ? "" : ", because " + means);
+}
+
+// A crash cannot be extended once it has begun.
+Status time_crashes(const NodeSet& nodes, const Scenario& scenario, PreflightResult& plan,
+                    const RunOptions& options, const std::stop_token& stop) {
+  const FailoverWait wait = failover_wait(plan, nodes.cluster(), options.outage_left);
+  for (PlannedStep& planned : plan.faults) {
+    FaultStep step = planned.step;
+    if (find_fault(step.fault)->node_fate != NodeFate::off) continue;
+    stretch_hold(step, scenario, wait, plan.survival);
+    ERNSTFALL_CHECK(lengthen_crashes(nodes, planned, longest_hold(step, scenario, nodes.cluster()),
+                                     options.seed, stop));
+  }
+  return {};
+}
+
 Price price_with_failover(Scenario scenario, const Cluster& cluster, const PreflightResult& plan,
                           const RunOptions& options, const EarlierRuns& earlier) {
   const FailoverWait wait = failover_wait(plan, cluster, options.outage_left);
-  const bool is_promoted = !wait.by.empty() || scenario.attended;
-  const Nanos longest = wait.limited(wait.overdue_after + wait.after_promotion);
   std::vector<std::string> notes;
-  const Nanos to_decide = wait.limited(time_to_decide_survival(scenario, plan.survival));
-  for (FaultStep& step : scenario.faults) {
-    if (step.await_takeover && is_promoted && longest > step.hold) {
-      notes.push_back(fmt::format("{} on {} stays until {} has moved the service, for up to {}",
-                                  step.fault, step.on, wait.by.empty() ? "the runbook" : wait.by,
-                                  format_roughly(longest)));
-      step.hold = longest;
-      step.end_when_recovered = true;
-    } else if (to_decide > step.hold) {
-      const std::string means = plan.survival.means.english();
-      notes.push_back(fmt::format("{} on {} stays until users are served again, for up to {}{}",
-                                  step.fault, step.on, format_roughly(to_decide),
-                                  means.empty() ? "" : ", because " + means));
-      step.hold = to_decide;
-      step.end_when_recovered = true;
-    }
-  }
+  for (FaultStep& step : scenario.faults)
+    if (std::string why = stretch_hold(step, scenario, wait, plan.survival); !why.empty())
+      notes.push_back(std::move(why));
   for (const PlannedStep& planned : plan.faults)
     for (const std::string& note : planned.price_notes) add_once(notes, note);
   if (is_rehearsal(scenario) && !is_upgrade_trial(scenario) && cluster.serves_from_pods() &&
@@ -79,6 +96,31 @@ Result<PreflightResult> preflight_at_good_moment(const NodeSet& nodes, const Sce
       return fail_with(Errc::postponed,
                        Text(Msg::rec_postponed, {inner(message_of(plan.error()))}));
   }
+}
+
+Result<PreflightResult> guarded_preflight(const NodeSet& nodes, const Scenario& scenario,
+                                          const RunOptions& options, Progress& progress,
+                                          const std::stop_token& stop) {
+  ERNSTFALL_TRY(PreflightResult plan,
+                preflight_at_good_moment(nodes, scenario, options, progress, stop));
+  if (options.last_guard) ERNSTFALL_CHECK(options.last_guard(nodes, scenario, plan, stop));
+  return plan;
+}
+
+// A run that would be refused does not wait, and one that has waited looks at everything again.
+Result<PreflightResult> settled_preflight(const NodeSet& nodes, const Scenario& scenario,
+                                          const RunOptions& options, Progress& progress,
+                                          const std::stop_token& stop) {
+  ERNSTFALL_TRY(PreflightResult plan, guarded_preflight(nodes, scenario, options, progress, stop));
+  if (options.dry_run) return plan;
+  bool is_stale = false;
+  for (const PlannedStep& planned : plan.faults) {
+    ERNSTFALL_TRY(const bool has_waited, let_targets_settle(nodes, planned, progress, stop));
+    if (has_waited) ERNSTFALL_CHECK(flush_targets(nodes, planned, stop));
+    is_stale = is_stale || has_waited;
+  }
+  if (is_stale) return guarded_preflight(nodes, scenario, options, progress, stop);
+  return plan;
 }
 
 Result<RunOutcome> go_through_phases(RunContext& run) {
@@ -116,16 +158,15 @@ Result<RunOutcome> go_through_phases(RunContext& run) {
 Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario,
                                 const RunOptions& options, Progress& progress,
                                 const std::stop_token& stop) {
+  Cluster of_this_run = cluster;
+  of_this_run.is_unattended = options.is_unattended;
   ERNSTFALL_TRY(const Scenario resolved, fit_scenario(scenario, cluster));
   progress.phase("preflight", fmt::format("{} on {}", resolved.name, cluster.name));
-  ERNSTFALL_TRY(const auto nodes, NodeSet::open(cluster, *options.world, Sudo::required));
-  auto plan = preflight_at_good_moment(*nodes, resolved, options, progress, stop);
-  const Status allowed =
-      plan && options.last_guard ? options.last_guard(*nodes, resolved, *plan, stop) : Status();
+  ERNSTFALL_TRY(const auto nodes, NodeSet::open(of_this_run, *options.world, Sudo::required));
+  auto plan = settled_preflight(*nodes, resolved, options, progress, stop);
   // An interrupted preflight says nothing about the cluster.
   if (stop.stop_requested()) return fail(Errc::cancelled, "stopped before anything was touched");
   if (!plan) return tl::unexpected(plan.error());
-  ERNSTFALL_CHECK(allowed);
   for (const PlannedStep& planned : plan->faults)
     if (rehearses(planned.step) && !options.rehearser)
       return fail(Errc::internal, "this run was started without a rehearser");
@@ -133,6 +174,7 @@ Result<RunOutcome> run_scenario(const Cluster& cluster, const Scenario& scenario
     ERNSTFALL_CHECK(check_metric(*options.world, *cluster.prometheus, *metric, stop,
                                  cluster.scaled(kAskPrometheusMax)));
   plan->survival = survival_of(resolved, cluster, *plan, options.earlier);
+  ERNSTFALL_CHECK(time_crashes(*nodes, resolved, *plan, options, stop));
   plan->price = price_with_failover(resolved, cluster, *plan, options,
                                     with_product(options.earlier, resolved, *nodes, stop));
   const std::vector<std::string> price = describe_price(plan->price);

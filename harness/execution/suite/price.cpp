@@ -73,10 +73,7 @@ class Pricing {
     const auto has_copy = [this](const std::string& node) {
       return cluster_.runs_drbd(node) || contains(price_.crash_costs, &CrashCost::node, node);
     };
-    Nanos hold = step.hold;
-    if (const auto& attended = scenario_.attended)
-      hold = std::max(hold, attended->reaction + cluster_.scaled(kServedAfterRunbookMax));
-    hold += user_load_cost(scenario_).time;
+    const Nanos hold = longest_hold(step, scenario_, cluster_);
     price_.faults_last += hold * step.repeat;
     add_side_effects(step, type, reach);
     const bool may_fail_writes =
@@ -151,6 +148,13 @@ class Pricing {
 };
 
 }  // namespace
+
+Nanos longest_hold(const FaultStep& step, const Scenario& scenario, const Cluster& cluster) {
+  Nanos hold = step.hold;
+  if (const auto& attended = scenario.attended)
+    hold = std::max(hold, attended->reaction + cluster.scaled(kServedAfterRunbookMax));
+  return hold + user_load_cost(scenario).time;
+}
 
 Price price_of(const Scenario& scenario, const Cluster& cluster,
                const std::vector<CrashCost>& crash_costs, const EarlierRuns& earlier) {

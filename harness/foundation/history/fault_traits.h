@@ -38,14 +38,15 @@ enum class FaultTrait : std::uint8_t {
   // Everyday events: `assess` asks for these, too.
   unit_restarted,  // in good order
   large_upload,
+  timed_crash,  // in place of `power_cut`: the kernel panics, and restarts after a set time
 };
 
-inline constexpr std::array<std::string_view, 22> kFaultTraitNames{
+inline constexpr std::array<std::string_view, 23> kFaultTraitNames{
     "node-dies",      "node-restarts", "node-isolated",  "node-hangs",        "link-cut",
     "disk-fails",     "volume-full",   "process-dies",   "pods-deleted",      "process-hangs",
     "peer-silent",    "peer-told",     "quorum-lost",    "replication-alone", "stands-alone",
     "power-cut",      "unit-killed",   "ends-by-itself", "rehearsal",         "passes",
-    "unit-restarted", "large-upload"};
+    "unit-restarted", "large-upload",  "timed-crash"};
 
 class FaultTraits {
  public:
@@ -54,6 +55,7 @@ class FaultTraits {
     for (const FaultTrait trait : traits) add(trait);
   }
   constexpr void add(FaultTrait trait) { bits_ |= bit(trait); }
+  constexpr void remove(FaultTrait trait) { bits_ &= ~bit(trait); }
   constexpr bool has(FaultTrait trait) const { return (bits_ & bit(trait)) != 0; }
   constexpr bool has_any(const FaultTraits& traits) const { return (bits_ & traits.bits_) != 0; }
 

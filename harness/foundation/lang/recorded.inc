@@ -35,6 +35,8 @@ MESSAGE(rec_never_down, "SSH answers and the boot id is unchanged: it never went
 MESSAGE(rec_new_boot_id, "SSH answers with new boot id {0}, system {1}", "SSH antwortet mit neuer Boot-ID {0}, System {1}")
 MESSAGE(rec_cut_power_for, "cut power to {0} and restore it after {1}", "{0} den Strom abschalten und nach {1} wieder einschalten")
 MESSAGE(rec_cut_power, "cut power to {0}, without a shutdown", "{0} den Strom abschalten, ohne Herunterfahren")
+MESSAGE(rec_timed_crash, "crash the kernel of {0}, which restarts by itself after {1}",
+        "den Kernel von {0} abstürzen lassen; er startet nach {1} von selbst neu")
 MESSAGE(rec_panic, "panic the kernel of {0} from inside", "den Kernel von {0} von innen abstürzen lassen")
 MESSAGE(rec_reset, "reset {0} from inside", "{0} von innen zurücksetzen")
 MESSAGE(rec_reboot_at_once, "reboot {0} at once, without stopping its services", "{0} sofort neu starten, ohne seine Dienste anzuhalten")

@@ -261,6 +261,8 @@ struct ClusterGuards {
   bool cross_kubelet_limits = false;
   bool test_pod = true;
   bool lose_unflushed_writes = false;  // of real users: faults begin without protection
+  bool rely_on_power_control = false;  // to bring a node back, even if nobody watches
+  Nanos settle_before_cut = std::chrono::minutes(3);
 };
 
 struct NightsConfig {
@@ -279,6 +281,7 @@ struct Cluster {
   double time_scale = 1.0;       // deadlines (never expectations) are multiplied by this
   ClusterGuards guards;
   bool destruction_confirmed = false;  // by the user who started this run; never in a file
+  bool is_unattended = false;          // nobody watches this run; never in a file
   bool from_environment = false;       // only $ERNSTFALL_CLUSTER named its file
   std::vector<Node> nodes;             // in file order
   // The file's Primary, while another node has its role: see with_primary(). Never in a file.

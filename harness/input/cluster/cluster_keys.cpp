@@ -33,6 +33,14 @@ void guard_keys(Keys& keys, ClusterGuards& guards, const Cluster& cluster) {
   if (!keys.writing() || guards.lose_unflushed_writes)
     keys.boolean("lose_unflushed_writes", guards.lose_unflushed_writes,
                  "begin faults without protecting users first, so that they lose real files");
+  if (!keys.writing() || guards.rely_on_power_control)
+    keys.boolean("rely_on_power_control", guards.rely_on_power_control,
+                 "let nightly runs cut power by the switch, although the node then stays off if "
+                 "Ernstfall's machine fails");
+  if (!keys.writing() || guards.settle_before_cut != ClusterGuards().settle_before_cut)
+    keys.duration("settle_before_cut", guards.settle_before_cut, Nanos(0),
+                  "a power cut or crash waits until its node and the service there have been up "
+                  "for this long, unless the cluster is `disposable`");
   if (!keys.writing() || !guards.test_pod)
     keys.boolean("test_pod", guards.test_pod, "let a rehearsal create a test pod for the standby");
   if (keys.writing() && guards.harness_needs.empty()) return;

@@ -1,5 +1,5 @@
 title: prod loses power
 faults:
-  - {fault: node.power-off, on: mirror, hold: 45s}
+  - {fault: node.power-off, on: mirror, hold: 45s, with: {by: switch}}
 probes:
   - {probe: drbd.state, on: "*"}

@@ -41,8 +41,11 @@ std::vector<Milestone> repair_begins(const StepSearch& search) {
 std::vector<Milestone> power_back(const StepSearch& search) {
   std::vector<Milestone> found;
   for (const FaultFacts& fault : search.run.facts.faults)
-    if (const auto at = fault.undo_begin_at; at && fault.node_fate == NodeFate::off)
-      found.push_back({&step::kPowerBack, *at, *at, *at, {Msg::proof_power_on, {fault.node}}});
+    if (const auto at = fault.undo_begin_at; at && fault.node_fate == NodeFate::off) {
+      const bool is_crash = fault.traits.has(FaultTrait::timed_crash);
+      const Text proof(is_crash ? Msg::proof_crash_ends : Msg::proof_power_on, {fault.node});
+      found.push_back({&step::kPowerBack, *at, *at, *at, proof});
+    }
   return found;
 }
 

@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "harness/execution/faults/catalog.h"
+#include "harness/execution/faults/node/timed_crash.h"
 #include "harness/execution/faults/node_script.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
@@ -10,9 +11,6 @@
 namespace ernstfall::faults {
 namespace node {
 namespace {
-
-// A machine is silent during shutdown and in its firmware: power control is used only much later.
-constexpr Nanos kRestartGrace = std::chrono::minutes(2);
 
 // node.clock-drift: a node's clock runs too fast or too slow, like a bad crystal with no time
 // service.
@@ -53,6 +51,7 @@ Result<FaultPlan> plan_crash(const FaultRequest& fault) {
     return fail_at(Errc::refused, node.name,
                    "a panic may leave the node down, and nobody can power it on again from here; "
                    "use mode: reset");
+  if (panic) ERNSTFALL_CHECK(check_may_rely_on_switch(fault));
   const std::string key = panic ? "c" : "b";
   FaultPlan plan;
   plan.ends_by_itself = !panic;
@@ -93,8 +92,10 @@ Result<FaultPlan> plan_freeze(const FaultRequest& fault) {
 Result<FaultPlan> plan_power_cycle(const FaultRequest& fault) {
   const std::string& node = fault.node.name;
   const ParamValue& off_for = fault.param("off_for");
-  FaultPlan plan;
+  ERNSTFALL_TRY(const bool by_crash, cuts_by_crash(fault));
+  FaultPlan plan = by_crash ? plan_timed_crash(fault, off_for.duration()) : FaultPlan();
   plan.ends_by_itself = true;
+  if (by_crash) return plan;
   plan.intended = Text(Msg::rec_cut_power_for, {node, off_for.text});
   plan.apply = {SwitchPower{node, SwitchPower::Operation::cycle, off_for.duration()}};
   plan.confirm = {NodeWentDown{node, fault.boot_id}};
@@ -107,6 +108,8 @@ Result<FaultPlan> plan_power_cycle(const FaultRequest& fault) {
 // node.power-off: cuts a node's power, as when someone pulls the plug; undo is power on.
 Result<FaultPlan> plan_power_off(const FaultRequest& fault) {
   const std::string& node = fault.node.name;
+  ERNSTFALL_TRY(const bool by_crash, cuts_by_crash(fault));
+  if (by_crash) return plan_timed_crash(fault, std::max(fault.step.hold, fault.longest_hold));
   FaultPlan plan;
   plan.intended = Text(Msg::rec_cut_power, {node});
   plan.apply = {SwitchPower{node, SwitchPower::Operation::off, {}}};
@@ -197,8 +200,9 @@ std::vector<FaultType> node_faults() {
 
       {.name = "node.power-cycle",
        .summary = "cut a node's power and restore it after a moment",
-       .params = {{"off_for", Kind::duration, "2s", false, "how long the node is without power"}},
-       .precondition = "the node has a power control",
+       .params = {{"off_for", Kind::duration, "2s", false, "how long the node is without power"},
+                  way_to_cut_power()},
+       .precondition = "a power control, or root on a node that is no container",
        .confirmed_by = "a new boot id; until the node is back, by no sign of life on its SSH port",
        .undone_by =
            "power on if it is off; proven by SSH with a new boot id and a finished start-up",
@@ -213,9 +217,11 @@ std::vector<FaultType> node_faults() {
       {.name = "node.power-off",
        .summary = "cut a node's power and keep it off for the hold time",
        .in_plain_words = "a node loses its power",
-       .precondition = "the node has a power control that can switch it on again",
-       .confirmed_by = "the power control says off, and the node does not answer",
-       .undone_by = "power on; proven by SSH with a new boot id and a finished start-up",
+       .params = {way_to_cut_power()},
+       .precondition = "a power control, or root on a node that is no container",
+       .confirmed_by = "the node does not answer, and a power control that was used says off",
+       .undone_by = "power on, or a crash ends by itself; proven by SSH with a new boot id and a "
+                    "finished start-up",
        .plan = plan_power_off,
        .works_in_docker = true,
        .needs_power_control = true,

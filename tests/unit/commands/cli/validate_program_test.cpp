@@ -143,7 +143,7 @@ TEST_F(Program, ValidateReadsRemedies) {
 TEST_F(Program, ValidateFitsScenariosToTheClusterBesideThem) {
   const fs::path file = write("s.yaml",
                               "title: t\nfaults:\n  - {fault: node.power-off, on: mirror, "
-                              "hold: 5s}\nprobes: []\n");
+                              "hold: 5s, with: {by: switch}}\nprobes: []\n");
   EXPECT_EQ(run({"validate", file.string()}).exit_code, 0) << "fits some cluster";
   const ProcessResult beside = run({"validate", kGoodCluster.string(), file.string()});
   EXPECT_EQ(beside.exit_code, 64);

@@ -185,10 +185,11 @@ TEST(NodePowerOff, IsRefusedWhereNobodyCanPowerOnAgain) {
   mirror.name = "mirror";
   FaultStep step;
   step.fault = "node.power-off";
+  step.params["by"].text = "switch";
   const auto plan = plan_fault({mirror, "boot-1"}, step);
   ASSERT_FALSE(plan);
   EXPECT_EQ(plan.error().code, Errc::refused);
-  EXPECT_THAT(plan.error().what, HasSubstr("mode: reset"));
+  EXPECT_THAT(plan.error().what, HasSubstr("by: crash"));
 }
 
 TEST(NodeCrash, OnlyAResetIsAllowedWithoutPowerControl) {
