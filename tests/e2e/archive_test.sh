@@ -63,6 +63,8 @@ bare_system() { # SUITE
   check "init" says 'errors: 0' "$unpacked init $nodes $service --output home.yaml --power ./power" ||
     exit 1
   check "with the system's names and CAs" test -z "$(grep -E '^ *(ca|resolve):' "$home/home.yaml")"
+  # The lab has only just booted, and its user-mode kernels do not restart after a panic.
+  echo 'guards: {settle_before_cut: 0s, rely_on_power_control: true}' >>"$home/home.yaml"
 }
 
 night() { check "a night" says '^GOOD' "$unpacked night --cluster home.yaml --yes"; }

@@ -11,5 +11,9 @@ init() { # USER OPTION...
   mapfile -t nodes < <(sed "s/.* /$1@/" "$work/addresses")
   rm -f "$cluster"
   ends_well init "${nodes[@]}" "${@:2}" --output "$cluster" --identity "$files/id" --known-hosts "$files/known_hosts" \
-    --power "$program lab power --lab $lab"
+    --power "$program lab power --lab $lab" || return
+  # A lab has only just booted, and is cut again and again.
+  echo 'guards: {settle_before_cut: 0s}' >>"$cluster"
 }
+set_guard() { sed -i "s/^guards: {/&$1: $2, /" "$cluster"; } # KEY VALUE
+drop_guard() { sed -i "/^guards:/s/$1: [^,]*, //" "$cluster"; } # KEY

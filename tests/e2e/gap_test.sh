@@ -52,7 +52,7 @@ assess() { # LABEL [SCENARIO...]
     with_lower_rates <"$top/scenarios/$name.yaml" >"$work/$1/$name.yaml"
   done
   # A class needs the run that takes both copies away.
-  grep -q max_nodes "$cluster" || echo 'guards: {max_nodes: 2}' >>"$cluster"
+  grep -q max_nodes "$cluster" || set_guard max_nodes 2
   leave_search_out || return
   start_curl
   ! lacks_processors || favour_the_server_while "$work/client-runs" &

@@ -23,6 +23,12 @@ type_in() { # COMMANDS
 words() { grep -vE 'time_scale|service.timeout' | grep -owE '[A-Za-z]{4,}' | sort -u; }
 is_fresh() { ! comm -23 <(words <<<"$1") <(words <"$work/said") | grep . >&3; }
 
+# The manual cuts the power of a lab that has only just booted.
+need_no_settling() {
+  [ ! -e home.yaml ] || grep -q '^guards:' home.yaml ||
+    echo 'guards: {settle_before_cut: 0s}' >>home.yaml
+}
+
 read_block() { # up to its end, into $block
   block=
   while IFS= read -r line && [ "$line" != '```' ]; do block+=$line$'\n'; done
@@ -39,6 +45,7 @@ follow() { # PAGE: prints it with fresh samples
       lines=${BASH_REMATCH[1]} code=${BASH_REMATCH[2]} command=$(grep -m 1 ^ernstfall <<<"$block")
       type_in "$block" >"$work/said"
       check "$command ends with $code" test $? = "$code" || tail -n 40 "$work/log" "$work/said" >&3
+      need_no_settling
       read -r line && read_block
       [ -n "$write" ] || check "and prints what ${1##*/} shows" is_fresh "$block"
       printf '```\n%s\n' "$(head -n "$lines" "$work/said")"

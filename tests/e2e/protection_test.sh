@@ -32,7 +32,7 @@ at_exit() {
 check "init" init root --name "$lab" --url "$url" --ca "$files/ca.pem" --user "$user" \
   --password-file "$files/password" || exit 1
 cp "$cluster" "$work/from-init.yaml"
-with_guard() { { cat "$work/from-init.yaml"; echo "guards: {$1: true}"; } >"$cluster"; }
+with_guard() { cp "$work/from-init.yaml" "$cluster" && set_guard "$1" true; }
 
 cat >"$work/home/short-cut.yaml" <<'END'
 title: a short power cut

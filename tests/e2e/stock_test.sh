@@ -73,9 +73,9 @@ strands() { # SCENARIO
 }
 full_root_disk() {
   ends_clean fill-root-prod && back_soon_after_undo
-  echo 'guards: {cross_kubelet_limits: true}' >>"$cluster"
+  set_guard cross_kubelet_limits true
   strands fill-root-prod
-  sed -i '$d' "$cluster"
+  drop_guard cross_kubelet_limits
 }
 
 refuses() { # SCENARIO TEXT

@@ -66,7 +66,7 @@ spares_kubelet() {
 
 # On mirror, and last: the lab cannot pull the image that this deletes.
 crosses_kubelet() {
-  echo 'guards: {cross_kubelet_limits: true}' >>"$cluster"
+  set_guard cross_kubelet_limits true
   check "the owner asks for more" run fill-root-mirror || return
   check "the price says so" grep 'it may evict pods' "$work/run.log"
   check "the run waits" grep 'mirror takes no pods (disk-pressure); waiting' "$work/run.log"
