@@ -113,7 +113,7 @@ lab_test(trial_kubelet 900 trial ${with_registry} too_slow_for_its_probe outgrow
          blocked_by_its_command COVERS ${trial_code} harness/execution/rehearsal/supervision.sh)
 # Without KVM, libvirt's machines are emulated, and too slow beside another lab.
 lab_test(libvirt 450 libvirt LOAD machine COVERS lab/machines/libvirt harness/foundation/process/virsh)
-lab_test(timed_crash 600 timed_crash LOAD machine
+lab_test(timed_crash 900 timed_crash LOAD machine
          COVERS harness/execution/faults/node/timed_crash harness/execution/run/timed_crashes)
 lab_test(k3s 790 k3s COVERS harness/execution/faults/k8s/ lab/machines/container lab/topologies/k3s tests/e2e/faults-k3s)
 lab_test(quorum 630 quorum COVERS lab/drbd_modules lab/topologies/quorum tests/e2e/faults-drbd9)

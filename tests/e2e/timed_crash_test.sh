@@ -6,8 +6,6 @@
 set -uo pipefail
 . "$(dirname "${BASH_SOURCE[0]}")/lab_functions.sh"
 topology=$top/tests/e2e/topologies/virtual-primary.yaml
-# A kernel counts the time after its panic only while it has a processor.
-first_on_the_processors
 bring_lab_up
 . "$top/tests/e2e/as_owner.sh"
 . "$top/tests/e2e/taking_steps.sh"
@@ -20,6 +18,8 @@ at_exit() {
 check "init" init root --name "$lab" --url https://cloud.lab.test/ --ca "$files/ca.pem" \
   --user einstein --password-file "$files/password" || exit 1
 sed -i '/^nights:/s/faults: never/faults: nightly/' "$cluster"
+# After a restart, an emulated machine that has done much work can take minutes to unpack its kernel.
+sed -i -e '/^time_scale:/d' -e '$a time_scale: 4' "$cluster"
 mkdir "$work/nightly"
 cat >"$work/nightly/cut.yaml" <<'END'
 title: the Primary loses power
@@ -27,7 +27,7 @@ tags: [nightly]
 baseline: 5s
 stable: 2s
 faults:
-  - {fault: node.power-off, on: "{primary}", hold: 30s}
+  - {fault: node.power-off, on: "{primary}", hold: 45s}
 probes:
   - {probe: http.get, rate: 1Hz, timeout: 10s, with: {path: "{health}"}}
 END
@@ -57,9 +57,10 @@ unproven_night() {
 }
 
 watched_crash() {
+  check "a fresh emulator" "$program" lab reset --lab "$lab"
   check "a watched crash" ends_well inject node.power-cycle --on prod --with by=crash \
     --cluster "$cluster" --yes
-  check "proves that prod returns" grep -q 'prod has returned by itself' "$work/inject.log"
+  check "proves that prod returns" grep -q 'prod has returned by itself' "$work/inject.log" || exit 1
 }
 
 killed_night() {
@@ -77,7 +78,7 @@ killed_night() {
   check "and the run is gone" eventually 10 is_gone "$harness"
   check "and so is its supervisor" eventually 10 is_gone "$supervisor"
   check "users are cut off" is_cut_off
-  check "users are served again without any command" eventually 420 is_served
+  check "users are served again without any command" eventually 900 is_served
   check "prod has booted" eventually 120 has_booted_since "$boot"
   check "and has removed every trace of the fault" eventually 120 has_no_trace
   check "heal closes the run" ends_well heal "$run"
