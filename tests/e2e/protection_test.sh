@@ -3,7 +3,7 @@
 # described. No fault may cost them a file, and a copy has to show what a real cut would lose.
 # usage: protection_test PROGRAM [--lab NAME] [--topology FILE] [--output FOLDER] CASE...
 #   short_cut  skipped_flush  answers_pass  without_protection  attended  nightly
-#   "copy_agrees COUNT"  "copy_loses some|nothing"  take_durable_uploads
+#   "harmless SCENARIO"  "copy_agrees COUNT"  "copy_loses some|nothing"  take_durable_uploads
 # With the topology owner-k3s it runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD and
 # ERNSTFALL_DRBD9 name.
 set -uo pipefail
@@ -31,6 +31,8 @@ at_exit() {
 
 check "init" init root --name "$lab" --url "$url" --ca "$files/ca.pem" --user "$user" \
   --password-file "$files/password" || exit 1
+# init has timed an idle service. With three users on one processor, OpenCloud takes seconds.
+[ $way = put ] || sed -i 's/^  timeout: .*/  timeout: 20s/' "$cluster"
 cp "$cluster" "$work/from-init.yaml"
 with_guard() { cp "$work/from-init.yaml" "$cluster" && set_guard "$1" true; }
 
@@ -96,9 +98,13 @@ without_protection() {
   check "among them each that is damaged" test ! -s "$work/not-named"
 }
 
-attended() {
-  while_users_upload run kill-prod-attended
+harmless() { # SCENARIO
+  while_users_upload run "$1"
   check "every acknowledged file reads back" nothing_is_lost
+}
+
+attended() {
+  harmless kill-prod-attended
   is_protected
 }
 
