@@ -32,7 +32,7 @@ at_exit() {
 check "init" init root --name "$lab" --url "$url" --ca "$files/ca.pem" --user "$user" \
   --password-file "$files/password" || exit 1
 # init has timed an idle service. With three users on one processor, OpenCloud takes seconds.
-[ $way = put ] || sed -i 's/^  timeout: .*/  timeout: 20s/' "$cluster"
+[ $way = put ] || sed -i '/^  timeout: /d; s/^service:.*/&\n  timeout: 20s/' "$cluster"
 cp "$cluster" "$work/from-init.yaml"
 with_guard() { cp "$work/from-init.yaml" "$cluster" && set_guard "$1" true; }
 
