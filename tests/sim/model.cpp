@@ -252,7 +252,7 @@ void Model::undo(Machine& machine, Mark& mark) {
 }
 
 void Model::invalidate_standby(Nanos lasts) {
-  traits.resync = Traits::Resync::harmless;  // a neighbour's is paced
+  is_resync_paced_ = true;  // as a neighbour's is
   if (!is_redundant() || prod.primary == mirror.primary) return;
   (prod.primary ? mirror : prod).disk = "Inconsistent";
   resync_left_ = lasts;

@@ -174,7 +174,7 @@ class Model {
   void publish(Machine& machine);
   bool line_works() const;
   bool resync_does(Traits::Resync effect) const {
-    return traits.resync == effect && connected_ && resync_left_ > 0s;
+    return traits.resync == effect && !is_resync_paced_ && connected_ && resync_left_ > 0s;
   }
   bool writes_hang() const {
     return (traits.writeback == 0s && connected_ && !line_works()) ||
@@ -190,6 +190,7 @@ class Model {
   SteadyTime last_primary_ = steady_now();
   SteadyTime connects_at_ = {};
   Nanos resync_left_ = {};  // at the line's rate
+  bool is_resync_paced_ = false;
   std::map<const Machine*, SteadyTime> bad_since_;
   Thread ticker_;
 };

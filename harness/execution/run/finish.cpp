@@ -73,6 +73,26 @@ void end_watch(RunContext& run) {
   run.progress.watch(nullptr);
 }
 
+void heal_own_run(RunContext& run) {
+  const auto healed = heal_run(run.folder,
+                               {.by = Healer::run,
+                                .say = run.say,
+                                .may_wait = [&run] { return !run.stopped(); },
+                                .world = &run.nodes.world(),
+                                .tell = run.options.on_emergency,
+                                .node_back_max = run.scenario.node_back_max},
+                               run.stop);
+  if (!healed) run.progress.warn(to_string(healed.error()));
+  if (healed && healed->clean() && std::exchange(run.emergency, false))
+    run.event(kinds::kEmergency, put_message("why", Text(), {}));
+}
+
+// An order to cut the power may have arrived since the nodes were compared.
+void look_for_late_order(RunContext& run) {
+  const JournalState owed = read_journal(run.folder).value_or(JournalState());
+  if (owed.is_watched() && !owed.has_open_undo() && !run.stopped()) heal_own_run(run);
+}
+
 }  // namespace
 
 // What is left is journalled as an undo of its own: the run is dirty until `heal` finds no difference
@@ -122,17 +142,7 @@ void heal_the_rest(RunContext& run) {
     return;
   run.phase("heal", "until the cluster is as it was before the run");
   run.traffic->stop_load();
-  const auto healed = heal_run(run.folder,
-                               {.by = Healer::run,
-                                .say = run.say,
-                                .may_wait = [&run] { return !run.stopped(); },
-                                .world = &run.nodes.world(),
-                                .tell = run.options.on_emergency,
-                                .node_back_max = run.scenario.node_back_max},
-                               run.stop);
-  if (!healed) run.progress.warn(to_string(healed.error()));
-  if (healed && healed->clean() && std::exchange(run.emergency, false))
-    run.event(kinds::kEmergency, put_message("why", Text(), {}));
+  heal_own_run(run);
 }
 
 void collect(RunContext& run) {
@@ -148,6 +158,7 @@ void collect(RunContext& run) {
   if (reads_alone) end_watch(run);
   if (const auto audit = run.traffic->audit(run.within(kAuditMax), run.stop, run.say); !audit)
     run.progress.warn("audit: " + to_string(audit.error()));
+  look_for_late_order(run);
   if (!reads_alone) end_watch(run);
   const Thread logs(
       [&run] { collect_logs(run.nodes, run.folder, run.within(kCollectMax), run.stop); });

@@ -50,15 +50,18 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
   }
 }
 
-// The longest outage that began while the faults were tested. Shorter pauses than `joins` do not end one.
-double true_outage_ms(const Simulation& simulation, Nanos joins) {
+// The longest outage that began while the faults were tested. A pause shorter than `joins` does not end
+// it, unless one side is shorter than `unseen`, so that requests can wait it out.
+double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen) {
   const auto began = [&](const char* phase) {
     return simulation.phases.contains(phase) ? simulation.phases.at(phase) : SteadyTime::max();
   };
   std::vector<Model::Outage> joined;
   for (const Model::Outage& outage : simulation.model.outages) {
     if (outage.until < began("inject")) continue;
-    if (!joined.empty() && outage.from - joined.back().until < joins)
+    const bool is_seen = outage.until - outage.from >= unseen;
+    if (!joined.empty() && outage.from - joined.back().until < joins && is_seen &&
+        joined.back().until - joined.back().from >= unseen)
       joined.back().until = outage.until;
     else if (outage.from < std::min(began("restore"), began("collect")))
       joined.push_back({std::max(outage.from, began("inject")), outage.until});
@@ -76,8 +79,9 @@ void judge_outage(const Simulation& simulation, const Scenario& scenario, const 
   // Probes see a pause only as exactly as they ask, and a request may wait out a short outage.
   constexpr Nanos kProbeTimeout = 2s;
   constexpr double kModelTickMs = 100;
-  const double least_ms = true_outage_ms(simulation, scenario.stable - kProbeTimeout);
-  const double most_ms = true_outage_ms(simulation, scenario.stable + kProbeTimeout);
+  const double least_ms =
+      true_outage_ms(simulation, scenario.stable - kProbeTimeout, kProbeTimeout);
+  const double most_ms = true_outage_ms(simulation, scenario.stable + kProbeTimeout, 0s);
   EXPECT_LE(*rto.lower_ms, most_ms + kModelTickMs) << "the outage was shorter";
   if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
     return;
