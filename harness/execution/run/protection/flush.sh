@@ -2,7 +2,8 @@
 # flush: brings everything that a node's programs have written onto its disks, and its standby's.
 . ../../faults/drbd/replicated.sh
 
-rounds_max=30
+# A busy OpenCloud can be more than a minute behind its users.
+rounds_max=120
 # A service may keep writing a little by itself, such as its log.
 background_sectors=256
 

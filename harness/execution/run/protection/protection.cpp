@@ -16,7 +16,7 @@ namespace {
 
 constexpr Nanos kAskMax = std::chrono::seconds(20);        // scaled
 constexpr Nanos kFirstFlushMax = std::chrono::minutes(5);  // scaled; users are still served
-constexpr Nanos kLastFlushMax = std::chrono::minutes(1);   // scaled
+constexpr Nanos kLastFlushMax = std::chrono::minutes(4);   // scaled
 
 bool is_wanted(const Cluster& cluster) {
   return !cluster.disposable && !cluster.guards.lose_unflushed_writes;
