@@ -4,6 +4,7 @@
 #include "harness/commands/launch/signals.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/run/awake.h"
+#include "harness/execution/faults/fault.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/lists.h"

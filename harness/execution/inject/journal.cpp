@@ -246,9 +246,9 @@ Status Journal::leave_open(const UndoEntry& entry, const Text& why, bool pending
 }
 
 const UndoEntry* JournalState::open(UndoEntry::Stage stage) const {
-  const auto found = std::ranges::find_if(
+  const auto owed = std::ranges::find_if(
       undos, [stage](const UndoEntry& entry) { return !entry.clean && entry.stage == stage; });
-  return found == undos.end() ? nullptr : &*found;
+  return owed == undos.end() ? nullptr : &*owed;
 }
 
 bool JournalState::is_pending() const {
