@@ -163,7 +163,11 @@ nlohmann::json clean_record(const NodeSet& nodes, const UndoEntry& entry, const 
 }
 
 bool has_gone_off(const NodeSet& nodes, const UndoEntry& entry, const std::stop_token& stop) {
-  return entry.watched_until_s != 0 && is_on(nodes, entry.node, stop) == false;
+  if (entry.watched_until_s == 0) return false;
+  if (const auto has_power = is_on(nodes, entry.node, stop)) return !*has_power;
+  // The power control may fail for longer than the watch lasts, so the node's silence counts too.
+  const Deadline deadline = Deadline::after(nodes.cluster().scaled(kAskIfOnMax));
+  return !Executor(nodes).boot_id(entry.node, deadline, stop) && !stop.stop_requested();
 }
 
 void keep_nodes_on(const NodeSet& nodes, std::vector<UndoEntry> undos,

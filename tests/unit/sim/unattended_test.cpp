@@ -51,6 +51,18 @@ TEST(Unattended, ALateOrderKeepsNoNodeOff) {
     });
 }
 
+TEST(Unattended, ALateOrderIsNoticedWhileThePowerControlFails) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    simulation.world.mishaps.power_off_late_by = 5min;
+    simulation.at("collect", 0s,
+                  [&] { simulation.world.mishaps.power_down_until = steady_now() + 1h; });
+    simulation.run(simulation.scenario("kill-prod"));
+    expect_whole_without_a_command(simulation);
+    EXPECT_EQ(simulation.model.prod.boots, 2);
+  });
+}
+
 TEST(Unattended, APausedRunLeavesTheClusterToItsSupervisor) {
   in_simulated_time(1, [] {
     Simulation simulation({.writeback = 0s});
