@@ -11,7 +11,11 @@ namespace fs = std::filesystem;
 
 Status lab_down(const std::string& lab, bool purge) {
   ERNSTFALL_TRY(const fs::path folder, lab_folder(lab));
-  ERNSTFALL_TRY(const LabStore store, LabStore::open(lab));
+  const auto opened = LabStore::open(lab);
+  // A `lab up` that was killed before it had stored its topology has left only a folder.
+  if (std::error_code ignored; purge && !opened) fs::remove_all(folder, ignored);
+  ERNSTFALL_CHECK(opened);
+  const LabStore& store = *opened;
   const Deadline deadline = Deadline::after(std::chrono::seconds(30));
   if (const auto topology = store.topology(); topology && topology->libvirt)
     ERNSTFALL_CHECK(end_libvirt_lab(store, *topology, purge));
