@@ -22,6 +22,16 @@ bool has_worked(C claim, O outage, std::string_view kind) {
          });
 }
 
+// Between the first failure and the last, where the outage is certain.
+bool has_surely_worked(C claim, O outage, std::string_view kind) {
+  return has_worked(claim, outage, kind) &&
+         std::ranges::any_of(claim.seen.requests(*claim.seen.history.find_source(kind)),
+                             [&outage](const Sample* request) {
+                               return request->started >= outage.lead().first_sent &&
+                                      request->ended <= outage.lead().last_ended;
+                             });
+}
+
 bool lets_some_through(const Failures& one) {
   return one.longest_run <= 3 * one.probe->timeout_ns && 4 * (one.sent - one.failed) >= one.failed;
 }
@@ -83,7 +93,7 @@ bool is_promoted_by(C claim, TimeNs until) {
 }
 
 bool is_in_resync(C claim, O outage) {
-  const TimeNs began = claim.seen.first("drbd.line", "replication:Sync", claim.seen.effect());
+  const TimeNs began = claim.seen.first("drbd.line", "replication:Sync");
   const auto ends = claim.seen.events("drbd.line", "replication:Established");
   const TimeNs bitmap = claim.seen.first("drbd.line", "replication:WFBitMap", claim.seen.effect());
   return std::min(began, bitmap) <= outage.lead().first_ended &&
@@ -94,7 +104,7 @@ void add_kinds(Conditions& table) {
   table.add({"run_cut_off"}, [](C c) {
     if (c.outage != nullptr)
       return has_its_figure(c, *c.outage) && is_down(*c.outage) &&
-             !(fails_only(*c.outage, "webdav.write") && has_worked(c, *c.outage, "webdav.read"));
+             !(fails_only(*c.outage, "webdav.write") && has_surely_worked(c, *c.outage, "webdav.read"));
     return !c.shown().observed || !c.shown().lower_ms;
   });
   table.add({"run_slow"}, [](C c, O o) { return has_its_figure(c, o) && is_slow(o); });

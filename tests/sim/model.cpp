@@ -65,6 +65,9 @@ void Model::step() {
       machine->warm_up_left -=
           std::min(machine->warm_up_left, share_of(*machine, steady_now() - last_step_));
   step_replication();
+  // DRBD reports a lost peer before anybody can be promoted in its place.
+  for (Machine* machine : {&prod, &mirror}) publish(*machine);
+  had_two_primaries = had_two_primaries || (prod.primary && mirror.primary);
   if ((prod.primary && prod.up) || (mirror.primary && mirror.up)) last_primary_ = steady_now();
   for (Machine* machine : {&prod, &mirror}) {
     if (traits.takeover_after && steady_now() - last_primary_ > *traits.takeover_after &&

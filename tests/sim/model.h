@@ -161,6 +161,7 @@ class Model {
   std::function<void(Nanos lasted)> after_drop;  // what a cluster manager makes of a net.drop
   std::vector<Outage> outages;                   // a slow service's warm-up is not included
   int most_logins_in_warm_up = 0;                // at the same time
+  bool had_two_primaries = false;
   std::vector<std::string> trace;
 
  private:

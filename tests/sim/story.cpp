@@ -109,6 +109,7 @@ void plan_mishaps(Simulation& simulation, const Scenario& scenario) {
   if (one_in(8))
     simulation.at(some_phase(scenario), some_moment(), [&] {
       simulation.model.note("the harness's own line drops");
+      mishaps.line_down_from = steady_now();
       mishaps.line_down_until = steady_now() + between(3s, 3min);
     });
   if (one_in(3)) simulation.at(some_phase(scenario), some_moment(), [&] { simulation.stop(); });

@@ -13,6 +13,7 @@ struct Mishaps {
   std::uint32_t lost_questions = 0;
   std::uint32_t lost_answers = 0;
   std::uint32_t late_answers = 0;
+  SteadyTime line_down_from = SteadyTime::max();
   SteadyTime line_down_until = {};  // the harness's own
   Nanos no_login_after_boot = {};
   bool line_stalls = false;          // meanwhile, pings cannot even be sent

@@ -50,6 +50,12 @@ const FaultFacts* fault_before(const Outage& outage, const RunFacts& facts) {
   return latest;
 }
 
+// A fault that is undone at once may have ended between two requests, and is still the cause.
+bool began_after_undo(const Outage& outage, const FaultFacts& fault) {
+  const TimeNs undo_at = fault.undo_begin_at.value_or(kForever);
+  return undo_at <= outage.began_by && outage.began_after >= fault.confirmed_at.value_or(undo_at);
+}
+
 bool operator_was_at_work(const RunFacts& facts, TimeNs after, TimeNs before, bool restore) {
   return std::ranges::any_of(facts.operator_steps, [&](const OperatorFacts& step) {
     return step.restore == restore && step.begin <= before && step.end.value_or(before) >= after;
@@ -88,7 +94,7 @@ void OutageCourses::take_origin(OutageFigures& figures, const Outage& outage) {
     return is_loaded ? follows(OutageOrigin::own_load, *facts_.baseline_until)
                      : follows(OutageOrigin::nothing, outage.began_after);
   }
-  const bool is_undone = fault->undo_begin_at.value_or(kForever) <= outage.began_by;
+  const bool is_undone = began_after_undo(outage, *fault);
   const bool is_second = std::exchange(had_outage_, fault) == fault;
   const bool is_over = is_undone || (is_second && ends_without_undo(*fault));
   if (const ResyncSpan* resync = is_over ? resync_at_start_of(outage) : nullptr)

@@ -169,10 +169,12 @@ void collect(RunContext& run) {
   if (run.board->broken_files() > 0) keep_evidence(run, run.within(cleanup_max / 2));
   const auto removed =
       may_leave_files(run) ? run.traffic->cleanup(run.within(cleanup_max)) : Status();
-  if (removed)
+  if (removed) {
     (void)run.journal->record("files-removed", json::object());
-  else
-    run.progress.warn("the run's files are still there: " + to_string(removed.error()));
+    return;
+  }
+  run.progress.warn("the run's files are still there: " + to_string(removed.error()));
+  look_for_late_order(run);
 }
 
 Status close_run(RunContext& run) {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "harness/analysis/archive/load.h"
+#include "harness/analysis/verdict/catalog.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/foundation/core/lists.h"
 #include "reports/render.h"
@@ -40,6 +41,7 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
     model.note("-> " + machine.name + ": " + order);
   EXPECT_FALSE(simulation.stopped_at && (is_fault || takes_over))
       << "begun after the stop: " << order;
+  if (leaves_standby) simulation.phases.emplace("failback", steady_now());
   if (order == "power off" || (leaves_standby && machine.primary)) {
     EXPECT_FALSE(could_be_known(simulation, model.only_copy_since(machine)))
         << "takes the last good copy: " << order;
@@ -48,6 +50,12 @@ void judge_order(Simulation& simulation, const Machine& machine, const std::stri
     EXPECT_FALSE(could_be_known(simulation, model.bad_copy_since(machine)))
         << "promotes a bad copy on " << machine.name;
   }
+}
+
+// The harness's own line was down for all of it, but for the time that a request takes to fail.
+bool is_hidden(const Model::Outage& outage, const Mishaps& mishaps, Nanos unseen) {
+  return outage.from + unseen + 1s >= mishaps.line_down_from &&
+         outage.until - unseen <= mishaps.line_down_until;
 }
 
 // The longest outage that began while the faults were tested. A pause shorter than `joins` does not end
@@ -59,11 +67,12 @@ double true_outage_ms(const Simulation& simulation, Nanos joins, Nanos unseen) {
   std::vector<Model::Outage> joined;
   for (const Model::Outage& outage : simulation.model.outages) {
     if (outage.until < began("inject")) continue;
+    if (unseen > 0s && is_hidden(outage, simulation.world.mishaps, unseen)) continue;
     const bool is_seen = outage.until - outage.from >= unseen;
     if (!joined.empty() && outage.from - joined.back().until < joins && is_seen &&
         joined.back().until - joined.back().from >= unseen)
       joined.back().until = outage.until;
-    else if (outage.from < std::min(began("restore"), began("collect")))
+    else if (outage.from < std::min(began("failback"), began("collect")))
       joined.push_back({std::max(outage.from, began("inject")), outage.until});
   }
   Nanos longest{};
@@ -86,6 +95,15 @@ void judge_outage(const Simulation& simulation, const Scenario& scenario, const 
   if (!rto.upper_ms || (!rto.outage_observed && least_ms < to_ms(kProbeTimeout.count()) + 1000))
     return;
   EXPECT_GE(*rto.upper_ms, least_ms - kModelTickMs) << "the outage was longer";
+}
+
+// An outage that nobody could see has no length, and the report has to say that it could not see.
+void judge_hidden_outages(const Simulation& simulation, const RunReport& report) {
+  constexpr Nanos kLong = 10s;
+  for (const Model::Outage& outage : simulation.model.outages)
+    if (outage.until - outage.from > kLong && report.verdict == RunVerdict::pass &&
+        outage.from < simulation.phases.at("undo"))
+      EXPECT_FALSE(is_hidden(outage, simulation.world.mishaps, 0s)) << "it passes a fault unseen";
 }
 
 void judge_first_screen(const Simulation& simulation) {
@@ -198,6 +216,9 @@ void tell_a_story() {
     const bool has_gaps = simulation.was_paused || simulation.disk_was_full;
     if (!has_gaps) judge_outage(simulation, scenario, report->longest_outage());
     if (!has_gaps) judge_first_screen(simulation);
+    judge_hidden_outages(simulation, *report);
+    EXPECT_TRUE(failed_check(*report, kSinglePrimary) == nullptr || simulation.model.had_two_primaries)
+        << "it reports two Primaries that never were";
     judge_losses(simulation, report->rpo, has_gaps);
     std::vector<std::string> left = simulation.model.leftovers();
     // A neighbour may take the second copy of a run that touched nothing, or has looked already.
