@@ -2,8 +2,8 @@
 # protection_test: three users outside Ernstfall upload without a pause, on a cluster that `init` has
 # described. No fault may cost them a file, and a copy has to show what a real cut would lose.
 # usage: protection_test PROGRAM [--lab NAME] [--topology FILE] [--output FOLDER] CASE...
-#   short_cut  skipped_flush  answers_pass  without_protection  attended  nightly
-#   "harmless SCENARIO"  "copy_agrees COUNT"  "copy_loses some|nothing"  take_durable_uploads
+#   short_cut  skipped_flush  answers_pass  disk_on_network  without_protection  attended  nightly
+#   "harmless SCENARIO"  "copy_agrees COUNT"  "copy_loses some|nothing"  copy_is_busy  take_durable_uploads
 # With the topology owner-k3s it runs the programs that ERNSTFALL_K3S, ERNSTFALL_OPENCLOUD and
 # ERNSTFALL_DRBD9 name.
 set -uo pipefail
@@ -24,6 +24,17 @@ url=${url%/}/
 primary=$(node_with drbd-primary) standby=$(node_with drbd-secondary)
 way=put large_bytes=300000
 if on_node "$primary" 'test -x /usr/local/bin/opencloud'; then way=tus large_bytes=10000000; fi
+# While users write, DRBD's default leaves a resync 250 KiB/s: half an hour after each cut.
+hasten_resyncs() {
+  local name
+  for name in $(cut -d ' ' -f 1 "$work/addresses"); do
+    plant "$name" 'file=/etc/drbd.d/r0.res
+      [ -e $file ] && ! grep -q c-min-rate $file || exit 0
+      sed -i "s/^resource r0 {/&\n  disk { c-min-rate 4M; c-fill-target 1M; }/" $file &&
+        sync && drbdadm adjust r0'
+  done
+}
+[ $way = put ] || hasten_resyncs
 at_exit() {
   stop_users
   [ -z "$output" ] || cp -r "$work"/home/runs "$work"/*.log "$output"
@@ -82,6 +93,15 @@ answers_pass() {
   plant "$primary" 'rm /usr/local/sbin/nft'
   check "a hold without effect is noticed" grep -q 'still answers' "$work/inject.log"
   check "and the fault does not begin" on_node "$primary" "grep -x $boot /proc/sys/kernel/random/boot_id"
+}
+
+disk_on_network() {
+  plant "$primary" 'mount -t tmpfs none /sys/block && mkdir /sys/block/rbd0 &&
+    echo 8 >/sys/block/rbd0/size'
+  ernstfall inject node.power-off --on "$primary" --cluster "$cluster" --dry-run \
+    >"$work/inject.log" 2>&1
+  plant "$primary" 'umount /sys/block'
+  check "no hold cuts a node off its disk" grep -q 'a disk on the network' "$work/inject.log"
 }
 
 without_protection() {

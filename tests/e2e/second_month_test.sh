@@ -40,6 +40,8 @@ has_no_new_complaint() { ! complaints | grep -vxFf "$output/complaints-before" >
 write_cluster_file() {
   leave_search_out
   init_as_owner || return
+  # A short cut of a Primary that may be reset has no safe moment.
+  set_guard lose_unflushed_writes true
   complaints >"$output/complaints-before"
 }
 

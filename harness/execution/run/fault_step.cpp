@@ -40,6 +40,12 @@ Text guard_trouble(const RunContext& run) {
   return stop_condition(run.scenario.stop_when, *run.board, run.clock.now());
 }
 
+Status check_no_guard_trouble(const RunContext& run) {
+  if (const Text why = guard_trouble(run); !why.empty())
+    return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
+  return {};
+}
+
 // An unconfirmed fault proves nothing. A soak continues: it has many.
 void not_seen(RunContext& run, const Text& why) {
   if (run.scenario.soak)
@@ -93,9 +99,7 @@ Status prepare_together(RunContext& run, const PlannedStep& planned, std::vector
   if (step == 0) ERNSTFALL_CHECK(steady_still(run, planned, stop));
   if (const Status locked = run.nodes_lock->prove(run.stop); !locked)
     return fail(Errc::cancelled, "{}", to_string(locked.error()));
-  if (const Text why = guard_trouble(run); !why.empty())
-    return fail_with(Errc::cancelled, Text(Msg::rec_guard, {inner(why)}));
-  return {};
+  return check_no_guard_trouble(run);
 }
 
 // All begin at one stated moment: their scripts are on the nodes by then and wait for it.
@@ -114,18 +118,23 @@ void apply_together(RunContext& run, std::vector<Target>& targets, int step,
   });
 }
 
+// verify() tries it once more, when the cluster has settled.
+void keep_unproven(RunContext& run, int id, const FaultPlan& plan, bool was_confirmed) {
+  const std::lock_guard lock(run.unproven_mutex);
+  run.unproven.emplace_back([&run, id, plan, was_confirmed](Deadline by) {
+    return run.injector->finish_undo(id, plan, was_confirmed, by);
+  });
+}
+
 // While users are cut off, pods that do not become Ready need a repair more than further patience.
 Status undo_applied(RunContext& run, const Target& target, Deadline by) {
   const bool awaits_pods = run.care && target.plan.traits.has(FaultTrait::pods_deleted);
-  const auto again = [&run, target](Deadline deadline) {
-    return run.injector->finish_undo(target.id, target.plan, target.outcome.confirmed, deadline);
-  };
-  Status undone = run.injector->undo(target.id, target.plan, target.outcome.confirmed,
+  const bool was_confirmed = target.outcome.confirmed;
+  Status undone = run.injector->undo(target.id, target.plan, was_confirmed,
                                      awaits_pods ? by.at_most(run.care->grace()) : by);
-  if (!undone && awaits_pods && run.service_stable()) undone = again(by);
-  if (undone) return undone;
-  const std::lock_guard lock(run.unproven_mutex);
-  run.unproven.emplace_back(again);
+  if (!undone && awaits_pods && run.service_stable())
+    undone = run.injector->finish_undo(target.id, target.plan, was_confirmed, by);
+  if (!undone) keep_unproven(run, target.id, target.plan, was_confirmed);
   return undone;
 }
 
@@ -202,14 +211,10 @@ bool while_guarded(RunContext& run, const std::stop_token& stop,
 }
 
 Status undo_aside(RunContext& run, int id, const FaultPlan& plan, Deadline by) {
-  Injector& injector = *run.injector;
-  Status undone = injector.undo(id, plan, false, by);
+  Status undone = run.injector->undo(id, plan, false, by);
   if (undone || run.is_taken_over()) return undone;
   run.progress.warn("not proven undone: " + to_string(undone.error()));
-  const std::lock_guard lock(run.unproven_mutex);
-  run.unproven.emplace_back([&injector, id, plan](Deadline again) {
-    return injector.finish_undo(id, plan, false, again);
-  });
+  keep_unproven(run, id, plan, false);
   return undone;
 }
 
@@ -262,9 +267,10 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
   run.phase("inject", intended);
   const int step = run.next_step++;
   StepEnd end = StepEnd::held;
-  ready = prepare_together(run, planned, targets, step, stop).and_then([&] {
-    return protection.begin(stop);
-  });
+  ready = prepare_together(run, planned, targets, step, stop);
+  if (ready) ready = protection.begin(stop);
+  // The flush may have taken minutes.
+  if (ready && protection.began_at()) ready = check_no_guard_trouble(run);
   if (!ready) {
     for (Target& target : targets)
       if (target.outcome.problem.empty()) target.withdrawn_because = message_of(ready.error());
@@ -311,6 +317,7 @@ StepEnd carry_out(RunContext& run, const PlannedStep& planned, int lane,
     run.phase("undo", rehearsal ? "removing the copy" : "ending " + planned.step.fault);
   }
   const bool is_undone = undo_together(run, targets);
+  protection.outlast_resets();
   // A node that has not come back is not waited for twice.
   if (!protection.end(run.within(is_undone ? run.scenario.node_back_max : kLastTryMax)) ||
       !is_undone)

@@ -35,6 +35,7 @@ MESSAGE(end_order_unanswered, "an order to cut the power has had no effect so fa
 MESSAGE(protect_impossible, "guard protect-users: the fault could cost users files that {0} has acknowledged, and they cannot be protected: {1}. Try it on a staging copy, or accept that loss with `guards.lose_unflushed_writes: true`", "Schutzregel protect-users: Die Störung könnte Nutzer Dateien kosten, die {0} bestätigt hat, und sie lassen sich nicht schützen: {1}. Probieren Sie sie auf einer Staging-Kopie, oder nehmen Sie den Verlust mit `guards.lose_unflushed_writes: true` in Kauf")
 MESSAGE(protect_may_be_reset, "the node may go on serving, and be reset or given up at any moment", "der Knoten kann weiter bedienen, und jederzeit zurückgesetzt oder aufgegeben werden")
 MESSAGE(protect_untouchable, "the cluster file protects the node, so its answers may not be held back", "die Cluster-Datei schützt den Knoten, also dürfen seine Antworten nicht zurückgehalten werden")
+MESSAGE(protect_own_way, "Ernstfall runs on that node or reaches others through it, and holding its answers back would end that", "Ernstfall läuft auf diesem Knoten oder erreicht andere über ihn, und das Zurückhalten seiner Antworten würde das beenden")
 MESSAGE(protect_still_answers, "`service.health` still answers while the node's answers are held back", "`service.health` antwortet noch, während die Antworten des Knotens zurückgehalten werden")
 MESSAGE(risk_no_volume, "the cluster file does not say where the volume is mounted", "die Cluster-Datei sagt nicht, wo das Volume eingehängt ist")
 MESSAGE(cut_no_standby, "there is no standby to copy", "es gibt keinen Standby, der sich kopieren ließe")
@@ -42,4 +43,5 @@ MESSAGE(cut_needs_detach, "a copy would need the standby's disk detached", "für
 MESSAGE(cut_several_volumes, "several volumes cannot be copied at the same moment", "mehrere Volumes lassen sich nicht im selben Moment kopieren")
 MESSAGE(cut_btrfs, "a copy of btrfs can be mounted only without its log", "eine Kopie von btrfs lässt sich nur ohne ihr Log einhängen")
 MESSAGE(cut_no_start, "the service did not start on the copy: {0}", "der Dienst startete auf der Kopie nicht: {0}")
+MESSAGE(cut_no_answer, "the service on the copy gave no clear answer to a new upload", "der Dienst auf der Kopie gab auf einen neuen Upload keine eindeutige Antwort")
 MESSAGE(cut_protocol_a, "under protocol A, a copy does not show what is lost on its way to the standby", "bei Protokoll A zeigt eine Kopie nicht, was auf dem Weg zum Standby verloren geht")

@@ -71,9 +71,17 @@ tc_rules() {
 }
 has_nft() { command -v nft >/dev/null && nft_rules | nft -c -f - 2>/dev/null; }
 
+# Prints a file for each disk that the node reaches by TCP.
+network_disk() {
+  grep -ls . /sys/class/iscsi_session/*/targetname /sys/block/rbd*/size /sys/block/nbd*/pid
+  grep -lsx tcp /sys/class/nvme/*/transport
+}
+
 ready() {
   own_kernel
   [ "$(id -u)" = 0 ] || no "we are not root"
+  far=$(network_disk | head -n 1)
+  [ -z "$far" ] || no "it has a disk on the network (${far%/*}), which would be cut off as well"
   need ip iproute2
   has_nft && return
   need tc "nftables or iproute2"

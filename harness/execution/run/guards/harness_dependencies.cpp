@@ -138,7 +138,13 @@ Standpoint find_standpoint(const NodeSet& nodes, const Scenario& scenario,
            });
   };
   const bool needs_power = any_step(&FaultReach::takes_node);
-  if (!needs_power && !any_step(&FaultReach::cuts_paths)) return found;
+  // The hold that protects a real cluster's users cuts every way through their node.
+  const bool may_hold =
+      !cluster.disposable && std::ranges::any_of(scenario.faults, [](const FaultStep& step) {
+        return reach_of(step).disturbs_links || reach_of(step).takes_copies ||
+               find_fault(step.fault)->strain == Strain::disk_errors;
+      });
+  if (!needs_power && !may_hold && !any_step(&FaultReach::cuts_paths)) return found;
   Ways ways(cluster, state, found);
   for (const Node& node : cluster.nodes) {
     if (node.is_in_docker()) continue;

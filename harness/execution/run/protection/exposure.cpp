@@ -39,21 +39,36 @@ class Exposed {
     const bool is_target = fault.node == name_;
     if (is_target && reach_of(step_).crashes) return Kind::node_dies;
     if (is_target && breaks_disk()) return Kind::volume_fails;
-    const bool is_cut_off = is_target && cuts_off_own_node(fault);
+    const bool is_cut_off = (is_target && cuts_off_own_node(fault)) || takes_needed_vote(fault);
     const bool passes = fault.traits.has(FaultTrait::passes) || value("down").duration() > Nanos();
     if (is_cut_off && fails_without_quorum() && !fault.traits.has(FaultTrait::node_hangs))
       return passes ? Kind::may_be_reset : Kind::volume_fails;
-    if (is_cut_off && may_be_given_up()) return passes ? Kind::may_be_reset : Kind::may_be_given_up;
+    if (is_cut_off && may_be_given_up())
+      return passes || ends_before_reset() ? Kind::may_be_reset : Kind::may_be_given_up;
     if (is_target && is_reset_on_trouble() && troubles_manager()) return Kind::may_be_reset;
-    // Pacemaker fences either end of a broken link, and a person may follow the runbook.
-    const bool either_end = runs_any(node_, {"pacemaker.service"}) || is_attended();
+    // Pacemaker fences either end of a broken link. Without a quorum, so may the owner's script.
+    const bool either_end = runs_any(node_, {"pacemaker.service"}) || is_attended() ||
+                            (has_own_takeover() && !has_quorum_rule());
     if (either_end && breaks_link(fault) && cluster_.runs_drbd(fault.node) &&
         (is_target || contains(other_ends(), name_)))
       return Kind::may_be_reset;
     return Kind::none;
   }
 
+  Nanos reset_within() const {
+    return is_reset_on_trouble() || has_own_takeover() ? failover().overdue_after : Nanos();
+  }
+
  private:
+  FailoverWait failover() const { return failover_wait(plan_, cluster_, std::nullopt); }
+  bool has_own_takeover() const { return cluster_.takeover_after > Nanos(); }
+  // Users would be served again while the node's reset is on its way.
+  bool ends_before_reset() const {
+    const Nanos held = step_.await_takeover
+                           ? std::max(step_.hold, failover().limited(reset_within()))
+                           : step_.hold;
+    return !is_attended() && held < reset_within();
+  }
   ParamValue value(std::string_view param) const {
     return param_of(type_, step_, param).value_or(ParamValue());
   }
@@ -62,8 +77,7 @@ class Exposed {
     return fences_itself(node_) || runs_any(node_, {"pacemaker.service"});
   }
   bool may_be_given_up() const {
-    return is_attended() || is_reset_on_trouble() ||
-           !failover_wait(plan_, cluster_, std::nullopt).by.empty();
+    return is_attended() || is_reset_on_trouble() || !failover().by.empty();
   }
   bool has_quorum_rule() const {
     return std::ranges::any_of(node_.drbd_options.values("quorum"),
@@ -108,6 +122,35 @@ class Exposed {
     });
   }
 
+  // Whether a rule such as "majority" or "2" holds only while all of so many are there.
+  bool needs_all(std::string_view option, std::size_t count) const {
+    return std::ranges::any_of(node_.drbd_options.values(option), [count](const std::string& rule) {
+      return rule == "all" || (rule == "majority" && count <= 2) ||
+             parse_number<std::size_t>(rule) >= std::max<std::size_t>(count, 2);
+    });
+  }
+
+  // A fault elsewhere costs this node its quorum if it has no vote or copy to spare.
+  bool takes_needed_vote(const FaultPlan& fault) const {
+    if (!has_quorum_rule() || !cluster_.runs_drbd(fault.node)) return false;
+    const auto copies = std::ranges::count_if(cluster_.nodes, &Node::has_copy);
+    const bool needs_copy =
+        needs_all("quorum-minimum-redundancy", static_cast<std::size_t>(copies));
+    const bool needs_vote = needs_all("quorum", cluster_.drbd->nodes.size());
+    const auto is_needed = [&](const std::string& member) {
+      return member != name_ && cluster_.runs_drbd(member) &&
+             (needs_vote || (needs_copy && cluster_.find_node(member)->has_copy()));
+    };
+    if (fault.node == name_)
+      return breaks_link(fault) && std::ranges::any_of(other_ends(), is_needed);
+    // A member that leaves in an orderly way gives up its vote, but not the need for its copy.
+    const FaultReach reach = reach_of(step_);
+    return is_needed(fault.node) && !fault.traits.has(FaultTrait::rehearsal) &&
+           (reach.crashes || (needs_copy && reach.takes_copies) ||
+            fault.traits.has_any({FaultTrait::node_hangs, FaultTrait::quorum_lost}) ||
+            (breaks_link(fault) && contains(other_ends(), name_)));
+  }
+
   bool troubles_manager() const {
     // Memory that is only taken up to a level, or from one unit, stalls nothing else.
     if (type_.strain == Strain::stalls_node)
@@ -148,10 +191,11 @@ std::vector<Exposure> exposures_of(const PlannedStep& planned, const PreflightRe
   for (const auto& [name, node] : plan.state.nodes) {
     // A container's writes stay in the page cache of its host.
     if (cluster.find_node(name)->is_in_docker()) continue;
+    const exposure::Exposed exposed(name, planned.step, plan, cluster);
     Exposure worst{name};
     for (const FaultPlan& fault : planned.plans)
-      worst.kind =
-          std::max(worst.kind, exposure::Exposed(name, planned.step, plan, cluster).by(fault));
+      worst.kind = std::max(worst.kind, exposed.by(fault));
+    if (worst.kind == Exposure::Kind::may_be_given_up) worst.reset_within = exposed.reset_within();
     if (worst.kind != Exposure::Kind::none) all.push_back(std::move(worst));
   }
   return all;

@@ -20,6 +20,8 @@ struct Exposure {
   };
   std::string node;
   Kind kind = Kind::none;
+  // Its cluster may still reset it so long after the fault began, even if that has ended by then.
+  Nanos reset_within{};
 };
 
 // Of each node that would be exposed if it held users' data; see holds_data().

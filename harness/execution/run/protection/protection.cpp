@@ -17,6 +17,7 @@ namespace {
 constexpr Nanos kAskMax = std::chrono::seconds(20);        // scaled
 constexpr Nanos kFirstFlushMax = std::chrono::minutes(5);  // scaled; users are still served
 constexpr Nanos kLastFlushMax = std::chrono::minutes(4);   // scaled
+constexpr Nanos kLookForResetEvery = std::chrono::seconds(2);
 
 bool is_wanted(const Cluster& cluster) {
   return !cluster.disposable && !cluster.guards.lose_unflushed_writes;
@@ -27,12 +28,14 @@ tl::unexpected<Error> cannot_protect(const std::string& node, const Text& why) {
 }
 
 Result<FaultPlan> plan_hold(const NodeSet& nodes, const Exposure& exposure,
-                            const std::stop_token& stop) {
+                            const Standpoint& standpoint, const std::stop_token& stop) {
   const Cluster& cluster = nodes.cluster();
   const Node& node = *cluster.find_node(exposure.node);
   if (exposure.kind == Exposure::Kind::may_be_reset)
     return cannot_protect(node.name, Msg::protect_may_be_reset);
   if (node.is_protected) return cannot_protect(node.name, Msg::protect_untouchable);
+  if (standpoint.own_nodes.contains(node.name) || standpoint.needed.contains(node.name))
+    return cannot_protect(node.name, Msg::protect_own_way);
   const Deadline deadline = Deadline::after(cluster.scaled(kAskMax));
   Executor executor(nodes);
   ERNSTFALL_TRY(const std::string boot_id, executor.boot_id(node.name, deadline, stop));
@@ -69,7 +72,7 @@ Status check_protection(const NodeSet& nodes, PlannedStep& planned, const Prefli
   if (!protection::is_wanted(cluster)) return {};
   for (const Exposure& exposure : exposures_of(planned, plan, cluster)) {
     if (!holds_data(exposure.node, plan.state, cluster)) continue;
-    ERNSTFALL_CHECK(protection::plan_hold(nodes, exposure, stop));
+    ERNSTFALL_CHECK(protection::plan_hold(nodes, exposure, plan.standpoint, stop));
     planned.price_notes.push_back(fmt::format(
         "{} on {}: first the answers of {} are held back and its writes flushed, which adds a few "
         "seconds to the outage",
@@ -112,7 +115,8 @@ Status Protection::prepare(const std::stop_token& stop) {
 }
 
 Status Protection::prepare_hold(const Exposure& exposure, const std::stop_token& stop) {
-  ERNSTFALL_TRY(FaultPlan plan, protection::plan_hold(run_.nodes, exposure, stop));
+  ERNSTFALL_TRY(FaultPlan plan,
+                protection::plan_hold(run_.nodes, exposure, run_.plan.standpoint, stop));
   // The bulk is written while users are still served.
   const Status flushed =
       protection::flush(run_, plan, "flush_all", protection::kFirstFlushMax, stop);
@@ -142,6 +146,9 @@ Status Protection::secure(Hold& hold, const std::stop_token& stop) {
   if (!flushed) return protection::cannot_protect(node, message_of(flushed.error()));
   if (answers.health || answers.uploads)
     return protection::cannot_protect(node, Msg::protect_still_answers);
+  // The rollback timer may have let the answers through during a long flush.
+  if (const Status held = run_.injector->still_held(hold.id, hold.plan, stop); !held)
+    return protection::cannot_protect(node, message_of(held.error()));
   return {};
 }
 
@@ -159,6 +166,7 @@ Status Protection::begin(const std::stop_token& stop) {
       in_parallel(holds_, [&](Hold& hold) { return secure(hold, stop); });
   run_.traffic->resume_canary();
   for (const Status& one : secured) ERNSTFALL_CHECK(one);
+  secured_at_ = steady_now();
   const TimeNs took_ns = run_.clock.now() - *began_at_;
   run_.event(kinds::kProtected, {{"took_ns", took_ns}});
   run_.progress.note(fmt::format("users are held back, and all that they stored is on disk ({})",
@@ -174,8 +182,22 @@ bool Protection::has_discarded(const Hold& hold) const {
 }
 
 void Protection::note_outcome() {
-  for (const Hold& hold : holds_)
-    if (has_discarded(hold)) run_.event(kinds::kDiscarded, {{"node", hold.plan.node}});
+  for (Hold& hold : holds_) {
+    hold.awaits_reset = !has_discarded(hold);
+    if (!hold.awaits_reset) run_.event(kinds::kDiscarded, {{"node", hold.plan.node}});
+  }
+}
+
+// A stop or a guard can end a fault after the cluster has decided to reset the node.
+void Protection::outlast_resets() {
+  for (const Hold& hold : holds_) {
+    const Deadline until = Deadline::at(secured_at_ + hold.exposure.reset_within);
+    if (!hold.awaits_reset || until.expired()) continue;
+    run_.progress.note(fmt::format("{} may still be reset, so its users wait for up to {} more",
+                                   hold.plan.node, format_roughly(until.remaining())));
+    while (!until.expired() && !run_.is_taken_over() && !has_discarded(hold))
+      (void)sleep_until(until.at_most(protection::kLookForResetEvery), {});
+  }
 }
 
 bool Protection::end(Deadline by) {

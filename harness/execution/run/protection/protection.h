@@ -31,6 +31,8 @@ class Protection {
   std::optional<TimeNs> began_at() const { return began_at_; }
   // While the fault is still in effect.
   void note_outcome();
+  // After the fault's undo, and before end().
+  void outlast_resets();
   // After the fault's undo. False: a hold is not proven undone.
   bool end(Deadline by);
 
@@ -40,6 +42,7 @@ class Protection {
     int id = 0;
     FaultPlan plan = {};
     InjectOutcome outcome = {};
+    bool awaits_reset = false;
   };
   std::vector<Exposure> exposed_now(const std::stop_token& stop) const;
   Status prepare_hold(const Exposure& exposure, const std::stop_token& stop);
@@ -51,6 +54,7 @@ class Protection {
   std::vector<Hold> holds_;
   std::vector<Exposure> unprotected_;  // by the owner's choice
   std::optional<TimeNs> began_at_;
+  SteadyTime secured_at_ = {};
 };
 
 }  // namespace ernstfall

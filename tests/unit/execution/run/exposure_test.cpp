@@ -25,6 +25,7 @@ class ExposedPrimary : public ::testing::Test {
   }
   Exposed by(const std::string& fault, const std::string& node, const Params& params = {}) const {
     PlannedStep planned = sim::step_on(fault, node, params);
+    planned.step.hold = hold_;
     planned.plans.front().traits = find_fault(fault)->traits;
     const std::vector<Exposure> all = exposures_of(planned, plan_, sim_.cluster);
     const Exposure* found = find_by(all, &Exposure::node, "prod");
@@ -36,6 +37,7 @@ class ExposedPrimary : public ::testing::Test {
 
   sim::SimCluster sim_{{"prod", "mirror", "load"}};
   PreflightResult plan_;
+  Nanos hold_ = std::chrono::minutes(5);
 };
 
 TEST_F(ExposedPrimary, WhereNothingTakesOverOnlyItsDeathAndItsDiskCount) {
@@ -82,6 +84,47 @@ TEST_F(ExposedPrimary, PacemakerMayResetItForTroubleThatUsersWouldNotNotice) {
   EXPECT_EQ(by("resource.memory", "prod"), Exposed::none);
   EXPECT_EQ(by("unit.kill", "prod", text("unit", "apache2.service")), Exposed::none);
   EXPECT_EQ(by("net.throttle", "mirror"), Exposed::none);
+}
+
+TEST_F(ExposedPrimary, WithoutAVoteToSpareAFaultElsewhereFailsItsVolume) {
+  set("quorum", "majority");
+  set("on-no-quorum", "io-error");
+  sim_.cluster.drbd->nodes = {"prod", "mirror"};
+  EXPECT_EQ(by("net.isolate", "mirror"), Exposed::volume_fails);
+  EXPECT_EQ(by("node.power-off", "mirror"), Exposed::volume_fails);
+  EXPECT_EQ(by("net.drop", "mirror"), Exposed::may_be_reset);
+  EXPECT_EQ(by("net.isolate", "load"), Exposed::none);
+  EXPECT_EQ(by("node.reboot", "mirror"), Exposed::none);
+  sim_.cluster.drbd->nodes.emplace_back("load");
+  EXPECT_EQ(by("net.isolate", "load"), Exposed::none);
+  set("quorum", "all");
+  EXPECT_EQ(by("net.isolate", "load"), Exposed::volume_fails);
+  EXPECT_EQ(by("net.partition", "prod", text("from", "load")), Exposed::volume_fails);
+}
+
+TEST_F(ExposedPrimary, WithoutACopyToSpareEvenARestartOfTheStandbyFailsItsVolume) {
+  sim_.cluster.nodes[0].roles = {"drbd-primary"};
+  sim_.cluster.nodes[1].roles = {"drbd-secondary"};
+  set("quorum", "majority");
+  set("on-no-quorum", "io-error");
+  set("quorum-minimum-redundancy", "2");
+  EXPECT_NE(by("node.reboot", "mirror"), Exposed::none);
+  EXPECT_EQ(by("net.isolate", "load"), Exposed::none);
+  EXPECT_EQ(by("drbd.rehearse", "mirror"), Exposed::none);
+}
+
+TEST_F(ExposedPrimary, AnIsolationThatEndsBeforeItsResetCannotBeProtected) {
+  prod().sections["units"] = "pacemaker.service loaded active running\n";
+  EXPECT_EQ(by("net.isolate", "prod"), Exposed::may_be_given_up);
+  hold_ = std::chrono::seconds(20);
+  EXPECT_EQ(by("net.isolate", "prod"), Exposed::may_be_reset);
+}
+
+TEST_F(ExposedPrimary, WithoutAQuorumTheOwnersTakeoverMayFollowAnyBrokenLink) {
+  sim_.cluster.takeover_after = std::chrono::seconds(20);
+  EXPECT_EQ(by("net.partition", "prod", text("from", "mirror")), Exposed::may_be_reset);
+  set("quorum", "majority");
+  EXPECT_EQ(by("net.partition", "prod", text("from", "mirror")), Exposed::none);
 }
 
 }  // namespace
