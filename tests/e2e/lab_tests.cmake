@@ -44,8 +44,8 @@ lab_test(in_use 460 in_use other_resource neighbours repair emergency long_resyn
          COVERS harness/execution/run/recovery/ harness/execution/run/guards/ harness/execution/run/settle)
 set(protection_code harness/execution/run/protection/ harness/execution/faults/net/hold.sh
                     harness/execution/rehearsal/cut tests/e2e/protection)
-lab_test(protection_whole 600 protection answers_pass without_protection attended "copy_loses some"
-         COVERS ${protection_code})
+lab_test(protection_whole 700 protection answers_pass disk_on_network without_protection attended
+         "copy_loses some" copy_is_busy COVERS ${protection_code})
 lab_test(every_fault 530 faults COVERS harness/execution/faults/ tests/e2e/faults.tsv)
 lab_test(check_every_rule 320 check COVERS harness/analysis/check/ harness/foundation/node_scripts/ tests/e2e/lint.tsv)
 lab_test(measurements 420 lab test_kill_prod test_plain_cluster_file test_planted_delays

@@ -32,3 +32,5 @@ upload_file() { # HOST LOGIN FOLDER CONTENT
   ask_copy "$2" --output /dev/null --upload-file "$room/new-file" "$scheme://$1$3new" </dev/null
   return 0
 }
+
+needs_no_other_machine() { unless_it_called_others true "it answers with errors"; }

@@ -20,6 +20,12 @@ constexpr std::size_t kFilesMax = 2000;
 constexpr Nanos kCopyMax = std::chrono::minutes(15);  // scaled
 constexpr Nanos kAskAgainAfter = std::chrono::seconds(3);
 
+// A proxy sends the others while the service is away or busy.
+bool is_refusal(const std::string& status) {
+  return starts_with_any(status, {"4", "5"}) &&
+         !starts_with_any(status, {"429", "502", "503", "504"});
+}
+
 // From a line of read_files() in cut.sh. None: the service did not say.
 std::optional<LedgerStep> found_as(const std::string& line, const std::string& sha256) {
   if (line == "200 " + sha256) return LedgerStep::found;
@@ -27,8 +33,7 @@ std::optional<LedgerStep> found_as(const std::string& line, const std::string& s
   if (line.starts_with("200")) return LedgerStep::wrong;
   if (starts_with_any(line, {"404", "410"})) return LedgerStep::lost;
   if (line.starts_with("425")) return LedgerStep::stuck;
-  if (line.starts_with('5') && !starts_with_any(line, {"502", "503", "504"}))
-    return LedgerStep::unreadable;
+  if (line.starts_with('5') && is_refusal(line)) return LedgerStep::unreadable;
   return std::nullopt;
 }
 
@@ -142,6 +147,29 @@ Result<nlohmann::json> Rehearsal::read_back(const ServedFiles& served,
   return bad;
 }
 
+// Errc::unsupported if the service neither takes a new file nor refuses it.
+Result<bool> Rehearsal::keeps_upload(const ServedFiles& fresh) const {
+  const std::string content = "after a power cut in " + run_.id();
+  const Deadline patience = Deadline::after(Nanos(kProcessingMaxNs));
+  while (true) {
+    ERNSTFALL_TRY(
+        const Argv lines,
+        on_copy(embedded::cut_sh, {"upload_file", fresh.host, fresh.login, fresh.folder, content}));
+    const std::string status = join(lines, "");
+    if (status.starts_with('2')) break;
+    if (patience.expired()) {
+      if (cut_phase::is_refusal(status)) return false;
+      return fail_with(Errc::unsupported, Msg::cut_no_answer);
+    }
+    if (!sleep_until(Deadline::after(cut_phase::kAskAgainAfter), stop_))
+      return fail(Errc::cancelled, "stopped");
+  }
+  ERNSTFALL_TRY(const nlohmann::json unread, read_back(fresh, {{"new", sha256_hex(content)}}));
+  if (!unread.empty() && unread[0][2].is_null())
+    return fail_with(Errc::unsupported, Msg::cut_no_answer);
+  return unread.empty();
+}
+
 Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   stop_ = stop;
   ERNSTFALL_TRY(const ServedFiles served, served_files());
@@ -168,16 +196,15 @@ Result<nlohmann::json> Rehearsal::cut_power(const std::stop_token& stop) {
   if (!started)
     return fail_with(Errc::refused, Text(Msg::cut_no_start, {inner(message_of(started.error()))}));
 
-  const std::string content = "after a power cut in " + run_.id();
   const ServedFiles fresh{served.host, served.login, home + run_folder(run_.id()) + "-after/"};
-  ERNSTFALL_TRY(const Argv status, on_copy(embedded::cut_sh, {"upload_file", fresh.host,
-                                                              fresh.login, fresh.folder, content}));
   ERNSTFALL_TRY(nlohmann::json bad, read_back(served, std::move(files)));
-  bool takes_uploads = !status.empty() && status.front().starts_with('2');
-  if (takes_uploads) {
-    ERNSTFALL_TRY(const nlohmann::json unread, read_back(fresh, {{"new", sha256_hex(content)}}));
-    takes_uploads = unread.empty();
-  }
+  ERNSTFALL_TRY(const bool takes_uploads, keeps_upload(fresh));
+  // In a real failover it would have reached other machines, so an error then proves nothing.
+  const bool has_errors = std::ranges::any_of(bad, [](const nlohmann::json& file) {
+    return file[2] == static_cast<int>(LedgerStep::unreadable);
+  });
+  if (has_errors || !takes_uploads)
+    ERNSTFALL_CHECK(on_copy(embedded::cut_sh, {"needs_no_other_machine"}));
   // Under protocol A the snapshot also holds what a cut would have caught on its way.
   if (bad.empty() && run_.plan.state.nodes.at(primary_).drbd_options.has("protocol", "A"))
     return fail_with(Errc::unsupported, Msg::cut_protocol_a);

@@ -37,6 +37,7 @@ class Rehearsal final : public CopyExamination {
  private:
   Result<Argv> describe_volume() const;
   Result<Argv> mount_copy() const;
+  Result<bool> keeps_upload(const ServedFiles& fresh) const;
   Result<nlohmann::json> read_back(const ServedFiles& served,
                                    std::vector<OwedFiles::File> files) const;
   Result<ServedFiles> served_files() const;

@@ -12,6 +12,15 @@ copy_loses() { # some|nothing
   check "the trend shows it" grep -q 'a power cut would lose' "$work/trend.log"
 }
 
+copy_is_busy() {
+  local rule=/etc/apache2/conf-enabled/busy.conf
+  plant "$standby" "echo 'RedirectMatch 503 -after/new' >$rule"
+  check "a rehearsal" ends_well rehearse --power-cut --cluster "$cluster" --yes
+  plant "$standby" "rm $rule"
+  check "a busy service on the copy is not called broken" \
+    grep -q 'would lose is unknown: .*no clear answer' "$work/rehearse.log"
+}
+
 take_durable_uploads() {
   local output=$work steps=$work/plan/files address=$entry plan_options=()
   check "a plan's files" plan --only durable-uploads && take_listed
