@@ -16,6 +16,7 @@
 #include "harness/foundation/drbd/options.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/step_secrets.h"
+#include "harness/input/cluster/stored_cluster.h"
 
 namespace ernstfall {
 namespace {
@@ -200,13 +201,18 @@ Environment scenario_environment(const Scenario& scenario) {
 bool has_same_runbook(const Environment& environment, const Cluster& cluster) {
   Environment today;
   if (!add_yaml(dump_cluster(cluster), cluster.source, "cluster: ", today)) return false;
+  Environment masked;
+  if (!add_yaml(dump_cluster(with_masked_steps(cluster)), cluster.source, "cluster: ", masked))
+    return false;
   const auto commands_in = [](Environment values) {
     std::erase_if(values, [](const auto& entry) {
       return !matches_glob("cluster: runbook.*.run.*", entry.first);
     });
     return values;
   };
-  return commands_in(environment) == commands_in(today);
+  // Runs of 1.4.0 and before have stored the commands whole.
+  const Environment then = commands_in(environment);
+  return then == commands_in(masked) || then == commands_in(today);
 }
 
 Environment scenario_part(const Environment& environment) {

@@ -3,6 +3,7 @@
 
 #include "harness/execution/inject/power.h"
 #include "harness/foundation/process/process.h"
+#include "harness/input/cluster/step_secrets.h"
 
 namespace ernstfall {
 namespace {
@@ -28,15 +29,26 @@ class CommandPower final : public Power {
                    elide(trim(out), 80));
   }
 
-  std::string describe() const override { return "power command " + shell_quote(config_.off); }
+  std::string describe() const override {
+    return "power command " + shell_quote(masked(config_.off).words);
+  }
 
  private:
+  MaskedCommand masked(const Argv& argv) const { return mask_command(argv, {node_, "on", "off"}); }
+
   Result<std::string> run(const Argv& argv, Deadline deadline, const std::stop_token& stop) {
+    if (has_stored_mask(argv))
+      return fail_at(Errc::refused, node_,
+                     "the run folder has lost its private-cluster.yaml, and "
+                     "with it the arguments of the power command");
     ProcessSpec spec;
     spec.argv = argv;
-    auto out = run_process_ok(spec, deadline, stop);
-    if (!out) out.error().where = node_ + ": power command " + elide(shell_quote(argv), 120);
-    return out;
+    const auto out = run_process_ok(spec, deadline, stop);
+    if (out) return *out;
+    const MaskedCommand shown = masked(argv);
+    return fail_at(out.error().code,
+                   node_ + ": power command " + elide(shell_quote(shown.words), 120), "{}",
+                   shown.mask_output(out.error().what));
   }
 
   // Commands return before the machine follows (web APIs do): the state is read back until it

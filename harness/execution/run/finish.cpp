@@ -24,6 +24,13 @@ constexpr Nanos kProveAgainMax = minutes(1);      // scaled
 constexpr Nanos kLastOutageMax = seconds(10);     // scaled
 constexpr Nanos kCollectMax = seconds(30);        // scaled
 
+// sudo logs every command with its arguments, and those of a runbook step may be secret.
+std::string without_sudo(const std::string& log) {
+  Argv lines = split(log, '\n');
+  std::erase_if(lines, [](const std::string& line) { return line.find(" sudo[") != line.npos; });
+  return join(lines, "\n");
+}
+
 // Into RUN/nodes/NAME/. Best effort: missing.txt there names what could not be collected.
 void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder, Deadline deadline,
                   const std::stop_token& stop) {
@@ -46,7 +53,8 @@ void collect_logs(const NodeSet& nodes, const std::filesystem::path& run_folder,
       const auto result = nodes.remote(node.name)->exec({argv, {}, 4U << 20U}, deadline, stop);
       if (!result || !result->ok())
         missing += file + ": " + (result ? result->summary() : to_string(result.error())) + "\n";
-      else if (const auto written = write_file_atomic(folder / file, result->out); !written)
+      else if (const auto written = write_file_atomic(folder / file, without_sudo(result->out));
+               !written)
         missing += file + ": " + to_string(written.error()) + "\n";
     }
     if (!missing.empty()) (void)write_file_atomic(folder / "missing.txt", missing);

@@ -17,8 +17,11 @@ void remove_private_twins(const std::filesystem::path& folder) {
 }
 
 Cluster with_masked_steps(Cluster cluster) {
-  if (!cluster.runbook) return cluster;
   const Argv public_words = public_words_of(cluster);
+  for (Node& node : cluster.nodes)
+    for (Argv* command : {&node.power.on, &node.power.off, &node.power.status})
+      *command = mask_command(*command, public_words, kStoredMask).words;
+  if (!cluster.runbook) return cluster;
   Runbook& runbook = *cluster.runbook;
   for (auto* steps : {&runbook.steps, &runbook.restore, &runbook.repair})
     mask_for_storing(*steps, public_words);

@@ -315,5 +315,18 @@ TEST(MakePower, ANodeWithoutOneIsUnsupported) {
   EXPECT_EQ(none.error().code, Errc::unsupported);
 }
 
+TEST_F(ToolPowerTest, TheOwnersCommandShowsNoPassword) {
+  install(tools().back());
+  node_.power.kind = Kind::command;
+  node_.power.off = {"ipmitool", "-P", "hunter2", "chassis", "power", "off"};
+  put("fail", "hunter2 is wrong");
+  EXPECT_THAT(to_string(power()->off(patience(), {}).error()),
+              testing::AllOf(HasSubstr("is wrong"), Not(HasSubstr("hunter2"))));
+  EXPECT_THAT(power()->describe(), Not(HasSubstr("hunter2")));
+  node_.power.off[2] = "{masked}";
+  EXPECT_FALSE(power()->off(patience(), {}));
+  EXPECT_EQ(calls().size(), 1U) << "a mask is no password";
+}
+
 }  // namespace
 }  // namespace ernstfall
