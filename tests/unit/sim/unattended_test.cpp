@@ -3,6 +3,7 @@
 
 #include "harness/commands/night/night_run.h"
 #include "harness/execution/run/run_folder.h"
+#include "harness/foundation/core/files.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {
@@ -147,6 +148,101 @@ TEST(Unattended, NoCutBeginsUnlessTheStandbyHasTheData) {
     EXPECT_EQ(report.verdict, RunVerdict::inconclusive);
     EXPECT_THAT(report.aborted.english(), HasSubstr("guard protect-users"));
     expect_whole_without_a_command(simulation);
+  });
+}
+
+Scenario protected_scenario(Simulation& simulation, const std::string& name) {
+  simulation.cluster.guards.lose_unflushed_writes = false;
+  return simulation.scenario(name);
+}
+
+TEST(Unattended, NoCutBeginsAfterTheHoldOrTheOwnersPatienceHasEnded) {
+  for (const bool has_fired : {true, false})
+    in_simulated_time(1, [has_fired] {
+      Simulation simulation;
+      Scenario scenario = protected_scenario(simulation, "kill-prod");
+      if (!has_fired) scenario.stop_when.service_down_for = 4s;
+      simulation.world.mishaps.longest_command = 1min;
+      simulation.model.own_script = [&](const Machine&, const std::string& order, const Argv&) {
+        if (!order.starts_with("secure_writes")) return std::optional<ExecResult>();
+        pass(15s);
+        if (has_fired) simulation.model.prod.marks.clear();
+        return std::optional<ExecResult>();
+      };
+      simulation.world.on_order = [](const Machine&, const std::string& order) {
+        EXPECT_NE(order, "power off");
+      };
+      EXPECT_NE(simulation.run(scenario).value().verdict, RunVerdict::pass);
+      expect_whole_without_a_command(simulation);
+    });
+}
+
+TEST(Unattended, AStopLetsNoUserInWhileTheNodeMayStillBeReset) {
+  in_simulated_time(1, [] {
+    Simulation simulation({}, "takeover_after: 40s");
+    simulation.at("hold", 5s, [&] { simulation.stop(); });
+    simulation.run(protected_scenario(simulation, "isolate-prod"));
+    const Model::Outage held = simulation.model.outages.at(0);
+    EXPECT_GT(held.until - held.from, 40s);
+    EXPECT_LT(held.until - held.from, 1min);
+    expect_whole_without_a_command(simulation);
+  });
+}
+
+TEST(Unattended, NoHoldCutsErnstfallsOwnWay) {
+  in_simulated_time(1, [] {
+    Simulation simulation({}, "guards: {harness_needs: [prod]}");
+    simulation.cluster.guards.lose_unflushed_writes = false;
+    simulation.run(simulation.scenario(
+        "errors",
+        "faults: [{fault: disk.error, on: prod, hold: 5s, with: {device: /dev/sdz}}]\n"
+        "probes: [{probe: http.get}]"));
+    EXPECT_THAT(simulation.refusal, HasSubstr("reaches others through it"));
+  });
+}
+
+TEST(Unattended, TheSupervisorFinishesAFailbackThatOurOwnLineInterrupted) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    simulation.world.on_order = [&](const Machine& machine, const std::string& order) {
+      SteadyTime& down_until = simulation.world.mishaps.line_down_until;
+      if (machine.name == "prod" && order.starts_with("drbdadm primary") &&
+          down_until == SteadyTime())
+        down_until = steady_now() + 2h;
+    };
+    EXPECT_EQ(simulation.run(simulation.scenario("kill-prod-attended")).value().verdict,
+              RunVerdict::dirty);
+    expect_whole_without_a_command(simulation);
+  });
+}
+
+TEST(Unattended, TheSupervisorCutsNobodyOffOutsideTheOwnersHours) {
+  in_simulated_time(1, [] {
+    Simulation simulation({}, "guards: {windows: [\"02:55-03:40\"]}");
+    simulation.at("operator", 0s,
+                  [&] { simulation.world.mishaps.power_down_until = steady_now() + 3h; });
+    simulation.run(simulation.scenario("kill-prod-attended"));
+    simulation.wait_for_keepers();
+    EXPECT_TRUE(simulation.model.prod.up);
+    EXPECT_EQ(simulation.model.server(), &simulation.model.mirror);
+    EXPECT_EQ(simulation.model.outages.size(), 1U);
+  });
+}
+
+TEST(Unattended, NoPasswordOfAStepOrAPowerCommandStaysInTheRunFolder) {
+  in_simulated_time(1, [] {
+    Simulation simulation;
+    simulation.cluster.nodes.front().power.off = {"ipmitool", "-P", "hunter2", "power", "off"};
+    simulation.model.own_script = [](const Machine&, const std::string& order, const Argv&) {
+      const ExecResult log{0, "", "prod sudo[7]: COMMAND=mysqladmin -phunter2\nprod kernel: up\n",
+                           ""};
+      return order.starts_with("journalctl -b") ? std::optional(log) : std::nullopt;
+    };
+    simulation.run(simulation.scenario("kill-prod"));
+    EXPECT_EQ(read_file(simulation.last_run / "nodes/prod/journal.txt"), "prod kernel: up\n");
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(simulation.last_run))
+      if (entry.is_regular_file())
+        EXPECT_EQ(read_file(entry, 1U << 28U).value().find("hunter2"), std::string::npos) << entry;
   });
 }
 

@@ -8,6 +8,7 @@
 #include "harness/execution/inject/cluster_lock.h"
 #include "harness/execution/inject/reboot_lock.h"
 #include "harness/execution/inject/undo.h"
+#include "harness/execution/run/guards/guards.h"
 #include "harness/execution/run/guards/in_progress.h"
 #include "harness/execution/run/recovery/healing.h"
 #include "harness/execution/run/run_folder.h"
@@ -252,7 +253,8 @@ std::string_view healer_name(Healer healer) {
 bool needs_keeper(const JournalState& state) {
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);
   return state.open(UndoEntry::Stage::fault) != nullptr || watches_now(state) ||
-         (failback != nullptr && !failback->pending && !has_failed(*failback));
+         (failback != nullptr && !failback->pending &&
+          (!has_failed(*failback) || failback->tries < kRoundsMax));
 }
 
 Result<HealReport> heal_run(const fs::path& run_folder, const HealOptions& options,
@@ -282,9 +284,13 @@ Result<HealReport> heal_run(const fs::path& run_folder, const HealOptions& optio
 Status heal_as_keeper(const fs::path& run_folder, const World& world, const Say& say,
                       const TellOwner& tell) {
   say("no heartbeat from Ernstfall: healing");
-  ERNSTFALL_TRY(
-      const HealReport report,
-      heal_run(run_folder, {.by = Healer::keeper, .say = say, .world = &world, .tell = tell}, {}));
+  ERNSTFALL_TRY(const Cluster cluster, load_whole_cluster(run_folder));
+  const HealOptions options{.by = Healer::keeper,
+                            .say = say,
+                            .may_wait = [&] { return check_window_now(cluster).has_value(); },
+                            .world = &world,
+                            .tell = tell};
+  ERNSTFALL_TRY(const HealReport report, heal_run(run_folder, options, {}));
   if (report.clean()) return {};
   return fail(Errc::refused, "{} problems remain", report.problems.size());
 }
