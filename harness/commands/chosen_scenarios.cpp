@@ -56,10 +56,11 @@ Status check_chosen_words(const Cluster& cluster, const fs::path& given) {
 
 void note_hidden_scenarios(const ScenarioFiles& found) {
   if (found.hidden.empty()) return;
-  fmt::print(stderr,
-             "!  only the scenarios in {} count; with `nights.scenarios` in the cluster file, the "
-             "shipped ones do too\n",
-             found.folder.string());
+  fmt::print(
+      stderr,
+      "!  only the scenarios in {} count; if `nights.scenarios` in the cluster file includes "
+      "any, the shipped ones do too\n",
+      found.folder.string());
 }
 
 Result<std::vector<Scenario>> load_nightly_scenarios(const Cluster& cluster,

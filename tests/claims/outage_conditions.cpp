@@ -104,7 +104,8 @@ void add_kinds(Conditions& table) {
   table.add({"run_cut_off"}, [](C c) {
     if (c.outage != nullptr)
       return has_its_figure(c, *c.outage) && is_down(*c.outage) &&
-             !(fails_only(*c.outage, "webdav.write") && has_surely_worked(c, *c.outage, "webdav.read"));
+             !(fails_only(*c.outage, "webdav.write") &&
+               has_surely_worked(c, *c.outage, "webdav.read"));
     return !c.shown().observed || !c.shown().lower_ms;
   });
   table.add({"run_slow"}, [](C c, O o) { return has_its_figure(c, o) && is_slow(o); });

@@ -10,6 +10,7 @@
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
+#include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/roles.h"
 
 namespace ernstfall {
@@ -60,8 +61,12 @@ class Gate {
       const auto scenario = std::ranges::find(scenarios_, *name, &Scenario::name);
       const std::size_t before = runs_of(*name);
       fmt::print(stderr, "-- {}: {} of {}\n", *name, before + 1, report_.repeats);
-      ERNSTFALL_TRY(const MadeRun made, run_once(cluster_, *scenario, settings_, stop));
-      if (made.loaded.report.verdict == RunVerdict::dirty) return false;
+      const auto made = run_once(cluster_, *scenario, settings_, stop);
+      if (!made) {
+        ERNSTFALL_CHECK(go_on_without(*name, made.error()));
+        continue;
+      }
+      if (made->loaded.report.verdict == RunVerdict::dirty) return false;
       ERNSTFALL_CHECK(plan());
       if (runs_of(*name) == before && ++in_vain[*name] == 2) break;
     }
@@ -92,6 +97,16 @@ class Gate {
   const GateReport& report() const { return report_; }
 
  private:
+  // A fault from which users cannot be protected ends the gate only if it was asked for by name.
+  Status go_on_without(const std::string& name, const Error& why) {
+    if (message_of(why).id != Msg::protect_impossible || !settings_.wanted.empty() ||
+        scenarios_.size() == 1)
+      return tl::unexpected(why);
+    fmt::print(stderr, "!  without {}: {}\n", name, to_string(why));
+    std::erase_if(scenarios_, [&name](const Scenario& one) { return one.name == name; });
+    return plan();
+  }
+
   Status plan() {
     ERNSTFALL_TRY(const Remembered past, recall(settings_.runs, cluster_.name));
     report_.plan =

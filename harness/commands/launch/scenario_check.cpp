@@ -139,7 +139,10 @@ Result<ScenarioFiles> scenario_files_of(const Cluster& owner, const fs::path& gi
     has_fault = true;
     if (found.copied.empty() && has_stem(shipped, file)) found.copied = own.name;
   }
-  if (has_fault && (!owner.nights || owner.nights->scenarios.empty())) return found;
+  // An exclusion alone is no consent to the shipped faults.
+  const auto excludes = [](const std::string& word) { return word.starts_with('-'); };
+  if (has_fault && std::ranges::all_of(owner.nights.value_or(NightsConfig()).scenarios, excludes))
+    return found;
   std::ranges::copy(std::exchange(found.hidden, {}), std::back_inserter(found.files));
   std::ranges::sort(found.files, {}, [](const fs::path& file) { return file.filename(); });
   return found;

@@ -3,7 +3,9 @@
 
 #include "harness/commands/chosen_scenarios.h"
 #include "harness/commands/launch/signals.h"
+#include "harness/commands/night/night_heal.h"
 #include "harness/commands/night/night_run.h"
+#include "harness/commands/night/night_tell.h"
 #include "harness/commands/none_fits.h"
 #include "harness/commands/run/awake.h"
 #include "harness/commands/setup/twin_lab.h"
@@ -79,6 +81,20 @@ Status check_something_runs(const Cluster& cluster, const std::vector<Scenario>&
                                               : "is not added to --scenarios");
 }
 
+// A wrong choice must neither pass for a good night, nor leave an earlier run's fault in place.
+Result<std::vector<Scenario>> chosen_or_told(const Cluster& cluster,
+                                             const NightSettings& settings) {
+  auto scenarios = night_scenarios(cluster, settings);
+  const Status chosen = scenarios.and_then(
+      [&](const auto& all) { return check_something_runs(cluster, all, settings); });
+  if (chosen) return scenarios;
+  if (!settings.dry_run && check_consent(cluster, settings.consent)) {
+    warn_on(heal_earlier_runs(cluster, settings, stop_on_signals()));
+    tell_failure(cluster, chosen.error(), settings.output.language);
+  }
+  return tl::unexpected(chosen.error());
+}
+
 }  // namespace
 
 Result<ExitCode> night_on_cluster(NightSettings settings) {
@@ -88,8 +104,7 @@ Result<ExitCode> night_on_cluster(NightSettings settings) {
                                            ? vetted(open_twin(settings.cluster.file), settings)
                                            : open_as_it_stands(settings));
   settings.faults = cluster.nights.value_or(NightsConfig()).faults;
-  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, night_scenarios(cluster, settings));
-  ERNSTFALL_CHECK(check_something_runs(cluster, scenarios, settings));
+  ERNSTFALL_TRY(const std::vector<Scenario> scenarios, chosen_or_told(cluster, settings));
   if (settings.dry_run) {
     ERNSTFALL_CHECK(print_night_plan(cluster, scenarios, settings));
     return ExitCode::pass;

@@ -4,6 +4,7 @@
 #include "harness/analysis/archive/cost/price_list.h"
 #include "harness/commands/night/night_run.h"
 #include "harness/commands/results/remembered.h"
+#include "harness/execution/faults/fault.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/text.h"
@@ -15,6 +16,14 @@ namespace {
 
 std::string outage_words(Nanos outage) {
   return outage == Nanos() ? "nobody is cut off" : "users cut off for " + format_duration(outage);
+}
+
+// The proof lies on the node, which a dry run does not ask.
+bool needs_proven_crash(const Scenario& scenario, const Cluster& cluster) {
+  return !cluster.disposable && !cluster.guards.rely_on_power_control && !cluster.is_in_docker() &&
+         std::ranges::any_of(scenario.faults, [](const FaultStep& step) {
+           return find_fault(step.fault)->needs_power_control;
+         });
 }
 
 }  // namespace
@@ -65,6 +74,8 @@ Status print_night_plan(const Cluster& cluster, const std::vector<Scenario>& sce
                      : "",
                  price.loses_unflushed_writes ? "; takes users' unflushed writes" : "");
     if (why) continue;
+    if (needs_proven_crash(*turn.scenario, cluster))
+      fmt::print("    only if you have watched that node return from a crash by itself\n");
     NightCost& sum = turn.rehearses() ? rehearsal : spent;
     sum.time += turn.cost.time;
     sum.outage += turn.cost.outage;

@@ -13,13 +13,13 @@
 #include "harness/commands/check/check_until_fit.h"
 #include "harness/commands/launch/catalogue.h"
 #include "harness/commands/limits/limits_page.h"
+#include "harness/commands/night/night_heal.h"
 #include "harness/commands/night/night_tell.h"
 #include "harness/commands/results/remembered.h"
 #include "harness/commands/run/one_run.h"
 #include "harness/execution/inject/journal.h"
 #include "harness/execution/run/guards/expected_targets.h"
 #include "harness/execution/run/guards/guards.h"
-#include "harness/execution/run/recovery/heal.h"
 #include "harness/execution/run/run_folder.h"
 #include "harness/execution/run/state/cluster_state.h"
 #include "harness/foundation/core/files.h"
@@ -37,7 +37,6 @@ namespace {
 namespace fs = std::filesystem;
 
 constexpr Nanos kAskMax = std::chrono::seconds(10);  // scaled
-constexpr Nanos kHandOverAfter = std::chrono::seconds(30);
 
 std::string now_utc() {
   return format_utc(wall_now());
@@ -89,7 +88,9 @@ class NightInProgress {
 
   Result<NightReport> go(const std::vector<Scenario>& scenarios) {
     // This comes before anything is written, because the disk may be full.
-    ERNSTFALL_CHECK(heal_earlier_runs());
+    ERNSTFALL_TRY(EarlierRunsHealed healed, heal_earlier_runs(cluster_, settings_, stop_));
+    night_.finished = std::move(healed.finished);
+    unhealed_ = std::move(healed.problems);
     ERNSTFALL_TRY(Remembered known, recall(settings_.runs, cluster_.name));
     past_ = std::move(known.runs);
     const std::vector<RunSummary> before = past_;
@@ -139,38 +140,6 @@ class NightInProgress {
     fmt::print(stderr, "{}\n", folder_.string());
     ERNSTFALL_CHECK(write_report(folder_, "night", night_, language_));
     return {};
-  }
-
-  // A run that is in progress undoes what it owes by itself.
-  Status heal_earlier_runs() {
-    ERNSTFALL_TRY(const fs::path path, cluster_lock_path(cluster_));
-    ERNSTFALL_TRY(const auto lock, FileLock::try_lock(path));
-    if (!lock) return {};
-    for (const fs::path& run : runs_to_look_after(settings_.runs, cluster_.name)) heal(run);
-    return {};
-  }
-
-  void heal(const fs::path& run) {
-    const HealOptions options{
-        .by = Healer::night,
-        .say = [](std::string_view text) { fmt::print(stderr, "   {}\n", text); },
-        .may_wait = [this] { return check_window_now(cluster_).has_value(); },
-        .world = settings_.world,
-        .tell =
-            [this](const Text& why, const fs::path& folder) {
-              return tell_emergency(cluster_, folder, why, language_);
-            }};
-    const JournalState owed = read_journal(run).value_or(JournalState());
-    if (owed.is_pending() && !options.may_wait()) return;
-    fmt::print(stderr, "-- finishing {}\n", run.string());
-    const auto healed = heal_run(run, options, stop_);
-    if (!healed || !healed->clean())
-      unhealed_ += (healed ? join(healed->problems, "\n") : to_string(healed.error())) + "\n";
-    else if (!healed->was_clean)
-      night_.finished.push_back(run.filename().string());
-    // A supervisor without a heartbeat goes on with the recovery.
-    if (!stop_.stop_requested() && needs_keeper(read_journal(run).value_or(JournalState())))
-      warn_on(settings_.world->keeper(own_image(), run, kHandOverAfter, cluster_.time_scale));
   }
 
   // Ends the night at once if no run could start.

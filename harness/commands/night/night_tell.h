@@ -29,7 +29,7 @@ bool tell_emergency(const Cluster& cluster, const std::filesystem::path& run_fol
                     const Text& why, Language language);
 // The same for whoever has only the run folder, which names the cluster file but holds no `notify`.
 TellOwner owner_of_run(const std::filesystem::path& run_folder);
-// A nightly run has ended for a reason of its own machine, without a result.
+// A nightly run has ended for a reason of its own machine or files, without a result.
 void tell_failure(const Cluster& cluster, const Error& why, Language language);
 
 }  // namespace ernstfall

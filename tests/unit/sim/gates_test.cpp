@@ -23,11 +23,18 @@ class Upgrades : public Simulation {
     auto settings = request<GateSettings>();
     settings.dry_run = dry_run;
     faults = 0;
-    as_harness([&] { report = run_gate(cluster, {gated}, settings, {}).value().value(); });
+    as_harness([&] { report = run_gate(cluster, with_gated(), settings, {}).value().value(); });
     return {report.outcome, faults};
   }
 
+  std::vector<Scenario> with_gated() const {
+    std::vector<Scenario> all = others;
+    all.push_back(gated);
+    return all;
+  }
+
   Scenario gated = scenario("kill-service");
+  std::vector<Scenario> others;
   GateReport report;
   int faults = 0;
 };
@@ -45,6 +52,18 @@ TEST(SimulatedGate, StopsAnUpgradeThatSlowsRecoveryAndLetsTheNextOnePass) {
                 ::testing::ElementsAre("6.2.0", "6.2.0", "6.2.0"));
     home.model.traits = {.kernel = "6.2.1"};
     EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+  });
+}
+
+TEST(SimulatedGate, GoesOnWithoutAFaultFromWhichUsersCannotBeProtected) {
+  in_simulated_time(1, [] {
+    Upgrades home;
+    home.cluster.guards.lose_unflushed_writes = false;
+    home.cluster.takeover_after = 20s;
+    home.others = {home.scenario("partition-prod-from-mirror")};
+    EXPECT_EQ(home.gate(), std::pair(GateOutcome::open, 5));
+    EXPECT_THAT(pluck(home.report.plan.scenarios, &GateScenario::name),
+                ::testing::ElementsAre("kill-service"));
   });
 }
 

@@ -217,7 +217,8 @@ void tell_a_story() {
     if (!has_gaps) judge_outage(simulation, scenario, report->longest_outage());
     if (!has_gaps) judge_first_screen(simulation);
     judge_hidden_outages(simulation, *report);
-    EXPECT_TRUE(failed_check(*report, kSinglePrimary) == nullptr || simulation.model.had_two_primaries)
+    EXPECT_TRUE(failed_check(*report, kSinglePrimary) == nullptr ||
+                simulation.model.had_two_primaries)
         << "it reports two Primaries that never were";
     judge_losses(simulation, report->rpo, has_gaps);
     std::vector<std::string> left = simulation.model.leftovers();

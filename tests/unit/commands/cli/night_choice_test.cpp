@@ -64,6 +64,22 @@ TEST_F(NightsKey, WithoutFaultsNoneIsDue) {
   EXPECT_THAT(dry_run("").out, HasSubstr("nights.faults"));
 }
 
+TEST_F(NightsKey, ADryRunSaysThatACutNeedsItsProof) {
+  const auto needs_proof = HasSubstr("only if you have watched that node");
+  EXPECT_THAT(dry_run("faults: nightly, scenarios: [kill-prod]").out, needs_proof);
+  EXPECT_THAT(dry_run("faults: nightly, scenarios: [-power]").out, Not(needs_proof));
+}
+
+TEST_F(NightsKey, AGateCrashesANodeWithoutASwitchOnlyByName) {
+  const std::string text = read_file("scenarios/kill-prod.yaml").value();
+  write("home/scenarios/cut-mirror.yaml", replace_all(text, "{primary}", "{standby}"));
+  const auto plan = [this](const Argv& command) {
+    return dry_run("scenarios: [kill-prod, cut-mirror]", command).out;
+  };
+  EXPECT_THAT(plan({"gate"}), AllOf(HasSubstr("kill-prod"), Not(HasSubstr("cut-mirror"))));
+  EXPECT_THAT(plan({"gate", "--scenario", "cut-mirror"}), HasSubstr("cut-mirror"));
+}
+
 TEST_F(NightsKey, HoldsForAFolderOnTheCommandLine) {
   copy("isolate-mirror", "quiet");
   const Argv night{"night", "--scenarios", copy("kill-prod", "cut")};
@@ -81,6 +97,19 @@ TEST_F(NightsKey, AWordThatChoosesNothingIsNamed) {
   EXPECT_THAT(refusal("scenarios: []"), HasSubstr("faults: never"));
   EXPECT_THAT(dry_run("faults: nightly, scenarios: [kill-prod, kill-pod]").err,
               AllOf(HasSubstr("kill-pod adds nothing"), Not(HasSubstr("kill-prod"))));
+}
+
+TEST_F(NightsKey, AWrongChoiceReachesTheOwner) {
+  const std::string told = (elsewhere_.path() / "told").string();
+  const auto cluster = write("home.yaml", R"(cluster: home
+nodes: {prod: {address: 192.0.2.11, ssh: {transport: local}}}
+nights: {faults: nightly, scenarios: [powr]}
+notify: [{kind: command, command: [tee, )" + told +
+                                              "]}]\n");
+  EXPECT_EQ(run({"night", "--cluster", cluster.string(), "--dry-run"}).exit_code, 64);
+  EXPECT_FALSE(read_file(told));
+  EXPECT_EQ(run({"night", "--cluster", cluster.string(), "--yes"}).exit_code, 64);
+  EXPECT_THAT(read_file(told).value_or(""), HasSubstr("powr"));
 }
 
 TEST_F(NightsKey, ACopyOfTheRehearsalChangesNoFault) {
@@ -110,6 +139,7 @@ TEST_F(NightsKey, AFolderOfOwnFaultsStandsAloneAndSaysSo) {
   EXPECT_THAT(refusal("faults: nightly"), HasSubstr("has no nightly fault"));
   const std::string folder = copy("kill-prod", "cut");
   EXPECT_THAT(due("faults: nightly"), ElementsAre("cut"));
+  EXPECT_THAT(due("faults: nightly, scenarios: [-disk]"), ElementsAre("cut"));
   for (const Argv& command : {Argv{"night"}, Argv{"assess"}})
     EXPECT_THAT(dry_run("faults: nightly", command).err,
                 HasSubstr("only the scenarios in " + folder));
