@@ -89,7 +89,7 @@ set(survival_code harness/execution/run/timing/means harness/analysis/verdict/su
 lab_test(survival 600 survival restart entry_point COVERS ${survival_code})
 lab_test(survival_promotion 600 survival --topology failover promotion COVERS ${survival_code})
 lab_test(protection_nightly 2400 protection nightly)
-lab_test(protection_k3s 3600 protection --topology owner-k3s attended nightly LOAD machine)
+lab_test(protection_k3s 5400 protection --topology owner-k3s attended nightly LOAD machine)
 lab_test(unstable_build 1300 unstable_build LOAD machine)
 lab_test(two_resources 200 in_use two_resources COVERS harness/execution/run/guards/last_copy)
 lab_test(accept_residue 220 in_use accept COVERS harness/execution/run/state/residue harness/execution/run/state/footprint harness/commands/run/heal)

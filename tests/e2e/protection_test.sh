@@ -129,14 +129,17 @@ attended() {
 }
 
 nightly() {
+  local night
   with_guard rely_on_power_control
   sed -i '/^nights:/s/faults: never/faults: nightly/' "$cluster"
   while_users_upload ends_well night --cluster "$cluster" --yes
   cp "$work/from-init.yaml" "$cluster"
   check "every acknowledged file reads back" nothing_is_lost
-  check "every nightly fault has run" json_has "$(ls -d "$work"/home/runs/*-night | tail -n 1)/night.json" \
-    '(.runs | length) > 10 and all(.passed_over[]; .reason == "not-possible")' '[.runs[].scenario, .passed_over]'
-  check "the rehearsal says what a power cut would lose" grep -q 'a power cut now would lose' "$work/night.log"
+  night=$(ls -d "$work"/home/runs/*-night | tail -n 1)/night.json
+  check "every nightly fault has run" json_has "$night" \
+    '(.runs | length) > 10 and .passed_over == []' '[.runs[].scenario, .passed_over]'
+  check "the rehearsal says what a power cut would lose" json_has "$night" \
+    '.runs[0].rehearsal.summary | contains("a power cut now would lose")' '.runs[0]'
 }
 
 [ $# -gt 0 ] || set -- short_cut skipped_flush
