@@ -66,6 +66,7 @@ void add_waits(Conditions& table) {
   table.add({"part_of_outage", "part_up_to"}, [](C c, O o) { return fits_into(c.ms(0), o); });
   table.add({"wait_reaction", "wait_steps"}, needs_event("operator."));
   table.add({"wait_power", "wait_fault"}, needs_event("fault.undo-begin"));
+  table.add({"wait_protection"}, needs_event("run.protected"));
   table.add({"wait_drbd"}, needs_event("drbd.line", "connection:"));
   table.add({"wait_promotion"}, needs_event("drbd.", "role:Primary"));
   table.add({"wait_eviction", "wait_scheduler", "wait_hop"}, needs_event("k8s.pod"));

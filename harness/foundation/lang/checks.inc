@@ -204,7 +204,7 @@ MESSAGE(reason_on_volume, "the service ran only on its volume", "der Dienst lief
 MESSAGE(next_off_volume, "keep the service from starting without its volume, and have its pod or container replaced whenever the volume is mounted again", "den Start des Dienstes ohne sein Volume verhindern und seinen Pod oder Container ersetzen lassen, sooft das Volume neu eingehängt wird")
 MESSAGE(rpo_only_stuck, "{0} of {1} acknowledged writes cannot be read: {0|it is|they are} stuck in processing (425)", "{0} von {1} bestätigten Schreibvorgängen {0|ist|sind} nicht lesbar: die Verarbeitung hängt (425)")
 MESSAGE(rto_not_stable, "{0} was answered again after at least {1}, but its samples end before that had lasted", "{0} wurde nach mindestens {1} wieder beantwortet, aber die Messung endet, bevor das stabil war")
-MESSAGE(rpo_on_copy, "users were protected, but on a copy cut off without a flush, {0}", "die Nutzer waren geschützt, aber auf einer ohne Flush abgeschnittenen Kopie gilt: {0}")
+MESSAGE(rpo_on_copy, "Users were protected, but on a copy cut off without a flush, {0}", "Die Nutzer waren geschützt, aber auf einer ohne Flush abgeschnittenen Kopie gilt: {0}")
 MESSAGE(rpo_on_copy_none, "on a copy cut off without a flush, {0}", "auf einer ohne Flush abgeschnittenen Kopie gilt: {0}")
 MESSAGE(rpo_no_copy, "users were protected, and what the fault would have lost without that is unknown: {0}", "die Nutzer waren geschützt, und was die Störung ohne diesen Schutz gekostet hätte, ist unbekannt: {0}")
 MESSAGE(rpo_not_copied, "no copy was made", "es wurde keine Kopie gemacht")

@@ -1,4 +1,5 @@
 // run_explain: why a run came out as it did, its class, what would help, what was not looked at.
+MESSAGE(wait_protection, "protecting users before the fault", "der Schutz der Nutzer vor der Störung")
 MESSAGE(wait_power, "waiting for power", "das Warten auf Strom")
 MESSAGE(wait_node, "waiting for {0} to boot", "den Start von {0}")
 MESSAGE(wait_promotion, "waiting for promotion", "das Warten auf die Hochstufung")

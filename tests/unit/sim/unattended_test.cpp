@@ -126,10 +126,16 @@ TEST(Unattended, ProtectedUsersKeepWhatARawCutTakes) {
     in_simulated_time(1, [is_raw] {
       Simulation simulation;
       simulation.cluster.guards.lose_unflushed_writes = is_raw;
+      simulation.model.own_script = [](const Machine&, const std::string& order, const Argv&) {
+        if (order.starts_with("secure_writes")) pass(5s);
+        return std::optional<ExecResult>();
+      };
       const RunReport report = simulation.run(simulation.scenario("kill-prod-attended")).value();
       EXPECT_EQ(report.rpo.lost > 0, is_raw);
       // Without a copy, the flush must not pass for a cluster that loses nothing.
       EXPECT_EQ(report.cluster_class, is_raw ? ClusterClass::backup_like : ClusterClass::unknown);
+      EXPECT_EQ(report.why.english().find("protecting users") == std::string::npos, is_raw)
+          << report.why.english();
       const Model::Outage truth = simulation.model.outages.at(0);
       EXPECT_GE(report.rto.upper_ms, to_ms((truth.until - truth.from).count()));
       expect_whole_without_a_command(simulation);

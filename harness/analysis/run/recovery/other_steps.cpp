@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
 
@@ -36,6 +37,14 @@ std::vector<Milestone> repair_begins(const StepSearch& search) {
   if (rto.recovered_by != RecoveredBy::repair || !rto.ended_by_test_at) return {};
   const TimeNs at = *rto.ended_by_test_at;
   return {{&step::kRepairBegins, at, at, at, Msg::proof_repair}};
+}
+
+std::vector<Milestone> users_protected(const StepSearch& search) {
+  std::vector<Milestone> found;
+  for (const Event& event : search.run.history.events)
+    if (event.kind == kinds::kProtected)
+      found.push_back({&step::kProtected, event.at, event.at, event.at, Msg::proof_protected});
+  return found;
 }
 
 std::vector<Milestone> power_back(const StepSearch& search) {
@@ -137,6 +146,14 @@ const StepType step::kRepairBegins{
     .words = Msg::step_repair_begins,
     .happened = repair_begins,
     .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_repair_after; },
+};
+
+const StepType step::kProtected{
+    .name = "users protected",
+    .words = Msg::step_protected,
+    .waited_for = Msg::wait_protection,
+    .happened = users_protected,
+    .governed_by = [](const RecoveryInput&) -> Text { return Msg::gov_protection; },
 };
 
 const StepType step::kPowerBack{

@@ -85,14 +85,15 @@ namespace step {
 extern const StepType kBaseline;  // the phase before the fault, not a recovery step
 extern const StepType kEffect, kFirstFailure, kDrbd, kKubernetes, kEvicted, kPromoted, kMounted,
     kStarted, kAnswers, kStable, kRedundant, kOperatorBegins, kOperatorDone, kPowerBack,
-    kNodeReachable, kLabelled, kScheduled, kHopBack, kPathWhole, kResponds, kRepairBegins;
+    kNodeReachable, kLabelled, kScheduled, kHopBack, kPathWhole, kResponds, kRepairBegins,
+    kProtected;
 
 // In the expected order.
 inline constexpr std::array kAll{
     &kEffect,       &kFirstFailure, &kDrbd,          &kKubernetes, &kEvicted,   &kPromoted,
     &kMounted,      &kStarted,      &kAnswers,       &kStable,     &kRedundant, &kOperatorBegins,
     &kOperatorDone, &kPowerBack,    &kNodeReachable, &kLabelled,   &kScheduled, &kHopBack,
-    &kPathWhole,    &kResponds,     &kRepairBegins};
+    &kPathWhole,    &kResponds,     &kRepairBegins,  &kProtected};
 }  // namespace step
 
 // The service stayed up, and answered again once the fault was undone.
