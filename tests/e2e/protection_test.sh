@@ -87,8 +87,8 @@ answers_pass() {
   local boot
   boot=$(node "$primary" 'cat /proc/sys/kernel/random/boot_id')
   # This nft takes no rules, and says that it has.
-  plant "$primary" 'echo "[ \$1 = -f ] || exec /usr/sbin/nft \"\$@\"" >/usr/local/sbin/nft &&
-    chmod +x /usr/local/sbin/nft'
+  plant "$primary" 'fake=/usr/local/sbin/nft
+    echo "case \$1 in -[cf]) ;; *) exec /usr/sbin/nft \"\$@\" ;; esac" >$fake && chmod +x $fake'
   ernstfall inject node.power-off --on "$primary" --cluster "$cluster" --yes >"$work/inject.log" 2>&1
   plant "$primary" 'rm /usr/local/sbin/nft'
   check "a hold without effect is noticed" grep -q 'still answers' "$work/inject.log"
