@@ -100,10 +100,12 @@ void judge_outage(const Simulation& simulation, const Scenario& scenario, const 
 // An outage that nobody could see has no length, and the report has to say that it could not see.
 void judge_hidden_outages(const Simulation& simulation, const RunReport& report) {
   constexpr Nanos kLong = 10s;
-  for (const Model::Outage& outage : simulation.model.outages)
-    if (outage.until - outage.from > kLong && report.verdict == RunVerdict::pass &&
-        outage.from < simulation.phases.at("undo"))
-      EXPECT_FALSE(is_hidden(outage, simulation.world.mishaps, 0s)) << "it passes a fault unseen";
+  if (report.verdict != RunVerdict::pass) return;
+  for (const Model::Outage& outage : simulation.model.outages) {
+    if (outage.until - outage.from <= kLong || outage.from >= simulation.phases.at("undo"))
+      continue;
+    EXPECT_FALSE(is_hidden(outage, simulation.world.mishaps, 0s)) << "it passes a fault unseen";
+  }
 }
 
 void judge_first_screen(const Simulation& simulation) {

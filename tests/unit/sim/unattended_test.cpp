@@ -246,9 +246,10 @@ TEST(Unattended, NoPasswordOfAStepOrAPowerCommandStaysInTheRunFolder) {
     };
     simulation.run(simulation.scenario("kill-prod"));
     EXPECT_EQ(read_file(simulation.last_run / "nodes/prod/journal.txt"), "prod kernel: up\n");
-    for (const auto& entry : std::filesystem::recursive_directory_iterator(simulation.last_run))
-      if (entry.is_regular_file())
-        EXPECT_EQ(read_file(entry, 1U << 28U).value().find("hunter2"), std::string::npos) << entry;
+    for (const auto& entry : std::filesystem::recursive_directory_iterator(simulation.last_run)) {
+      if (!entry.is_regular_file()) continue;
+      EXPECT_EQ(read_file(entry, 1U << 28U).value().find("hunter2"), std::string::npos) << entry;
+    }
   });
 }
 
