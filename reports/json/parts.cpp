@@ -2,6 +2,7 @@
 #include "reports/json/parts.h"
 
 #include "harness/analysis/archive/results.h"
+#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 
@@ -14,8 +15,7 @@ OrderedJson only_if(bool known, OrderedJson value) {
 }
 
 void to_json(OrderedJson& json, const Bounds& bounds) {
-  json = {{"lower", bounds.lower}, {"upper", bounds.upper}};
-  if (bounds.ended_by_test) json["ended_by_test"] = *bounds.ended_by_test;
+  json = json_of(bounds);
 }
 
 void to_json(OrderedJson& json, const SampleSummary& summary) {
@@ -27,10 +27,7 @@ void to_json(OrderedJson& json, const SampleSummary& summary) {
 }
 
 void to_json(OrderedJson& json, const OutageValue& outage) {
-  json = {{"lower", or_null(outage.lower_ms)},
-          {"upper", or_null(outage.upper_ms)},
-          {"observed", outage.observed}};
-  if (outage.ended_by_test_ms) json["ended_by_test"] = *outage.ended_by_test_ms;
+  json = json_of(outage);
 }
 
 void to_json(OrderedJson& json, const Impact& step) {

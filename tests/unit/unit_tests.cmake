@@ -83,7 +83,7 @@ function(unit_tests name seconds)
   endif()
 endfunction()
 
-unit_tests(core 5 ernstfall_core)
+unit_tests(core 5 ernstfall_core ernstfall_lang)
 unit_tests(drbd 5 ernstfall_drbd)
 unit_tests(process 5 ernstfall_process)
 unit_tests(remote 80 ernstfall_remote ernstfall_mocks TIER default)  # it starts hundreds of SSH sessions

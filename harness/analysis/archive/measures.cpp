@@ -7,6 +7,7 @@
 
 #include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/lists.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

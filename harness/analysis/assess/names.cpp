@@ -1,5 +1,6 @@
 // names: what the values of an assessment are called, for machines and for people.
 #include "harness/analysis/assess/assessment.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

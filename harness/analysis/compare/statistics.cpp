@@ -6,6 +6,7 @@
 #include <limits>
 #include <numeric>
 
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/lists.h"
 
 namespace ernstfall {
@@ -139,6 +140,12 @@ double middle_of_sorted(const std::vector<double>& values) {
 
 double Bounds::middle() const {
   return std::isinf(upper) ? upper : (lower + upper) / 2;
+}
+
+void json_fields(JsonFields& fields, Bounds& bounds) {
+  fields("lower", bounds.lower);
+  fields("upper", bounds.upper);
+  fields.if_set("ended_by_test", bounds.ended_by_test);
 }
 
 std::optional<double> lower_of(const std::optional<Bounds>& bounds) {

@@ -19,6 +19,8 @@
 #include <optional>
 #include <vector>
 
+#include "harness/foundation/core/json_fwd.h"
+
 namespace ernstfall {
 
 // Up to this many values in total, the rank distribution is exact; above, it is normal, with the
@@ -32,6 +34,7 @@ struct Bounds {
   std::optional<double> ended_by_test = {};  // only this much is known without the test's own limit
   double middle() const;                     // infinite if there is no upper bound
 };
+void json_fields(JsonFields& fields, Bounds& bounds);
 
 std::optional<double> lower_of(const std::optional<Bounds>& bounds);
 std::optional<double> upper_of(const std::optional<Bounds>& bounds);

@@ -7,6 +7,7 @@
 
 #include "harness/analysis/verdict/capacity.h"
 #include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

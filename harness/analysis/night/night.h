@@ -16,6 +16,7 @@
 #include "harness/analysis/archive/results.h"
 #include "harness/analysis/night/plan.h"
 #include "harness/foundation/core/exit_code.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

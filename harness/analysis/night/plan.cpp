@@ -7,6 +7,7 @@
 
 #include "harness/analysis/archive/proof.h"
 #include "harness/execution/suite/shortest_run.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {

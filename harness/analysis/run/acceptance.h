@@ -2,11 +2,12 @@
 // It decides whether the run is news, and never changes its verdict.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/enum_names.h"
+#include "harness/foundation/core/json_fwd.h"
 #include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
@@ -24,6 +25,10 @@ struct Acceptance {
 inline bool is_accepted(const std::optional<Acceptance>& acceptance) {
   return acceptance && acceptance->state == Acceptance::State::holds;
 }
+constexpr auto enum_names(Acceptance::State) {
+  return std::array{"holds", "worse", "ended"};
+}
+void json_fields(JsonFields& fields, Acceptance& acceptance);  // without the scenario
 std::string_view acceptance_state_name(Acceptance::State state);
 
 // As in result.json, night.json and the memory of runs; null: there was none.

@@ -1,5 +1,6 @@
 // names: what the values of a report are called, for machines and for people.
 #include "harness/analysis/run/run_report.h"
+#include "harness/foundation/lang/messages.h"
 #include "harness/foundation/lang/named.h"
 
 namespace ernstfall {
@@ -70,13 +71,17 @@ constexpr std::array<Named<Lane::Kind>, 5> kLanes{{
     {Lane::Kind::operator_steps, "operator", Msg::lane_operator},
     {Lane::Kind::run, "run", Msg::lane_run},
 }};
-constexpr std::array<Named<Verdict>, 3> kCheckVerdicts{{
-    {Verdict::pass, "pass", Msg::check_pass},
-    {Verdict::fail, "fail", Msg::check_fail},
-    {Verdict::unknown, "unknown", Msg::check_unknown},
-}};
-
 }  // namespace
+
+NameTable<RunVerdict> enum_names(RunVerdict) {
+  return kVerdicts;
+}
+NameTable<ClusterClass> enum_names(ClusterClass) {
+  return kClasses;
+}
+NameTable<RecoveredBy> enum_names(RecoveredBy) {
+  return kRecoveredBy;
+}
 
 std::string_view outage_kind_name(OutageKind kind) {
   return named(kOutageKinds, kind).name;
@@ -137,7 +142,7 @@ std::string_view severity_name(Severity severity) {
   return named(kSeverities, severity).name;
 }
 Text check_text(Verdict verdict) {
-  return named(kCheckVerdicts, verdict).words;
+  return words_for(verdict);
 }
 
 std::string Lane::name() const {

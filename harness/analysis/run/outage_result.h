@@ -13,6 +13,7 @@ namespace ernstfall {
 
 struct StepType;  // see harness/analysis/run/recovery/steps.h
 
+NameTable<RecoveredBy> enum_names(RecoveredBy);
 std::string_view recovered_by_name(RecoveredBy value);
 RecoveredBy recovered_by_named(std::string_view name);
 Text recovered_text(RecoveredBy value);  // "by itself", "by the operator" ...

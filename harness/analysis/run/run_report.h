@@ -34,12 +34,14 @@
 namespace ernstfall {
 
 enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
+NameTable<RunVerdict> enum_names(RunVerdict);
 std::optional<RunVerdict> run_verdict_named(std::string_view name);
 std::string_view run_verdict_name(RunVerdict verdict);
 Text verdict_text(RunVerdict verdict);  // "PASS", "VIOLATED" ...
 ExitCode exit_code_for(RunVerdict verdict);
 
 enum class ClusterClass { ha, data_ha, backup_like, unsafe, unknown };
+NameTable<ClusterClass> enum_names(ClusterClass);
 std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "backup-like" ...
 ClusterClass cluster_class_named(std::string_view name);
 Text class_text(ClusterClass value);  // what it means, one sentence

@@ -36,16 +36,15 @@ Invariant invariant_of(std::string_view check) {
   return type == nullptr ? Invariant::none : type->invariant;
 }
 
+NameTable<Verdict> enum_names(Verdict) {
+  static constexpr Named<Verdict> kNames[] = {{Verdict::pass, "pass", Msg::check_pass},
+                                              {Verdict::fail, "fail", Msg::check_fail},
+                                              {Verdict::unknown, "unknown", Msg::check_unknown}};
+  return kNames;
+}
+
 std::string_view verdict_name(Verdict verdict) {
-  switch (verdict) {
-    case Verdict::pass:
-      return "pass";
-    case Verdict::unknown:
-      return "unknown";
-    case Verdict::fail:
-      return "fail";
-  }
-  return "unknown";
+  return name_of(verdict);
 }
 
 CheckResult run_check(const CheckType& check, const CheckContext& context) {

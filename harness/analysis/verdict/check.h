@@ -12,6 +12,7 @@
 #include "harness/analysis/verdict/catalog.h"
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/history/history.h"
+#include "harness/foundation/lang/named.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/cluster/cluster.h"
 #include "harness/input/scenario/scenario.h"
@@ -20,6 +21,7 @@ namespace ernstfall {
 
 // Merged by severity: fail > unknown > pass. Missing data is unknown, never pass.
 enum class Verdict { pass, unknown, fail };
+NameTable<Verdict> enum_names(Verdict);
 std::string_view verdict_name(Verdict verdict);
 constexpr Verdict merge(Verdict a, Verdict b) {
   return a > b ? a : b;

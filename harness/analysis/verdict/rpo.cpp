@@ -158,14 +158,11 @@ std::vector<LostWrite> RpoMeasurement::broken() const {
 }
 
 std::string_view loss_seen_name(LossSeen seen) {
-  constexpr std::array<std::string_view, 3> kNames{"cluster", "copy", "nowhere"};
-  return kNames.at(static_cast<std::size_t>(seen));
+  return name_of(seen);
 }
 
 LossSeen loss_seen_named(std::string_view name) {
-  for (const LossSeen seen : {LossSeen::on_copy, LossSeen::nowhere})
-    if (loss_seen_name(seen) == name) return seen;
-  return LossSeen::on_cluster;
+  return value_named<LossSeen>(name).value_or(LossSeen::on_cluster);
 }
 
 Text found_text(LedgerStep found_as) {

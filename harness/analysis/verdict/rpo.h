@@ -22,6 +22,9 @@ struct LostWrite {
 
 // Where a loss was measured. A fault that users were protected from shows none on the cluster.
 enum class LossSeen { on_cluster, on_copy, nowhere };
+constexpr auto enum_names(LossSeen) {
+  return std::array{"cluster", "copy", "nowhere"};
+}
 std::string_view loss_seen_name(LossSeen seen);
 LossSeen loss_seen_named(
     std::string_view name);  // older results name none, and saw it on the cluster

@@ -7,5 +7,6 @@ namespace ernstfall {
 
 using Json = nlohmann::json;
 using OrderedJson = nlohmann::ordered_json;  // keeps its keys in order, for what people read
+class JsonFields;                            // see json_fields.h
 
 }  // namespace ernstfall

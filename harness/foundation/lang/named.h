@@ -4,9 +4,11 @@
 #include <algorithm>
 #include <array>
 #include <optional>
+#include <span>
 #include <string_view>
 
-#include "harness/foundation/lang/messages.h"
+#include "harness/foundation/core/enum_names.h"
+#include "harness/foundation/lang/text.h"
 
 namespace ernstfall {
 
@@ -16,6 +18,17 @@ struct Named {
   std::string_view name;
   Msg words{};
 };
+
+// What enum_names() returns for such an enum.
+template <typename Enum>
+using NameTable = std::span<const Named<Enum>>;
+
+template <NamedEnum Enum>
+Text words_for(Enum value) {
+  for (const Named<Enum>& entry : enum_names(value))
+    if (entry.value == value) return entry.words;
+  return {};
+}
 
 // The entry of `value`; of one that is not in the table: the last.
 template <typename Enum, std::size_t Size>

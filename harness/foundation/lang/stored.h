@@ -4,17 +4,24 @@
 //   "why": "reset prod from inside", "why_message": {"id": "rec_reset", "values": ["prod"]}
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
-
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 
 // `fields` with the members `key` and `key`_message.
-nlohmann::json put_message(const std::string& key, const Text& text, nlohmann::json fields);
+Json put_message(const std::string& key, const Text& text, Json fields);
 // The reverse. A message that this version does not know is quoted in its English.
-Text message_at(const nlohmann::json& fields, const std::string& key);
+Text message_at(const Json& fields, const std::string& key);
+// Both, in a description.
+void message_field(JsonFields& fields, const std::string& key, Text& text);
+
+// A Text as one value of a description. A string is read as it is, in every language.
+OrderedJson text_to_json(const Text& text, JsonStyle style);
+bool text_from_json(const Json& json, Text& text);
+
+void json_fields(JsonFields& fields, OutageValue& outage);
 
 // An error that keeps its message, and the message of any error.
 tl::unexpected<Error> fail_with(Errc code, Text text);
