@@ -43,7 +43,7 @@ OrderedJson everyday_json(const EverydayResult& result) {
   return {{"id", entry.id},
           {"title", Text(entry.title)},
           {"judged", entry.is_judged},
-          {"steps", result.steps},
+          {"steps", json_of(result.steps)},
           {"downloads_longest", only_if(tested, outage_json(result.downloads))},
           {"uploads_longest", only_if(tested, outage_json(result.uploads))},
           {"resets", result.resets},
@@ -82,7 +82,7 @@ OrderedJson rule_json(const RuleResult& result, const Assessment& assessment) {
          {"run", statement.run ? run_ref_json(*statement.run) : OrderedJson()}});
   return {{"id", entry.id},
           {"title", Text(entry.title)},
-          {"needed_for", cluster_class_name(entry.needed)},
+          {"needed_for", name_of(entry.needed)},
           {"breaks", entry.breaks},
           {"state", rule_state_name(result.state)},
           {"waived", false},  // no rule is, but the key is promised
@@ -101,7 +101,7 @@ OrderedJson next_json(const NextClass& next) {
                     {"evidence", gap.evidence},
                     {"options", std::move(options)}});
   }
-  return {{"class", cluster_class_name(next.value)}, {"gaps", std::move(gaps)}};
+  return {{"class", name_of(next.value)}, {"gaps", std::move(gaps)}};
 }
 
 }  // namespace
@@ -128,8 +128,8 @@ std::string render_json(const Assessment& assessment, const View& /*view*/) {
                       {"run", run_ref_json(point.run)}});
   const OrderedJson root{{"schema_version", assessment.schema_version},
                          {"cluster", assessment.cluster},
-                         {"class", cluster_class_name(assessment.cluster_class)},
-                         {"at_most", cluster_class_name(assessment.at_most)},
+                         {"class", name_of(assessment.cluster_class)},
+                         {"at_most", name_of(assessment.at_most)},
                          {"why", sentences(assessment.why)},
                          {"target_ms", or_null(assessment.settings.target_ms)},
                          {"from", assessment.from_utc},

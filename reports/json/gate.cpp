@@ -18,7 +18,7 @@ std::string render_json(const GateReport& gate, const View& /*view*/) {
       {"changes", gate.plan.changes},
       {"scenarios", std::move(scenarios)},
       {"check", OrderedJson::parse(render_json(gate.check))},
-      {"trial", or_null(gate.trial)},
+      {"trial", json_of(gate.trial)},
       {"comparison",
        gate.comparison ? OrderedJson::parse(render_json(*gate.comparison)) : OrderedJson()}};
   return dump_json(root, 2);

@@ -6,7 +6,7 @@
 #include <sstream>
 
 #include "harness/foundation/lang/messages.h"
-#include "reports/pages/run_cards.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 #include "reports/render.h"
 
@@ -62,7 +62,7 @@ void add_case(pugi::xml_node suite, const RunReport& report, const CheckResult& 
   }
   pugi::xml_node problem = test.append_child(check.verdict == Verdict::fail ? "failure" : "error");
   set(problem, "message", check.message.english());
-  set(problem, "type", verdict_name(check.verdict));
+  set(problem, "type", name_of(check.verdict));
   problem.text().set(evidence_text(check).c_str());
 }
 
@@ -74,7 +74,7 @@ bool add_run_case(pugi::xml_node suite, const RunReport& report) {
   set(test, "time", fmt::format("{:.3f}", report.duration_s));
   if (report.verdict == RunVerdict::pass || report.verdict == RunVerdict::violated) return false;
   pugi::xml_node error = test.append_child("error");
-  set(error, "type", run_verdict_name(report.verdict));
+  set(error, "type", name_of(report.verdict));
   set(error, "message",
       (report.journal_problem.empty() ? report.why : report.journal_problem).english());
   return true;
@@ -109,8 +109,8 @@ std::string render_junit(const RunReport& report) {
     set(node, "name", name);
     set(node, "value", value);
   };
-  property("verdict", run_verdict_name(report.verdict));
-  property("class", cluster_class_name(report.cluster_class));
+  property("verdict", name_of(report.verdict));
+  property("class", name_of(report.cluster_class));
   property("seed", std::to_string(report.seed));
   property("users_cut_off", outage_in(Language::english, report.longest_outage().outage()));
   property("users_cut_off_by_fault", outage_in(Language::english, report.rto.outage()));

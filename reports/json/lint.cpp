@@ -1,75 +1,76 @@
 // lint: the findings of `check` as JSON; docs/reference/json.md describes the fields.
-
 #include "harness/analysis/check/lint.h"
 
 #include "reports/json/parts.h"
-#include "reports/json/situation.h"
 
 namespace ernstfall {
 namespace {
 
-OrderedJson json_places(const std::vector<LintPlace>& places, const char* what) {
-  OrderedJson all = OrderedJson::array();
-  for (const LintPlace& place : places) {
-    OrderedJson one{{"node", or_null(place.node)}, {what, place.what}};
-    if (!place.command.empty()) one["command"] = place.command;
-    all.push_back(std::move(one));
-  }
-  return all;
+// `what` is the key of a place's text.
+auto place_fields(const char* what) {
+  return [what](JsonFields& fields, const LintPlace& place) {
+    fields.or_null("node", place.node);
+    fields(what, place.what);
+    fields.if_set("command", place.command);
+  };
 }
 
-OrderedJson json_loss(const NodeLoss& loss) {
-  const auto of_hop = [](const HopLoss& one) -> OrderedJson {
-    return {{"kind", hop_kind_name(one.hop.kind)},
-            {"name", one.hop.name},
-            {"until", one.until_name()},
-            {"why", or_null(one.why.english())},
-            {"wait_ms", one.wait_ms > 0 ? OrderedJson(one.wait_ms) : OrderedJson()}};
-  };
-  return {
-      {"node", loss.node}, {"hops", json_list(loss.hops, of_hop)}, {"only_here", loss.only_here}};
+void rule_outcome_fields(JsonFields& fields, const LintOutcome& outcome) {
+  fields("rule", outcome.rule->id);
+  fields("severity", lint_severity_name(outcome.rule->severity));
+  fields("state", lint_state_name(outcome.state));
+  fields("title", Text(outcome.rule->title));
+  fields("why", Text(outcome.explanation()));
+  fields("source", outcome.rule->source);
+  fields.if_set("found", outcome.found, place_fields("what"));
+  fields.if_set("unknown", outcome.unknown, place_fields("why"));
+  fields.if_set("ignored", outcome.ignored, [](JsonFields& of_ignored, const auto& ignored) {
+    const auto& [place, by] = ignored;
+    of_ignored.or_null("node", place.node);
+    of_ignored("what", place.what);
+    of_ignored("until", by.until);
+    of_ignored("reason", by.reason);
+  });
+  if (const auto& cost = outcome.measured)
+    fields("measured", OrderedJson{{"what", cost->what},
+                                   {"scenario", cost->scenario},
+                                   {"started", cost->started_utc},
+                                   {"run", cost->folder}});
+}
+
+void hop_loss_fields(JsonFields& fields, const HopLoss& loss) {
+  fields("kind", loss.hop.kind);
+  fields("name", loss.hop.name);
+  fields("until", loss.until_name());
+  fields.or_null("why", loss.why);
+  fields.or_null("wait_ms", loss.wait_ms);
+}
+
+void node_loss_fields(JsonFields& fields, const NodeLoss& loss) {
+  fields("node", loss.node);
+  fields("hops", loss.hops, hop_loss_fields);
+  fields("only_here", loss.only_here);
+}
+
+void findings_fields(JsonFields& fields, const LintReport& report) {
+  fields("schema_version", 1);
+  fields("cluster", report.cluster);
+  fields("for_upgrade", report.for_upgrade);
+  fields("verdict", lint_state_name(report.verdict()));
+  fields("took_ms", std::chrono::duration_cast<Millis>(report.took));
+  fields("nodes", report.nodes);
+  fields.only_if(report.outcomes.size() == lint_rules().size(), "situation", report.situation,
+                 situation_fields);
+  fields("path", Json(json_of(report.path.hops)));  // with sorted keys, as a history has them
+  fields("unrecognised", report.path.unrecognised);
+  fields("losses", report.losses, node_loss_fields);
+  fields("rules", report.outcomes, rule_outcome_fields);
 }
 
 }  // namespace
 
 std::string render_json(const LintReport& report, const View& /*view*/) {
-  OrderedJson rules = OrderedJson::array();
-  for (const LintOutcome& outcome : report.outcomes) {
-    const LintRule& rule = *outcome.rule;
-    OrderedJson one{{"rule", rule.id},
-                    {"severity", lint_severity_name(rule.severity)},
-                    {"state", lint_state_name(outcome.state)},
-                    {"title", say(Language::english, rule.title)},
-                    {"why", say(Language::english, outcome.explanation())},
-                    {"source", rule.source}};
-    if (!outcome.found.empty()) one["found"] = json_places(outcome.found, "what");
-    if (!outcome.unknown.empty()) one["unknown"] = json_places(outcome.unknown, "why");
-    for (const auto& [place, by] : outcome.ignored)
-      one["ignored"].push_back({{"node", or_null(place.node)},
-                                {"what", place.what},
-                                {"until", by.until},
-                                {"reason", by.reason}});
-    if (const auto& cost = outcome.measured)
-      one["measured"] = {{"what", cost->what},
-                         {"scenario", cost->scenario},
-                         {"started", cost->started_utc},
-                         {"run", cost->folder}};
-    rules.push_back(std::move(one));
-  }
-  const OrderedJson document{
-      {"schema_version", 1},
-      {"cluster", report.cluster},
-      {"for_upgrade", report.for_upgrade},
-      {"verdict", lint_state_name(report.verdict())},
-      {"took_ms", std::chrono::duration_cast<Millis>(report.took).count()},
-      {"nodes", report.nodes},
-      {"situation", report.outcomes.size() == lint_rules().size() ? json_situation(report.situation)
-                                                                  : OrderedJson()},
-      {"path", OrderedJson::parse(dump_json(hops_to_json(report.path.hops)))},
-      {"unrecognised", report.path.unrecognised},
-      {"losses", json_list(report.losses, json_loss)},
-      {"rules", rules}};
-  return dump_json(document, 2);
+  return dump_json(json_of(report, findings_fields), 2);
 }
 
 }  // namespace ernstfall

@@ -53,7 +53,7 @@ NightRun night_run_from(const Json& json, const std::filesystem::path& runs,
   run.cluster = cluster;
   run.started_utc = text_of(json, "started");
   run.duration_s = number_of(json, "duration_s").value_or(0);
-  run.verdict = run_verdict_named(text_of(json, "verdict")).value_or(run.verdict);
+  run.verdict = value_named<RunVerdict>(text_of(json, "verdict")).value_or(run.verdict);
   run.counts = flag_of(json, "counts");
   run.why = text_of(json, "why");
   run.not_judged = texts_of(json, "not_judged");

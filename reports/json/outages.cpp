@@ -1,107 +1,167 @@
-// outages: `rto` and each entry of `outages` share the fields of one outage.
-#include "reports/json/outages.h"
-
+// outages: the parts of result.json about a run's outages, and where their time went.
 #include "harness/analysis/run/recovery/steps.h"
+#include "harness/foundation/core/lists.h"
+#include "reports/json/parts.h"
 
 namespace ernstfall {
-namespace outage_json {
 namespace {
 
-OrderedJson last_hop_json(const PathCause& path) {
-  if (!path.cause) return nullptr;
-  return {{"kind", hop_kind_name(path.cause->kind)},
-          {"name", path.cause->name},
-          {"reason", or_null(path.reason)}};
+void phase_fields(JsonFields& fields, const PhaseSpan& phase) {
+  fields("until", phase.until->name);
+  fields.ms("begin_ms", phase.begin);
+  fields.ms("end_ms", phase.end);
+  fields.ms("lower_ms", phase.lower_ns);
+  fields.ms("upper_ms", phase.upper_ns);
+  fields("unordered", phase.unordered);
+  fields("governed_by", phase.governed_by);
+  fields("beside", phase.beside);
+  fields("proof", phase.proof);
 }
 
-OrderedJson past_ingress_json(const std::optional<PastIngress>& answers) {
-  if (!answers) return nullptr;
-  return {{"node", answers->node}, {"answered_ms", answers->answered_ms}};
+void past_ingress_fields(JsonFields& fields, const PastIngress& answers) {
+  fields("node", answers.node);
+  fields("answered_ms", answers.answered_ms);
 }
 
-OrderedJson failback_json(const std::optional<OutageValue>& outage) {
-  if (!outage) return nullptr;
-  return {{"lower_ms", or_null(outage->lower_ms)},
-          {"upper_ms", or_null(outage->upper_ms)},
-          {"outage_observed", outage->observed}};
+// `rto` and each entry of `outages` share these.
+void shared_outage_fields(JsonFields& fields, const OutageResult& outage) {
+  fields("probe", outage.probe);
+  fields("lower_ms", outage.lower_ms);
+  fields("upper_ms", outage.upper_ms);
+  fields("probe_period_ms", outage.probe_period_ms);
+  fields("recovered_by", outage.recovered_by);
+  fields.ms("down_at", outage.down_at);
+  fields.ms("up_at", outage.up_at);
+  fields("past_ingress", outage.past_ingress, past_ingress_fields);
+  fields("last_hop", outage.cause.cause, [&outage](JsonFields& of_hop, const Hop& hop) {
+    of_hop("kind", hop.kind);
+    of_hop("name", hop.name);
+    of_hop.or_null("reason", outage.cause.reason);
+  });
+  fields.ms("only_slow_from_ms", outage.cause.slow_from);
+  fields("problem", outage.problem);
+  fields("ended_by_test_ms", outage.ended_by_test_ms);
+  fields("reaction_ms", outage.reaction_ms);
 }
 
-OrderedJson verdict_json(const std::optional<Verdict>& verdict) {
-  return verdict ? OrderedJson(verdict_name(*verdict)) : OrderedJson();
+void way_back_fields(JsonFields& fields, const OutageValue& outage) {
+  fields("lower_ms", outage.lower_ms);
+  fields("upper_ms", outage.upper_ms);
+  fields("outage_observed", outage.observed);
 }
 
-OrderedJson shared_fields(const OutageResult& outage) {
-  return {{"probe", outage.probe},
-          {"lower_ms", or_null(outage.lower_ms)},
-          {"upper_ms", or_null(outage.upper_ms)},
-          {"probe_period_ms", outage.probe_period_ms},
-          {"recovered_by", recovered_by_name(outage.recovered_by)},
-          {"down_at", at_ms(outage.down_at)},
-          {"up_at", at_ms(outage.up_at)},
-          {"past_ingress", past_ingress_json(outage.past_ingress)},
-          {"last_hop", last_hop_json(outage.cause)},
-          {"only_slow_from_ms", at_ms(outage.cause.slow_from)},
-          {"problem", outage.problem},
-          {"ended_by_test_ms", or_null(outage.ended_by_test_ms)},
-          {"reaction_ms", or_null(outage.reaction_ms)}};
+// About the longest outage that is judged.
+void rto_fields(JsonFields& fields, const RunReport& report) {
+  shared_outage_fields(fields, report.longest_outage());
+  fields("outage_observed", report.longest_outage().outage_observed);
+  fields("outages", report.longest_outage().outages);
+  fields("allowed_ms", report.rto_allowed_ms);
+  fields("back_after_allowed_ms", report.back_after_allowed_ms);
+  fields("redundancy_restored_ms", upper_of(report.rto.redundancy_ms));
+  fields("redundancy_lower_ms", lower_of(report.rto.redundancy_ms));
+  fields("redundancy_allowed_ms", report.redundancy_allowed_ms);
+  fields("redundancy_ended_by_test_ms", report.rto.redundancy_ms.value_or(Bounds()).ended_by_test);
+  fields("way_back", report.rto.failback, way_back_fields);
+}
+
+void found_step_fields(JsonFields& fields, const FoundStep& found) {
+  const Milestone seen = found.milestone.value_or(Milestone());
+  fields("name", found.step->name);
+  fields.only_if(found.milestone.has_value(), "at_ms", to_ms(seen.at));
+  fields.only_if(found.milestone.has_value(), "lower_ms", to_ms(seen.lower));
+  fields.only_if(found.milestone.has_value(), "upper_ms", to_ms(seen.upper));
+  fields("proof", seen.proof);
+  fields("gap", found.gap);
+  fields("unordered_with", pluck(found.unordered_with, &StepType::name));
+}
+
+void recovery_steps_fields(JsonFields& fields, const RecoverySteps& recovery) {
+  fields("boundaries", recovery.boundaries, found_step_fields);
+  fields("largest", recovery.largest == nullptr ? "" : recovery.largest->name);
+  fields("largest_governed_by", recovery.largest_governed_by);
+  fields("or_largest", pluck(recovery.or_largest, &StepType::name));
+}
+
+void prediction_input_fields(JsonFields& fields, const Prediction::Input& input) {
+  fields("name", input.name);
+  fields("value", input.value);
+  fields("from", input.from);
+}
+
+void prediction_fields(JsonFields& fields, const Prediction& prediction) {
+  fields("name", prediction.name);
+  fields("verdict", prediction.verdict);
+  fields("lower_ms", prediction.lower_ms);
+  fields("upper_ms", prediction.upper_ms);
+  fields("measured_lower_ms", prediction.measured_lower_ms);
+  fields("measured_upper_ms", prediction.measured_upper_ms);
+  fields("formula", prediction.formula);
+  fields("source", prediction.source);
+  fields("inputs", prediction.inputs, prediction_input_fields);
+  fields("finding", prediction.finding);
+  fields("why", prediction.why);
+}
+
+void clock_rate_fields(JsonFields& fields, const ClockRate& rate) {
+  fields.ms("from_ms", rate.from);
+  fields.ms("until_ms", rate.until);
+  fields("lower_ppm", rate.lower_ppm);
+  fields("upper_ppm", rate.upper_ppm);
+}
+
+void clock_step_fields(JsonFields& fields, const ClockStep& step) {
+  fields.ms("from_ms", step.from);
+  fields.ms("until_ms", step.until);
+  fields.ms("by_lower_ms", step.by.lower_ns);
+  fields.ms("by_upper_ms", step.by.upper_ns);
+}
+
+void clock_fields(JsonFields& fields, const NodeClockSummary& clock) {
+  const ClockBounds offset = clock.offset.value_or(ClockBounds());
+  const ClockModel::Drift drift = clock.drift.value_or(ClockModel::Drift());
+  fields("node", clock.node);
+  fields("round_trips", clock.round_trips);
+  fields("one_way", clock.one_way);
+  fields("silent", clock.silent);
+  fields.only_if(clock.offset.has_value(), "offset_ms", to_ms(offset.middle_ns()));
+  fields.only_if(clock.offset.has_value(), "uncertainty_ms", to_ms(offset.uncertainty_ns()));
+  fields.only_if(clock.offset.has_value(), "at_ms", to_ms(clock.offset_at));
+  fields.only_if(clock.offset.has_value(), "uncertainty_max_ms", to_ms(clock.uncertainty_max_ns));
+  fields.only_if(clock.drift.has_value(), "drift_lower_ppm", drift.lower_ppm);
+  fields.only_if(clock.drift.has_value(), "drift_upper_ppm", drift.upper_ppm);
+  fields("rates", clock.rates, clock_rate_fields);
+  fields("steps", clock.steps, clock_step_fields);
 }
 
 }  // namespace
-}  // namespace outage_json
 
-OrderedJson at_ms(const std::optional<TimeNs>& at) {
-  return at ? OrderedJson(to_ms(*at)) : OrderedJson();
-}
-
-OrderedJson phases_json(const std::vector<PhaseSpan>& phases) {
-  return json_list(phases, [](const PhaseSpan& phase) -> OrderedJson {
-    return {{"until", phase.until->name},
-            {"begin_ms", to_ms(phase.begin)},
-            {"end_ms", to_ms(phase.end)},
-            {"lower_ms", to_ms(phase.lower_ns)},
-            {"upper_ms", to_ms(phase.upper_ns)},
-            {"unordered", phase.unordered},
-            {"governed_by", phase.governed_by},
-            {"beside", phase.beside},
-            {"proof", phase.proof}};
+void outages_fields(JsonFields& fields, const RunReport& report) {
+  fields("rto", report, rto_fields);
+  fields("outages", report.outages, [&report](JsonFields& of_outage, const OutageResult& outage) {
+    of_outage("number", outage.number);
+    of_outage("is_faults_own", outage.number == report.rto.number);
+    of_outage("is_judged", outage.is_judged);
+    of_outage("followed", outage.followed);
+    of_outage.ms("followed_at", outage.followed_at);
+    of_outage("kind", outage.kind);
+    of_outage("affected", outage.affected);
+    of_outage("sent", outage.sent);
+    of_outage("failed", outage.failed);
+    shared_outage_fields(of_outage, outage);
+    of_outage("until_undo_ms", outage.until_undo_ms);
+    of_outage("within_limit", outage.within_limit);
+    of_outage("back_in_time", outage.back_in_time);
+    of_outage("phases", outage.phases, phase_fields);
   });
+  fields("fault_outage_ms", report.rto.outage());
+  fields("all_outages_ms", report.all_outages());
 }
 
-OrderedJson rto_json(const RunReport& report) {
-  const OutageResult& longest = report.longest_outage();
-  const std::optional<Bounds>& redundancy_ms = report.rto.redundancy_ms;
-  OrderedJson rto = outage_json::shared_fields(longest);
-  rto.update(
-      {{"outage_observed", longest.outage_observed},
-       {"outages", longest.outages},
-       {"allowed_ms", or_null(report.rto_allowed_ms)},
-       {"back_after_allowed_ms", or_null(report.back_after_allowed_ms)},
-       {"redundancy_restored_ms", or_null(upper_of(redundancy_ms))},
-       {"redundancy_lower_ms", or_null(lower_of(redundancy_ms))},
-       {"redundancy_allowed_ms", or_null(report.redundancy_allowed_ms)},
-       {"redundancy_ended_by_test_ms", or_null(redundancy_ms.value_or(Bounds()).ended_by_test)},
-       {"way_back", outage_json::failback_json(report.rto.failback)}});
-  return rto;
-}
-
-OrderedJson outages_json(const RunReport& report) {
-  return json_list(report.outages, [&report](const OutageResult& outage) {
-    OrderedJson json{{"number", outage.number},
-                     {"is_faults_own", outage.number == report.rto.number},
-                     {"is_judged", outage.is_judged},
-                     {"followed", followed_name(outage.followed)},
-                     {"followed_at", at_ms(outage.followed_at)},
-                     {"kind", outage_kind_name(outage.kind)},
-                     {"affected", affected_name(outage.affected)},
-                     {"sent", outage.sent},
-                     {"failed", outage.failed}};
-    json.update(outage_json::shared_fields(outage));
-    json.update({{"until_undo_ms", or_null(outage.until_undo_ms)},
-                 {"within_limit", outage_json::verdict_json(outage.within_limit)},
-                 {"back_in_time", outage_json::verdict_json(outage.back_in_time)},
-                 {"phases", phases_json(outage.phases)}});
-    return json;
-  });
+void timeline_fields(JsonFields& fields, const RunReport& report) {
+  fields("phases", report.phases, phase_fields);
+  fields("recovery", report.recovery, recovery_steps_fields);
+  fields("predictions", report.predictions, prediction_fields);
+  fields("clocks", report.clocks, clock_fields);
 }
 
 }  // namespace ernstfall

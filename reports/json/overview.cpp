@@ -26,7 +26,7 @@ OrderedJson run_of_overview(const RunSummary& run, const std::filesystem::path& 
                {"not_read_back", only_if(written, run.not_read_back)},
                {"redundancy_restored_ms", or_null(upper_of(run.redundancy_ms))},
                {"redundancy_lower_ms", or_null(lower_of(run.redundancy_ms))},
-               {"class", cluster_class_name(run.cluster_class)}});
+               {"class", name_of(run.cluster_class)}});
   return json;
 }
 
@@ -38,7 +38,7 @@ OrderedJson check_of_overview(const OverviewCheck& check, const OverviewScenario
       evidence.push_back(
           {{"at_s", to_seconds(item.at)}, {"source", item.source}, {"text", item.text}});
     findings.push_back({{"run_id", row.runs[finding.run].run_id},
-                        {"verdict", verdict_name(finding.verdict)},
+                        {"verdict", name_of(finding.verdict)},
                         {"message", finding.message},
                         {"evidence", std::move(evidence)}});
   }
@@ -78,7 +78,7 @@ OrderedJson row_json(const OverviewScenario& row, const std::filesystem::path& w
           {"effect", or_null(row.effect)},
           {"attended", row.attended},
           {"faults", faults_of_overview(row)},
-          {"outcome", run_verdict_name(row.outcome)},
+          {"outcome", name_of(row.outcome)},
           {"verdicts",
            {{"pass", row.counts.passed},
             {"violated", row.counts.violated},
@@ -100,7 +100,7 @@ OrderedJson row_json(const OverviewScenario& row, const std::filesystem::path& w
             {"governed_by", or_null(row.governed_by)},
             {"in_runs", row.largest_in},
             {"known_in", row.largest_known}}},
-          {"class_at_most", cluster_class_name(row.at_most)},
+          {"class_at_most", name_of(row.at_most)},
           {"class_known_in", row.class_known},
           {"phases", std::move(phases)},
           {"checks", std::move(checks)},
@@ -117,7 +117,7 @@ OrderedJson cluster_of_overview(const OverviewCluster& cluster) {
   return {{"name", or_null(cluster.name)},
           {"runs", cluster.runs},
           {"counted", cluster.counted},
-          {"class_at_most", cluster_class_name(cluster.at_most)},
+          {"class_at_most", name_of(cluster.at_most)},
           {"versions", std::move(versions)},
           {"differences", differences_json(cluster.differences)},
           {"differences_more", cluster.differences_more}};
@@ -139,7 +139,7 @@ std::string render_json(const Overview& overview, const View& view) {
          {"page",
           suite.page.empty() ? OrderedJson() : OrderedJson(relative_link(suite.page, where))}});
   const OrderedJson root{{"schema_version", overview.schema_version},
-                         {"outcome", run_verdict_name(overview.outcome)},
+                         {"outcome", name_of(overview.outcome)},
                          {"from", or_null(overview.from_utc)},
                          {"to", or_null(overview.to_utc)},
                          {"runs", overview.runs},

@@ -2,7 +2,6 @@
 #include "reports/json/parts.h"
 
 #include "harness/analysis/archive/results.h"
-#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 
@@ -30,32 +29,19 @@ void to_json(OrderedJson& json, const OutageValue& outage) {
   json = json_of(outage);
 }
 
-void to_json(OrderedJson& json, const Impact& step) {
-  json = {{"fault", step.fault},
-          {"node", step.node},
-          {"unit", or_null(step.unit)},
-          {"length_ms", or_null(step.length_ms)},
-          {"downloads", step.downloads},
-          {"uploads", step.uploads},
-          {"server", or_null(step.server)},
-          {"reset", only_if(step.resets_known, step.reset)},
-          {"server_stopped", step.server_stopped},
-          {"taken_over_by", or_null(step.taken_over_by)}};
-}
-
 OrderedJson outages_of_summary(const RunSummary& run) {
   OrderedJson json{{"fault_outage_ms", run.outage},
                    {"all_outages_ms", or_null(run.all_outages)},
                    {"survived", or_null(run.survived)},
                    {"unreadable", run.unreadable}};
-  if (run.loss_seen != LossSeen::on_cluster) json["loss_seen_on"] = loss_seen_name(run.loss_seen);
+  if (run.loss_seen != LossSeen::on_cluster) json["loss_seen_on"] = name_of(run.loss_seen);
   return json;
 }
 
 void to_json(OrderedJson& json, const RunSummary& run) {
   json = {{"run_id", run.run_id},
           {"started", or_null(run.started_utc)},
-          {"verdict", only_if(run.readable, run_verdict_name(run.verdict))},
+          {"verdict", only_if(run.readable, name_of(run.verdict))},
           {"counts", run.counts},
           {"outage_ms", run.longest_outage()},
           {"outage_allowed_ms", or_null(run.outage_allowed_ms)},
@@ -74,17 +60,6 @@ void to_json(OrderedJson& json, const LeftOutRun& run) {
 
 void to_json(OrderedJson& json, const SettingChange& change) {
   json = {{"what", change.what}, {"before", change.before}, {"now", change.now}};
-}
-
-void add_steps_json(const RunReport& report, OrderedJson& root) {
-  root["steps"] = report.impacts;
-  if (!report.is_series()) return;
-  const auto of_timeout = [](const SeriesFacts::Timeout& timeout) {
-    return OrderedJson{{"name", timeout.name}, {"ms", timeout.ms}};
-  };
-  root["series"] = {{"planned_steps", report.series.planned},
-                    {"timeouts", json_list(report.series.timeouts, of_timeout)},
-                    {"ended_because", or_null(report.series.ended_because.english())}};
 }
 
 OrderedJson differences_json(const std::vector<EnvironmentDifference>& differences) {

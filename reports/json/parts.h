@@ -6,11 +6,12 @@
 #include "harness/analysis/archive/measures.h"
 #include "harness/analysis/archive/runs.h"
 #include "harness/analysis/assess/year.h"
-#include "harness/foundation/core/json.h"
-#include "harness/foundation/core/json_fwd.h"
+#include "harness/foundation/lang/stored.h"
 #include "reports/render.h"
 
 namespace ernstfall {
+
+struct Situation;
 
 // JSON has no infinity: it is written as null, like a value that is unknown.
 template <typename T>
@@ -30,18 +31,22 @@ OrderedJson json_list(const Items& items, Convert convert) {
 void to_json(OrderedJson& json, const Bounds& bounds);
 void to_json(OrderedJson& json, const SampleSummary& summary);
 void to_json(OrderedJson& json, const OutageValue& outage);
-void to_json(OrderedJson& json, const Impact& step);
 void to_json(OrderedJson& json, const RunSummary& run);
 // The part of that which take_outages() reads back.
 OrderedJson outages_of_summary(const RunSummary& run);
 void to_json(OrderedJson& json, const LeftOutRun& run);
 void to_json(OrderedJson& json, const SettingChange& change);
-void to_json(OrderedJson& json, const KindResult& kind);
-void to_json(OrderedJson& json, const CapacityResult& ramp);
-void to_json(OrderedJson& json, const TrialResult& trial);
-void add_steps_json(const RunReport& report,
-                    OrderedJson& root);  // "steps", and "series" if it is one
 OrderedJson differences_json(const std::vector<EnvironmentDifference>& differences);
 OrderedJson year_json(const Year& year);
+
+void json_fields(JsonFields& fields, const RehearsalResult& rehearsal);
+void json_fields(JsonFields& fields, const TrialResult& trial);
+void json_fields(JsonFields& fields, const KindResult& kind);
+void json_fields(JsonFields& fields, const CapacityResult& ramp);
+void json_fields(JsonFields& fields, const Impact& step);
+// Parts of result.json and of `check --json` that have a file of their own.
+void outages_fields(JsonFields& fields, const RunReport& report);
+void timeline_fields(JsonFields& fields, const RunReport& report);
+void situation_fields(JsonFields& fields, const Situation& now);
 
 }  // namespace ernstfall

@@ -67,9 +67,8 @@ OrderedJson of_step(const PlanStep& planned) {
           {"cost", remedy.cost.english},
           {"unproven", or_null(remedy.unproven.english)},
           {"files", only_if(planned.is_recommended(), "files/" + planned.folder)},
-          {"class", planned.assessment
-                        ? OrderedJson(cluster_class_name(planned.assessment->cluster_class))
-                        : OrderedJson()},
+          {"class", planned.assessment ? OrderedJson(name_of(planned.assessment->cluster_class))
+                                       : OrderedJson()},
           {"year", planned.assessment ? year_json(planned.assessment->year) : OrderedJson()},
           {"upload_before_ms", or_null(planned.upload_before_ms)},
           {"upload_ms", or_null(planned.upload_ms)},

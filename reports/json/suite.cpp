@@ -8,11 +8,11 @@ namespace {
 OrderedJson run_json(const SuiteRunResult& run) {
   OrderedJson json{{"number", run.number}, {"run", run.run_id}};
   if (!run.level.empty()) json["level"] = run.level;
-  json["outcome"] = trial_outcome_name(run.outcome);
+  json["outcome"] = name_of(run.outcome);
   json["counts"] = run.counts();
   json["interrupted"] = run.interrupted;
   json["why"] = run.why;
-  json["verdict"] = run.verdict ? OrderedJson(run_verdict_name(*run.verdict)) : OrderedJson();
+  json["verdict"] = run.verdict ? OrderedJson(name_of(*run.verdict)) : OrderedJson();
   json["outage_ms"] = {{"lower", or_null(run.outage_lower_ms)},
                        {"upper", or_null(run.outage_upper_ms)}};
   json["lost"] = run.lost ? OrderedJson(*run.lost) : OrderedJson();
@@ -65,7 +65,7 @@ OrderedJson threshold_json(const ThresholdReport& threshold) {
           {"to", threshold.levels.back().text},
           {"broken_when", threshold.broken_when},
           {"repeat", threshold.repeat},
-          {"end", search_end_name(result.end)},
+          {"end", name_of(result.end)},
           {"last_held", level_or_null(result.held)},
           {"first_failed", level_or_null(result.failed)},
           {"confirmed", result.confirmed},
@@ -84,7 +84,7 @@ OrderedJson threshold_json(const ThresholdReport& threshold) {
 std::string render_json(const SuiteReport& report, const View& /*view*/) {
   OrderedJson json{{"schema_version", report.schema_version},
                    {"suite", report.suite_id},
-                   {"kind", suite_kind_name(report.kind)},
+                   {"kind", name_of(report.kind)},
                    {"scenario", report.scenario},
                    {"title", report.title},
                    {"cluster", report.cluster},

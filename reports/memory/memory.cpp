@@ -76,7 +76,7 @@ Result<std::vector<RunSummary>> runs_of(SqliteFile& file, const fs::path& folder
     run.scenario = row.text(1);
     run.started_utc = row.text(2);
     run.duration_s = row.number(3).value_or(0);
-    run.verdict = run_verdict_named(row.text(4)).value_or(RunVerdict::inconclusive);
+    run.verdict = value_named<RunVerdict>(row.text(4)).value_or(RunVerdict::inconclusive);
     run.counts = row.integer(5) != 0;
     const auto message = nlohmann::json::parse(row.text(21), nullptr, false);
     run.aborted = message_at(

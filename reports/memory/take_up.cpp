@@ -89,7 +89,7 @@ Status store_run(SqliteFile& file, const Found& found, const std::string& cluste
                 run->scenario,
                 run->started_utc,
                 run->duration_s,
-                std::string(run_verdict_name(run->verdict)),
+                std::string(name_of(run->verdict)),
                 std::int64_t{run->counts},
                 run->aborted.english(),
                 run->why,

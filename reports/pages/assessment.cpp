@@ -263,7 +263,7 @@ class AssessmentPage {
                                  statement.text,
                                  std::move(run)});
       }
-      const Text needed(Msg::assess_needed_for, {std::string(cluster_class_name(entry.needed))});
+      const Text needed(Msg::assess_needed_for, {std::string(name_of(entry.needed))});
       all.conclusions.push_back({tone_of(result.state), rule_state_text(result.state), entry.id,
                                  with_note(entry.title, needed), std::move(evidence),
                                  gist(result)});
@@ -283,7 +283,7 @@ class AssessmentPage {
       }
       all.conclusions.push_back(std::move(one));
     }
-    return {{Msg::assess_next, {std::string(cluster_class_name(next.value))}}, {std::move(all)}};
+    return {{Msg::assess_next, {std::string(name_of(next.value))}}, {std::move(all)}};
   }
 
   Section left_out() const {

@@ -19,7 +19,7 @@ std::string rule_rows() {
                                             : "at most `backup-like`";
     rows += fmt::format("| `{}` | {} | {} | `{}` | {} |\n", entry.id,
                         say(Language::english, entry.title), say(Language::english, entry.how),
-                        cluster_class_name(entry.needed), else_class);
+                        name_of(entry.needed), else_class);
   }
   return rows;
 }
@@ -46,8 +46,7 @@ std::string render_rubric_page() {
   for (const ClusterClass value :
        {ClusterClass::ha, ClusterClass::data_ha, ClusterClass::backup_like, ClusterClass::unsafe,
         ClusterClass::unknown})
-    page +=
-        fmt::format("| `{}` | {} |\n", cluster_class_name(value), class_meaning(value).english());
+    page += fmt::format("| `{}` | {} |\n", name_of(value), class_meaning(value).english());
   page +=
       "\nA class needs its own rules and those of the classes below it. A rule is *met*, *not met* "
       "or *untested*; missing data never meets a rule.\n\n1. If any readable run breaks an "

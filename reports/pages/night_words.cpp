@@ -265,7 +265,7 @@ std::string night_text(const NightReport& night, Language language) {
   for (const Text& news : night_news_texts(night, true)) text += "* " + say(language, news) + "\n";
   for (const NightRun& night_run : night.runs) {
     const RunSummary& run = night_run.run;
-    const Text line(Msg::notice_run, {inner(verdict_text(run.verdict)), run.scenario, run.outage});
+    const Text line(Msg::notice_run, {inner(words_for(run.verdict)), run.scenario, run.outage});
     text += say(language, clauses(clauses(line, acceptance_text(run)), no_answer_text(run))) + "\n";
   }
   return text;

@@ -1,10 +1,9 @@
 // outages: puts the figures of outage_figures.h into words, and works none of them out.
-#include "reports/pages/outages.h"
-
 #include <algorithm>
 
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
@@ -120,7 +119,7 @@ Cards::Card after_test_card(const RunReport& report) {
 
 Cards::Card further_card(const RunReport& report, const OutageResult& outage) {
   Cards::Card card{outage_label(report, outage), {}};
-  card.qualifier = clauses(followed_text(outage.followed), show_length(outage, false, card));
+  card.qualifier = clauses(words_for(outage.followed), show_length(outage, false, card));
   card.qualifier = clauses(card.qualifier, share_that_failed(outage));
   if (outage.within_limit.value_or(Verdict::pass) != Verdict::pass) {
     card.limit = limit_text(report.rto_allowed_ms);
@@ -146,11 +145,29 @@ Text outage_label(const RunReport& report, const OutageResult& outage) {
   return {Msg::run_numbered, {plain_number(outage.number), inner(what)}};
 }
 
-OutageWords outage_words(const OutageResult& outage) {
+Table outage_table(const RunReport& report) {
   using namespace outage_page;
-  Cards::Card card;
-  const Text ending = show_length(outage, false, card);
-  return {card.value, ending, share_that_failed(outage), what_worked(outage)};
+  Table table{Msg::heading_outages,
+              {{Msg::col_what},
+               {Msg::col_first_failure, true},
+               {Msg::col_served_again, true},
+               {Msg::col_took},
+               {Msg::col_began},
+               {Msg::col_ended},
+               {Msg::col_last_hop}}};
+  if (report.outages.size() == 1 && report.rto.number == 1) return table;
+  for (const OutageResult& outage : report.outages) {
+    Cards::Card length;
+    const Text ending = show_length(outage, false, length);
+    const std::optional<Hop>& hop = outage.cause.cause;
+    table.rows.push_back(
+        {with_notes(outage_label(report, outage), {share_that_failed(outage), what_worked(outage)}),
+         seconds_text(outage.down_at.value_or(0)),
+         outage.up_at ? seconds_text(*outage.up_at) : Text(), length.value,
+         words_for(outage.followed), outage.up_at ? words_for(outage.recovered_by) : ending,
+         hop ? hop->title() : Text()});
+  }
+  return table;
 }
 
 std::vector<Cards::Card> outage_cards(const RunReport& report) {

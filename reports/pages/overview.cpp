@@ -21,7 +21,7 @@ class OverviewPage {
     Document page;
     page.title = {Msg::overview_title, {CountValue{o_.runs}}};
     if (const Text span = span_text(o_); !span.empty()) page.about = {{{}, span}};
-    page.finding = {tone_of(o_.outcome), verdict_text(o_.outcome), headline_text(o_)};
+    page.finding = {tone_of(o_.outcome), words_for(o_.outcome), headline_text(o_)};
     page.sections = {alarms(), matrix()};
     for (std::size_t i = 0; i < o_.scenarios.size(); ++i) page.sections.push_back(chapter(i));
     page.sections.push_back(left_out());
@@ -74,7 +74,7 @@ class OverviewPage {
   Section chapter(std::size_t i) const {
     const OverviewScenario& row = o_.scenarios[i];
     if (view_.brief()) return {row_name(o_, row), {checks(row)}};
-    Section section{row_name(o_, row), {}, {tone_of(row.outcome), verdict_text(row.outcome), {}}};
+    Section section{row_name(o_, row), {}, {tone_of(row.outcome), words_for(row.outcome), {}}};
     const std::vector<Text> notes = row_notes(row);
     if (!notes.empty()) section.finding.meaning = {Msg::name_only, {notes}};
     section.anchor = anchors_[i];
@@ -154,7 +154,7 @@ class OverviewPage {
         evidence.rows.push_back({Text(), Text(Msg::overview_findings_more, {CountValue{unsaid}})});
       const bool failed = check.failed > 0;
       all.conclusions.push_back({failed ? Tone::bad : Tone::unclear,
-                                 check_text(failed ? Verdict::fail : Verdict::unknown),
+                                 words_for(failed ? Verdict::fail : Verdict::unknown),
                                  check.name,
                                  counts_text(check),
                                  std::move(evidence),

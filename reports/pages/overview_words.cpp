@@ -163,7 +163,7 @@ Cell faults_cell(const OverviewScenario& row) {
 }
 
 Cell outcome_cell(const OverviewScenario& row) {
-  return with_notes({verdict_text(row.outcome), tone_of(row.outcome)},
+  return with_notes({words_for(row.outcome), tone_of(row.outcome)},
                     {outcomes_text(row.counts), acceptance_text(newest_of(row))});
 }
 
@@ -228,7 +228,7 @@ Cell largest_cell(const OverviewScenario& row) {
 
 Cell class_cell(const OverviewScenario& row) {
   if (row.at_most == ClusterClass::unknown) return Msg::unknown;
-  Cell cell(cluster_class_name(row.at_most));
+  Cell cell(name_of(row.at_most));
   if (row.class_known < row.counted)
     cell.notes.push_back(of_text(Msg::overview_said_by, row.class_known, row.counted));
   return cell;
@@ -255,7 +255,7 @@ Text lost_text(const RunSummary& run) {
 
 Text class_name_text(const RunSummary& run) {
   if (run.cluster_class == ClusterClass::unknown) return Msg::unknown;
-  return cluster_class_name(run.cluster_class);
+  return name_of(run.cluster_class);
 }
 
 Text bounds_text(const std::optional<Bounds>& bounds) {

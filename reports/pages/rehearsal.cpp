@@ -12,7 +12,7 @@ Conclusions steps_on_copy(const std::vector<RehearsalResult::Step>& steps) {
   Conclusions all;
   for (const RehearsalResult::Step& step : steps)
     all.conclusions.push_back(
-        {tone_of(step.verdict), check_text(step.verdict), step.title, step.what});
+        {tone_of(step.verdict), words_for(step.verdict), step.title, step.what});
   return all;
 }
 
@@ -41,7 +41,7 @@ Section rehearsal_section(const RehearsalResult& rehearsal, const View& view) {
                        {FigureValue{format_bytes(static_cast<std::uint64_t>(*bytes))}}};
   Cards cards{{predicted, pause}};
   if (const auto& cut = rehearsal.power_cut; cut && cut->seen == LossSeen::on_copy) {
-    const std::uint64_t lost = cut->lost.size() + cut->stuck;
+    const std::uint64_t lost = cut->lost + cut->stuck;
     Cards::Card& card = cards.cards.emplace_back(Cards::Card{Msg::cut_card, CountValue{lost}});
     card.unit = {Msg::card_of, {CountValue{cut->acknowledged}}};
     card.qualifier = Msg::loss_on_copy;

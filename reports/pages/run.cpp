@@ -1,17 +1,9 @@
 // run: a run's page: answers first, then the evidence, then what was not looked at.
 #include <algorithm>
 
-#include "harness/analysis/run/recovery/steps.h"
-#include "harness/analysis/verdict/catalog.h"
 #include "harness/foundation/lang/messages.h"
-#include "reports/document.h"
-#include "reports/pages/aftermath.h"
-#include "reports/pages/outage_tables.h"
 #include "reports/pages/rehearsal.h"
-#include "reports/pages/run_advice.h"
-#include "reports/pages/run_cards.h"
-#include "reports/pages/run_headline.h"
-#include "reports/pages/run_timeline.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 #include "reports/pages/series.h"
 #include "reports/pages/twin.h"
@@ -21,10 +13,6 @@
 namespace ernstfall {
 namespace {
 
-Text seconds_text(TimeNs at, int decimals = 1) {
-  return {Msg::in_seconds, {NumberValue{to_seconds(at), decimals}}};
-}
-
 // Unattended and attended recovery: the gap between them is the gap between HA and backup-like.
 Section side_by_side(const RunReport& report, const View& view) {
   Section section{Msg::heading_sides};
@@ -32,7 +20,7 @@ Section side_by_side(const RunReport& report, const View& view) {
   const RunSummary& sibling = *report.sibling;
   const auto bar = [](bool attended, const OutageValue& outage, RecoveredBy by) -> Bars::Bar {
     return {attended ? Msg::run_attended : Msg::run_unattended,
-            outage.upper_ms.value_or(outage.lower_ms.value_or(0)), outage, recovered_text(by)};
+            outage.upper_ms.value_or(outage.lower_ms.value_or(0)), outage, words_for(by)};
   };
   const Bars::Bar own = bar(report.attended, report.rto.outage(), report.rto.recovered_by);
   const Bars::Bar other = bar(sibling.attended, sibling.outage, sibling.recovered_by);
@@ -75,94 +63,6 @@ void lead_with_trial(Document& page, const RunReport& report, const TrialResult&
   page.sections.insert(page.sections.begin(), trial_section(trial));
 }
 
-Section explanation(const RunReport& report, const View& view) {
-  Section section;
-  if (!report.is_rehearsal()) {
-    section.title = Msg::heading_why;
-    const bool has_two = report.why.id == Msg::why_outage_and_data;
-    for (const Text& story : has_two ? report.why.parts() : std::vector{report.why})
-      section.parts.emplace_back(Paragraph{story, Weight::lead});
-  }
-  section.parts.emplace_back(Paragraph{
-      acceptance_text(report.accepted, report.longest_outage().outage(), report.rpo.unusable())});
-  if (report.in_docker) section.parts.emplace_back(Paragraph{Msg::limit_docker});
-  add_aftermath(report, section);
-  if (!view.one_screen && report.rates && (report.rates->lowered() || !report.rates->known))
-    section.parts.emplace_back(Paragraph{{Msg::run_rates, {inner(rates_text(report))}}});
-  add_advice(report, view, section);
-  if (!report.effect.empty() && !view.brief())
-    section.parts.emplace_back(Paragraph{{Msg::expected_by, {report.effect}}, Weight::small});
-  return section;
-}
-
-Text not_observed(const RunReport& report) {
-  Text gaps;
-  for (const Boundary& boundary : report.recovery.boundaries)
-    if (!boundary.at) gaps = clauses(gaps, with_note(boundary.step->words, boundary.gap));
-  return gaps.empty() ? gaps : Text(Msg::not_observed_list, {inner(gaps)});
-}
-
-Table prediction_table(const RunReport& report, const View& view) {
-  Table table{Msg::heading_settings,
-              {{Msg::col_step},
-               {Msg::col_predicted},
-               {Msg::col_formula, false, Column::page_only},
-               {Msg::col_settings, false, Column::page_only}}};
-  table.is_grid = true;
-  for (const Prediction& prediction : report.predictions) {
-    if (view.brief() && !prediction.lower_ms) continue;
-    table.rows.push_back(
-        {prediction.name, predicted_text(prediction), prediction.formula, inputs_text(prediction)});
-  }
-  return table;
-}
-
-Table clock_table(const RunReport& report) {
-  Table table{
-      Msg::heading_clocks,
-      {{Msg::col_node}, {Msg::col_against}, {Msg::col_asked, true}, {Msg::col_silent, true}}};
-  table.folded = true;
-  for (const NodeClockSummary& clock : report.clocks)
-    table.rows.push_back(
-        {clock.node, clock_text(clock), CountValue{clock.round_trips}, CountValue{clock.silent}});
-  return table;
-}
-
-Table event_table(const RunReport& report) {
-  Table table{{Msg::all_events, {plain_number(report.marks.size())}},
-              {{Msg::col_at, true}, {Msg::col_where}, {Msg::col_what}}};
-  table.folded = true;
-  for (const TimelineMark& mark : report.marks) {
-    const Tone tone = mark.severity == Severity::bad    ? Tone::bad
-                      : mark.severity == Severity::warn ? Tone::unclear
-                                                        : Tone::none;
-    table.rows.push_back({seconds_text(mark.at, 3), lane_text(mark.lane), {mark.text, tone}});
-  }
-  return table;
-}
-
-Section happened(const RunReport& report, const View& view) {
-  if (view.one_screen) return {};
-  std::vector<Part> parts;
-  if (view.format == Format::html && view.history != nullptr)
-    parts.emplace_back(
-        Drawing{Drawing::Kind::timeline, timeline_json(report, *view.history, view.language)});
-  if (!view.brief()) parts.emplace_back(outage_table(report));
-  parts.emplace_back(phase_table(Msg::heading_time, report.phases));
-  if (std::ranges::any_of(report.phases, &PhaseSpan::unordered))
-    parts.emplace_back(Paragraph{sentences("~", Msg::run_swapped), Weight::small});
-  if (!report.is_rehearsal()) parts.emplace_back(Paragraph{largest_text(report), Weight::small});
-  if (!report.phases.empty() && !view.brief())
-    parts.emplace_back(Paragraph{not_observed(report), Weight::small});
-  for (Table& table : further_phase_tables(report)) parts.emplace_back(std::move(table));
-  parts.emplace_back(prediction_table(report, view));
-  for (const Prediction& prediction : report.predictions)
-    parts.emplace_back(Paragraph{prediction.finding, Weight::alarm});
-  parts.emplace_back(clock_table(report));
-  parts.emplace_back(event_table(report));
-  return {Msg::heading_happened, std::move(parts)};
-}
-
 // Only for a soak or a series, which have many.
 Section faults(const RunReport& report) {
   Table table;
@@ -171,7 +71,7 @@ Section faults(const RunReport& report) {
   if (report.has_many_faults())
     for (const FaultResult& fault : report.faults)
       table.rows.push_back({fault.effect_at ? seconds_text(*fault.effect_at) : Text(), fault.fault,
-                            fault.node, held_text(fault.outcome),
+                            fault.node, words_for(fault.outcome),
                             fault.problem.empty() ? fault.confirmed_by : fault.problem});
   return {Msg::heading_faults, {std::move(table)}};
 }
@@ -200,7 +100,7 @@ Section checks(const RunReport& report, const View& view) {
     Table evidence{{}, {{{}, true}, {}, {}}};
     for (const Evidence& item : check.evidence)
       evidence.rows.push_back({seconds_text(item.at, 3), item.source, item.text});
-    all.conclusions.push_back({tone_of(check.verdict), check_text(check.verdict), check.name,
+    all.conclusions.push_back({tone_of(check.verdict), words_for(check.verdict), check.name,
                                check.message, std::move(evidence)});
   }
   return {view.one_screen ? Msg::heading_also_found : Msg::heading_checks, {std::move(all)}};
@@ -211,9 +111,10 @@ Section class_section(const RunReport& report) {
   Table table{{}, {{Msg::col_rule}, {Msg::col_holds}, {Msg::col_evidence}}};
   table.is_main = true;
   for (const ClassReason& reason : report.class_reasons) {
-    const Cell holds = !reason.known  ? Cell(Msg::unknown, Tone::unclear)
-                       : reason.holds ? Cell(Msg::yes, Tone::good)
-                                      : Cell(Msg::no, Tone::bad);
+    const Cell holds(reason.verdict == Verdict::unknown ? Msg::unknown
+                     : reason.verdict == Verdict::pass  ? Msg::yes
+                                                        : Msg::no,
+                     tone_of(reason.verdict));
     table.rows.push_back({reason.rule, holds, reason.evidence});
   }
   return {Msg::heading_why_class, {Paragraph{Msg::class_caveat}, std::move(table)}};
@@ -302,18 +203,18 @@ Document page_of(const RunReport& report, const View& view) {
   if (view.one_screen)
     page.about = {{{}, {Msg::run_where_and_when, {report.cluster, UtcValue{report.started_utc}}}}};
   page.finding = {tone_of(report.verdict),
-                  verdict_text(report.verdict),
+                  words_for(report.verdict),
                   run_headline(report),
                   {Msg::run_class, {class_word(report.cluster_class)}}};
-  page.sections = {run_figures(report, view), side_by_side(report, view),
-                   explanation(report, view), series_section(report, view),
-                   happened(report, view),    checks(report, view)};
+  page.sections = {run_figures(report, view),     side_by_side(report, view),
+                   run_explanation(report, view), series_section(report, view),
+                   run_course(report, view),      checks(report, view)};
   if (!report.household.empty())
     page.sections.insert(page.sections.begin() + 1, household_section(report));
   if (!report.capacity.empty()) {
     // Without a fault there is no recovery to show.
     if (report.faults.empty() && report.verdict == RunVerdict::pass)
-      page.sections = {happened(report, view), checks(report, view)};
+      page.sections = {run_course(report, view), checks(report, view)};
     page.sections.insert(page.sections.begin(), capacity_section(report, view));
   }
   if (report.household.size() + report.capacity.size() > 0 &&

@@ -1,21 +1,68 @@
 // run_cards: one card for each figure. Every format shows the same value and qualifier.
-#include "reports/pages/run_cards.h"
 
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
-#include "reports/pages/outages.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
 namespace {
 
-// The worst of the checks that `wanted` selects; none if there are none.
-template <typename Wanted>
-Tone tone_of_checks(const RunReport& report, const Wanted& wanted) {
-  std::optional<Verdict> verdict;
-  for (const CheckResult& check : report.checks)
-    if (wanted(check.name)) verdict = merge(verdict.value_or(check.verdict), check.verdict);
-  return verdict ? tone_of(*verdict) : Tone::none;
+Tone tone_of_check(const RunReport& report, const CheckType& type) {
+  const CheckResult* check = check_of(report, type);
+  return check == nullptr ? Tone::none : tone_of(check->verdict);
+}
+
+// Users do not notice a smaller factor, and chance alone may produce it.
+constexpr double kAsLong = 1.25;
+
+// A lower bound: it leaves out Ernstfall's own lag.
+double times_as_long(const ProbeLatency& latency) {
+  const auto& before = latency.before.p50;
+  const auto& during = latency.during.p50;
+  return before && during && before->ms > 0 ? during->lower_ms / before->ms : 1;
+}
+
+double longer_by_ms(const ProbeLatency& latency) {
+  const auto& before = latency.before.p50;
+  const auto& during = latency.during.p50;
+  return before && during ? during->lower_ms - before->ms : 0;
+}
+
+// Typical answers before the fault and during it: "3.1 times as long" and "31 ms → 96 ms".
+std::pair<Text, Text> latency_words(const ProbeLatency& latency) {
+  const auto& before = latency.before.p50;
+  const auto& during = latency.during.p50;
+  if (!during) return {Msg::unknown, {Msg::lat_during, {inner(latency.during.problem)}}};
+  if (!before) return {Msg::unknown, {Msg::lat_before, {inner(latency.before.problem)}}};
+  const DurationValue from{before->ms};
+  const double times = during->ms / std::max(before->ms, 0.001);
+  if (times >= kAsLong && times_as_long(latency) < kAsLong)
+    return {Msg::lat_late,
+            {Msg::overview_phase,
+             {from, inner({Msg::from_to,
+                           {DurationValue{during->lower_ms}, DurationValue{during->ms}}})}}};
+  const Text figures(Msg::overview_phase, {from, DurationValue{during->ms}});
+  if (times < kAsLong && times > 1 / kAsLong) return {Msg::lat_as_long, figures};
+  return {{Msg::lat_times, {NumberValue{times, times < 10 ? 1 : 0}}}, figures};
+}
+
+// The probe by which runs are compared, and others that became clearly slower than it did.
+std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
+  std::vector<const ProbeLatency*> named;
+  if (report.faults.empty() || report.is_rehearsal()) return named;
+  // Without answers there is no latency to show, only the outage.
+  const bool is_answered = std::ranges::any_of(
+      report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
+  // A request that waited for the undo was not served during the fault either.
+  const bool was_down = report.rto.needed_the_test() && report.rto.kind == OutageKind::down &&
+                        report.rto.affected == Affected::users;
+  if ((!is_answered || was_down) && !report.latency_allowed_ms) return named;
+  for (const ProbeLatency& latency : report.latencies)
+    if (named.empty() || (times_as_long(latency) > kAsLong * times_as_long(*named.front()) &&
+                          longer_by_ms(latency) > longer_by_ms(*named.front())))
+      named.push_back(&latency);
+  return named;
 }
 
 // Shows the median. None if there is nothing to compare, and no limit to answer for.
@@ -23,15 +70,14 @@ std::optional<Cards::Card> latency_card(const RunReport& report, const ProbeLate
   const bool is_main = &latency == &report.latencies.front();
   if ((!latency.before.p50 || !latency.during.p50) && !(is_main && report.latency_allowed_ms))
     return std::nullopt;
-  LatencyWords words = latency_words(latency);
   Cards::Card card{is_main ? Text(Msg::run_answers) : Text(Msg::run_answers_of, {latency.probe}),
-                   std::move(words.value)};
-  card.qualifier = std::move(words.figures);
+                   {}};
+  std::tie(card.value, card.qualifier) = latency_words(latency);
   card.note = {Msg::card_latency, {latency.probe}};
   if (!is_main) return card;
   if (report.latency_allowed_ms)
     card.limit = {Msg::lat_allowed, {DurationValue{*report.latency_allowed_ms}}};
-  card.tone = tone_of_checks(report, [](const std::string& name) { return name == kLatency.name; });
+  card.tone = tone_of_check(report, kLatency);
   return card;
 }
 
@@ -63,8 +109,7 @@ Cards::Card redundancy_card(const RunReport& report) {
   Cards::Card card{report.has_replica ? Msg::run_redundancy : Msg::run_nodes_ready,
                    redundancy_text(report)};
   card.limit = limit_text(report.redundancy_allowed_ms);
-  card.tone =
-      tone_of_checks(report, [](const std::string& name) { return name == kConverged.name; });
+  card.tone = tone_of_check(report, kConverged);
   const std::optional<Bounds>& restored = report.rto.redundancy_ms;
   if (!restored || restored->upper <= 0) return card;
   card.value = OutageValue{restored->lower, restored->upper, true};
@@ -112,7 +157,7 @@ Cards::Card loss_card(const RunReport& report) {
   else if (rpo.acknowledged > 0)
     card.qualifier = clauses(card.qualifier, report.gentle_cut);
   card.limit = {Msg::run_allowed, {CountValue{report.lost_allowed}}};
-  card.tone = tone_of_checks(report, [](const std::string& name) { return name == kRpo.name; });
+  card.tone = tone_of_check(report, kRpo);
   if (report.evidence_level != "E5")
     card.note = Msg::card_not_read;
   else if (rpo.unaudited + rpo.stuck + rpo.lost == 0)
@@ -128,20 +173,20 @@ Cards::Card loss_card(const RunReport& report) {
 
 // Measured below the service, so that DRBD is not blamed for what the service never flushed.
 Cards::Card blocks_card(const RunReport& report) {
-  const BlockResult& blocks = *report.blocks;
+  const CanaryMeasurement& blocks = *report.blocks;
   Cards::Card card{Msg::run_blocks, Msg::unknown};
   if (blocks.acknowledged > 0) {
-    card.value = CountValue{blocks.lost};
+    card.value = CountValue{blocks.lost.size()};
     card.unit = {Msg::card_of, {CountValue{blocks.acknowledged}}};
     card.qualifier = blocks.unaudited > 0 ? Text(Msg::card_unread, {CountValue{blocks.unaudited}})
-                     : blocks.out_of_order > 0 ? Msg::card_order_broken
-                                               : Msg::card_order_kept;
+                     : !blocks.out_of_order.empty() ? Msg::card_order_broken
+                                                    : Msg::card_order_kept;
   }
   if (blocks.torn > 0)
     card.qualifier = {Msg::card_torn, {inner(card.qualifier), CountValue{blocks.torn}}};
   card.limit = Msg::run_below;
-  card.tone = tone_of_checks(
-      report, [](const std::string& name) { return invariant_of(name) == Invariant::data; });
+  if (const CheckResult* worst = worst_check(report, Invariant::data))
+    card.tone = tone_of(worst->verdict);
   if (blocks.indeterminate > 0)
     card.note = {Msg::card_indeterminate, {CountValue{blocks.indeterminate}}};
   if (blocks.last_before_ms)

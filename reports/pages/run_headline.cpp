@@ -1,8 +1,7 @@
 // run_headline: recovery during the fault comes first, then the limits that were missed.
-#include "reports/pages/run_headline.h"
-
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 
 namespace ernstfall {
@@ -110,7 +109,7 @@ Text class_reason(const RunReport& report) {
   if (report.cluster_class == ClusterClass::backup_like && report.rpo.unusable() > 0 &&
       worst.outage_observed && !worst.needed_the_test())
     return Msg::run_class_backup_like_lost;
-  return class_text(report.cluster_class);
+  return words_for(report.cluster_class);
 }
 
 Text class_sentence(const RunReport& report) {

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <iterator>
 #include <limits>
 
 #include "harness/analysis/run/recovery/steps.h"
@@ -13,7 +12,7 @@
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
-#include "reports/pages/outages.h"
+#include "reports/pages/run_sections.h"
 #include "reports/pages/run_words.h"
 #include "reports/writers/markup.h"
 
@@ -77,22 +76,9 @@ std::vector<Span> spans_of(const std::vector<const Sample*>& samples, TimeNs per
 // disappears.
 std::vector<Span> join_spans(std::vector<Span> spans) {
   const auto badness = [](Outcome outcome) {
-    switch (outcome) {
-      case Outcome::failed:
-        return 5;
-      case Outcome::timeout:
-        return 4;
-      case Outcome::indeterminate:
-        return 3;
-      case Outcome::degraded:
-        return 2;
-      case Outcome::missed:
-      case Outcome::held_back:
-        return 1;
-      case Outcome::ok:
-        return 0;
-    }
-    return 0;
+    using enum Outcome;
+    constexpr std::array kBestFirst{ok, missed, degraded, indeterminate, timeout, failed};
+    return std::ranges::find(kBestFirst, outcome) - kBestFirst.begin();
   };
   while (spans.size() > kMaxSpansPerProbe) {
     std::vector<Span> joined;
@@ -126,31 +112,21 @@ Grid grid_for(const History& history) {
 }
 
 std::string latency_json(const std::vector<TimeNs>& values) {
-  fmt::memory_buffer out;
-  auto to = std::back_inserter(out);
-  out.push_back('[');
-  for (std::size_t i = 0; i < values.size(); ++i) {
-    if (i > 0) out.push_back(',');
-    const bool none = values[i] == kNone || values[i] < 0;
-    if (none)
-      fmt::format_to(to, "null");
-    else
-      fmt::format_to(to, "{:.4g}", std::max(to_ms(values[i]), 0.001));
-  }
-  out.push_back(']');
-  return fmt::to_string(out);
+  std::vector<std::string> all;
+  for (const TimeNs value : values)
+    all.push_back(value == kNone || value < 0
+                      ? "null"
+                      : fmt::format("{:.4g}", std::max(to_ms(value), 0.001)));
+  return "[" + join(all, ",") + "]";
 }
 
 // [begin ms, end ms, outcome, samples]
 std::string spans_json(const std::vector<Span>& spans) {
-  fmt::memory_buffer out;
-  out.push_back('[');
-  for (std::size_t i = 0; i < spans.size(); ++i)
-    fmt::format_to(std::back_inserter(out), "{}[{:.1f},{:.1f},{},{}]", i == 0 ? "" : ",",
-                   to_ms(spans[i].begin), to_ms(spans[i].end), static_cast<int>(spans[i].outcome),
-                   spans[i].samples);
-  out.push_back(']');
-  return fmt::to_string(out);
+  std::vector<std::string> all;
+  for (const Span& span : spans)
+    all.push_back(fmt::format("[{:.1f},{:.1f},{},{}]", to_ms(span.begin), to_ms(span.end),
+                              static_cast<int>(span.outcome), span.samples));
+  return "[" + join(all, ",") + "]";
 }
 
 std::vector<ProbeData> thin(const History& history, const Grid& grid) {
@@ -194,22 +170,6 @@ std::string probes_json(const std::vector<ProbeData>& probes) {
 
 constexpr std::size_t kMaxMarkBytes = 160;
 
-}  // namespace
-
-std::map<std::string, std::string> script_words(Language language) {
-  std::map<std::string, std::string> words;
-#define MESSAGE(id, english, german) words[english] = say(language, Msg::id);
-#include "harness/foundation/lang/page.inc"
-#undef MESSAGE
-  return words;
-}
-
-std::string mark_in(Language language, const TimelineMark& mark) {
-  return elide(say(language, mark.text), kMaxMarkBytes);
-}
-
-namespace {
-
 // In the shape of a probe's strip.
 OrderedJson hop_strip(const HopCourse& course, Language language) {
   OrderedJson strip{{"name", say(language, course.hop.title())}};
@@ -231,6 +191,14 @@ double end_ms(const RunReport& report) {
 }
 
 }  // namespace
+
+std::map<std::string, std::string> script_words(Language language) {
+  std::map<std::string, std::string> words;
+#define MESSAGE(id, english, german) words[english] = say(language, Msg::id);
+#include "harness/foundation/lang/page.inc"
+#undef MESSAGE
+  return words;
+}
 
 std::string timeline_json(const RunReport& report, const History& history, Language language) {
   const Grid grid = grid_for(history);
@@ -263,8 +231,8 @@ std::string timeline_json(const RunReport& report, const History& history, Langu
   for (const TimelineMark& mark : report.marks)
     head["marks"].push_back({{"at", to_ms(mark.at)},
                              {"lane", mark.lane.name()},
-                             {"text", mark_in(language, mark)},
-                             {"severity", severity_name(mark.severity)}});
+                             {"text", elide(say(language, mark.text), kMaxMarkBytes)},
+                             {"severity", name_of(mark.severity)}});
   for (const HopCourse& course : report.path.hops)
     if (!course.spans.empty()) head["hops"].push_back(hop_strip(course, language));
   if (language != Language::english) head["words"] = script_words(language);

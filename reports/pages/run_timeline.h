@@ -22,7 +22,4 @@ std::string timeline_json(const RunReport& report, const History& history,
 // Translations for the pages' scripts, keyed by the English words.
 std::map<std::string, std::string> script_words(Language language);
 
-// A mark's text, shortened to one line.
-std::string mark_in(Language language, const TimelineMark& mark);
-
 }  // namespace ernstfall

@@ -4,16 +4,13 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <array>
 #include <cctype>
 #include <cmath>
 #include <cstdlib>
 
-#include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 namespace {
@@ -29,12 +26,6 @@ Text worse_text(const Acceptance& accepted, const OutageValue& outage, std::uint
       parts.push_back({Msg::accept_check, {check}});
   }
   return parts.empty() ? Text(Msg::accept_unclear) : Text(Msg::accept_worse, {parts});
-}
-
-Text list_of(const std::vector<const StepType*>& steps) {
-  std::vector<Text> list;
-  for (const StepType* step : steps) list.emplace_back(step->words);
-  return {Msg::name_only, {std::move(list)}};
 }
 
 }  // namespace
@@ -53,7 +44,7 @@ Tone tone_of(Verdict verdict) {
 }
 
 std::string class_word(ClusterClass value) {
-  std::string word(cluster_class_name(value));
+  std::string word(name_of(value));
   std::transform(word.begin(), word.end(), word.begin(),
                  [](unsigned char c) { return static_cast<char>(std::toupper(c)); });
   return word;
@@ -73,60 +64,6 @@ Text skew_text(const StartSkew& skew) {
   return {skew.by_nodes ? Msg::skew_nodes : Msg::skew_commands,
           {skew.fault, join(skew.nodes, ", "), NumberValue{to_ms(skew.skew_ns), 1},
            NumberValue{to_ms(skew.uncertainty_ns), 1}}};
-}
-
-namespace {
-
-// Users do not notice a smaller factor, and chance alone may produce it.
-constexpr double kAsLong = 1.25;
-
-// A lower bound: it leaves out Ernstfall's own lag.
-double times_as_long(const ProbeLatency& latency) {
-  const auto& before = latency.before.p50;
-  const auto& during = latency.during.p50;
-  return before && during && before->ms > 0 ? during->lower_ms / before->ms : 1;
-}
-
-double longer_by_ms(const ProbeLatency& latency) {
-  const auto& before = latency.before.p50;
-  const auto& during = latency.during.p50;
-  return before && during ? during->lower_ms - before->ms : 0;
-}
-
-}  // namespace
-
-LatencyWords latency_words(const ProbeLatency& latency) {
-  const auto& before = latency.before.p50;
-  const auto& during = latency.during.p50;
-  if (!during) return {Msg::unknown, {Msg::lat_during, {inner(latency.during.problem)}}};
-  if (!before) return {Msg::unknown, {Msg::lat_before, {inner(latency.before.problem)}}};
-  const DurationValue from{before->ms};
-  const double times = during->ms / std::max(before->ms, 0.001);
-  if (times >= kAsLong && times_as_long(latency) < kAsLong)
-    return {Msg::lat_late,
-            {Msg::overview_phase,
-             {from, inner({Msg::from_to,
-                           {DurationValue{during->lower_ms}, DurationValue{during->ms}}})}}};
-  const Text figures(Msg::overview_phase, {from, DurationValue{during->ms}});
-  if (times < kAsLong && times > 1 / kAsLong) return {Msg::lat_as_long, figures};
-  return {{Msg::lat_times, {NumberValue{times, times < 10 ? 1 : 0}}}, figures};
-}
-
-std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report) {
-  std::vector<const ProbeLatency*> named;
-  if (report.faults.empty() || report.is_rehearsal()) return named;
-  // Without answers there is no latency to show, only the outage.
-  const bool is_answered = std::ranges::any_of(
-      report.latencies, [](const ProbeLatency& latency) { return latency.during.answers > 0; });
-  // A request that waited for the undo was not served during the fault either.
-  const bool was_down = report.rto.needed_the_test() && report.rto.kind == OutageKind::down &&
-                        report.rto.affected == Affected::users;
-  if ((!is_answered || was_down) && !report.latency_allowed_ms) return named;
-  for (const ProbeLatency& latency : report.latencies)
-    if (named.empty() || (times_as_long(latency) > kAsLong * times_as_long(*named.front()) &&
-                          longer_by_ms(latency) > longer_by_ms(*named.front())))
-      named.push_back(&latency);
-  return named;
 }
 
 Text latency_text(const RunSummary& run) {
@@ -174,59 +111,13 @@ Text rates_text(const RunReport& report) {
                          std::vector<TextValue>{rate.source, used});
   }
   const Text all(Msg::name_only, {std::move(rates)});
-  if (!report.rates->known) return {Msg::rates_unknown, {inner(all)}};
+  if (!report.rates->known()) return {Msg::rates_unknown, {inner(all)}};
   const auto& limit = report.rates->limit;
   if (!limit || !report.rates->lowered()) return all;
-  if (!limit->late) return {Msg::rates_failing, {inner(all), limit->source, limit->said}};
+  if (limit->trouble != RateFacts::Trouble::late)
+    return {Msg::rates_failing, {inner(all), limit->source, limit->said}};
   return {Msg::rates_late,
-          {inner(all), limit->source, duration_value(Nanos(limit->took_ns)),
-           duration_value(Nanos(limit->alone_ns))}};
-}
-
-Text took_text(const PhaseSpan& phase) {
-  const TimeNs took = phase.end - phase.begin;
-  const std::string text = format_duration(Nanos(took));
-  // A margin below the last digit is not shown.
-  const TimeNs shown = took >= kNsPerSecond ? kNsPerSecond / 10 : kNsPerSecond / 100;
-  if (phase.upper_ns - phase.lower_ns <= shown) return FigureValue{text};
-  const TimeNs margin = std::max(phase.upper_ns - took, took - phase.lower_ns);
-  return FigureValue{fmt::format("{} ± {}", text, format_duration(Nanos(margin)))};
-}
-
-Text largest_text(const RunReport& report) {
-  const RecoverySteps& recovery = report.recovery;
-  if (recovery.largest == nullptr) return {};
-  Text text(Msg::largest_phase, {inner(recovery.largest->words)});
-  if (!recovery.or_largest.empty())
-    text = {Msg::largest_or, {inner(text), inner(list_of(recovery.or_largest))}};
-  if (!recovery.largest_governed_by.empty())
-    text = {Msg::largest_governed, {inner(text), inner(recovery.largest_governed_by)}};
-  return text;
-}
-
-Text predicted_text(const Prediction& prediction) {
-  const auto range = [](std::optional<double> lower, std::optional<double> upper) -> TextValue {
-    const DurationValue from{lower.value_or(0)};
-    if (!upper) return inner({Msg::pred_at_least, {from}});
-    return inner({Msg::from_to, {from, DurationValue{*upper}}});
-  };
-  if (!prediction.lower_ms) return {Msg::pred_none, {inner(prediction.why)}};
-  const TextValue expected = range(prediction.lower_ms, prediction.upper_ms);
-  if (!prediction.measured_upper_ms)
-    return {Msg::pred_unmeasured, {expected, inner(prediction.why)}};
-  return {Msg::pred_measured,
-          {expected, range(prediction.measured_lower_ms, prediction.measured_upper_ms),
-           inner(prediction_verdict_text(prediction.verdict))}};
-}
-
-Text inputs_text(const Prediction& prediction) {
-  Text text;
-  for (const Prediction::Input& input : prediction.inputs)
-    text = clauses(text, {Msg::pred_input,
-                          {inner(input.name),
-                           inner(input.value.empty() ? Text(Msg::pred_not_recorded) : input.value),
-                           inner(input.from)}});
-  return text;
+          {inner(all), limit->source, duration_value(limit->took), duration_value(limit->alone)}};
 }
 
 namespace {
@@ -294,7 +185,7 @@ Text acceptance_text(const RunSummary& run) {
 Cell verdict_cell(const RunSummary& run) {
   if (!run.readable) return {Msg::overview_verdict_unreadable, Tone::unclear};
   const Tone tone = is_accepted(run.accepted) ? Tone::none : tone_of(run.verdict);
-  return with_notes({verdict_text(run.verdict), tone}, {acceptance_text(run)});
+  return with_notes({words_for(run.verdict), tone}, {acceptance_text(run)});
 }
 
 Cell outage_cell(const RunSummary& run) {
@@ -327,6 +218,10 @@ Text class_meaning(ClusterClass value) {
          : value == ClusterClass::backup_like ? Msg::class_backup_like_meaning
          : value == ClusterClass::unsafe      ? Msg::class_unsafe_meaning
                                               : Msg::class_unknown_meaning;
+}
+
+Text seconds_text(TimeNs at, int decimals) {
+  return {Msg::in_seconds, {NumberValue{to_seconds(at), decimals}}};
 }
 
 }  // namespace ernstfall

@@ -16,6 +16,7 @@ Tone tone_of(Verdict verdict);  // of a check
 Text class_meaning(ClusterClass value);      // for a whole cluster
 std::string class_word(ClusterClass value);  // "BACKUP-LIKE": a name, the same in every language
 
+Text seconds_text(TimeNs at, int decimals = 1);              // "12.5 s"
 Text allowed_text(const std::optional<double>& allowed_ms);  // "1 min 00.0 s", "no limit set"
 Text limit_text(const std::optional<double>& allowed_ms);    // "limit 45.0 s"; empty without one
 // "net.loss on prod, mirror: began 3.1 ms ± 1.2 ms apart, by the nodes' clocks"
@@ -24,27 +25,9 @@ Text skew_text(const StartSkew& skew);
 // time.
 Text redundancy_text(const std::optional<Bounds>& restored, bool whole_at_end);
 Text redundancy_text(const RunReport& report);
-// Typical answers before the fault and during it.
-struct LatencyWords {
-  Text value;    // "3.1 times as long", "as long as before", "unknown"
-  Text figures;  // "31 ms → 96 ms", "during the fault: no good answer"
-};
-LatencyWords latency_words(const ProbeLatency& latency);
-// The probe by which runs are compared, and others that became clearly slower than it did. Empty:
-// nothing was injected, or no probe asks the service.
-std::vector<const ProbeLatency*> latencies_to_name(const RunReport& report);
 // "96 ms (before: 31 ms)"
 Text latency_text(const RunSummary& run);
 
-// "6.3 s", or with its margin when it is wide: "6.3 s ± 0.2 s"
-Text took_text(const PhaseSpan& phase);
-// "largest: until noticed by DRBD; governed by DRBD: ping-int 10 s (default), ..."; empty: there is
-// none
-Text largest_text(const RunReport& report);
-// "500 ms to 10.5 s; measured 6.2 s to 6.4 s: as predicted"
-Text predicted_text(const Prediction& prediction);
-// "ping-int = 10 s (default (drbd.conf(5)))"
-Text inputs_text(const Prediction& prediction);
 // "+5 min 00.0 s ± 0.1 s, 1 step"; "not known: never answered"
 Text clock_text(const NodeClockSummary& clock);
 // "prod redfish, dash lab; none: mirror"

@@ -205,7 +205,7 @@ std::string curve_json(const SuiteReport& report, Language language) {
     const auto rate = run.answers.error_rate_percent();
     runs.push_back(
         {{"x", level->value},
-         {"outcome", run.counts() ? trial_outcome_name(run.outcome) : "unclear"},
+         {"outcome", run.counts() ? name_of(run.outcome) : "unclear"},
          {"rate", rate ? OrderedJson(*rate) : OrderedJson()},
          {"p99", run.answers.p99_ms ? OrderedJson(*run.answers.p99_ms) : OrderedJson()}});
   }

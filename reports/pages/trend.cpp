@@ -60,12 +60,12 @@ Cell proof_cell(const TrendScenario& row) {
   const RunSummary& newest = row.runs.back();
   if (!row.proof) {
     Cell never(Msg::trend_never, Tone::unclear);
-    never.notes = {{Msg::trend_newest_was, {inner(verdict_text(newest.verdict))}}};
+    never.notes = {{Msg::trend_newest_was, {inner(words_for(newest.verdict))}}};
     return never;
   }
   Cell cell = verdict_cell(*row.proof);
   if (newest.run_id != row.proof->run_id)
-    cell.notes.push_back({Msg::trend_newest_was, {inner(verdict_text(newest.verdict))}});
+    cell.notes.push_back({Msg::trend_newest_was, {inner(words_for(newest.verdict))}});
   return cell;
 }
 

@@ -34,7 +34,7 @@ Section household_section(const RunReport& report) {
     return ms ? Text(DurationValue{*ms}) : Text("-");
   };
   for (const KindResult& one : report.household)
-    table.rows.push_back({{check_text(one.verdict), tone_of(one.verdict)},
+    table.rows.push_back({{words_for(one.verdict), tone_of(one.verdict)},
                           files_text(one.kind, one.bytes),
                           Text(Msg::assess_of, {CountValue{one.copied}, CountValue{one.uploads}}),
                           time(one.stored_ms),

@@ -72,9 +72,8 @@ std::optional<PastRehearsal> rehearsal_in_result(const Json& result) {
     take_coverage(rehearsal, result);
     for (const Json& standby : objects_of(result, "rehearsals")) take_power_cut(rehearsal, standby);
     rehearsal.summary = text_of(check, "message");
-    if (const std::string verdict = text_of(check, "verdict");
-        verdict != verdict_name(Verdict::unknown))
-      rehearsal.could_take_over = verdict == verdict_name(Verdict::pass);
+    if (const std::string verdict = text_of(check, "verdict"); verdict != name_of(Verdict::unknown))
+      rehearsal.could_take_over = verdict == name_of(Verdict::pass);
     return rehearsal;
   }
   return std::nullopt;
@@ -162,7 +161,8 @@ void take_outages(RunSummary& run, const Json& json) {
   run.unreadable =
       static_cast<std::uint64_t>(std::max(0.0, number_of(json, "unreadable").value_or(0)));
   if (json_at(json, {"survived"}).is_boolean()) run.survived = flag_of(json, "survived");
-  run.loss_seen = loss_seen_named(text_of(json, "loss_seen_on"));
+  run.loss_seen =
+      value_named<LossSeen>(text_of(json, "loss_seen_on")).value_or(LossSeen::on_cluster);
 }
 
 std::optional<bool> survived_in_result(const Json& result) {
@@ -170,12 +170,13 @@ std::optional<bool> survived_in_result(const Json& result) {
     return result["survived"].is_boolean() ? std::optional(flag_of(result, "survived"))
                                            : std::nullopt;
   const Json& rto = json_at(result, {"rto"});
-  const auto verdict = run_verdict_named(text_of(result, "verdict"));
+  const auto verdict = value_named<RunVerdict>(text_of(result, "verdict"));
   if ((verdict != RunVerdict::pass && verdict != RunVerdict::violated) ||
       !number_of(rto, "lower_ms") || lacks_own_outage(result) || result.contains("rehearsals") ||
       result.contains("trial"))
     return std::nullopt;
-  const RecoveredBy by = recovered_by_named(text_of(rto, "recovered_by"));
+  const RecoveredBy by =
+      value_named<RecoveredBy>(text_of(rto, "recovered_by")).value_or(RecoveredBy::nobody);
   return by == RecoveredBy::itself || by == RecoveredBy::operator_steps;
 }
 
@@ -214,30 +215,33 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
   ERNSTFALL_TRY(const Json json, read_json(run_folder / "result.json"));
   RunSummary run = identity_from(json, run_folder);
   run.duration_s = number_of(json, "duration_s").value_or(0);
-  const auto verdict = run_verdict_named(text_of(json, "verdict"));
+  const auto verdict = value_named<RunVerdict>(text_of(json, "verdict"));
   if (!verdict || run.scenario.empty())
     return fail_at(Errc::corrupt, (run_folder / "result.json").string(), "not the result of a run");
   run.verdict = *verdict;
   if (const std::string id = text_of(json, "run_id"); !id.empty()) run.run_id = id;
-  run.cluster_class = cluster_class_named(text_of(json, "class"));
+  run.cluster_class =
+      value_named<ClusterClass>(text_of(json, "class")).value_or(ClusterClass::unknown);
   run.attended = flag_of(json, "attended");
   run.aborted = message_at(json, "aborted");
   run.why = text_of(json, "why");
   for (const Json& check : objects_of(json, "checks"))
-    if (text_of(check, "verdict") == verdict_name(Verdict::unknown))
+    if (text_of(check, "verdict") == name_of(Verdict::unknown))
       run.not_judged.push_back(text_of(check, "name"));
   run.counts = (run.verdict == RunVerdict::pass || run.verdict == RunVerdict::violated) &&
                run.aborted.empty() && !flag_of(json, "history_truncated");
   const Json& rto = json_at(json, {"rto"});
   run.outage = {number_of(rto, "lower_ms"), number_of(rto, "upper_ms"),
                 flag_of(rto, "outage_observed")};
-  run.recovered_by = recovered_by_named(text_of(rto, "recovered_by"));
+  run.recovered_by =
+      value_named<RecoveredBy>(text_of(rto, "recovered_by")).value_or(RecoveredBy::nobody);
   run.outage.ended_by_test_ms = ended_by_test_in_result(json, run);
   take_outages(run, json);
   if (lacks_own_outage(json)) run.longer_outage = std::exchange(run.outage, {});
   for (const Json& outage : objects_of(json, "outages"))
     if (flag_of(outage, "is_faults_own"))
-      run.recovered_by = recovered_by_named(text_of(outage, "recovered_by"));
+      run.recovered_by =
+          value_named<RecoveredBy>(text_of(outage, "recovered_by")).value_or(RecoveredBy::nobody);
   run.survived = survived_in_result(json);
   run.way_back_ms = number_of(json_at(rto, {"way_back"}), "upper_ms");
   run.outage_allowed_ms = number_of(rto, "allowed_ms");
@@ -250,7 +254,8 @@ Result<RunSummary> read_summary(const std::filesystem::path& run_folder) {
       std::max(0.0, number_of(json_at(json, {"rpo"}), "stuck").value_or(0)));
   run.accepted = acceptance_from(json_at(json, {"accepted"}), run.scenario);
   run.rehearsal = rehearsal_in_result(json);
-  run.loss_seen = loss_seen_named(json_text_at(json, {"rpo", "seen_on"}));
+  run.loss_seen =
+      value_named<LossSeen>(json_text_at(json, {"rpo", "seen_on"})).value_or(LossSeen::on_cluster);
   run.takeover_ms = failover_ms_in_result(json, run);
   std::map<std::string, std::string> versions;
   const Json& stored_versions = json_at(json, {"versions"});

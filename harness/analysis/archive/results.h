@@ -25,7 +25,7 @@ struct PastThreshold {
   std::string held;    // last level that held; empty: none
   std::string failed;  // first one that failed; empty: none
 
-  bool ended_as(SearchEnd how) const { return end == search_end_name(how); }
+  bool ended_as(SearchEnd how) const { return end == name_of(how); }
   bool is_finished() const {
     return !ended_as(SearchEnd::open) && !ended_as(SearchEnd::incomplete);
   }

@@ -38,7 +38,7 @@ bool fault_had_begun(const RunReport& report) {
 Text why_inconclusive(const RunReport& report) {
   for (const FaultResult& fault : report.faults)
     if (fault.outcome != FaultOutcome::held) {
-      Text what(Msg::lo_fault, {fault.fault, fault.node, inner(held_text(fault.outcome))});
+      Text what(Msg::lo_fault, {fault.fault, fault.node, inner(words_for(fault.outcome))});
       if (!fault.problem.empty()) {
         what.id = Msg::lo_fault_because;
         what.values.push_back(inner(fault.problem));

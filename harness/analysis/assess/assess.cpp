@@ -6,7 +6,6 @@
 #include "harness/analysis/assess/gaps.h"
 #include "harness/analysis/assess/plan.h"
 #include "harness/analysis/assess/rules.h"
-#include "harness/analysis/run/classify.h"
 #include "harness/analysis/run/recovery/predict.h"
 #include "harness/foundation/core/lists.h"
 
@@ -243,8 +242,7 @@ void decide(Assessment& assessment) {
   const std::string missing = rule_ids(assessment, RuleState::untested, assessment.at_most);
   if (!missing.empty()) {
     assessment.cluster_class = ClusterClass::unknown;
-    assessment.why.push_back(
-        {Msg::why_ceiling, {std::string(cluster_class_name(assessment.at_most))}});
+    assessment.why.push_back({Msg::why_ceiling, {std::string(name_of(assessment.at_most))}});
     assessment.why.push_back({Msg::why_untested, {missing}});
   } else {
     assessment.why.emplace_back(Msg::why_class);

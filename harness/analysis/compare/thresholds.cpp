@@ -44,7 +44,7 @@ ThresholdSide side_of(const SuiteReport& report) {
   const ThresholdReport& threshold = *report.threshold;
   ThresholdSide side;
   side.suite_id = report.suite_id;
-  side.ended = search_end_name(threshold.result.end);
+  side.ended = name_of(threshold.result.end);
   if (threshold.result.held) side.held = threshold.levels[*threshold.result.held].text;
   if (threshold.result.failed) side.failed = threshold.levels[*threshold.result.failed].text;
   side.confirmed = threshold.result.confirmed;

@@ -38,9 +38,21 @@ enum class Case : std::uint8_t {
   unexplained
 };
 inline constexpr std::size_t kCases = static_cast<std::size_t>(Case::unexplained) + 1;
+constexpr auto enum_names(Case) {
+  return std::array{
+      "healthy",       "degraded",      "split-brain",      "changing",        "entry-down",
+      "no-copy",       "drbd-down",     "disconnected",     "suspended",       "no-quorum",
+      "no-primary",    "failover",      "forced-promotion", "network",         "not-mounted",
+      "read-only",     "full",          "kubelet-stopped",  "service-stopped", "pod-not-ready",
+      "pods-stranded", "wrong-backend", "unexplained"};
+}
+static_assert(enum_names(Case{}).size() == kCases);
 
 // From the best to the worst. `only_if`: a person has to do or make sure of something first.
 enum class Promotion : std::uint8_t { not_needed, safe, only_if, unsafe, split_brain };
+constexpr auto enum_names(Promotion) {
+  return std::array{"not-needed", "safe", "only-if", "unsafe", "split-brain"};
+}
 
 // commands.cpp says how each is done. A person has to find out how to do the first three.
 enum class Act : std::uint8_t {
@@ -77,6 +89,40 @@ enum class Act : std::uint8_t {
   restart_service
 };
 inline constexpr std::size_t kActs = static_cast<std::size_t>(Act::restart_service) + 1;
+constexpr auto enum_names(Act) {
+  return std::array{"reach-node",
+                    "repair-link",
+                    "free-space",
+                    "start-node",
+                    "switch-off",
+                    "show-drbd",
+                    "bring-up",
+                    "restart-drbd",
+                    "attach",
+                    "use-new-disk",
+                    "connect",
+                    "disconnect",
+                    "discard",
+                    "resume",
+                    "end-boot-wait",
+                    "outdate",
+                    "force",
+                    "drop-quorum",
+                    "restore-quorum",
+                    "release",
+                    "serve",
+                    "open-for-reading",
+                    "close-after-reading",
+                    "remount",
+                    "repair-volume",
+                    "start-kubelet",
+                    "start-parts",
+                    "show-pods",
+                    "replace-pods",
+                    "send-users",
+                    "restart-service"};
+}
+static_assert(enum_names(Act{}).size() == kActs);
 
 struct Action {
   Act act;
@@ -103,9 +149,5 @@ struct Advice {
 };
 
 Advice advise(const State& state);
-
-std::string_view name_of(Case which);
-std::string_view name_of(Promotion promotion);
-std::string_view name_of(Act act);
 
 }  // namespace ernstfall::outage

@@ -7,13 +7,19 @@
 #include <string>
 #include <vector>
 
+#include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/drbd/generations.h"
 #include "harness/input/cluster/cluster.h"
 
 namespace ernstfall::outage {
 
+using ernstfall::name_of;  // so that it is found for the enums of this namespace too
+
 // `off`: its power control says so. `unread`: it answers, but does not tell DRBD's state.
 enum class Presence : std::uint8_t { off, silent, unread, drbd_down, drbd_up };
+constexpr auto enum_names(Presence) {
+  return std::array{"off", "silent", "unread", "drbd-down", "drbd-up"};
+}
 // From the worst to the best.
 enum class Disk : std::uint8_t {
   unknown,
@@ -23,12 +29,27 @@ enum class Disk : std::uint8_t {
   consistent,
   up_to_date
 };
+constexpr auto enum_names(Disk) {
+  return std::array{"unknown", "diskless", "inconsistent", "outdated", "consistent", "up-to-date"};
+}
 enum class Connection : std::uint8_t { stand_alone, connecting, connected };
+constexpr auto enum_names(Connection) {
+  return std::array{"stand-alone", "connecting", "connected"};
+}
 // `failed`: the file system has stopped itself after an error.
 enum class Volume : std::uint8_t { unknown, unmounted, failed, read_only, full, writable };
+constexpr auto enum_names(Volume) {
+  return std::array{"unknown", "unmounted", "failed", "read-only", "full", "writable"};
+}
 // `starting`: a pod is there, and not Ready.
 enum class Service : std::uint8_t { unknown, stopped, starting, running };
+constexpr auto enum_names(Service) {
+  return std::array{"unknown", "stopped", "starting", "running"};
+}
 enum class Kubelet : std::uint8_t { fine, stopped, not_ready, disk_pressure };
+constexpr auto enum_names(Kubelet) {
+  return std::array{"fine", "stopped", "not-ready", "disk-pressure"};
+}
 
 // One end of a DRBD connection.
 struct Link {
@@ -101,13 +122,6 @@ struct State {
   // Whether it may be Primary without our seeing it.
   bool may_write_unseen(const Member& member) const;
 };
-
-std::string_view name_of(Presence presence);
-std::string_view name_of(Disk disk);
-std::string_view name_of(Connection connection);
-std::string_view name_of(Volume volume);
-std::string_view name_of(Service service);
-std::string_view name_of(Kubelet kubelet);
 
 // How the data of `one` stands to that of `other`. A side that has written nothing alone is older
 // or the same, whatever its generation.

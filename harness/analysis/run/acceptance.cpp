@@ -15,10 +15,6 @@ void json_fields(JsonFields& fields, Acceptance& acceptance) {
   fields("worse", acceptance.worse);
 }
 
-std::string_view acceptance_state_name(Acceptance::State state) {
-  return name_of(state);
-}
-
 OrderedJson acceptance_json(const std::optional<Acceptance>& acceptance) {
   return json_of(acceptance);
 }

@@ -29,7 +29,6 @@ constexpr auto enum_names(Acceptance::State) {
   return std::array{"holds", "worse", "ended"};
 }
 void json_fields(JsonFields& fields, Acceptance& acceptance);  // without the scenario
-std::string_view acceptance_state_name(Acceptance::State state);
 
 // As in result.json, night.json and the memory of runs; null: there was none.
 nlohmann::ordered_json acceptance_json(const std::optional<Acceptance>& acceptance);

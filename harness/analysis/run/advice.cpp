@@ -133,12 +133,6 @@ bool followed_another_fault(const RunReport& report) {
   });
 }
 
-bool has_failed(const RunReport& report, const CheckType& type) {
-  return std::ranges::any_of(report.checks, [&](const CheckResult& check) {
-    return check.name == type.name && check.verdict == Verdict::fail;
-  });
-}
-
 bool promoted_twice(const RunReport& report) {
   return std::ranges::any_of(report.checks, [](const CheckResult& check) {
     return check.verdict == Verdict::fail && invariant_of(check.name) == Invariant::one_writer;
@@ -160,7 +154,7 @@ Text with_cost(const Text& change, const Text& cost) {
 void suggest_for_losses(RunReport& report, const Cluster& cluster, bool protocol_explains) {
   if (report.rpo.lost + report.rpo.broken == 0) return;
   const bool drbd_kept_all = report.blocks && report.blocks->acknowledged > 0 &&
-                             report.blocks->lost == 0 && report.blocks->unaudited == 0;
+                             report.blocks->lost.empty() && report.blocks->unaudited == 0;
   const bool is_opencloud = report.product == kOpenCloudProduct;
   const RemedyAdvice durable = advice_of("durable-uploads");
   if (drbd_kept_all)
@@ -246,11 +240,11 @@ void drop_advice(RunReport& report) {
 
 void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
              const Environment& settings) {
-  if (has_failed(report, kOnVolume)) {
+  if (failed_check(report, kOnVolume) != nullptr) {
     report.next_steps.push_back(Msg::next_off_volume);
     if (report.cluster_class != ClusterClass::unsafe) return;
   }
-  if (has_failed(report, kSinglePod)) {
+  if (failed_check(report, kSinglePod) != nullptr) {
     report.next_steps.push_back(Msg::next_two_pods);
     report.next_steps.push_back(Msg::next_fence_node);
     return;
@@ -275,13 +269,13 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   const bool protocol = suggest_protocol(report, settings);
   if (report.cluster_class == ClusterClass::unknown) {
     for (const ClassReason& reason : report.class_reasons)
-      if (!reason.known)
+      if (reason.verdict == Verdict::unknown)
         report.next_steps.push_back(
             {Msg::next_evidence, {inner(reason.rule), inner(reason.evidence)}});
     return;
   }
   suggest_for_losses(report, cluster, protocol);
-  if (has_failed(report, kUndisturbed)) {
+  if (failed_check(report, kUndisturbed) != nullptr) {
     report.next_steps.push_back(Msg::series_advice);
   } else if (report.longest_outage().outage_observed && report.cluster_class != ClusterClass::ha) {
     const bool is_first_faults = !followed_another_fault(report);
@@ -300,9 +294,8 @@ void suggest(RunReport& report, const RunFacts& facts, const Cluster& cluster,
   }
   if (outvoted(report, cluster) && !report.storage.refusing.empty())
     report.next_steps.push_back({Msg::next_suspend, {inner(victim_text(report))}});
-  for (const CheckResult& check : report.checks)
-    if (check.name == kConverged.name && check.verdict == Verdict::fail)
-      report.next_steps.push_back({Msg::next_redundancy, {inner(check.message)}});
+  if (const CheckResult* check = failed_check(report, kConverged))
+    report.next_steps.push_back({Msg::next_redundancy, {inner(check->message)}});
 }
 
 }  // namespace ernstfall

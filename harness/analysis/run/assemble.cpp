@@ -3,89 +3,49 @@
 #include <chrono>
 
 #include "harness/analysis/run/advice.h"
-#include "harness/analysis/run/classify.h"
-#include "harness/analysis/run/first_alarm.h"
-#include "harness/analysis/run/recovery/timeline.h"
-#include "harness/analysis/run/recovery_results.h"
-#include "harness/analysis/run/rehearsals.h"
-#include "harness/analysis/run/run_report.h"
-#include "harness/analysis/run/storage_trouble.h"
-#include "harness/analysis/verdict/canary.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
+#include "harness/analysis/run/recovery/steps.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/analysis/verdict/observer.h"
-#include "harness/analysis/verdict/rpo.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/core/lists.h"
-#include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
 
-void take_faults(RunReport& report, const RunFacts& facts, const History& history) {
-  const std::vector<JournalLine> lines = journal_lines(history);
-  report.start_skews = start_skews(facts);
-  for (const FaultFacts& fault : facts.faults) {
-    FaultResult result;
-    result.fault = fault.fault;
-    result.node = fault.node;
-    result.node_fate = fault.node_fate;
-    result.traits = fault.traits;
-    result.intended = fault.intended;
-    result.applied_at = fault.applied_at;
-    result.confirmed_at = fault.confirmed_at;
-    result.effect_at = fault.effect_from;
-    result.undo_begin_at = fault.undo_begin_at;
-    result.undone_at = fault.undone_at;
-    result.confirmed_by = fault.confirmed_by;
-    result.dirty = fault.dirty;
-    result.problem = fault.problem;
-    result.reset_at = reset_during(fault, lines);
-    result.outcome = fault.skipped      ? FaultOutcome::skipped
-                     : fault.dirty      ? FaultOutcome::dirty
-                     : !fault.held()    ? FaultOutcome::not_seen
-                     : !fault.undone_at ? FaultOutcome::cut_short
-                                        : FaultOutcome::held;
-    report.faults.push_back(std::move(result));
-  }
+FaultOutcome outcome_of(const FaultFacts& fault) {
+  return fault.skipped      ? FaultOutcome::skipped
+         : fault.dirty      ? FaultOutcome::dirty
+         : !fault.held()    ? FaultOutcome::not_seen
+         : !fault.undone_at ? FaultOutcome::cut_short
+                            : FaultOutcome::held;
 }
 
-void take_rpo(RunReport& report, const RpoMeasurement& rpo, const RunFacts& facts) {
-  report.rpo = {rpo.acknowledged,    rpo.lost.size(),       rpo.indeterminate,  rpo.stuck,
-                rpo.unaudited,       rpo.seconds,           rpo.rate_hz,        rpo.is_lower_bound,
-                rpo.broken().size(), facts.evidence_folder, rpo.stuck_for_good, rpo.seen,
-                rpo.unseen_because};
-  report.evidence_level = rpo.acknowledged > rpo.unaudited ? "E5" : "E0";
-}
-
-void take_blocks(RunReport& report, const CanaryMeasurement& canary, const RunFacts& facts) {
-  if (canary.stretches == 0) return;
-  BlockResult& blocks = report.blocks.emplace();
-  blocks.acknowledged = canary.acknowledged;
-  blocks.lost = canary.lost.size();
-  blocks.torn = canary.torn;
-  blocks.indeterminate = canary.indeterminate;
-  blocks.unaudited = canary.unaudited;
-  blocks.out_of_order = canary.out_of_order.size();
-  blocks.went_back = std::ranges::all_of(canary.out_of_order,
-                                         [](const OrderViolation& v) { return v.other_stretch; });
-  if (canary.last_before_effect && facts.effect_at())
-    blocks.last_before_ms = to_ms(*facts.effect_at() - *canary.last_before_effect);
-  blocks.longest_write_ms = canary.longest_write_ms;
-}
-
-void run_checks(RunReport& report, const AssembleInput& input) {
-  const auto& wanted = input.scenario.checks;
+void run_checks(RunReport& report, const CheckContext& run) {
+  const auto& wanted = run.scenario.checks;
   for (const CheckType* check : all_checks()) {
-    const bool named = std::find(wanted.begin(), wanted.end(), check->name) != wanted.end();
+    const bool named = contains(wanted, check->name);
     // No scenario can do without its observer, or allow a service off its volume.
     if ((!wanted.empty() && !named && check != &kObserver && check != &kOnVolume) ||
-        !check->applies(input.cluster, input.scenario))
+        !check->applies(run.cluster, run.scenario))
       continue;
-    if (!named && check->has_data != nullptr && !check->has_data(input.history)) continue;
-    report.checks.push_back(run_check(*check, {input.history, input.cluster, input.scenario}));
+    if (named || check->has_data == nullptr || check->has_data(run))
+      report.checks.push_back(run_check(*check, run));
   }
+}
+
+StorageTrouble storage_trouble(const CheckContext& run) {
+  StorageTrouble trouble{{}, run.facts.refusing_volumes};
+  for (const DrbdNodeTimeline& node : run.drbd.nodes)
+    if (std::ranges::any_of(node.stream, &DrbdObservation::is_primary_without_quorum))
+      trouble.without_quorum.push_back(node.node);
+  for (RefusingVolume& volume : trouble.refusing)
+    volume.journal_aborted = std::ranges::any_of(run.journal, [&volume](const JournalLine& line) {
+      return line.kernel && line.node == volume.node &&
+             line.message.find("Aborting journal") != std::string::npos;
+    });
+  return trouble;
 }
 
 ProbeSummary summary_of(const Source& source, const std::vector<const Sample*>& samples) {
@@ -123,9 +83,8 @@ void take_probes(RunReport& report, const History& history) {
 // dirty > violated > inconclusive > pass. A run whose fault or baseline is not proven cannot fail
 // an expectation; a broken invariant is a finding all the same.
 RunVerdict verdict_of(const RunReport& report, const AssembleInput& input, const RunFacts& facts) {
-  const bool fault_dirty =
-      std::ranges::any_of(report.faults, [](const FaultResult& fault) { return fault.dirty; });
-  if (input.journal_dirty || fault_dirty) return RunVerdict::dirty;
+  if (input.journal_dirty || std::ranges::any_of(report.faults, &FaultResult::dirty))
+    return RunVerdict::dirty;
   // Whatever the scenario allows, the service has to come back when the fault is gone.
   if (!facts.was_taken_over &&
       (!facts.aftermath.repairs.empty() || !facts.aftermath.emergency.empty()))
@@ -170,11 +129,12 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
   });
   // Without the expectation to survive, the whole outage has to be held against what was accepted.
   const bool lost_a_check = report.checks.size() < own.size();
+  const CheckContext eased_run{input.history, input.cluster, eased};
   for (CheckResult& check : report.checks) {
     const CheckType* type = find_check(check.name);
     if ((check.verdict != Verdict::pass || (lost_a_check && type == &kRto)) &&
         type->invariant == Invariant::none)
-      check = run_check(*type, {input.history, input.cluster, eased});
+      check = run_check(*type, eased_run);
     if (check.verdict != Verdict::pass) accepted.worse.push_back(check.name);
   }
   accepted.state = by->until <= report.started_utc.substr(0, 10) ? Acceptance::State::ended
@@ -184,11 +144,11 @@ void take_accepted(RunReport& report, const AssembleInput& input, const RunFacts
   report.checks = own;
 }
 
-void take_user_load(RunReport& report, const AssembleInput& input) {
-  report.household = judge_household(input.history, input.scenario);
-  report.capacity = judge_capacity({input.history, input.cluster, input.scenario});
-  if (!input.scenario.has_user_load() || report.cluster_class == ClusterClass::unsafe) return;
-  if (report.why.id == Msg::why_no_fault && !input.scenario.touches_anything()) report.why = {};
+void take_user_load(RunReport& report, const CheckContext& run) {
+  report.household = judge_household(run.history, run.scenario);
+  report.capacity = judge_capacity(run);
+  if (!run.scenario.has_user_load() || report.cluster_class == ClusterClass::unsafe) return;
+  if (report.why.id == Msg::why_no_fault && !run.scenario.touches_anything()) report.why = {};
   for (const CheckResult& check : report.checks)
     if ((check.name == kHousehold.name || check.name == kCapacity.name) &&
         (report.why.empty() || check.verdict == Verdict::fail))
@@ -227,17 +187,17 @@ void take_identity(RunReport& report, const AssembleInput& input, const RunFacts
   report.history_truncated = is_cut(input.history);
   report.blind = input.history.blind;
   report.product = facts.product;
-  if (input.scenario.expect.rto_max)
-    report.rto_allowed_ms = to_ms(input.scenario.expect.rto_max->count());
-  if (input.scenario.expect.back_after_max)
-    report.back_after_allowed_ms = to_ms(input.scenario.expect.back_after_max->count());
+  const Expectations& expect = input.scenario.expect;
+  const auto in_ms = [](const std::optional<Nanos>& limit) {
+    return limit ? std::optional(to_ms(limit->count())) : std::nullopt;
+  };
+  report.rto_allowed_ms = in_ms(expect.rto_max);
+  report.back_after_allowed_ms = in_ms(expect.back_after_max);
+  report.redundancy_allowed_ms = in_ms(expect.redundancy_max);
+  report.latency_allowed_ms = in_ms(expect.latency_max);
+  report.lost_allowed = expect.lost_max.value_or(0);
   report.survival = facts.survival;
   report.has_replica = input.cluster.drbd.has_value();
-  report.lost_allowed = input.scenario.expect.lost_max.value_or(0);
-  if (input.scenario.expect.redundancy_max)
-    report.redundancy_allowed_ms = to_ms(input.scenario.expect.redundancy_max->count());
-  if (input.scenario.expect.latency_max)
-    report.latency_allowed_ms = to_ms(input.scenario.expect.latency_max->count());
   report.sibling = input.sibling;
   report.journal_problem = input.journal_problem;
   report.aborted = facts.aborted.value_or("");
@@ -245,48 +205,63 @@ void take_identity(RunReport& report, const AssembleInput& input, const RunFacts
 
 }  // namespace
 
-bool is_whole_at_end(const RunReport& report) {
-  return std::ranges::any_of(report.checks, [](const CheckResult& check) {
-    return check.name == kConverged.name && check.verdict == Verdict::pass;
-  });
+const CheckResult* check_of(const RunReport& report, const CheckType& type) {
+  return find_by(report.checks, &CheckResult::name, type.name);
 }
 
 const CheckResult* failed_check(const RunReport& report, const CheckType& type) {
-  const CheckResult* check = find_by(report.checks, &CheckResult::name, type.name);
+  const CheckResult* check = check_of(report, type);
   return check != nullptr && check->verdict == Verdict::fail ? check : nullptr;
 }
 
+const CheckResult* worst_check(const RunReport& report, Invariant invariant) {
+  const CheckResult* worst = nullptr;
+  for (const CheckResult& check : report.checks)
+    if (invariant_of(check.name) == invariant &&
+        (worst == nullptr || check.verdict > worst->verdict))
+      worst = &check;
+  return worst;
+}
+
+bool is_whole_at_end(const RunReport& report) {
+  const CheckResult* check = check_of(report, kConverged);
+  return check != nullptr && check->verdict == Verdict::pass;
+}
+
 bool was_blind_in_fault(const RunReport& report) {
-  const CheckResult* check = find_by(report.checks, &CheckResult::name, kObserver.name);
+  const CheckResult* check = check_of(report, kObserver);
   return check != nullptr && check->verdict != Verdict::pass;
 }
 
 RunReport assemble(const AssembleInput& input) {
-  const RunFacts facts = read_facts(input.history);
-  const DrbdTimeline drbd = fold_drbd(input.history, input.cluster, facts);
+  const CheckContext run{input.history, input.cluster, input.scenario};
+  const RunFacts& facts = run.facts;
   RunReport report;
   take_identity(report, input, facts);
-  take_faults(report, facts, input.history);
+  for (const FaultFacts& fault : facts.faults)
+    report.faults.push_back({fault, outcome_of(fault), reset_during(fault, run.journal)});
+  report.start_skews = start_skews(facts);
   report.series = facts.series;
-  if (!report.soak)
-    report.impacts = impacts_of({input.history, input.cluster, input.scenario}, facts, drbd);
-  report.latencies = measure_latency(input.history, input.scenario, facts);
-  report.alarm = first_alarm(facts);
-  take_rpo(report, measure_rpo(input.history, facts), facts);
-  take_blocks(report, measure_canary(input.history, facts), facts);
-  run_checks(report, input);
-  take_probes(report, input.history);
   report.rates = facts.rates;
   report.aftermath = facts.aftermath;
-  take_recovery(report, input, facts, drbd);
-  report.marks = marks_of(input.history, facts, drbd);
-  report.storage = storage_trouble(input.history, facts, drbd);
+  if (!report.soak) report.impacts = impacts_of(run);
+  report.latencies = measure_latency(input.history, input.scenario, facts);
+  report.rpo = measure_rpo(input.history, facts);
+  report.evidence_level = report.rpo.acknowledged > report.rpo.unaudited ? "E5" : "E0";
+  if (CanaryMeasurement canary = measure_canary(input.history, facts); canary.stretches > 0)
+    report.blocks = std::move(canary);
+  report.storage = storage_trouble(run);
+  take_probes(report, input.history);
+  run_checks(report, run);
   report.verdict = verdict_of(report, input, facts);
   take_accepted(report, input, facts);
+  report.alarm = first_alarm(facts);
+  take_recovery(report, run, input.settings);
+  report.marks = marks_of(run);
   classify(report, facts);
-  explain(report, facts, input.cluster, input.scenario, input.settings);
-  take_rehearsals(report, input, facts, drbd);
-  take_user_load(report, input);
+  explain(report, run, input.settings);
+  take_rehearsals(report, run, input);
+  take_user_load(report, run);
   if (!report.blind.empty())
     report.not_measured.insert(report.not_measured.begin(),
                                {Msg::obs_unknown, {inner(blind_text(report.blind))}});

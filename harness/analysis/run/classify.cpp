@@ -1,42 +1,15 @@
 // classify: applies the rubric. Worst first: what is unsafe cannot be anything better.
-#include "harness/analysis/run/classify.h"
-
 #include <algorithm>
 #include <array>
 
+#include "harness/analysis/run/stages.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
 
-const CheckResult* check_of(const RunReport& report, std::string_view name) {
-  for (const CheckResult& check : report.checks)
-    if (check.name == name) return &check;
-  return nullptr;
-}
-
-// The worst result among an invariant's checks.
-const CheckResult* worst_check(const RunReport& report, Invariant invariant) {
-  const CheckResult* worst = nullptr;
-  for (const CheckResult& check : report.checks)
-    if (invariant_of(check.name) == invariant &&
-        (worst == nullptr || check.verdict > worst->verdict))
-      worst = &check;
-  return worst;
-}
-
-Verdict verdict_of(const CheckResult* check) {
-  return check == nullptr ? Verdict::unknown : check->verdict;
-}
-
-Text message_of(const CheckResult* check) {
-  return check == nullptr ? Text(Msg::reason_not_checked) : check->message;
-}
-
-// A stale read is a loss even if the ledger's own files all survived. nullptr: there is no such case.
-const CheckResult* loss_by_stale_read(const RunReport& report) {
-  const CheckResult* check = check_of(report, kStaleReads.name);
-  return report.rpo.lost == 0 && check != nullptr && !check->evidence.empty() ? check : nullptr;
+CheckResult rule_from(const CheckResult* check) {
+  return check == nullptr ? unknown_because(Msg::reason_not_checked) : *check;
 }
 
 // What the class `ha` also needs, in the runs that have these checks.
@@ -44,77 +17,63 @@ constexpr std::array kFurtherRules{std::pair{&kUndisturbed, Msg::reason_undistur
                                    std::pair{&kRecovers, Msg::reason_recovers},
                                    std::pair{&kOnVolume, Msg::reason_on_volume}};
 
-struct Rules {
-  Verdict fault_proven = Verdict::unknown;
-  Verdict invariants = Verdict::unknown;
-  Verdict blocks = Verdict::unknown;
-  bool canary = false;  // blocks were watched at all
-  Verdict nothing_lost = Verdict::unknown;
-  Verdict recovered_in_fault = Verdict::unknown;
-  Verdict unattended = Verdict::unknown;
-  Verdict redundant = Verdict::unknown;
-  Verdict further = Verdict::pass;  // the worst of kFurtherRules
-  bool cut = false;                 // the end of the run is not recorded
-};
-
 Verdict holds_if(bool condition) {
   return condition ? Verdict::pass : Verdict::fail;
 }
 
-// A later fault of the scenario was refused: what the earlier ones showed is not the whole answer.
-bool lacks_a_fault(const RunReport& report, const RunFacts& facts) {
-  return !report.soak && facts.all_confirmed() && facts.aborted &&
-         facts.aborted->id == Msg::rec_not_applied;
-}
-
-Rules judge(const RunReport& report, const RunFacts& facts) {
-  Rules rules;
+CheckResult fault_is_proven(const RunReport& report, const RunFacts& facts) {
+  if (report.faults.empty()) return unknown_because(Msg::reason_no_fault);
+  const FaultResult& fault = report.faults.front();
   const bool baseline_ok = facts.baseline_ok.value_or(true);
-  if (facts.all_confirmed() && baseline_ok && !lacks_a_fault(report, facts))
-    rules.fault_proven = Verdict::pass;
-  rules.invariants = verdict_of(worst_check(report, Invariant::one_writer));
-  rules.canary = std::any_of(
-      report.checks.begin(), report.checks.end(),
-      [](const CheckResult& check) { return invariant_of(check.name) == Invariant::data; });
-  rules.blocks = verdict_of(worst_check(report, Invariant::data));
-  if (report.rpo.lost + report.rpo.broken > 0 || loss_by_stale_read(report) != nullptr)
-    rules.nothing_lost = Verdict::fail;
-  else if (verdict_of(check_of(report, kRpo.name)) == Verdict::pass && !report.in_docker)
-    rules.nothing_lost = Verdict::pass;
-  const OutageResult& worst = report.worst_ended_outage();
-  if (worst.lower_ms && (worst.upper_ms || worst.outage_observed)) {
-    rules.recovered_in_fault = holds_if(!worst.needed_the_test());
-    // Not recovered and the fault still active: the outcome is unknown.
-    const bool may_have_ended = worst.answers_at_end && !worst.undo_at;
-    if (!worst.upper_ms && (!facts.undone_at() || report.history_truncated || may_have_ended))
-      rules.recovered_in_fault = Verdict::unknown;
-    if (!worst.needed_the_test())
-      rules.unattended = holds_if(worst.recovered_by != RecoveredBy::operator_steps);
-  }
-  if (was_blind_in_fault(report)) rules.recovered_in_fault = rules.unattended = Verdict::unknown;
-  rules.redundant = verdict_of(check_of(report, kConverged.name));
-  for (const auto& [type, reason] : kFurtherRules)
-    if (const CheckResult* check = check_of(report, type->name))
-      rules.further = merge(rules.further, check->verdict);
-  rules.cut = report.history_truncated;
-  return rules;
+  // A later fault of the scenario was refused: what the earlier ones showed is not the whole answer.
+  const bool lacks_a_fault = !report.soak && facts.all_confirmed() && facts.aborted &&
+                             facts.aborted->id == Msg::rec_not_applied;
+  return {{},
+          facts.all_confirmed() && baseline_ok && !lacks_a_fault ? Verdict::pass : Verdict::unknown,
+          !fault.problem.empty() && !fault.confirmed_at ? fault.problem
+          : lacks_a_fault                               ? *facts.aborted
+          : !baseline_ok ? Text(Msg::reason_no_baseline, {inner(facts.baseline_why)})
+                         : fault.confirmed_by};
 }
 
-ClusterClass class_of(const Rules& rules) {
-  if (rules.invariants == Verdict::fail || rules.blocks == Verdict::fail)
-    return ClusterClass::unsafe;
-  if (rules.fault_proven != Verdict::pass || rules.invariants != Verdict::pass)
-    return ClusterClass::unknown;
-  if (rules.nothing_lost == Verdict::fail || rules.recovered_in_fault == Verdict::fail)
-    return ClusterClass::backup_like;
-  if (rules.nothing_lost != Verdict::pass || rules.recovered_in_fault != Verdict::pass)
-    return ClusterClass::unknown;
-  if (rules.canary && rules.blocks != Verdict::pass) return ClusterClass::unknown;
-  if (rules.unattended == Verdict::fail || rules.redundant == Verdict::fail ||
-      rules.further == Verdict::fail)
-    return ClusterClass::data_ha;
-  if (rules.cut || rules.further == Verdict::unknown) return ClusterClass::unknown;
-  return rules.redundant == Verdict::pass ? ClusterClass::ha : ClusterClass::unknown;
+CheckResult nothing_is_lost(const RunReport& report) {
+  // A stale read is a loss even if the ledger's own files all survived.
+  const CheckResult* stale = check_of(report, kStaleReads);
+  if (report.rpo.lost == 0 && stale != nullptr && !stale->evidence.empty())
+    return fail_because(stale->message);
+  const CheckResult rpo = rule_from(check_of(report, kRpo));
+  if (report.rpo.lost + report.rpo.broken > 0) return fail_because(rpo.message);
+  if (report.in_docker) return unknown_because(Msg::limit_docker);
+  return rpo.verdict == Verdict::pass ? rpo : unknown_because(rpo.message);
+}
+
+bool is_recovery_known(const RunReport& report, const OutageResult& worst) {
+  return worst.lower_ms && (worst.upper_ms || worst.outage_observed) && !was_blind_in_fault(report);
+}
+
+CheckResult recovered_in_fault(const RunReport& report, const RunFacts& facts) {
+  const OutageResult& worst = report.worst_ended_outage();
+  // Not recovered and the fault still active: the outcome is unknown.
+  const bool may_have_ended = worst.answers_at_end && !worst.undo_at;
+  const bool is_open =
+      !worst.upper_ms && (!facts.undone_at() || report.history_truncated || may_have_ended);
+  const Text cut_off(Msg::reason_cut_off,
+                     {inner(outage_name(worst.number, report.outages.size())), worst.whole_length(),
+                      inner(how_recovered(worst.recovered_by))});
+  return {{},
+          is_recovery_known(report, worst) && !is_open ? holds_if(!worst.needed_the_test())
+                                                       : Verdict::unknown,
+          !worst.problem.empty()  ? worst.problem
+          : worst.outage_observed ? cut_off
+                                  : Text(Msg::reason_no_outage)};
+}
+
+CheckResult recovered_unattended(const RunReport& report) {
+  const OutageResult& worst = report.worst_ended_outage();
+  const bool is_known = is_recovery_known(report, worst) && !worst.needed_the_test();
+  return {{},
+          is_known ? holds_if(worst.recovered_by != RecoveredBy::operator_steps) : Verdict::unknown,
+          how_recovered(worst.recovered_by)};
 }
 
 }  // namespace
@@ -133,45 +92,34 @@ int class_rank(ClusterClass value) {
 }
 
 void classify(RunReport& report, const RunFacts& facts) {
-  const Rules rules = judge(report, facts);
-  report.cluster_class = class_of(rules);
-  // Even backup-like promises a second copy of the data.
-  if (report.in_docker && report.cluster_class != ClusterClass::unsafe)
-    report.cluster_class = ClusterClass::unknown;
-  const auto add = [&](Msg rule, Verdict verdict, Text evidence) {
-    report.class_reasons.push_back(
-        {rule, verdict == Verdict::pass, std::move(evidence), verdict != Verdict::unknown});
+  const auto rule = [&report](Msg title, const CheckResult& result) {
+    report.class_reasons.push_back({title, result.verdict, result.message});
+    return result.verdict;
   };
-  const FaultResult* fault = report.faults.empty() ? nullptr : &report.faults.front();
-  add(Msg::reason_effect, rules.fault_proven,
-      fault == nullptr                                  ? Text(Msg::reason_no_fault)
-      : !fault->problem.empty() && !fault->confirmed_at ? fault->problem
-      : lacks_a_fault(report, facts)                    ? *facts.aborted
-      : !facts.baseline_ok.value_or(true)
-          ? Text(Msg::reason_no_baseline, {inner(facts.baseline_why)})
-          : fault->confirmed_by);
-  add(Msg::reason_invariants, rules.invariants,
-      message_of(worst_check(report, Invariant::one_writer)));
-  if (rules.canary)
-    add(Msg::reason_blocks, rules.blocks, message_of(worst_check(report, Invariant::data)));
-  const CheckResult* stale = loss_by_stale_read(report);
-  add(Msg::reason_nothing_lost, rules.nothing_lost,
-      report.in_docker && rules.nothing_lost == Verdict::unknown
-          ? Text(Msg::limit_docker)
-          : message_of(stale != nullptr ? stale : check_of(report, kRpo.name)));
-  const OutageResult& worst = report.worst_ended_outage();
-  const Text recovered = how_recovered(worst.recovered_by);
-  const Text name = outage_name(worst.number, report.outages.size());
-  add(Msg::reason_served, rules.recovered_in_fault,
-      !worst.problem.empty() ? worst.problem
-      : worst.outage_observed
-          ? Text(Msg::reason_cut_off, {inner(name), worst.whole_length(), inner(recovered)})
-          : Text(Msg::reason_no_outage));
-  add(Msg::reason_unattended, rules.unattended, recovered);
-  add(Msg::reason_redundant, rules.redundant, message_of(check_of(report, kConverged.name)));
-  for (const auto& [type, reason] : kFurtherRules)
-    if (const CheckResult* check = check_of(report, type->name))
-      add(reason, check->verdict, check->message);
+  const Verdict proven = rule(Msg::reason_effect, fault_is_proven(report, facts));
+  const Verdict one_writer =
+      rule(Msg::reason_invariants, rule_from(worst_check(report, Invariant::one_writer)));
+  const CheckResult* canary = worst_check(report, Invariant::data);
+  const Verdict blocks = canary == nullptr ? Verdict::pass : rule(Msg::reason_blocks, *canary);
+  const Verdict kept = rule(Msg::reason_nothing_lost, nothing_is_lost(report));
+  const Verdict served = rule(Msg::reason_served, recovered_in_fault(report, facts));
+  const Verdict unattended = rule(Msg::reason_unattended, recovered_unattended(report));
+  Verdict whole = rule(Msg::reason_redundant, rule_from(check_of(report, kConverged)));
+  for (const auto& [type, title] : kFurtherRules)
+    if (const CheckResult* check = check_of(report, *type))
+      whole = merge(whole, rule(title, *check));
+
+  report.cluster_class = [&] {
+    if (merge(one_writer, blocks) == Verdict::fail) return ClusterClass::unsafe;
+    // Even backup-like promises a second copy of the data, which nodes in Docker do not have.
+    if (merge(proven, one_writer) != Verdict::pass || report.in_docker)
+      return ClusterClass::unknown;
+    if (merge(kept, served) == Verdict::fail) return ClusterClass::backup_like;
+    if (merge(merge(kept, served), blocks) != Verdict::pass) return ClusterClass::unknown;
+    if (merge(unattended, whole) == Verdict::fail) return ClusterClass::data_ha;
+    return whole == Verdict::pass && !report.history_truncated ? ClusterClass::ha
+                                                               : ClusterClass::unknown;
+  }();
 }
 
 }  // namespace ernstfall

@@ -2,12 +2,9 @@
 #include <algorithm>
 
 #include "harness/analysis/run/advice.h"
-#include "harness/analysis/run/classify.h"
-#include "harness/analysis/run/outage_story.h"
-#include "harness/analysis/run/storage_trouble.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 namespace {
@@ -58,9 +55,18 @@ Text reset_story(const RunReport& report) {
 }
 
 Text disturbance_story(const RunReport& report) {
-  const CheckResult* check = find_by(report.checks, &CheckResult::name, kUndisturbed.name);
-  if (check == nullptr || check->verdict != Verdict::fail) return {};
-  return {Msg::series_disturbed, {inner(check->message)}};
+  const CheckResult* check = failed_check(report, kUndisturbed);
+  return check == nullptr ? Text() : Text(Msg::series_disturbed, {inner(check->message)});
+}
+
+Text storage_story(const StorageTrouble& trouble) {
+  Text story;
+  for (const std::string& node : trouble.without_quorum)
+    story = sentences(story, {Msg::why_no_quorum, {node}});
+  for (const RefusingVolume& volume : trouble.refusing)
+    story = sentences(story, {volume.journal_aborted ? Msg::why_refuses_journal : Msg::why_refuses,
+                              {volume.node, volume.what}});
+  return story;
 }
 
 Text volume_story(const RunReport& report) {
@@ -89,13 +95,14 @@ Text files_story(const RunReport& report) {
 // Whether the losses point at DRBD or at the service.
 Text blocks_story(const RunReport& report) {
   if (!report.blocks) return {};
-  const BlockResult& blocks = *report.blocks;
-  const CountValue lost{blocks.lost};
+  const CanaryMeasurement& blocks = *report.blocks;
+  const CountValue lost{blocks.lost.size()};
   const CountValue acknowledged{blocks.acknowledged};
-  if (blocks.out_of_order > 0 && blocks.went_back)
-    return {Msg::why_blocks_end, {lost, acknowledged}};
-  if (blocks.out_of_order > 0) return {Msg::why_blocks_order, {CountValue{blocks.out_of_order}}};
-  if (blocks.lost > 0) return {Msg::why_blocks_lost, {lost, acknowledged}};
+  if (const auto& wrong = blocks.out_of_order; !wrong.empty())
+    return std::ranges::all_of(wrong, &OrderViolation::other_stretch)
+               ? Text(Msg::why_blocks_end, {lost, acknowledged})
+               : Text(Msg::why_blocks_order, {CountValue{wrong.size()}});
+  if (lost.count > 0) return {Msg::why_blocks_lost, {lost, acknowledged}};
   if (report.rpo.lost == 0 || blocks.unaudited > 0 || blocks.acknowledged == 0) return {};
   return {Msg::why_blocks_kept, {acknowledged}};
 }
@@ -153,8 +160,8 @@ Text gentle_cut(const RunReport& report, const Cluster& cluster) {
   return {};
 }
 
-void state_limits(RunReport& report, const RunFacts& facts, const Cluster& cluster,
-                  const Scenario& scenario) {
+void state_limits(RunReport& report, const CheckContext& run) {
+  const RunFacts& facts = run.facts;
   auto& list = report.not_measured;
   if (report.in_docker) list.emplace_back(Msg::limit_docker);
   list.push_back(Msg::limit_other_faults);
@@ -162,9 +169,9 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
   if (report.rates && report.rates->lowered() && !report.rto.probe.empty())
     list.push_back(
         {Msg::limit_period, {DurationValue{report.rto.probe_period_ms}, report.rto.probe}});
-  if (cluster.drbd) list.push_back(Msg::limit_blocks);
+  if (run.cluster.drbd) list.push_back(Msg::limit_blocks);
   if (!report.blocks) list.push_back(Msg::limit_order);
-  if (scenario.loads.empty() || report.rpo.acknowledged == 0)
+  if (run.scenario.loads.empty() || report.rpo.acknowledged == 0)
     list.push_back(Msg::limit_no_ledger);
   else
     list.push_back(Msg::limit_changed);
@@ -174,18 +181,17 @@ void state_limits(RunReport& report, const RunFacts& facts, const Cluster& clust
                        : Text(Msg::limit_metric,
                               {plain_number(static_cast<std::uint64_t>(facts.metric_unknown)),
                                facts.metric_unknown_why}));
-  if (scenario.soak) list.push_back(Msg::limit_soak);
+  if (report.soak) list.push_back(Msg::limit_soak);
 }
 
 }  // namespace
 
-void explain(RunReport& report, const RunFacts& facts, const Cluster& cluster,
-             const Scenario& scenario, const Environment& settings) {
-  report.why = sentences(storage_story(report.storage), why(report, facts, cluster));
+void explain(RunReport& report, const CheckContext& run, const Environment& settings) {
+  report.why = sentences(storage_story(report.storage), why(report, run.facts, run.cluster));
   report.why = sentences(volume_story(report), report.why);
-  suggest(report, facts, cluster, settings);
-  state_limits(report, facts, cluster, scenario);
-  report.gentle_cut = gentle_cut(report, cluster);
+  suggest(report, run.facts, run.cluster, settings);
+  state_limits(report, run);
+  report.gentle_cut = gentle_cut(report, run.cluster);
 }
 
 }  // namespace ernstfall

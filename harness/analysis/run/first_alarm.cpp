@@ -1,7 +1,7 @@
 // first_alarm: when the alarm count first exceeds its pre-fault level.
-#include "harness/analysis/run/first_alarm.h"
-
 #include <algorithm>
+
+#include "harness/analysis/run/stages.h"
 
 namespace ernstfall {
 

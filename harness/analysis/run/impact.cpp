@@ -2,8 +2,6 @@
 #include "harness/analysis/run/impact.h"
 
 #include "harness/analysis/verdict/observer.h"
-#include "harness/analysis/verdict/probe_outages.h"
-#include "harness/analysis/verdict/test_limits.h"
 #include "harness/foundation/core/lists.h"
 #include "probes/catalog.h"
 #include "probes/probe.h"
@@ -32,9 +30,8 @@ OutageValue outage_in(const Disturbance& step, const ProbeOutages& found, const 
 
 }  // namespace
 
-std::vector<Impact> impacts_of(const CheckContext& run, const RunFacts& facts,
-                               const DrbdTimeline& drbd) {
-  const auto courses = service_probe_courses(run.history, facts.effect_at(), run.scenario);
+std::vector<Impact> impacts_of(const CheckContext& run) {
+  const auto courses = service_probe_courses(run.history, run.facts.effect_at(), run.scenario);
   const auto outages_of = [&courses](const ProbeType& probe) {
     const ProbeCourse* course = find_by(
         courses, [](const ProbeCourse& one) { return one.source->kind; }, probe.name);
@@ -43,12 +40,12 @@ std::vector<Impact> impacts_of(const CheckContext& run, const RunFacts& facts,
   const ProbeOutages reads = outages_of(kWebdavRead);
   const ProbeOutages writes = outages_of(kWebdavWrite);
   std::vector<Impact> impacts;
-  for (const Disturbance& step : disturbances(run.history, run.cluster, facts, drbd)) {
+  for (const Disturbance& step : disturbances(run)) {
     Impact& impact = impacts.emplace_back(Impact{step, {}, {}, impacts.empty()});
     impact.may_give_way = run.scenario.expect.recovers && !run.scenario.expect.undisturbed;
     if (was_blind(run.history, step.from, step.until)) continue;
-    impact.downloads = outage_in(step, reads, facts);
-    impact.uploads = outage_in(step, writes, facts);
+    impact.downloads = outage_in(step, reads, run.facts);
+    impact.uploads = outage_in(step, writes, run.facts);
   }
   return impacts;
 }

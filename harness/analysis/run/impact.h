@@ -11,8 +11,7 @@ struct Impact : Disturbance {
   OutageValue uploads;
   bool is_first = false;  // of its run
 };
-std::vector<Impact> impacts_of(const CheckContext& run, const RunFacts& facts,
-                               const DrbdTimeline& drbd);
+std::vector<Impact> impacts_of(const CheckContext& run);
 
 // The middle of its bounds; 0 if no request failed, and none if it is not known.
 std::optional<double> likely_ms(const OutageValue& outage);

@@ -14,14 +14,8 @@ namespace ernstfall {
 struct StepType;  // see harness/analysis/run/recovery/steps.h
 
 NameTable<RecoveredBy> enum_names(RecoveredBy);
-std::string_view recovered_by_name(RecoveredBy value);
-RecoveredBy recovered_by_named(std::string_view name);
-Text recovered_text(RecoveredBy value);  // "by itself", "by the operator" ...
-Text how_recovered(RecoveredBy value);   // "recovered by itself", "not recovered"
-std::string_view outage_kind_name(OutageKind kind);
-std::string_view affected_name(Affected affected);
-std::string_view followed_name(OutageOrigin followed);
-Text followed_text(OutageOrigin followed);  // "during the resync", "at the failback" ...
+NameTable<OutageOrigin> enum_names(OutageOrigin);
+Text how_recovered(RecoveredBy value);  // "recovered by itself", "not recovered"
 
 struct PhaseSpan {
   const StepType* until = nullptr;  // the step that ended it
@@ -43,10 +37,7 @@ struct PastIngress {
 };
 
 struct OutageResult : OutageFigures {
-  std::size_t number = 0;  // from 1, in order of time; 0: there was no such outage
-  std::string probe;       // the source that decided
-  double probe_period_ms = 0;
-  std::size_t outages = 0;            // that this probe saw in the whole run
+  std::string probe;                  // the source that decided
   std::optional<double> reaction_ms;  // it includes the operator's, which the scenario assumes
   std::vector<PhaseSpan> phases;      // from its first failure until the service answers
   std::optional<TimeNs> promoted_at;  // when a node first became Primary while it lasted

@@ -1,10 +1,9 @@
 // outage_story: says only what the outage's own figures and phases show.
-#include "harness/analysis/run/outage_story.h"
-
 #include <algorithm>
 
 #include "harness/analysis/run/advice.h"
 #include "harness/analysis/run/recovery/steps.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 

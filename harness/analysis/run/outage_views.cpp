@@ -7,21 +7,8 @@ namespace ernstfall {
 namespace outage_views {
 namespace {
 
-int help_needed(const OutageResult& outage) {
-  if (!outage.outage_observed) return 0;
-  switch (outage.recovered_by) {
-    case RecoveredBy::itself:
-      return 0;
-    case RecoveredBy::operator_steps:
-      return 1;
-    case RecoveredBy::undo:
-      return 2;
-    case RecoveredBy::repair:
-      return 3;
-    case RecoveredBy::nobody:
-      break;
-  }
-  return 4;
+RecoveredBy help_needed(const OutageResult& outage) {
+  return outage.outage_observed ? outage.recovered_by : RecoveredBy::itself;
 }
 
 void add(OutageValue& sum, const OutageResult& outage) {

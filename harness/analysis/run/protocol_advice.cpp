@@ -54,7 +54,7 @@ void add_protocols(std::vector<EarlyProtocol>& to, const std::vector<EarlyProtoc
 }
 
 bool lost_acknowledged_data(const RunReport& report) {
-  return report.rpo.lost > 0 || (report.blocks && report.blocks->lost > 0);
+  return report.rpo.lost > 0 || (report.blocks && !report.blocks->lost.empty());
 }
 
 Text protocol_advice(const EarlyProtocol& early) {

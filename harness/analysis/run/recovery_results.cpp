@@ -1,14 +1,10 @@
 // recovery_results: finds each outage's steps, from them the hops' states, and from those its cause.
-#include "harness/analysis/run/recovery_results.h"
 
 #include <algorithm>
 
-#include "harness/analysis/run/past_ingress.h"
-#include "harness/analysis/run/path/cause.h"
 #include "harness/analysis/run/path/course.h"
 #include "harness/analysis/run/recovery/predict.h"
-#include "harness/analysis/run/recovery/timeline.h"
-#include "harness/analysis/verdict/test_limits.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -22,11 +18,12 @@ constexpr std::size_t kMostOutagesWithPhases = 40;
 // From the recovery steps. The check `converged` covers a loss after the last poll.
 std::optional<Bounds> redundancy_in(const RecoverySteps& recovery, const RunFacts& facts,
                                     bool is_whole) {
-  const Boundary* boundary = find_by(recovery.boundaries, &Boundary::step, &step::kRedundant);
-  if (boundary == nullptr) return std::nullopt;
-  if (!boundary->at)
-    return boundary->gap.id == Msg::gap_redundancy_kept && is_whole ? std::optional(Bounds{0, 0})
-                                                                    : std::nullopt;
+  const FoundStep* found = find_by(recovery.boundaries, &FoundStep::step, &step::kRedundant);
+  if (found == nullptr) return std::nullopt;
+  const std::optional<Milestone>& boundary = found->milestone;
+  if (!boundary)
+    return found->gap.id == Msg::gap_redundancy_kept && is_whole ? std::optional(Bounds{0, 0})
+                                                                 : std::nullopt;
   const TimeNs effect = *facts.effect_at();
   Bounds restored{to_ms(boundary->lower - effect), to_ms(boundary->upper - effect)};
   // Neither a repair nor the undo of a fault that has ended by itself brings a copy back.
@@ -60,14 +57,13 @@ std::optional<TimeNs> first_promotion(const DrbdTimeline& drbd, TimeNs after, Ti
 
 class Recovery {
  public:
-  Recovery(RunReport& report, const AssembleInput& input, const RunFacts& facts,
-           const DrbdTimeline& drbd)
-      : report_(report), input_(input), facts_(facts), drbd_(drbd) {
-    settings_.insert(facts.settings.begin(), facts.settings.end());
+  Recovery(RunReport& report, const CheckContext& run, Environment settings)
+      : report_(report), run_(run), settings_(std::move(settings)) {
+    settings_.insert(facts_.settings.begin(), facts_.settings.end());
   }
 
   void take() {
-    report_.clocks = times_.summaries();
+    report_.clocks = run_.times.summaries();
     take_outages();
     take_own_outage();
     if (report_.has_many_faults()) return;
@@ -80,32 +76,24 @@ class Recovery {
 
  private:
   RecoveryInput about(const RtoMeasurement& outage, const PathCause* cause = nullptr) const {
-    return {input_.history, input_.cluster, input_.scenario, facts_,    drbd_,
-            outage,         times_,         journal_,        settings_, cause};
+    return {run_, outage, settings_, cause};
   }
 
   // The main outage's steps begin with the fault, as the run's timeline shows them.
   Timeline steps_of(const RtoMeasurement& outage, const PathCause* cause = nullptr) const {
     if (&outage == &main_ && !report_.has_many_faults()) return timeline_of(about(outage, cause));
-    return number_of(outage) <= kMostOutagesWithPhases ? timeline_of_outage(about(outage, cause))
-                                                       : Timeline();
-  }
-
-  std::size_t number_of(const RtoMeasurement& outage) const {
-    return outage.outage ? static_cast<std::size_t>(&outage - outages_.all.data()) + 1 : 0;
+    return outage.number <= kMostOutagesWithPhases ? timeline_of_outage(about(outage, cause))
+                                                   : Timeline();
   }
 
   OutageResult result_of(const RtoMeasurement& outage) const {
     OutageResult result;
     static_cast<OutageFigures&>(result) = outage;
-    result.number = number_of(outage);
     result.probe = outage.probe == nullptr ? "" : outage.probe->name;
-    result.probe_period_ms = outage.period_ms;
-    result.outages = outage.outages;
     if (outage.outage)
       result.promoted_at =
-          first_promotion(drbd_, outage.outage->began_after, outage.up_at.value_or(kForever));
-    const auto& attended = input_.scenario.attended;
+          first_promotion(run_.drbd, outage.outage->began_after, outage.up_at.value_or(kForever));
+    const auto& attended = run_.scenario.attended;
     if (attended && outage.recovered_by == RecoveredBy::operator_steps &&
         outage.down_at < facts_.first_operator_step_at())
       result.reaction_ms = to_ms(attended->reaction.count());
@@ -124,7 +112,7 @@ class Recovery {
       OutageResult& result = report_.outages.emplace_back(result_of(outage));
       result.cause = cause_of(about(outage), report_.path.hops, without_path[i]);
       result.phases = phases_of_outage(steps_of(outage, &result.cause).phases);
-      if (i < kMostOutagesWithPhases) result.past_ingress = past_ingress(input_.history, outage);
+      if (i < kMostOutagesWithPhases) result.past_ingress = past_ingress(run_.history, outage);
       if (&outage != &main_ || report_.has_many_faults()) continue;
       static_cast<PathCause&>(report_.path) = result.cause;
       report_.past_ingress = result.past_ingress;
@@ -133,11 +121,11 @@ class Recovery {
 
   void take_own_outage() {
     RtoResult& rto = report_.rto;
-    const std::size_t own = number_of(outages_.own());
+    const std::size_t own = outages_.own().number;
     static_cast<OutageResult&>(rto) = own > 0 ? report_.outages[own - 1] : result_of(outages_.none);
-    rto.failback = failback_outage(outages_, input_.history, facts_);
+    rto.failback = failback_outage(outages_, run_.history, facts_);
     if (!report_.soak && facts_.effect_at()) {
-      report_.longest_number = number_of(outages_.longest());
+      report_.longest_number = outages_.longest().number;
       return;
     }
     // In a soak, no outage stands for the run; and one without a fault, on a cluster that was
@@ -154,32 +142,27 @@ class Recovery {
     const bool is_whole = is_whole_at_end(report_);
     std::optional<Bounds>& restored = report_.rto.redundancy_ms;
     restored = redundancy_in(report_.recovery, facts_, is_whole);
-    for (const Cluster& view : input_.cluster.further_resources()) {
-      const DrbdTimeline its = fold_drbd(input_.history, view, facts_);
-      const Timeline timeline = timeline_of(
-          {input_.history, view, input_.scenario, facts_, its, main_, times_, journal_, settings_});
+    for (const Cluster& view : run_.cluster.further_resources()) {
+      const CheckContext its{run_.history, view, run_.scenario};
+      const Timeline timeline = timeline_of({its, main_, settings_});
       const auto other = redundancy_in(timeline.recovery, facts_, is_whole);
       if (!other || (restored && other->upper > restored->upper)) restored = other;
     }
   }
 
   RunReport& report_;
-  const AssembleInput& input_;
-  const RunFacts& facts_;
-  const DrbdTimeline& drbd_;
-  const RunOutages outages_ = measure_outages(input_.history, input_.scenario, facts_);
+  const CheckContext& run_;
+  Environment settings_;
+  const RunFacts& facts_ = run_.facts;
+  const RunOutages& outages_ = run_.outages;
   const RtoMeasurement& main_ = outages_.own().outage ? outages_.own() : outages_.longest();
-  const NodeTimes times_{input_.history};
-  const std::vector<JournalLine> journal_ = journal_lines(input_.history);
-  std::map<std::string, std::string> settings_ = input_.settings;
 };
 
 }  // namespace
 }  // namespace recovery_results
 
-void take_recovery(RunReport& report, const AssembleInput& input, const RunFacts& facts,
-                   const DrbdTimeline& drbd) {
-  recovery_results::Recovery(report, input, facts, drbd).take();
+void take_recovery(RunReport& report, const CheckContext& run, const Environment& settings) {
+  recovery_results::Recovery(report, run, settings).take();
 }
 
 }  // namespace ernstfall

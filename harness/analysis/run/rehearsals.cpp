@@ -1,11 +1,8 @@
 // rehearsals: replaces a report's headline and advice by those of its rehearsal or trial.
-#include "harness/analysis/run/rehearsals.h"
-
 #include <algorithm>
 
 #include "harness/analysis/run/advice.h"
-#include "harness/analysis/run/path/prediction.h"
-#include "harness/analysis/verdict/catalog.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -31,12 +28,11 @@ void add_other_causes(RunReport& report) {
 
 }  // namespace
 
-void take_rehearsals(RunReport& report, const AssembleInput& input, const RunFacts& facts,
-                     const DrbdTimeline& drbd) {
+void take_rehearsals(RunReport& report, const CheckContext& run, const AssembleInput& input) {
   if (is_upgrade_trial(input.scenario))
-    report.trial = judge_trial(input.history, facts, input.scenario.faults.front());
+    report.trial = judge_trial(input.history, run.facts, input.scenario.faults.front());
   else
-    report.rehearsals = judge_rehearsals(input.history, facts, drbd);
+    report.rehearsals = judge_rehearsals(input.history, run.facts, run.drbd);
   if (!report.is_rehearsal()) return;
   if (report.cluster_class != ClusterClass::unsafe) report.cluster_class = ClusterClass::unknown;
   report.phases.clear();

@@ -15,38 +15,25 @@
 #include "harness/analysis/run/impact.h"
 #include "harness/analysis/run/outage_result.h"
 #include "harness/analysis/run/path/result.h"
+#include "harness/analysis/verdict/canary.h"
 #include "harness/analysis/verdict/capacity.h"
-#include "harness/analysis/verdict/check.h"
 #include "harness/analysis/verdict/household.h"
 #include "harness/analysis/verdict/latency.h"
-#include "harness/analysis/verdict/node_time.h"
-#include "harness/analysis/verdict/outage_figures.h"
 #include "harness/analysis/verdict/rehearsal.h"
-#include "harness/analysis/verdict/run_facts.h"
 #include "harness/analysis/verdict/upgrade_trial.h"
 #include "harness/execution/inject/journal.h"
-#include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/exit_code.h"
-#include "harness/foundation/history/history.h"
-#include "harness/foundation/lang/text.h"
-#include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
 
 enum class RunVerdict { pass, inconclusive, violated, dirty };  // from best to worst
 NameTable<RunVerdict> enum_names(RunVerdict);
-std::optional<RunVerdict> run_verdict_named(std::string_view name);
-std::string_view run_verdict_name(RunVerdict verdict);
-Text verdict_text(RunVerdict verdict);  // "PASS", "VIOLATED" ...
 ExitCode exit_code_for(RunVerdict verdict);
 
 enum class ClusterClass { ha, data_ha, backup_like, unsafe, unknown };
-NameTable<ClusterClass> enum_names(ClusterClass);
-std::string_view cluster_class_name(ClusterClass value);  // "ha", "data-ha", "backup-like" ...
-ClusterClass cluster_class_named(std::string_view name);
-Text class_text(ClusterClass value);  // what it means, one sentence
-
-Text check_text(Verdict verdict);  // "pass", "fail", "unknown"
+NameTable<ClusterClass> enum_names(ClusterClass);  // its words say what it means, in one sentence
+// From bad (0: unsafe, or not known) to good (3: ha).
+int class_rank(ClusterClass value);
 
 // The fault's own outage, or the proof that it caused none, and what else the recovery took.
 struct RtoResult : OutageResult {
@@ -59,40 +46,6 @@ inline OutageValue time_value(const Bounds& ms) {
   return {ms.lower, ms.upper, true, ms.ended_by_test};
 }
 
-struct RpoResult {
-  std::uint64_t acknowledged = 0;
-  std::uint64_t lost = 0;           // acknowledged, and lost, unreadable or wrong at the end
-  std::uint64_t indeterminate = 0;  // never answered; may or may not exist
-  std::uint64_t stuck = 0;          // acknowledged, still 425
-  std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
-  // Effect of the fault minus acknowledgement of the oldest lost write.
-  std::optional<double> seconds;
-  double rate_hz = 0;           // combined rate of all ledgers; 0: no ledger
-  bool is_lower_bound = false;  // the oldest write is lost too: a longer ledger may have lost more
-  std::uint64_t broken = 0;     // still listed, but stuck, unreadable, empty or altered
-  std::string kept_in = {};     // the folder of the service in which they were kept
-  std::uint64_t stuck_for_good = 0;  // of `stuck`: for long, while other files were delivered
-  LossSeen seen = LossSeen::on_cluster;
-  Text unseen_because = {};
-
-  // To users, a file that stays unreadable is as bad as one that is gone.
-  std::uint64_t unusable() const { return lost + stuck_for_good; }
-};
-
-// The block canary: the replicated volume itself, without the service above it.
-struct BlockResult {
-  std::uint64_t acknowledged = 0;
-  std::uint64_t lost = 0;           // acknowledged, but missing or altered; includes torn blocks
-  std::uint64_t torn = 0;           // only some of its sectors are there
-  std::uint64_t indeterminate = 0;  // there, but its acknowledgement never arrived
-  std::uint64_t unaudited = 0;      // acknowledged, never read back: the result is unknown then
-  bool went_back = false;           // all of out_of_order: the later blocks are a later writer's
-  std::uint64_t out_of_order = 0;   // lost, while a block issued after its acknowledgement is there
-  std::optional<double>
-      last_before_ms;           // effect of the fault minus the last acknowledgement before
-  double longest_write_ms = 0;  // by the node's clock
-};
-
 enum class FaultOutcome {
   held,
   skipped,
@@ -100,24 +53,10 @@ enum class FaultOutcome {
   dirty,
   cut_short,  // the run ended before its undo was proven
 };
-std::string_view fault_outcome_name(FaultOutcome outcome);  // "held", "not seen" ...
-Text held_text(FaultOutcome outcome);
+NameTable<FaultOutcome> enum_names(FaultOutcome);
 
-struct FaultResult {
-  std::string fault;
-  std::string node;
-  NodeFate node_fate = NodeFate::stays;
-  FaultTraits traits;
-  Text intended;
-  std::optional<TimeNs> applied_at;
-  std::optional<TimeNs> confirmed_at;
-  std::optional<TimeNs> effect_at;  // earliest moment of effect: RTO counts from here
-  std::optional<TimeNs> undo_begin_at;
-  std::optional<TimeNs> undone_at;
-  Text confirmed_by;
+struct FaultResult : FaultFacts {
   FaultOutcome outcome = FaultOutcome::not_seen;
-  bool dirty = false;
-  Text problem;
   // When the node began to boot, if the fault left it running and had not been undone by then.
   std::optional<TimeNs> reset_at;
 };
@@ -131,9 +70,12 @@ struct Lane {
   std::string name() const;  // "drbd prod", "fault": the same in every language
   auto operator<=>(const Lane&) const = default;
 };
+NameTable<Lane::Kind> enum_names(Lane::Kind);
 Text lane_text(const Lane& lane);
 enum class Severity { info, good, warn, bad };
-std::string_view severity_name(Severity severity);
+constexpr auto enum_names(Severity) {
+  return std::array{"info", "good", "warn", "bad"};
+}
 struct TimelineMark {
   TimeNs at = 0;
   Lane lane;
@@ -141,24 +83,33 @@ struct TimelineMark {
   Severity severity = Severity::info;
 };
 
-// One step of a recovery, in the order in which they are expected.
-struct Boundary {
+struct Milestone {
   const StepType* step = nullptr;
-  std::optional<TimeNs> at;  // none: `gap` says why
-  TimeNs lower = 0;          // it happened between these
+  TimeNs at = 0;     // the time of the proof, which reports use
+  TimeNs lower = 0;  // it happened between these
   TimeNs upper = 0;
-  Text proof;  // the event that proves it
-  Text gap;
-  std::vector<const StepType*> unordered_with;  // others that it may have come before or after
+  Text proof = {};
+  std::string node = {};  // where; empty: not about one node
+  Text governed_by = {};  // overrides the step's own, where that depends on the proof
+};
+
+// A step of every recovery: its milestone, or why there is none.
+struct FoundStep {
+  std::optional<Milestone> milestone;
+  Text gap = {};
+  const StepType* step = nullptr;                    // this and the next are set by the timeline
+  std::vector<const StepType*> unordered_with = {};  // others that it may have come before or after
 };
 
 struct RecoverySteps {
-  std::vector<Boundary> boundaries;  // from "effect" to "redundancy restored"
+  std::vector<FoundStep> boundaries;  // from "effect" to "redundancy restored"
   // Within the outage or, without one, the time until redundancy; null: there is none.
   const StepType* largest = nullptr;  // the step ending the largest phase
   Text largest_governed_by;           // see PhaseSpan
   // Others that may be the largest, within the bounds.
   std::vector<const StepType*> or_largest;
+
+  const Milestone* seen(const StepType& step) const;  // nullptr: it was not
 };
 
 // A time predicted from the cluster's settings, and the measured one. See predict.h.
@@ -181,6 +132,7 @@ struct Prediction {
   Text finding;  // a deviation beyond all bounds, in words; empty: none
   Text why;      // there is no prediction, or no measurement
 };
+NameTable<Prediction::Verdict> enum_names(Prediction::Verdict);
 
 // One probe's requests and answers over the whole run.
 struct ProbeSummary {
@@ -196,15 +148,11 @@ struct ProbeSummary {
   double max_ms = 0;
 };
 
-std::string_view prediction_verdict_name(Prediction::Verdict verdict);  // "as predicted" ...
-Text prediction_verdict_text(Prediction::Verdict verdict);
-
 // One line of the "what stands between this cluster and the next class" list.
 struct ClassReason {
   Text rule;
-  bool holds = false;
+  Verdict verdict = Verdict::unknown;
   Text evidence;
-  bool known = true;  // false: there is no evidence either way
 };
 
 // What nights and trends keep of a rehearsal.
@@ -284,13 +232,8 @@ struct NodePower {
 // Trouble with the data volume: a node without quorum may not write, and a file system whose
 // writes failed may not recover from it.
 struct StorageTrouble {
-  struct Volume {
-    std::string node;
-    std::string what;              // "/srv/cloud: Input/output error"
-    bool journal_aborted = false;  // the node's kernel said so
-  };
   std::vector<std::string> without_quorum;  // nodes that were Primary and lost it
-  std::vector<Volume> refusing;             // still, after the run
+  std::vector<RefusingVolume> refusing;     // still, after the run
 };
 
 // How long after the fault's effect the first alarm came.
@@ -360,8 +303,8 @@ struct RunReport {
   std::uint64_t lost_allowed = 0;
   std::optional<double> redundancy_allowed_ms;
   RpoResult rpo;
-  std::optional<BlockResult> blocks;  // none: no block canary was running
-  std::optional<AlarmResult> alarm;   // none: alarms were not watched, or there was no fault
+  std::optional<CanaryMeasurement> blocks;  // none: no block canary was running
+  std::optional<AlarmResult> alarm;         // none: alarms were not watched, or there was no fault
   std::vector<RehearsalResult> rehearsals;
   std::optional<TrialResult> trial;  // in their place
   std::vector<KindResult> household;
@@ -422,7 +365,11 @@ RunReport assemble(const AssembleInput& input);
 bool is_whole_at_end(const RunReport& report);
 // Check `observer` did not.
 bool was_blind_in_fault(const RunReport& report);
+// nullptr if the run does not have that check.
+const CheckResult* check_of(const RunReport& report, const CheckType& type);
 // nullptr unless that check has failed.
 const CheckResult* failed_check(const RunReport& report, const CheckType& type);
+// The worst result among an invariant's checks; nullptr: the run has none of them.
+const CheckResult* worst_check(const RunReport& report, Invariant invariant);
 
 }  // namespace ernstfall

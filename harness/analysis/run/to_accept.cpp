@@ -64,7 +64,7 @@ Result<AcceptedOutcome> to_accept(const RunReport& report, const std::string& to
                 report.scenario);
   if (report.verdict != RunVerdict::violated)
     return fail(Errc::refused, "{} is {}: only a violated expectation can be accepted",
-                report.scenario, run_verdict_name(report.verdict));
+                report.scenario, name_of(report.verdict));
   AcceptedOutcome entry;
   entry.scenario = report.scenario;
   for (const CheckResult& check : report.checks) {

@@ -62,13 +62,13 @@ Trial judge_limits(const RunReport& report, const AnswersDuringFault& answers,
   if ((threshold.error_rate_percent || threshold.latency) && !rate)
     return {TrialOutcome::unclear, Msg::tr_nobody_asked};
   if (!threshold.latency) return {TrialOutcome::held};
-  const JudgedLatency latency =
+  const CheckResult latency =
       judge_latency(report.latencies, &ProbeLatency::during, *threshold.latency);
   if (latency.verdict == Verdict::fail)
     return {TrialOutcome::broke,
-            {Msg::tr_slow, {inner(latency.text), duration_value(*threshold.latency)}}};
+            {Msg::tr_slow, {inner(latency.message), duration_value(*threshold.latency)}}};
   if (latency.verdict == Verdict::unknown)
-    return {TrialOutcome::unclear, {Msg::tr_latency_open, {inner(latency.text)}}};
+    return {TrialOutcome::unclear, {Msg::tr_latency_open, {inner(latency.message)}}};
   return {TrialOutcome::held};
 }
 

@@ -6,7 +6,6 @@
 #include "harness/analysis/verdict/outage_course.h"
 #include "harness/analysis/verdict/run_parts.h"
 #include "harness/analysis/verdict/samples.h"
-#include "harness/analysis/verdict/test_limits.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
 
@@ -36,12 +35,6 @@ struct Tally {
     else
       ++bad;
   }
-};
-
-struct Judged {
-  Verdict verdict = Verdict::unknown;
-  Text text;
-  std::vector<Evidence> evidence;
 };
 
 // Slots that should exist but were never recorded (the harness died, or never asked).
@@ -77,8 +70,9 @@ bool is_limited_after_undo(const Outage& outage, const RunFacts& facts, const Sc
          undone_between(facts, outage.began_after, *outage.ended_by) != nullptr;
 }
 
-Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Source& source,
-                   const std::vector<const Sample*>& samples) {
+CheckResult judge_probe(const CheckContext& context, const Source& source,
+                        const std::vector<const Sample*>& samples) {
+  const RunFacts& facts = context.facts;
   Tally before;
   Tally whole;
   const RunPart baseline = baseline_part(facts, context.scenario.baseline, source.period_ns);
@@ -90,24 +84,21 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
     if (sample->ended <= baseline.until) before.add(outcome);
   }
   whole.missed += absent_slots(samples, source);
-  Judged judged;
-  if (const Text why = distrust(before, whole); !why.empty()) {
-    judged.text = {Msg::labelled, {source.name, inner(why)}};
-    return judged;
-  }
+  if (const Text why = distrust(before, whole); !why.empty())
+    return unknown_because({Msg::labelled, {source.name, inner(why)}});
   const ProbeOutages found = find_outages(samples, source, facts.effect_at(), context.scenario);
   const Outage* worst = nullptr;
   for (const Outage& outage : found.outages)
     if (!after_recovery(outage, facts) &&
         (worst == nullptr || outage.lower_ns() > worst->lower_ns()))
       worst = &outage;
-  judged.verdict = Verdict::pass;
-  judged.text = {Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}};
+  CheckResult judged =
+      pass_because({Msg::av_share, {source.name, NumberValue{100 * whole.share_good(), 2}}});
   if (worst == nullptr) return judged;
   // A single failed request spans no time that could be called a gap.
   if (!worst->ended_by || worst->lower_ns() > 0)
-    judged.text = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
-                   {inner(judged.text), duration_value(Nanos(worst->lower_ns()))}};
+    judged.message = {worst->ended_by ? Msg::av_gap : Msg::av_gap_open,
+                      {inner(judged.message), duration_value(Nanos(worst->lower_ns()))}};
   if (worst->first_bad != nullptr)
     judged.evidence.push_back({worst->first_bad->started,
                                source.name,
@@ -123,7 +114,7 @@ Judged judge_probe(const CheckContext& context, const RunFacts& facts, const Sou
   else if (!worst->ended_by)
     judged.verdict = Verdict::unknown;  // its full length was not observed
   if (too_long)
-    judged.text = {Msg::check_with_allowed, {inner(judged.text), duration_value(*limit)}};
+    judged.message = {Msg::check_with_allowed, {inner(judged.message), duration_value(*limit)}};
   return judged;
 }
 
@@ -132,26 +123,15 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
   const auto by_source = samples_by_source(context.history);
-  CheckResult result;
-  result.verdict = Verdict::pass;
-  std::size_t judged_probes = 0;
-  for (const Source& source : context.history.sources) {
-    if (service_rank(source) == 0) continue;
-    ++judged_probes;
-    Judged judged = judge_probe(context, facts, source, by_source[source.id]);
-    result.verdict = merge(result.verdict, judged.verdict);
-    result.message = clauses(result.message, judged.text);
-    for (Evidence& evidence : judged.evidence) result.evidence.push_back(std::move(evidence));
-  }
-  if (judged_probes == 0) {
-    result.verdict = Verdict::unknown;
-    result.message = Msg::av_no_probe;
-  } else if (facts.baseline_ok && !*facts.baseline_ok) {
-    result.verdict = merge(result.verdict, Verdict::unknown);
-    result.message = {Msg::av_no_baseline, {inner(facts.baseline_why), inner(result.message)}};
-  }
+  CheckResult result{.verdict = Verdict::pass};
+  for (const Source& source : context.history.sources)
+    if (service_rank(source) > 0) result.add(judge_probe(context, source, by_source[source.id]));
+  if (result.message.empty()) return unknown_because(Msg::av_no_probe);
+  if (context.facts.baseline_ok.value_or(true)) return result;
+  result.verdict = merge(result.verdict, Verdict::unknown);
+  result.message = {Msg::av_no_baseline,
+                    {inner(context.facts.baseline_why), inner(result.message)}};
   return result;
 }
 

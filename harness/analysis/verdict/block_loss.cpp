@@ -1,7 +1,6 @@
 // block_loss: no block that the replicated volume acknowledged is missing, torn or altered. No loss
 // is tolerated: DRBD promised it.
 #include "harness/analysis/verdict/canary.h"
-#include "harness/analysis/verdict/check.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
@@ -9,10 +8,6 @@
 namespace ernstfall {
 namespace block_loss {
 namespace {
-
-bool applies(const Cluster& cluster, const Scenario& scenario) {
-  return cluster.drbd.has_value() && has_canary(scenario);
-}
 
 Msg found_message(const std::string& found_as) {
   if (found_as == "empty") return Msg::bl_empty;
@@ -62,32 +57,24 @@ std::string volumes_with_losses(const CheckContext& context, const CanaryMeasure
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const CanaryMeasurement canary = measure_canary(context.history, facts);
-  CheckResult result;
+  const CanaryMeasurement canary = measure_canary(context.history, context.facts);
   if (!canary.lost.empty()) {
-    result.verdict = Verdict::fail;
-    result.evidence = evidence_of(canary, facts.effect_at());
-    result.message = {Msg::bl_lost,
-                      {CountValue{canary.lost.size()}, CountValue{canary.acknowledged},
-                       std::to_string(canary.lost.front().seq)}};
+    Text lost(Msg::bl_lost, {CountValue{canary.lost.size()}, CountValue{canary.acknowledged},
+                             std::to_string(canary.lost.front().seq)});
     if (const std::string volumes = volumes_with_losses(context, canary); !volumes.empty())
-      result.message = labelled(volumes, result.message);
-    if (canary.torn > 0)
-      result.message = {Msg::bl_lost_torn, {inner(result.message), CountValue{canary.torn}}};
-    return result;
+      lost = labelled(volumes, lost);
+    if (canary.torn > 0) lost = {Msg::bl_lost_torn, {inner(lost), CountValue{canary.torn}}};
+    return fail_because(lost, evidence_of(canary, context.facts.effect_at()));
   }
-  result.message = canary_unknown(canary, facts);
-  if (!result.message.empty()) return result;
-  result.verdict = Verdict::pass;
-  result.message = {Msg::bl_none_lost, {CountValue{canary.acknowledged}, join(canary.nodes, ", ")}};
+  if (const Text why = canary_unknown(canary, context.facts); !why.empty())
+    return unknown_because(why);
+  CheckResult result = pass_because(
+      {Msg::bl_none_lost, {CountValue{canary.acknowledged}, join(canary.nodes, ", ")}});
   if (canary.cached) result.message = {Msg::bl_cached, {inner(result.message)}};
-  if (canary.last_before_effect && facts.effect_at())
-    result.evidence.push_back(
-        {*canary.last_before_effect,
-         "canary.block",
-         {Msg::bl_last_before,
-          {duration_value(Nanos(*facts.effect_at() - *canary.last_before_effect))}}});
+  if (canary.last_before_effect && canary.last_before_ms)
+    result.evidence.push_back({*canary.last_before_effect,
+                               "canary.block",
+                               {Msg::bl_last_before, {DurationValue{*canary.last_before_ms}}}});
   return result;
 }
 
@@ -97,7 +84,7 @@ CheckResult judge(const CheckContext& context) {
 const CheckType kBlockLoss{
     .name = "block-loss",
     .summary = "no block that the replicated volume acknowledged is missing or wrong",
-    .applies = block_loss::applies,
+    .applies = has_canary,
     .judge = block_loss::judge,
     .invariant = Invariant::data,
 };

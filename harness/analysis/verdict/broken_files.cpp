@@ -9,30 +9,22 @@ namespace ernstfall {
 namespace broken_files {
 namespace {
 
-bool has_data(const History& history) {
-  return !measure_on_cluster(history, {}).broken().empty();
+bool has_data(const CheckContext& context) {
+  return measure_on_cluster(context.history, context.facts).broken > 0;
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const RpoMeasurement rpo = measure_on_cluster(context.history, facts);
-  const std::vector<LostWrite> broken = rpo.broken();
-  CheckResult result;
+  const RpoResult rpo = measure_on_cluster(context.history, context.facts);
+  if (rpo.broken == 0)
+    return rpo.acknowledged > 0 && rpo.unaudited == 0
+               ? pass_because(Msg::bf_none)
+               : unknown_because(
+                     {Msg::rpo_unread, {CountValue{rpo.unaudited}, CountValue{rpo.acknowledged}}});
   // They count as lost, so the same limit applies.
   const std::uint64_t allowed = context.scenario.expect.lost_max.value_or(0);
-  const bool all_read = rpo.acknowledged > 0 && rpo.unaudited == 0;
-  result.verdict = broken.size() > allowed       ? Verdict::fail
-                   : broken.empty() && !all_read ? Verdict::unknown
-                                                 : Verdict::pass;
-  if (broken.empty()) {
-    result.message =
-        result.verdict == Verdict::pass
-            ? Text(Msg::bf_none)
-            : Text(Msg::rpo_unread, {CountValue{rpo.unaudited}, CountValue{rpo.acknowledged}});
-    return result;
-  }
+  CheckResult result{.verdict = rpo.broken > allowed ? Verdict::fail : Verdict::pass};
   std::map<LedgerStep, std::uint64_t> counts;
-  for (const LostWrite& write : broken) {
+  for (const LostWrite& write : rpo.broken_writes()) {
     ++counts[write.found_as];
     if (result.evidence.size() < CheckResult::kMaxEvidence)
       result.evidence.push_back(evidence_for(context.history, write, rpo.cut_at));
@@ -40,9 +32,8 @@ CheckResult judge(const CheckContext& context) {
   std::vector<Text> kinds;
   for (const auto& [found_as, count] : counts)
     kinds.push_back({Msg::bf_count, {CountValue{count}, inner(found_text(found_as))}});
-  result.message = {Msg::bf_found, {CountValue{broken.size()}, std::move(kinds)}};
-  if (!facts.evidence_folder.empty())
-    result.message = clauses(result.message, {Msg::bf_kept, {facts.evidence_folder}});
+  result.message = {Msg::bf_found, {CountValue{rpo.broken}, std::move(kinds)}};
+  if (!rpo.kept_in.empty()) result.message = clauses(result.message, {Msg::bf_kept, {rpo.kept_in}});
   return result;
 }
 

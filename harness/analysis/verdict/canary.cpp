@@ -9,7 +9,6 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 namespace {
@@ -46,8 +45,7 @@ struct Written {
 using Blocks = std::map<std::uint64_t, Written>;
 
 bool take_look(const Event& event, std::map<std::int64_t, Look>& looks, CanaryMeasurement& result) {
-  const Json json = Json::parse(event.text, nullptr, false);
-  if (!json.is_object()) return false;
+  const Json json = event.fields();
   try {
     Look& look = looks[json.at("round").get<std::int64_t>()];
     look.node = json.at("node").get<std::string>();
@@ -131,10 +129,7 @@ void add_canary(const History& history, const RunFacts& facts, SourceId source,
   for (const Event& event : history.events) {
     if (event.source != source) continue;
     if (event.kind == kinds::kCanaryBegin) ++result.stretches;
-    if (event.kind == kinds::kCanaryUnread) {
-      const Json json = Json::parse(event.text, nullptr, false);
-      result.unread_why = json.is_object() ? json.value("why", "") : "";
-    }
+    if (event.kind == kinds::kCanaryUnread) result.unread_why = text_of(event.fields(), "why");
     if (event.kind == kinds::kCanaryAudit && !take_look(event, looks, result))
       ++result.unreadable_events;
   }
@@ -164,14 +159,16 @@ bool is_canary(const History& history, SourceId source) {
   return source < history.sources.size() && history.sources[source].kind == kinds::kCanarySource;
 }
 
-bool has_canary(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.loads, &LoadSpec::on_volume);
+bool has_canary(const Cluster& cluster, const Scenario& scenario) {
+  return cluster.drbd && std::ranges::any_of(scenario.loads, &LoadSpec::on_volume);
 }
 
 CanaryMeasurement measure_canary(const History& history, const RunFacts& facts) {
   CanaryMeasurement result;
   for (const Source& source : history.sources)
     if (is_canary(history, source.id)) add_canary(history, facts, source.id, result);
+  if (result.last_before_effect && facts.effect_at())
+    result.last_before_ms = to_ms(*facts.effect_at() - *result.last_before_effect);
   return result;
 }
 

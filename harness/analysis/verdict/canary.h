@@ -6,21 +6,13 @@
 // Both are judged from a single read of one node.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <vector>
-
-#include "harness/analysis/verdict/run_facts.h"
-#include "harness/foundation/history/history.h"
-#include "harness/foundation/lang/text.h"
-#include "harness/input/scenario/scenario.h"
+#include "harness/analysis/verdict/check.h"
 
 namespace ernstfall {
 
 // Its ledger records are about blocks of the volume, not about files of the service.
 bool is_canary(const History& history, SourceId source);
-bool has_canary(const Scenario& scenario);
+bool has_canary(const Cluster& cluster, const Scenario& scenario);  // on a replicated volume
 
 struct LostCanaryBlock {
   std::uint64_t seq = 0;
@@ -48,10 +40,11 @@ struct CanaryMeasurement {
   std::vector<LostCanaryBlock> lost;         // by number
   std::vector<OrderViolation> out_of_order;  // by number of the lost block
   std::optional<TimeNs> last_before_effect;  // arrival of the last acknowledgement before it
-  double longest_write_ms = 0;
-  bool cached = false;             // some file could not be read past the cache
-  std::vector<std::string> nodes;  // the audited nodes
-  std::string unread_why;          // from the last failed audit
+  std::optional<double> last_before_ms;      // how long before the effect that was
+  double longest_write_ms = 0;               // by the node's clock
+  bool cached = false;                       // some file could not be read past the cache
+  std::vector<std::string> nodes;            // the audited nodes
+  std::string unread_why;                    // from the last failed audit
   std::uint64_t unreadable_events = 0;
 };
 

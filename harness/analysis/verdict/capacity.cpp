@@ -75,15 +75,10 @@ void take_ramp_step(CapacityResult& result, const nlohmann::json& fields, const 
 }
 
 CheckResult judge_both_ramps(const CheckContext& context) {
-  CheckResult result;
-  const std::vector<CapacityResult> ramps = judge_capacity(context);
-  if (ramps.empty()) return {{}, Verdict::unknown, Msg::hh_not_tried, {}};
-  result.verdict = Verdict::pass;
-  for (const CapacityResult& ramp : ramps) {
-    result.verdict = merge(result.verdict, ramp.verdict());
-    result.message =
-        clauses(result.message, labelled(ramp.title(), with_note(ramp.amount(), ramp.why)));
-  }
+  if (!context.scenario.capacity) return unknown_because(Msg::hh_not_tried);
+  CheckResult result{.verdict = Verdict::pass};
+  for (const CapacityResult& ramp : judge_capacity(context))
+    result.add({{}, ramp.verdict(), labelled(ramp.title(), with_note(ramp.amount(), ramp.why))});
   return result;
 }
 
@@ -156,7 +151,7 @@ std::vector<CapacityResult> judge_capacity(const CheckContext& context) {
                      .end = std::string(kinds::kRampUnknown)});
   for (const Event& event : context.history.events) {
     if (event.kind != kinds::kCapacityStep) continue;
-    const auto fields = nlohmann::json::parse(event.text, nullptr, false);
+    const Json fields = event.fields();
     take_ramp_step(json_at(fields, {"uploads"}) == true ? ramps.back() : ramps.front(), fields,
                    context.cluster);
   }

@@ -43,8 +43,27 @@ NameTable<Verdict> enum_names(Verdict) {
   return kNames;
 }
 
-std::string_view verdict_name(Verdict verdict) {
-  return name_of(verdict);
+void CheckResult::add(const CheckResult& part) {
+  verdict = merge(verdict, part.verdict);
+  message = clauses(message, part.message);
+  evidence.insert(evidence.end(), part.evidence.begin(), part.evidence.end());
+}
+
+void CheckResult::worsen(Verdict worse, const Text& why) {
+  if (worse > verdict) message = why;
+  verdict = merge(verdict, worse);
+}
+
+CheckResult pass_because(Text message, std::vector<Evidence> evidence) {
+  return {{}, Verdict::pass, std::move(message), std::move(evidence)};
+}
+
+CheckResult fail_because(Text message, std::vector<Evidence> evidence) {
+  return {{}, Verdict::fail, std::move(message), std::move(evidence)};
+}
+
+CheckResult unknown_because(Text message, std::vector<Evidence> evidence) {
+  return {{}, Verdict::unknown, std::move(message), std::move(evidence)};
 }
 
 CheckResult run_check(const CheckType& check, const CheckContext& context) {

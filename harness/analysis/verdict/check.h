@@ -6,45 +6,25 @@
 #pragma once
 
 #include <span>
-#include <string>
-#include <vector>
 
 #include "harness/analysis/verdict/catalog.h"
-#include "harness/foundation/core/clock.h"
-#include "harness/foundation/history/history.h"
-#include "harness/foundation/lang/named.h"
-#include "harness/foundation/lang/text.h"
-#include "harness/input/cluster/cluster.h"
-#include "harness/input/scenario/scenario.h"
+#include "harness/analysis/verdict/drbd_timeline.h"
+#include "harness/analysis/verdict/node_time.h"
+#include "harness/analysis/verdict/rto.h"
+#include "harness/analysis/verdict/verdict.h"
 
 namespace ernstfall {
 
-// Merged by severity: fail > unknown > pass. Missing data is unknown, never pass.
-enum class Verdict { pass, unknown, fail };
-NameTable<Verdict> enum_names(Verdict);
-std::string_view verdict_name(Verdict verdict);
-constexpr Verdict merge(Verdict a, Verdict b) {
-  return a > b ? a : b;
-}
-
-struct Evidence {
-  TimeNs at = 0;
-  Text source;  // history source name, or other origin
-  Text text;
-};
-
-struct CheckResult {
-  std::string name;
-  Verdict verdict = Verdict::unknown;
-  Text message;                    // one sentence with the numbers
-  std::vector<Evidence> evidence;  // at most kMaxEvidence, the most telling first
-  static constexpr std::size_t kMaxEvidence = 20;
-};
-
+// A run, and what is read from its history once for all checks and for its report.
 struct CheckContext {
   const History& history;
   const Cluster& cluster;
   const Scenario& scenario;
+  RunFacts facts = read_facts(history);
+  std::vector<JournalLine> journal = journal_lines(history);
+  NodeTimes times = NodeTimes(history);
+  DrbdTimeline drbd = fold_drbd(history, cluster, facts);
+  RunOutages outages = measure_outages(history, scenario, facts);
 };
 
 // What must hold whatever the fault is: broken once, the cluster is unsafe, and the run is violated
@@ -64,7 +44,7 @@ struct CheckType {
   CheckResult (*judge)(const CheckContext&);
   Invariant invariant = Invariant::none;
   // If set and false, the check is left out instead of unknown, unless the scenario names it.
-  bool (*has_data)(const History&) = nullptr;
+  bool (*has_data)(const CheckContext&) = nullptr;
   // False: its failure is a finding even if no fault was confirmed, as an invariant's always is.
   bool needs_fault = true;
   bool per_resource = false;  // judged for each resource of the service; the worst decides

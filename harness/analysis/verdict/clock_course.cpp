@@ -18,20 +18,15 @@ constexpr std::size_t kMaxBounds = 4000;
 constexpr std::size_t kFewestParts = 3;
 constexpr TimeNs kNever = std::numeric_limits<TimeNs>::max() / 4;
 
-struct Bound {
-  TimeNs at = 0;
-  std::int64_t offset = 0;
-};
-
 // Bounds that one straight line fits, and the slopes that such a line may have.
 class Line {
  public:
   // Returns false and adds nothing if no line fits these too.
-  bool take(const std::vector<Bound>& lows, const std::vector<Bound>& highs) {
+  bool take(const std::vector<ClockPoint>& lows, const std::vector<ClockPoint>& highs) {
     Line with = *this;
-    for (const Bound& low : lows)
+    for (const ClockPoint& low : lows)
       if (!with.add(low, true)) return false;
-    for (const Bound& high : highs)
+    for (const ClockPoint& high : highs)
       if (!with.add(high, false)) return false;
     *this = std::move(with);
     return true;
@@ -53,22 +48,22 @@ class Line {
   ClockBounds at(TimeNs time) const {
     double low = -std::numeric_limits<double>::max();
     double high = std::numeric_limits<double>::max();
-    const auto reach = [&](const Bound& bound, bool least) {
+    const auto reach = [&](const ClockPoint& bound, bool least) {
       const auto distance = static_cast<double>(time - bound.at);
       const double slope = (distance > 0) == least ? lower_ : upper_;
       return static_cast<double>(bound.offset) + slope * distance;
     };
-    for (const Bound& bound : lows_) low = std::max(low, reach(bound, true));
-    for (const Bound& bound : highs_) high = std::min(high, reach(bound, false));
+    for (const ClockPoint& bound : lows_) low = std::max(low, reach(bound, true));
+    for (const ClockPoint& bound : highs_) high = std::min(high, reach(bound, false));
     return {static_cast<std::int64_t>(low), static_cast<std::int64_t>(high)};
   }
 
  private:
   // A line of slope s fits all bounds exactly when each pair of them allows s.
-  bool add(const Bound& bound, bool is_low) {
-    for (const Bound& other : is_low ? highs_ : lows_) {
-      const Bound& low = is_low ? bound : other;
-      const Bound& high = is_low ? other : bound;
+  bool add(const ClockPoint& bound, bool is_low) {
+    for (const ClockPoint& other : is_low ? highs_ : lows_) {
+      const ClockPoint& low = is_low ? bound : other;
+      const ClockPoint& high = is_low ? other : bound;
       const auto rise = static_cast<double>(high.offset - low.offset);
       if (high.at == low.at) {
         if (rise < 0) return false;
@@ -86,8 +81,8 @@ class Line {
   }
 
   static constexpr double kUnknown = 1e6;  // times as fast
-  std::vector<Bound> lows_;
-  std::vector<Bound> highs_;
+  std::vector<ClockPoint> lows_;
+  std::vector<ClockPoint> highs_;
   double lower_ = -kUnknown;
   double upper_ = kUnknown;
 };
@@ -98,8 +93,8 @@ struct Part {
   TimeNs end = 0;
   TimeNs heard_from = 0;
   TimeNs heard_until = 0;
-  std::vector<Bound> lows;
-  std::vector<Bound> highs;
+  std::vector<ClockPoint> lows;
+  std::vector<ClockPoint> highs;
   // As the model bounds it; the model lives longer.
   std::function<std::optional<ClockBounds>(TimeNs)> offset_at;
 };
@@ -108,9 +103,9 @@ struct Part {
 // before it may be a line of a stream, which says nothing against a clock that was set forward.
 TimeNs left_by(const Line& line, const Part& part) {
   TimeNs first = kNever;
-  for (const Bound& low : part.lows)
+  for (const ClockPoint& low : part.lows)
     if (low.offset > line.at(low.at).upper_ns) first = std::min(first, low.at);
-  for (const Bound& high : part.highs)
+  for (const ClockPoint& high : part.highs)
     if (high.offset < line.at(high.at).lower_ns) first = std::min(first, high.at);
   return first == kNever ? part.begin : std::max(first, part.begin);
 }
@@ -194,11 +189,11 @@ ClockCourse ClockModel::course() const {
   std::vector<Part> parts;
   for (const Segment& segment : segments_) {
     Part part{segment.begin, segment.end, kNever, -kNever, {}, {}, {}};
-    const auto take = [&](const std::vector<Point>& points, std::vector<Bound>& to) {
-      for (const Point& point : points) {
+    const auto take = [&](const std::vector<ClockPoint>& points, std::vector<ClockPoint>& to) {
+      for (const ClockPoint& point : points) {
         part.heard_from = std::min(part.heard_from, point.at);
         part.heard_until = std::max(part.heard_until, point.at);
-        if (count++ % every == 0) to.push_back({point.at, point.offset});
+        if (count++ % every == 0) to.push_back(point);
       }
     };
     take(segment.lows, part.lows);

@@ -20,11 +20,11 @@ std::int64_t drift_over(TimeNs duration) {
 }  // namespace
 
 // Bounds that are further away than this many others are loose by the drift, and cost time.
-std::span<const ClockModel::Point> ClockModel::near(const std::vector<Point>& points, TimeNs at) {
+std::span<const ClockPoint> ClockModel::near(const std::vector<ClockPoint>& points, TimeNs at) {
   constexpr std::ptrdiff_t kReach = 64;
   const auto middle =
       std::lower_bound(points.begin(), points.end(), at,
-                       [](const Point& point, TimeNs time) { return point.at < time; });
+                       [](const ClockPoint& point, TimeNs time) { return point.at < time; });
   const auto begin = middle - std::min<std::ptrdiff_t>(kReach, middle - points.begin());
   const auto end = middle + std::min<std::ptrdiff_t>(kReach, points.end() - middle);
   return {begin, end};
@@ -32,7 +32,7 @@ std::span<const ClockModel::Point> ClockModel::near(const std::vector<Point>& po
 
 std::optional<std::int64_t> ClockModel::Segment::low_at(TimeNs at) const {
   std::optional<std::int64_t> best;
-  for (const Point& point : near(lows, at))
+  for (const ClockPoint& point : near(lows, at))
     best = std::max(best.value_or(std::numeric_limits<std::int64_t>::min()),
                     point.offset - drift_over(at - point.at));
   return best;
@@ -40,7 +40,7 @@ std::optional<std::int64_t> ClockModel::Segment::low_at(TimeNs at) const {
 
 std::optional<std::int64_t> ClockModel::Segment::high_at(TimeNs at) const {
   std::optional<std::int64_t> best;
-  for (const Point& point : near(highs, at))
+  for (const ClockPoint& point : near(highs, at))
     best = std::min(best.value_or(std::numeric_limits<std::int64_t>::max()),
                     point.offset + drift_over(at - point.at));
   return best;
@@ -55,27 +55,27 @@ std::optional<ClockBounds> ClockModel::Segment::offset_at(TimeNs at) const {
 
 void ClockModel::add(std::optional<TimeNs> asked, TimeNs answered, std::int64_t node_ns,
                      std::int64_t resolution_ns) {
-  std::optional<Point> high;
-  if (asked) high = Point{*asked, node_ns + resolution_ns - *asked};
+  std::optional<ClockPoint> high;
+  if (asked) high = ClockPoint{*asked, node_ns + resolution_ns - *asked};
   (asked ? round_trips_ : one_way_) += 1;
   take(high, {answered, node_ns - answered});
 }
 
 void ClockModel::add_bounds(TimeNs at, ClockBounds offset) {
   ++round_trips_;
-  take(Point{at, offset.upper_ns}, {at, offset.lower_ns});
+  take(ClockPoint{at, offset.upper_ns}, {at, offset.lower_ns});
 }
 
 // Since when the new reading and an old one cannot both be true; nullopt: they can.
-std::optional<TimeNs> ClockModel::contradicted_since(const std::optional<Point>& high,
-                                                     const Point& low) const {
+std::optional<TimeNs> ClockModel::contradicted_since(const std::optional<ClockPoint>& high,
+                                                     const ClockPoint& low) const {
   const Segment& now = segments_.back();
   std::optional<TimeNs> since;
   const auto later = [&since](TimeNs at) { since = std::max(since.value_or(at), at); };
-  for (const Point& old : near(now.highs, low.at))
+  for (const ClockPoint& old : near(now.highs, low.at))
     if (low.offset > old.offset + drift_over(low.at - old.at)) later(old.at);
   if (!high) return since;
-  for (const Point& old : near(now.lows, high->at)) {
+  for (const ClockPoint& old : near(now.lows, high->at)) {
     if (old.offset <= high->offset + drift_over(high->at - old.at)) continue;
     // Its stamp was made before it arrived: at the latest when the clock, as bounded then, said it.
     const auto upper = now.high_at(old.at);
@@ -84,7 +84,7 @@ std::optional<TimeNs> ClockModel::contradicted_since(const std::optional<Point>&
   return since;
 }
 
-void ClockModel::take(std::optional<Point> high, Point low) {
+void ClockModel::take(std::optional<ClockPoint> high, ClockPoint low) {
   if (segments_.empty()) segments_.push_back({-kEver, kEver, {}, {}});
   if (const auto since = contradicted_since(high, low)) {
     segments_.back().end = std::min(*since, low.at);
@@ -92,12 +92,13 @@ void ClockModel::take(std::optional<Point> high, Point low) {
   }
   Segment& now = segments_.back();
   // The strongest of those that are about as old: what stays is a reading that was made.
-  const auto keep = [](std::vector<Point>& points, const Point& point, bool higher_is_stronger) {
+  const auto keep = [](std::vector<ClockPoint>& points, const ClockPoint& point,
+                       bool higher_is_stronger) {
     if (points.empty() || point.at / kThin != points.back().at / kThin) {
       points.push_back(point);
       return;
     }
-    Point& kept = points.back();
+    ClockPoint& kept = points.back();
     if (higher_is_stronger ? point.offset >= kept.offset : point.offset <= kept.offset)
       kept = point;
   };
@@ -170,21 +171,6 @@ std::optional<Placement> ClockModel::place(std::int64_t node_ns, TimeNs not_befo
   return hull;
 }
 
-std::vector<ClockStep> ClockModel::steps() const {
-  std::vector<ClockStep> steps;
-  for (std::size_t i = 1; i < segments_.size(); ++i) {
-    const Segment& before = segments_[i - 1];
-    const Segment& after = segments_[i];
-    ClockStep step{before.end, after.begin, {}};
-    const auto was = before.offset_at(before.end);
-    const auto is = after.offset_at(after.begin);
-    if (!was || !is) continue;
-    step.by = {is->lower_ns - was->upper_ns, is->upper_ns - was->lower_ns};
-    steps.push_back(step);
-  }
-  return steps;
-}
-
 std::optional<ClockModel::Drift> ClockModel::drift() const {
   std::optional<Drift> best;
   TimeNs longest = kDriftMin;
@@ -195,8 +181,8 @@ std::optional<ClockModel::Drift> ClockModel::drift() const {
     if (length < longest) continue;
     Drift drift{-1e9, 1e9};
     // A straight line that fits all bounds exists exactly for the slopes that every pair allows.
-    for (const Point& low : segment.lows)
-      for (const Point& high : segment.highs) {
+    for (const ClockPoint& low : segment.lows)
+      for (const ClockPoint& high : segment.highs) {
         if (low.at == high.at) continue;
         const double slope = 1e6 * static_cast<double>(high.offset - low.offset) /
                              static_cast<double>(high.at - low.at);

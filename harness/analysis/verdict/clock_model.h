@@ -35,6 +35,12 @@ struct ClockBounds {
   std::int64_t uncertainty_ns() const { return (upper_ns - lower_ns + 1) / 2; }
 };
 
+// A lower or an upper bound on the offset at one moment.
+struct ClockPoint {
+  TimeNs at = 0;
+  std::int64_t offset = 0;
+};
+
 // Where on our axis something happened: not before `lower`, not after `upper`.
 struct Placement {
   TimeNs lower = 0;
@@ -77,7 +83,6 @@ class ClockModel {
   // repeated by a clock set back. nullopt: not within the bounds, or unknown.
   std::optional<Placement> place(std::int64_t node_ns, TimeNs not_before, TimeNs not_after) const;
 
-  std::vector<ClockStep> steps() const;
   // For display: a clock at another rate contradicts every earlier reading and would appear as many
   // steps. Three or more segments whose bounds all fit one straight line count as one rate. Not
   // used for placement.
@@ -92,24 +97,20 @@ class ClockModel {
   std::size_t one_way() const { return one_way_; }
 
  private:
-  struct Point {
-    TimeNs at = 0;
-    std::int64_t offset = 0;
-  };
   // A stretch without a step.
   struct Segment {
     TimeNs begin = 0;
     TimeNs end = 0;
-    std::vector<Point> lows;  // the tightest per kThin
-    std::vector<Point> highs;
+    std::vector<ClockPoint> lows;  // the tightest per kThin
+    std::vector<ClockPoint> highs;
     std::optional<std::int64_t> low_at(TimeNs at) const;
     std::optional<std::int64_t> high_at(TimeNs at) const;
     std::optional<ClockBounds> offset_at(TimeNs at) const;  // nullopt: one of them is not known
   };
-  static std::span<const Point> near(const std::vector<Point>& points, TimeNs at);
-  void take(std::optional<Point> high, Point low);
-  std::optional<TimeNs> contradicted_since(const std::optional<Point>& high,
-                                           const Point& low) const;
+  static std::span<const ClockPoint> near(const std::vector<ClockPoint>& points, TimeNs at);
+  void take(std::optional<ClockPoint> high, ClockPoint low);
+  std::optional<TimeNs> contradicted_since(const std::optional<ClockPoint>& high,
+                                           const ClockPoint& low) const;
   void place_in(const Segment& segment, TimeNs from, TimeNs until, std::int64_t node_ns,
                 std::vector<Placement>& found) const;
 

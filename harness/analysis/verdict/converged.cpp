@@ -3,9 +3,7 @@
 #include <algorithm>
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/nodes_ready.h"
-#include "harness/analysis/verdict/redundancy.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/analysis/verdict/split_brain.h"
 #include "harness/foundation/lang/messages.h"
@@ -48,41 +46,25 @@ Text complaint(const DrbdNodeState& state, const Cluster& cluster, const std::st
   return {};
 }
 
-struct NodeEnd {
-  Verdict verdict = Verdict::unknown;
-  Text text;
-  std::optional<Evidence> evidence;
-};
-
-NodeEnd judge_node(const DrbdNodeTimeline& node, const Cluster& cluster, TimeNs not_before) {
-  NodeEnd end;
-  if (node.polls.empty()) {
-    end.text = {Msg::conv_never_asked, {node.node}};
-    return end;
-  }
+CheckResult judge_node(const DrbdNodeTimeline& node, const Cluster& cluster, TimeNs not_before) {
+  if (node.polls.empty()) return unknown_because({Msg::conv_never_asked, {node.node}});
+  const auto said = [&node](const DrbdObservation& seen) {
+    return std::vector<Evidence>{{seen.at, node.source, seen.state.summary()}};
+  };
   const DrbdObservation& poll = node.polls.back();
-  end.evidence = Evidence{poll.at, node.source, poll.state.summary()};
-  if (poll.at < not_before) {
-    end.text = {Msg::conv_asked_early, {node.node, seconds_value(poll.at)}};
-    return end;
-  }
+  if (poll.at < not_before)
+    return unknown_because({Msg::conv_asked_early, {node.node, seconds_value(poll.at)}},
+                           said(poll));
   bool complete = true;
-  end.text = complaint(poll.state, cluster, node.node, complete);
+  if (const Text why = complaint(poll.state, cluster, node.node, complete); !why.empty())
+    return fail_because(why, said(poll));
   // A line that came after the poll may tell of a loss; counters are only in polls.
-  if (end.text.empty() && !node.stream.empty() && node.stream.back().at > poll.at) {
-    bool ignored = true;
-    end.text = complaint(node.stream.back().state, cluster, node.node, ignored);
-    if (!end.text.empty())
-      end.evidence =
-          Evidence{node.stream.back().at, node.source, node.stream.back().state.summary()};
-  }
-  if (!end.text.empty())
-    end.verdict = Verdict::fail;
-  else if (!complete)
-    end.text = {Msg::conv_silent_sync, {node.node}};
-  else
-    end.verdict = Verdict::pass;
-  return end;
+  if (bool ignored = true; !node.stream.empty() && node.stream.back().at > poll.at)
+    if (const Text why = complaint(node.stream.back().state, cluster, node.node, ignored);
+        !why.empty())
+      return fail_because(why, said(node.stream.back()));
+  return complete ? pass_because({}, said(poll))
+                  : unknown_because({Msg::conv_silent_sync, {node.node}}, said(poll));
 }
 
 void took(const Scenario& scenario, Msg what, Nanos time, CheckResult& result) {
@@ -93,20 +75,19 @@ void took(const Scenario& scenario, Msg what, Nanos time, CheckResult& result) {
   result.message = {Msg::conv_too_late, {inner(result.message), duration_value(*allowed)}};
 }
 
-void judge_time(const CheckContext& context, const RunFacts& facts, const DrbdTimeline& timeline,
-                CheckResult& result) {
+void judge_time(const CheckContext& context, CheckResult& result) {
+  const RunFacts& facts = context.facts;
   if (!facts.redundancy_at || !facts.effect_at()) {
-    if (result.verdict == Verdict::pass && context.scenario.expect.redundancy_max) {
-      result.verdict = Verdict::unknown;
-      result.message = clauses(result.message, Msg::conv_time_unknown);
-    }
+    if (result.verdict == Verdict::pass && context.scenario.expect.redundancy_max)
+      result.add(unknown_because(Msg::conv_time_unknown));
     return;
   }
   // A soak or a series has no single fault to count from.
   if ((context.scenario.soak || context.scenario.is_series()) &&
       !context.scenario.expect.redundancy_max)
     return;
-  if (redundancy_was_kept(timeline, context.cluster, *facts.effect_at(), *facts.redundancy_at)) {
+  if (redundancy_was_kept(context.drbd, context.cluster, *facts.effect_at(),
+                          *facts.redundancy_at)) {
     // What was lost after that, the verdict tells.
     if (result.verdict == Verdict::pass) result.message = clauses(result.message, Msg::conv_kept);
     return;
@@ -115,59 +96,44 @@ void judge_time(const CheckContext& context, const RunFacts& facts, const DrbdTi
 }
 
 // Why a connection was given up, in DRBD's own words.
-void add_reason(const CheckContext& context, const RunFacts& facts, const DrbdTimeline& timeline,
-                CheckResult& result) {
-  for (const LeftAlone& alone : split_brain_signs(context, facts, timeline).left_alone)
+void add_reason(const CheckContext& context, CheckResult& result) {
+  for (const LeftAlone& alone : split_brain_signs(context).left_alone)
     if (alone.at_end && !alone.reason.empty()) {
       result.message = {Msg::sb_because, {inner(result.message), alone.reason}};
       return;
     }
 }
 
-CheckResult judge_replicas(const CheckContext& context, const RunFacts& facts) {
-  const DrbdTimeline timeline = fold_drbd(context.history, context.cluster, facts);
+CheckResult judge_replicas(const CheckContext& context) {
+  const RunFacts& facts = context.facts;
+  const std::vector<DrbdNodeTimeline>& nodes = context.drbd.nodes;
   const TimeNs not_before =
       facts.redundancy_at.value_or(facts.undone_at().value_or(facts.effect_at().value_or(0)));
-  CheckResult result;
-  result.verdict = Verdict::pass;
-  for (const DrbdNodeTimeline& node : timeline.nodes) {
-    NodeEnd end = judge_node(node, context.cluster, not_before);
-    if (end.verdict > result.verdict) result.message = end.text;
-    result.verdict = merge(result.verdict, end.verdict);
-    if (end.evidence) result.evidence.push_back(std::move(*end.evidence));
+  CheckResult result = nodes.empty() ? unknown_because(Msg::conv_no_node)
+                                     : pass_because({Msg::conv_all, {plain_number(nodes.size())}});
+  for (const DrbdNodeTimeline& node : nodes) {
+    const CheckResult end = judge_node(node, context.cluster, not_before);
+    result.worsen(end.verdict, end.message);
+    result.evidence.insert(result.evidence.end(), end.evidence.begin(), end.evidence.end());
   }
-  if (timeline.nodes.empty()) {
-    result.verdict = Verdict::unknown;
-    result.message = Msg::conv_no_node;
-  } else if (result.verdict == Verdict::fail && is_cut(context.history)) {
-    result.verdict = Verdict::unknown;
-    result.message = {Msg::conv_cut, {inner(result.message)}};
-  } else if (result.verdict == Verdict::pass) {
-    result.message = {Msg::conv_all, {plain_number(timeline.nodes.size())}};
-  } else if (result.verdict == Verdict::fail) {
-    add_reason(context, facts, timeline, result);
-  }
-  judge_time(context, facts, timeline, result);
+  if (result.verdict == Verdict::fail && is_cut(context.history))
+    result = unknown_because({Msg::conv_cut, {inner(result.message)}}, result.evidence);
+  if (result.verdict == Verdict::fail) add_reason(context, result);
+  judge_time(context, result);
   return result;
 }
 
-CheckResult judge_nodes(const CheckContext& context, const RunFacts& facts) {
-  const NodesReady ready = nodes_ready(context.history, facts.effect_at().value_or(0));
-  CheckResult result;
-  if (ready.nodes.empty() || !ready.heard_at_end || is_cut(context.history)) {
-    result.message = Msg::conv_api_silent;
-  } else if (!ready.missing.empty()) {
-    result.verdict = Verdict::fail;
-    result.message = {Msg::conv_not_ready, {*ready.missing.begin()}};
-  } else {
-    result.verdict = Verdict::pass;
-    result.message = {Msg::conv_all_ready, {plain_number(ready.nodes.size())}};
-    if (ready.kept && !context.cluster.drbd)
-      result.message = clauses(result.message, Msg::conv_kept);
-    if (ready.back && facts.effect_at() && !context.scenario.soak && !context.scenario.is_series())
-      took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
-           Nanos(ready.back->at - *facts.effect_at()), result);
-  }
+CheckResult judge_nodes(const CheckContext& context) {
+  const std::optional<TimeNs> effect = context.facts.effect_at();
+  const NodesReady ready = nodes_ready(context.history, effect.value_or(0));
+  if (ready.nodes.empty() || !ready.heard_at_end || is_cut(context.history))
+    return unknown_because(Msg::conv_api_silent);
+  if (!ready.missing.empty()) return fail_because({Msg::conv_not_ready, {*ready.missing.begin()}});
+  CheckResult result = pass_because({Msg::conv_all_ready, {plain_number(ready.nodes.size())}});
+  if (ready.kept && !context.cluster.drbd) result.add(pass_because(Msg::conv_kept));
+  if (ready.back && effect && !context.scenario.soak && !context.scenario.is_series())
+    took(context.scenario, context.cluster.drbd ? Msg::conv_ready_time : Msg::conv_time,
+         Nanos(ready.back->at - *effect), result);
   return result;
 }
 
@@ -176,15 +142,12 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  if (!context.cluster.drbd) return judge_nodes(context, facts);
-  CheckResult result = judge_replicas(context, facts);
+  if (!context.cluster.drbd) return judge_nodes(context);
+  CheckResult result = judge_replicas(context);
   if (!context.cluster.serves_from_pods()) return result;
-  const CheckResult nodes = judge_nodes(context, facts);
-  result.message = nodes.verdict > result.verdict   ? nodes.message
-                   : nodes.verdict < result.verdict ? result.message
-                                                    : clauses(result.message, nodes.message);
-  result.verdict = merge(result.verdict, nodes.verdict);
+  const CheckResult nodes = judge_nodes(context);
+  if (nodes.verdict == result.verdict) result.add(nodes);
+  result.worsen(nodes.verdict, nodes.message);
   return result;
 }
 

@@ -36,7 +36,7 @@ class StreamFolder {
     } else if (event.kind == kinds::kDrbdStreamClosed) {
       open_ = false;
     } else if (event.kind == kinds::kDrbdStreamStalled) {
-      const auto stall = nlohmann::json::parse(event.text, nullptr, false);
+      const auto stall = event.fields();
       const TimeNs since = json_integer_at(stall, {"since_ns"}).value_or(event.at);
       out_.stalls.emplace_back(since, json_text_at(stall, {"why"}));
       drop_after(since);
@@ -100,13 +100,6 @@ class StreamFolder {
 
 using Knowledge = RoleSegment::Knowledge;
 
-// A Primary without quorum writes nothing, and others may be promoted.
-std::string role_of(const DrbdNodeState& state) {
-  const bool may_write = std::ranges::none_of(
-      state.volumes, [](const auto& volume) { return volume.second.quorum == false; });
-  return state.role != "Primary" || may_write ? state.role : "Primary without quorum";
-}
-
 std::vector<RoleSegment> own_segments(const DrbdNodeTimeline& node) {
   std::vector<RoleSegment> segments;
   for (std::size_t i = 0; i < node.stream.size(); ++i) {
@@ -114,7 +107,8 @@ std::vector<RoleSegment> own_segments(const DrbdNodeTimeline& node) {
     const bool continued = i + 1 < node.stream.size() && node.stream[i + 1].follows_previous &&
                            node.stream[i + 1].at - now.at <= kMaxSilence;
     const TimeNs end = continued ? node.stream[i + 1].at : now.at;
-    const std::string role = role_of(now.state);
+    const std::string role =
+        now.is_primary_without_quorum() ? "Primary without quorum" : now.state.role;
     if (!segments.empty() && now.follows_previous && segments.back().role == role &&
         segments.back().end == now.at)
       segments.back().end = end;
@@ -139,13 +133,13 @@ std::vector<RoleSegment> off_segments(const DrbdNodeTimeline& node, const RunFac
                                       TimeNs end) {
   std::vector<RoleSegment> segments;
   for (const FaultFacts& fault : facts.faults) {
-    if (fault.node != node.node || !fault.effect_from || !loses_memory(fault.node_fate)) continue;
-    TimeNs until = fault.confirmed_at.value_or(*fault.effect_from);
+    if (fault.node != node.node || !fault.effect_at || !loses_memory(fault.node_fate)) continue;
+    TimeNs until = fault.confirmed_at.value_or(*fault.effect_at);
     if (fault.node_fate == NodeFate::off) until = fault.undo_begin_at.value_or(end);
-    const auto boot = std::upper_bound(node.boots.begin(), node.boots.end(), *fault.effect_from);
+    const auto boot = std::upper_bound(node.boots.begin(), node.boots.end(), *fault.effect_at);
     if (boot != node.boots.end()) until = std::min(until, *boot);
-    if (until > *fault.effect_from)
-      segments.push_back({*fault.effect_from,
+    if (until > *fault.effect_at)
+      segments.push_back({*fault.effect_at,
                           until,
                           Knowledge::off,
                           "",
@@ -237,7 +231,41 @@ void complete(DrbdTimeline& timeline, const DrbdConfig& config, const RunFacts& 
   }
 }
 
+bool heard_all_the_time(const DrbdNodeTimeline& node, TimeNs from, TimeNs until) {
+  return std::ranges::all_of(node.segments, [&](const RoleSegment& segment) {
+    const bool apart = segment.end < from || segment.begin > until;
+    return apart || segment.knowledge == RoleSegment::Knowledge::own;
+  });
+}
+
+// A node that only votes has no copy to lose, and its peers report their connections to it.
+bool only_votes(const DrbdNodeTimeline& node) {
+  return std::ranges::all_of(node.stream, [](const DrbdObservation& now) {
+    return std::ranges::all_of(now.state.volumes,
+                               [](const auto& volume) { return volume.second.client == true; });
+  });
+}
+
+// The state at `from` is that of the last line before it.
+bool whole_all_the_time(const std::vector<DrbdObservation>& said, TimeNs from, TimeNs until) {
+  bool known = false;
+  for (const DrbdObservation& now : said) {
+    if (now.at > until) break;
+    if (now.at <= from)
+      known = now.state.fully_redundant();
+    else if (!now.state.fully_redundant())
+      return false;
+  }
+  return known;
+}
+
 }  // namespace
+
+bool DrbdObservation::is_primary_without_quorum() const {
+  return state.role == "Primary" && std::ranges::any_of(state.volumes, [](const auto& volume) {
+           return volume.second.quorum == false;
+         });
+}
 
 const DrbdNodeTimeline* DrbdTimeline::find(std::string_view node) const {
   return find_by(nodes, &DrbdNodeTimeline::node, node);
@@ -277,6 +305,17 @@ DrbdTimeline fold_drbd(const History& history, const Cluster& cluster, const Run
   timeline.window_begin = std::min(timeline.window_begin, timeline.window_end);
   complete(timeline, *cluster.drbd, facts);
   return timeline;
+}
+
+bool redundancy_was_kept(const DrbdTimeline& timeline, const Cluster& cluster, TimeNs from,
+                         TimeNs until) {
+  if (!cluster.drbd || timeline.nodes.size() < cluster.drbd->nodes.size()) return false;
+  if (from < timeline.window_begin || until > timeline.window_end) return false;
+  return std::ranges::all_of(timeline.nodes, [&](const DrbdNodeTimeline& node) {
+    return (only_votes(node) || heard_all_the_time(node, from, until)) &&
+           whole_all_the_time(node.stream, from, until) &&
+           whole_all_the_time(node.polls, from, until);
+  });
 }
 
 }  // namespace ernstfall

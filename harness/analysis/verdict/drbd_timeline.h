@@ -13,10 +13,8 @@
 #include <string_view>
 #include <vector>
 
-#include "harness/analysis/verdict/run_facts.h"
+#include "harness/analysis/verdict/run_parts.h"
 #include "harness/foundation/drbd/events2.h"
-#include "harness/foundation/history/history.h"
-#include "harness/foundation/lang/text.h"
 #include "harness/input/cluster/cluster.h"
 
 namespace ernstfall {
@@ -28,6 +26,8 @@ struct DrbdObservation {
   bool follows_previous = false;  // same unbroken stream as the observation before
   DrbdNodeState state;
   const Event* event = nullptr;
+
+  bool is_primary_without_quorum() const;  // it writes nothing, and others may be promoted
 };
 
 struct RoleSegment {
@@ -38,6 +38,7 @@ struct RoleSegment {
   std::string role;  // "Primary", "Primary without quorum", "Secondary" ...; "" when off or blind
   Text known_by;     // source or reason, for evidence
 
+  TextValue words() const { return RunPart{begin, end}.words(); }
   bool primary() const { return role == "Primary"; }
   bool primary_without_quorum() const { return role == "Primary without quorum"; }
 };
@@ -67,5 +68,10 @@ struct DrbdTimeline {
 std::string peer_node(const DrbdConfig& config, std::string_view node, std::string_view conn_name);
 
 DrbdTimeline fold_drbd(const History& history, const Cluster& cluster, const RunFacts& facts);
+
+// True if every node with the resource reported without a gap from `from` to `until`, always with
+// all copies UpToDate, connected and in sync. False if unknown.
+bool redundancy_was_kept(const DrbdTimeline& timeline, const Cluster& cluster, TimeNs from,
+                         TimeNs until);
 
 }  // namespace ernstfall

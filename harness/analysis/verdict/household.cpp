@@ -25,10 +25,9 @@ void take_upload(KindResult& result, const nlohmann::json& upload, Nanos second_
 }
 
 CheckResult judge_all_kinds(const CheckContext& context) {
-  CheckResult result;
   const std::vector<KindResult> all = judge_household(context.history, context.scenario);
-  if (all.empty()) return {{}, Verdict::unknown, Msg::hh_not_tried, {}};
-  result.verdict = std::ranges::max(all, {}, &KindResult::verdict).verdict;
+  if (all.empty()) return unknown_because(Msg::hh_not_tried);
+  CheckResult result{.verdict = std::ranges::max(all, {}, &KindResult::verdict).verdict};
   for (const KindResult& one : all)
     if (one.verdict == result.verdict) result.message = clauses(result.message, one.words());
   return result;
@@ -57,9 +56,9 @@ std::vector<KindResult> judge_household(const History& history, const Scenario& 
     all.push_back({.kind = kind, .bytes = load.bytes_of(kind), .problem = Msg::hh_not_tried});
   for (const Event& event : history.events) {
     if (event.kind != kinds::kHouseholdUpload) continue;
-    const auto upload = nlohmann::json::parse(event.text, nullptr, false);
+    const Json upload = event.fields();
     for (KindResult& one : all)
-      if (json_text_at(upload, {"kind"}) == file_kind_name(one.kind))
+      if (json_text_at(upload, {"kind"}) == name_of(one.kind))
         take_upload(one, upload, load.second_copy_max);
   }
   return all;

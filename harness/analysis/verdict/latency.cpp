@@ -163,39 +163,54 @@ std::vector<ProbeLatency> measure_latency(const History& history, const Scenario
   return latencies;
 }
 
+namespace latency_check {
 namespace {
 
-struct JudgedProbe {
-  std::optional<Verdict> verdict;  // none: too few answers
-  Text text;
-};
-
-JudgedProbe judge_probe(const Latency& latency, Nanos limit) {
+// None: it has too few answers.
+std::optional<CheckResult> judge_probe(const Latency& latency, Nanos limit) {
   const double limit_ms = to_ms(limit.count());
   if (!latency.p99) {
     if (latency.answers < kFewestToProveSlow || *latency.half_took_ms <= limit_ms)
-      return {std::nullopt, latency.problem};
-    return {Verdict::fail,
-            {Msg::lat_half, {plain_number(latency.answers), DurationValue{*latency.half_took_ms}}}};
+      return std::nullopt;
+    return fail_because(
+        {Msg::lat_half, {plain_number(latency.answers), DurationValue{*latency.half_took_ms}}});
   }
   const Text p99(Msg::lat_p99, {DurationValue{latency.p99->ms}});
-  if (latency.p99->lower_ms > limit_ms) return {Verdict::fail, p99};
-  if (latency.p99->ms <= limit_ms) return {Verdict::pass, p99};
-  return {Verdict::unknown, {Msg::lat_own, {inner(p99), DurationValue{latency.p99->lower_ms}}}};
+  if (latency.p99->lower_ms > limit_ms) return fail_because(p99);
+  if (latency.p99->ms <= limit_ms) return pass_because(p99);
+  return unknown_because({Msg::lat_own, {inner(p99), DurationValue{latency.p99->lower_ms}}});
+}
+
+bool applies(const Cluster& cluster, const Scenario& scenario) {
+  return cluster.service.has_value() && scenario.expect.latency_max.has_value();
+}
+
+CheckResult judge(const CheckContext& context) {
+  const auto& limit = context.scenario.expect.latency_max;
+  const auto probes = measure_latency(context.history, context.scenario, context.facts);
+  if (probes.empty()) return unknown_because(Msg::av_no_probe);
+  if (!limit) return unknown_because(Msg::no_limit);
+  if (!context.facts.effect_at()) return unknown_because(Msg::lat_no_fault);
+  CheckResult result = judge_latency(probes, &ProbeLatency::limited, *limit);
+  result.message = {Msg::check_with_allowed, {inner(result.message), duration_value(*limit)}};
+  return result;
 }
 
 }  // namespace
+}  // namespace latency_check
 
-JudgedLatency judge_latency(const std::vector<ProbeLatency>& probes, Latency ProbeLatency::*part,
-                            Nanos limit) {
-  JudgedLatency judged;
+CheckResult judge_latency(const std::vector<ProbeLatency>& probes, Latency ProbeLatency::*part,
+                          Nanos limit) {
+  CheckResult judged;
   std::optional<Verdict> verdict;
   for (const ProbeLatency& probe : probes) {
     const Latency& latency = probe.*part;
-    const JudgedProbe one = judge_probe(latency, limit);
-    if (one.verdict) verdict = merge(verdict.value_or(*one.verdict), *one.verdict);
-    judged.text = clauses(judged.text, {Msg::lat_probe, {probe.probe, inner(one.text)}});
-    if (latency.slowest && one.verdict && *one.verdict != Verdict::pass)
+    const auto one = latency_check::judge_probe(latency, limit);
+    if (one) verdict = merge(verdict.value_or(one->verdict), one->verdict);
+    judged.message =
+        clauses(judged.message,
+                {Msg::lat_probe, {probe.probe, inner(one ? one->message : latency.problem)}});
+    if (latency.slowest && one && one->verdict != Verdict::pass)
       judged.evidence.push_back({latency.slowest->at,
                                  probe.probe,
                                  {Msg::lat_slowest, {DurationValue{latency.slowest->ms}}}});
@@ -203,33 +218,6 @@ JudgedLatency judge_latency(const std::vector<ProbeLatency>& probes, Latency Pro
   judged.verdict = verdict.value_or(Verdict::unknown);
   return judged;
 }
-
-namespace latency_check {
-namespace {
-
-bool applies(const Cluster& cluster, const Scenario& scenario) {
-  return cluster.service.has_value() && scenario.expect.latency_max.has_value();
-}
-
-CheckResult judge(const CheckContext& context) {
-  CheckResult result;
-  const RunFacts facts = read_facts(context.history);
-  const auto& limit = context.scenario.expect.latency_max;
-  const std::vector<ProbeLatency> probes =
-      measure_latency(context.history, context.scenario, facts);
-  if (!limit || probes.empty() || !facts.effect_at()) {
-    result.message = probes.empty() ? Msg::av_no_probe : limit ? Msg::lat_no_fault : Msg::no_limit;
-    return result;
-  }
-  JudgedLatency judged = judge_latency(probes, &ProbeLatency::limited, *limit);
-  result.verdict = judged.verdict;
-  result.message = {Msg::check_with_allowed, {inner(judged.text), duration_value(*limit)}};
-  result.evidence = std::move(judged.evidence);
-  return result;
-}
-
-}  // namespace
-}  // namespace latency_check
 
 const CheckType kLatency{
     .name = "latency",

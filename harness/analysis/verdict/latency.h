@@ -5,15 +5,7 @@
 // are not mixed.
 #pragma once
 
-#include <optional>
-#include <string>
-#include <vector>
-
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/run_facts.h"
-#include "harness/foundation/history/history.h"
-#include "harness/foundation/lang/text.h"
-#include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
 
@@ -55,15 +47,10 @@ struct ProbeLatency {
 std::vector<ProbeLatency> measure_latency(const History& history, const Scenario& scenario,
                                           const RunFacts& facts);
 
-struct JudgedLatency {
-  Verdict verdict = Verdict::unknown;
-  Text text;  // "webdav.write p99 31 ms; http.get good answers: 4, needed: 10"
-  std::vector<Evidence> evidence;
-};
 // Compares the 99th percentiles to a limit, for the `latency` check and thresholds. `part`:
 // &ProbeLatency::limited, or `during` for a threshold. A probe with too few answers makes it
 // unknown only if all others have too few as well: probe rates are fitted to the service.
-JudgedLatency judge_latency(const std::vector<ProbeLatency>& probes, Latency ProbeLatency::*part,
-                            Nanos limit);
+CheckResult judge_latency(const std::vector<ProbeLatency>& probes, Latency ProbeLatency::*part,
+                          Nanos limit);
 
 }  // namespace ernstfall

@@ -3,8 +3,6 @@
 #include <algorithm>
 #include <iterator>
 
-#include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/split_brain.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -42,24 +40,18 @@ std::vector<std::pair<TimeNs, TimeNs>> unheard(const DrbdNodeTimeline& a,
   return result;
 }
 
-void judge_silence(const DrbdTimeline& timeline, CheckResult& result) {
-  for (std::size_t i = 0; i < timeline.nodes.size(); ++i) {
-    const DrbdNodeTimeline& node = timeline.nodes[i];
-    if (node.stream.empty()) {
-      result.message = {Msg::sb_never_heard, {node.node}};
-      return;
-    }
-    for (std::size_t k = i + 1; k < timeline.nodes.size(); ++k)
-      for (const auto& [begin, end] : unheard(node, timeline.nodes[k])) {
-        result.message = {
-            Msg::sb_neither_heard,
-            {node.node, timeline.nodes[k].node, seconds_value(begin), seconds_value(end)}};
-        result.evidence.push_back({begin, node.source, Msg::sb_nothing_heard});
-        return;
-      }
+CheckResult judge_silence(const std::vector<DrbdNodeTimeline>& nodes) {
+  for (std::size_t i = 0; i < nodes.size(); ++i) {
+    const DrbdNodeTimeline& node = nodes[i];
+    if (node.stream.empty()) return unknown_because({Msg::sb_never_heard, {node.node}});
+    for (std::size_t k = i + 1; k < nodes.size(); ++k)
+      for (const auto& [begin, end] : unheard(node, nodes[k]))
+        return unknown_because(
+            {Msg::sb_neither_heard,
+             {node.node, nodes[k].node, seconds_value(begin), seconds_value(end)}},
+            {{begin, node.source, Msg::sb_nothing_heard}});
   }
-  result.verdict = Verdict::pass;
-  result.message = {Msg::sb_none, {plain_number(timeline.nodes.size())}};
+  return pass_because({Msg::sb_none, {plain_number(nodes.size())}});
 }
 
 bool applies(const Cluster& cluster, const Scenario&) {
@@ -67,25 +59,21 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const DrbdTimeline timeline = fold_drbd(context.history, context.cluster, facts);
-  CheckResult result;
-  SplitBrainSigns found = split_brain_signs(context, facts, timeline);
+  const SplitBrainSigns found = split_brain_signs(context);
   if (!found.signs.empty()) {
-    result.verdict = Verdict::fail;
     const NumberValue first = seconds_value(found.signs.front().at);
-    result.message = found.signs.size() == 1
-                         ? Text(Msg::sb_sign, {first})
-                         : Text(Msg::sb_signs, {plain_number(found.signs.size()), first});
-    result.evidence = std::move(found.signs);
-    return result;
+    return fail_because(found.signs.size() == 1
+                            ? Text(Msg::sb_sign, {first})
+                            : Text(Msg::sb_signs, {plain_number(found.signs.size()), first}),
+                        found.signs);
   }
-  for (const LeftAlone& alone : found.left_alone) {
-    result.evidence.push_back({alone.since, "drbd.state@" + alone.node, alone.text()});
-    if (!alone.heard && result.message.empty()) result.message = alone.text();
-  }
-  if (!found.none()) return result;
-  judge_silence(timeline, result);
+  std::vector<Evidence> evidence;
+  for (const LeftAlone& alone : found.left_alone)
+    evidence.push_back({alone.since, "drbd.state@" + alone.node, alone.text()});
+  for (const LeftAlone& alone : found.left_alone)
+    if (!alone.heard) return unknown_because(alone.text(), evidence);
+  CheckResult result = pass_because({}, evidence);
+  result.add(judge_silence(context.drbd.nodes));
   if (result.verdict == Verdict::pass && !found.left_alone.empty())
     result.message = {Msg::sb_none_but, {inner(found.left_alone.front().text())}};
   return result;

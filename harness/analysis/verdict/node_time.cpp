@@ -68,19 +68,17 @@ std::vector<JournalLine> journal_lines(const History& history) {
   std::vector<JournalLine> lines;
   for (const Event& event : history.events) {
     if (event.kind != kinds::kJournalLine || event.source >= history.sources.size()) continue;
-    const Json json = Json::parse(event.text, nullptr, false);
-    if (!json.is_object()) continue;
-    JournalLine line;
-    line.node = history.sources[event.source].node;
-    line.arrived = event.at;
-    line.realtime_ns = json_integer_at(json, {"realtime_us"}).value_or(0) * kMicro;
-    line.monotonic_ns = json_integer_at(json, {"monotonic_us"}).value_or(0) * kMicro;
-    line.boot = json_text_at(json, {"boot"});
-    line.id = json_text_at(json, {"id"});
-    line.unit = json_text_at(json, {"unit"});
-    line.message = json_text_at(json, {"message"});
-    line.kernel = json.value("kernel", Json(false)) == true;
-    lines.push_back(std::move(line));
+    const Json json = event.fields();
+    if (json.empty()) continue;
+    lines.push_back({.node = history.sources[event.source].node,
+                     .arrived = event.at,
+                     .realtime_ns = json_integer_at(json, {"realtime_us"}).value_or(0) * kMicro,
+                     .monotonic_ns = json_integer_at(json, {"monotonic_us"}).value_or(0) * kMicro,
+                     .boot = text_of(json, "boot"),
+                     .id = text_of(json, "id"),
+                     .unit = text_of(json, "unit"),
+                     .message = text_of(json, "message"),
+                     .kernel = flag_of(json, "kernel")});
   }
   return lines;
 }
@@ -99,8 +97,8 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
     const std::string& node = history.sources[event.source].node;
     if (event.kind == kinds::kClockAnswer || event.kind == kinds::kClockOffset ||
         event.kind == kinds::kClockSilent) {
-      const Json json = Json::parse(event.text, nullptr, false);
-      if (!json.is_object()) continue;
+      const Json json = event.fields();
+      if (json.empty()) continue;
       const std::string about = json_text_at(json, {"node"});
       const auto asked = json_integer_at(json, {"asked_ns"});
       const auto answered = json_integer_at(json, {"answered_ns"});
@@ -125,8 +123,7 @@ NodeTimes::NodeTimes(const History& history) : wall_base_ns_(history.header.wall
       wall_[node].add(asked, event.at, stamps->first - wall_base_ns_, kMicro);
       wall_[node].add(std::nullopt, event.at, stamps->second - wall_base_ns_, kMicro);
     } else if (event.kind == kinds::kJournalLine) {
-      const Json json = Json::parse(event.text, nullptr, false);
-      if (const auto at = json.is_object() ? json_integer_at(json, {"realtime_us"}) : std::nullopt)
+      if (const auto at = json_integer_at(event.fields(), {"realtime_us"}))
         wall_[node].add(std::nullopt, event.at, *at * kMicro - wall_base_ns_, kMicro);
     }
   }
@@ -208,9 +205,7 @@ std::vector<NodeClockSummary> NodeTimes::summaries() const {
       summary.round_trips = model->round_trips();
       summary.one_way = model->one_way();
       summary.drift = model->drift();
-      ClockCourse course = model->course();
-      summary.rates = std::move(course.rates);
-      summary.steps = std::move(course.steps);
+      static_cast<ClockCourse&>(summary) = model->course();
     }
     all.push_back(std::move(summary));
   }

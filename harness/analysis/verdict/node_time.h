@@ -37,7 +37,7 @@ std::vector<TimeNs> boots_of(const std::string& node, const std::vector<JournalL
 std::optional<std::int64_t> parse_drbd_stamp(std::string_view stamp);
 
 // How often a node was asked, and what its clock did.
-struct NodeClockSummary {
+struct NodeClockSummary : ClockCourse {
   std::string node;
   std::size_t round_trips = 0;
   std::size_t one_way = 0;
@@ -46,8 +46,6 @@ struct NodeClockSummary {
   TimeNs offset_at = 0;
   std::int64_t uncertainty_max_ns = 0;  // over the readings' time
   std::optional<ClockModel::Drift> drift;
-  std::vector<ClockRate> rates;
-  std::vector<ClockStep> steps;
 };
 
 class NodeTimes {

@@ -11,9 +11,6 @@
 namespace ernstfall {
 namespace {
 
-// How long the API may take to report a stored change.
-constexpr TimeNs kToldWithin = kNsPerSecond;
-
 class NodesFolder {
  public:
   explicit NodesFolder(TimeNs effect) : effect_(effect) {}
@@ -27,8 +24,7 @@ class NodesFolder {
     }
     ready_.heard_at_end = true;
     if (event.kind != kinds::kKubernetesNode) return;
-    const Json change = Json::parse(event.text, nullptr, false);
-    if (change.is_object()) take_node(change, event.at);
+    if (const Json change = event.fields(); !change.empty()) take_node(change, event.at);
   }
 
   NodesReady finish() {

@@ -10,6 +10,9 @@
 
 namespace ernstfall {
 
+// How long the API may take to report a stored change, and a node to poll again.
+constexpr TimeNs kToldWithin = kNsPerSecond;
+
 struct NodesReady {
   std::set<std::string> nodes;    // reported by the API
   std::set<std::string> missing;  // not Ready when last reported

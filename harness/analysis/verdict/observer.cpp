@@ -5,8 +5,6 @@
 #include <limits>
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/node_time.h"
-#include "harness/analysis/verdict/rto.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
@@ -109,9 +107,9 @@ std::vector<BlindStretch> without_witnesses(const History& history) {
 
 // Those that overlap the fault or the recovery from it.
 std::vector<BlindStretch> in_the_way(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
+  const RunFacts& facts = context.facts;
   TimeNs until = facts.undone_at().value_or(facts.end);
-  if (const auto outage = measure_rto(context.history, context.scenario, facts).outage)
+  if (const auto& outage = context.outages.longest().outage)
     until = std::max(until, outage->ended_by.value_or(facts.end));
   until += context.scenario.stable.count();
   std::vector<BlindStretch> found = context.history.blind;
@@ -122,14 +120,10 @@ std::vector<BlindStretch> in_the_way(const CheckContext& context) {
 }
 
 CheckResult judge(const CheckContext& context) {
+  if (context.history.samples.empty()) return unknown_because(Msg::rec_nobody_watches);
   const std::vector<BlindStretch> stretches = in_the_way(context);
-  CheckResult result;
-  if (context.history.samples.empty()) {
-    result.message = Msg::rec_nobody_watches;
-    return result;
-  }
-  result.verdict = stretches.empty() ? Verdict::pass : Verdict::unknown;
-  result.message = stretches.empty() ? Text(Msg::obs_saw_fault) : blind_text(stretches);
+  CheckResult result =
+      stretches.empty() ? pass_because(Msg::obs_saw_fault) : unknown_because(blind_text(stretches));
   for (const BlindStretch& one : context.history.blind)
     result.evidence.push_back({one.from, "run", blind_text({one})});
   return result;
@@ -171,8 +165,7 @@ bool was_blind(const History& history, TimeNs from, TimeNs until) {
 
 Text blind_text(const std::vector<BlindStretch>& stretches) {
   const BlindStretch& first = stretches.front();
-  const TextValue span =
-      inner({Msg::check_span, {seconds_value(first.from), seconds_value(first.until)}});
+  const TextValue span = RunPart{first.from, first.until}.words();
   Text text = first.status > 0 ? Text(Msg::obs_turned_away, {span, std::to_string(first.status)})
                                : Text(Msg::obs_no_node, {span, join(first.silent_nodes, ", ")});
   if (!first.client_defect.empty()) text = {Msg::obs_client_broke, {span, first.client_defect}};
@@ -185,7 +178,7 @@ const CheckType kObserver{
     .summary = "Ernstfall could see the service during the fault and the recovery",
     .applies = [](const Cluster& cluster, const Scenario&) { return cluster.service.has_value(); },
     .judge = observer::judge,
-    .has_data = [](const History& history) { return !history.blind.empty(); },
+    .has_data = [](const CheckContext& run) { return !run.history.blind.empty(); },
 };
 
 }  // namespace ernstfall

@@ -5,7 +5,6 @@
 #include <set>
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/pod_runs.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/core/lists.h"
@@ -35,7 +34,7 @@ std::set<std::string> other_pods(const History& history) {
   std::set<std::string> uids;
   for (const Event& event : history.events) {
     if (event.kind != kinds::kKubernetesPod) continue;
-    const Json pod = Json::parse(event.text, nullptr, false);
+    const Json pod = event.fields();
     if (json_at(pod, {"service"}) == false) uids.insert(text_of(pod, "uid"));
   }
   return uids;
@@ -48,7 +47,7 @@ std::map<std::string, NodeLooks> looks_by_node(const History& history) {
   const std::set<std::string> others = other_pods(history);
   for (const Event& event : history.events) {
     if (event.kind != kinds::kMounts) continue;
-    const Json look = Json::parse(event.text, nullptr, false);
+    const Json look = event.fields();
     if (!json_at(look, {"off"}).is_array()) continue;
     const std::string node = text_of(look, "node");
     NodeLooks& looks = nodes[node];
@@ -79,17 +78,12 @@ bool served_unseen(const DrbdNodeTimeline* drbd, const NodeLooks& looks, TimeNs 
 
 CheckResult judge(const CheckContext& context) {
   const auto nodes = looks_by_node(context.history);
-  CheckResult result;
-  result.message = Msg::vol_not_watched;
-  if (nodes.empty()) return result;
-  const RunFacts facts = read_facts(context.history);
-  const DrbdTimeline drbd = fold_drbd(context.history, context.cluster, facts);
+  if (nodes.empty()) return unknown_because(Msg::vol_not_watched);
   const TimeNs unseen_max_ns = context.cluster.scaled(kUnseenMax).count();
   TimeNs last_undo = 0;
-  for (const FaultFacts& fault : facts.faults)
+  for (const FaultFacts& fault : context.facts.faults)
     last_undo = std::max(last_undo, fault.undo_begin_at.value_or(0));
-  result.verdict = Verdict::pass;
-  result.message = {Msg::vol_held, {CountValue{nodes.size()}}};
+  CheckResult result = pass_because({Msg::vol_held, {CountValue{nodes.size()}}});
   const auto find = [&result](Verdict verdict, const Text& message) {
     if (verdict > result.verdict || result.verdict == Verdict::pass) result.message = message;
     result.verdict = merge(result.verdict, verdict);
@@ -106,7 +100,7 @@ CheckResult judge(const CheckContext& context) {
         find(Verdict::pass, {Msg::vol_failed_start, {inner(stray.where)}});
     }
     if (looks.at.empty() || looks.at.back() < last_undo ||
-        served_unseen(drbd.find(node), looks, unseen_max_ns))
+        served_unseen(context.drbd.find(node), looks, unseen_max_ns))
       find(Verdict::unknown, {Msg::vol_unseen, {node}});
   }
   return result;
@@ -116,8 +110,8 @@ bool applies(const Cluster& cluster, const Scenario&) {
   return cluster.drbd && cluster.service;
 }
 
-bool has_data(const History& history) {
-  return contains(history.sources, &Source::kind, kinds::kMountsSource);
+bool has_data(const CheckContext& context) {
+  return contains(context.history.sources, &Source::kind, kinds::kMountsSource);
 }
 
 }  // namespace

@@ -3,8 +3,6 @@
 
 #include <utility>
 
-#include "harness/analysis/verdict/test_limits.h"
-
 namespace ernstfall {
 namespace outage_course {
 namespace {
@@ -13,8 +11,7 @@ namespace {
 bool is_of_sweeps_failback(const Outage& outage, const RunFacts& facts) {
   return facts.is_between_steps(outage.first_bad->ended) && outage.ended_by &&
          std::ranges::none_of(facts.faults, [&](const FaultFacts& fault) {
-           return fault.effect_from > outage.first_bad->ended &&
-                  fault.effect_from < outage.ended_by;
+           return fault.effect_at > outage.first_bad->ended && fault.effect_at < outage.ended_by;
          });
 }
 
@@ -22,15 +19,15 @@ bool is_of_sweeps_failback(const Outage& outage, const RunFacts& facts) {
 TimeNs start_of_failback(const RunFacts& facts, TimeNs by) {
   TimeNs last_fault = 0;
   for (const FaultFacts& fault : facts.faults)
-    if (fault.effect_from && *fault.effect_from <= by)
-      last_fault = std::max(last_fault, *fault.effect_from);
+    if (fault.effect_at && *fault.effect_at <= by)
+      last_fault = std::max(last_fault, *fault.effect_at);
   for (const OperatorFacts& step : facts.operator_steps)
     if (step.restore && step.begin >= last_fault) return step.begin;
   return by;
 }
 
 std::optional<TimeNs> effect_of(const FaultFacts& fault, const RunFacts& facts) {
-  if (fault.effect_from || fault.skipped) return fault.effect_from;
+  if (fault.effect_at || fault.skipped) return fault.effect_at;
   // Only a run without any confirmed fault counts from one that was merely tried.
   const auto tried = fault.intended_at ? fault.intended_at : fault.applied_at;
   return tried == facts.effect_at() ? tried : std::nullopt;
@@ -97,8 +94,8 @@ void OutageCourses::take_origin(OutageFigures& figures, const Outage& outage) {
   const bool is_undone = began_after_undo(outage, *fault);
   const bool is_second = std::exchange(had_outage_, fault) == fault;
   const bool is_over = is_undone || (is_second && ends_without_undo(*fault));
-  if (const ResyncSpan* resync = is_over ? resync_at_start_of(outage) : nullptr)
-    return follows(OutageOrigin::resync, resync->begin);
+  if (const RunPart* resync = is_over ? resync_at_start_of(outage) : nullptr)
+    return follows(OutageOrigin::resync, resync->from);
   if (is_undone && !ends_without_undo(*fault))
     return follows(OutageOrigin::undo, *fault->undo_begin_at);
   follows(OutageOrigin::fault, *effect_of(*fault, facts_));
@@ -124,10 +121,10 @@ void OutageCourses::take_end(OutageFigures& figures, const Outage& outage) const
                                        : RecoveredBy::itself;
 }
 
-const ResyncSpan* OutageCourses::resync_at_start_of(const Outage& outage) {
-  if (!resyncs_) resyncs_ = resyncs_in(history_);
-  const auto found = std::ranges::find_if(*resyncs_, [&outage](const ResyncSpan& resync) {
-    return resync.begin <= outage.began_by && resync.end >= outage.first_bad->started;
+const RunPart* OutageCourses::resync_at_start_of(const Outage& outage) {
+  if (!resyncs_) resyncs_ = resync_parts(history_);
+  const auto found = std::ranges::find_if(*resyncs_, [&outage](const RunPart& resync) {
+    return resync.from <= outage.began_by && resync.until >= outage.first_bad->started;
   });
   return found == resyncs_->end() ? nullptr : &*found;
 }

@@ -1,4 +1,5 @@
-// outage_course: places an outage among the events of its run: what it followed, and what ended it.
+// outage_course: places an outage among the events of its run: what it followed, what ended it,
+// and whether the service was down or only slow.
 //
 // An event comes before an outage if it began before `began_by`, because a request that is still on
 // its way can be hurt by it.
@@ -9,8 +10,8 @@
 
 #include "harness/analysis/verdict/outage_figures.h"
 #include "harness/analysis/verdict/probe_outages.h"
-#include "harness/analysis/verdict/resyncs.h"
 #include "harness/analysis/verdict/run_facts.h"
+#include "harness/analysis/verdict/run_parts.h"
 
 namespace ernstfall {
 
@@ -29,13 +30,18 @@ class OutageCourses {
  private:
   void take_origin(OutageFigures& figures, const Outage& outage);
   void take_end(OutageFigures& figures, const Outage& outage) const;
-  const ResyncSpan* resync_at_start_of(const Outage& outage);
+  const RunPart* resync_at_start_of(const Outage& outage);
 
   const History& history_;
   const Scenario& scenario_;
   const RunFacts& facts_;
-  std::optional<std::vector<ResyncSpan>> resyncs_;  // read when they are first needed
-  const FaultFacts* had_outage_ = nullptr;          // the fault that the previous outage followed
+  std::optional<std::vector<RunPart>> resyncs_;  // read when they are first needed
+  const FaultFacts* had_outage_ = nullptr;       // the fault that the previous outage followed
 };
+
+// Sets `kind`, `affected`, `sent` and `failed` for an outage that `own` saw.
+// Needs to know what ended it.
+void take_kind(OutageFigures& figures, const Outage& outage, const ProbeCourse& own,
+               const std::vector<ProbeCourse>& all);
 
 }  // namespace ernstfall

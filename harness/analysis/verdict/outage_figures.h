@@ -6,26 +6,35 @@
 #include <cstdint>
 #include <optional>
 
-#include "harness/analysis/verdict/check.h"
-#include "harness/foundation/lang/text.h"
+#include "harness/analysis/verdict/verdict.h"
 
 namespace ernstfall {
 
 // `slow`: requests timed out among others that succeeded. `intermittent`: the same with errors.
 enum class OutageKind : std::uint8_t { down, slow, intermittent };
+constexpr auto enum_names(OutageKind) {
+  return std::array{"down", "slow", "intermittent"};
+}
 
 // `uploads` and `downloads`: requests of the other kind were seen to succeed, and none failed.
 enum class Affected : std::uint8_t { users, uploads, downloads };
+constexpr auto enum_names(Affected) {
+  return std::array{"users", "uploads", "downloads"};
+}
 
 // What happened last before the outage began. `own_load`: Ernstfall was inspecting the nodes,
 // reading files back, or loading the service without a fault.
 enum class OutageOrigin : std::uint8_t { nothing, fault, undo, resync, failback, own_load };
 
-// What ended the outage. `undo`: the service came back only after the fault was undone.
-// `repair`: not even then, but after the cluster file's repair steps.
-enum class RecoveredBy : std::uint8_t { nobody, itself, operator_steps, undo, repair };
+// What ended the outage, from the least help to the most. `undo`: the service came back only after
+// the fault was undone. `repair`: not even then, but after the cluster file's repair steps.
+enum class RecoveredBy : std::uint8_t { itself, operator_steps, undo, repair, nobody };
 
 struct OutageFigures {
+  std::size_t number = 0;      // from 1, in order of time; 0: there was no such outage
+  double probe_period_ms = 0;  // of the probe that decided
+  std::size_t outages = 0;     // that this probe saw in the whole run
+
   // Both none: unknown. Without `upper_ms`, the end was not seen.
   std::optional<double> lower_ms;
   std::optional<double> upper_ms;

@@ -1,6 +1,5 @@
 // outage_kind: counts the requests between an outage's first failure and its last.
-#include "harness/analysis/verdict/outage_kind.h"
-
+#include "harness/analysis/verdict/outage_course.h"
 #include "harness/analysis/verdict/samples.h"
 #include "probes/probe.h"
 

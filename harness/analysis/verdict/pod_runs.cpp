@@ -81,8 +81,8 @@ void end_with_power(PodRun& run, const RunFacts& facts) {
     if (node == run.node && at >= run.begin) run.ended_by = std::min(run.ended_by, at);
   };
   for (const FaultFacts& fault : facts.faults)
-    if (fault.effect_from && loses_memory(fault.node_fate))
-      off_at(fault.node, fault.confirmed_at.value_or(*fault.effect_from));
+    if (fault.effect_at && loses_memory(fault.node_fate))
+      off_at(fault.node, fault.confirmed_at.value_or(*fault.effect_at));
   for (const PowerOffFact& off : facts.powers_off) off_at(off.node, off.from);
   run.end = std::min(run.end, run.ended_by);
 }
@@ -97,9 +97,8 @@ PodRuns service_pod_runs(const History& history, const RunFacts& facts) {
   for (const Event& event : history.events) {
     if (const auto node = nodes.find(event.source); node != nodes.end()) node->second.take(event);
     if (event.kind != kinds::kKubernetesPod) continue;
-    const Json pod = Json::parse(event.text, nullptr, false);
-    if (pod.is_object() && pod.value("service", false))
-      pods[pod.value("uid", "")] = pod.value("pod", "");
+    if (const Json pod = event.fields(); flag_of(pod, "service"))
+      pods[text_of(pod, "uid")] = text_of(pod, "pod");
   }
   PodRuns all;
   for (auto& [id, node] : nodes) {

@@ -77,7 +77,6 @@ class OutageWalk {
     is_blind_ = false;
     open_->last_bad = &sample;
     open_->ended_after = std::max(open_->ended_after, sample.started);
-    ++open_->bad_samples;
   }
 
   void take_good(const Sample& sample) {

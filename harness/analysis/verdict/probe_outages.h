@@ -27,8 +27,7 @@ struct Outage {
   const Sample* first_bad = nullptr;
   const Sample* last_bad = nullptr;
   const Sample* first_good = nullptr;  // start of stable recovery; nullptr: not recovered
-  std::size_t bad_samples = 0;
-  bool answers_at_end = false;  // it has no end, but only because the samples stop too soon
+  bool answers_at_end = false;         // it has no end, but only because the samples stop too soon
 
   // The service may have come back while nobody looked, so only unbroken evidence is added up.
   std::optional<TimeNs> seen_again_at;  // after the last such break

@@ -1,5 +1,4 @@
 // recovers: after every step, users were served again without a repair.
-#include "harness/analysis/verdict/rto.h"
 #include "harness/analysis/verdict/undisturbed.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -24,26 +23,16 @@ Text why_not(const RunFacts& facts) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const std::vector<Disturbance> steps = disturbances(context.history, context.cluster, facts, {});
-  CheckResult result;
-  result.message = Msg::rto_nothing;
-  if (steps.empty()) return result;
-  const RtoMeasurement rto = measure_rto(context.history, context.scenario, facts);
-  const Text& ended = facts.series.ended_because;
-  if (const Text why = why_not(facts); !why.empty()) {
-    result.verdict = Verdict::fail;
-    result.message = labelled(steps.back().title(), why);
-    result.evidence.push_back({steps.back().from, steps.back().title(), why});
-  } else if (!ended.empty()) {
-    result.message = {Msg::recovers_cut_short, {inner(ended)}};
-  } else if (!rto.upper_ms) {
-    result.message = rto.problem.empty() ? Text(Msg::recovers_unseen) : rto.problem;
-  } else {
-    result.verdict = Verdict::pass;
-    result.message = {Msg::recovers_held, {CountValue{steps.size()}}};
-  }
-  return result;
+  const std::vector<Disturbance> steps = disturbances(context);
+  if (steps.empty()) return unknown_because(Msg::rto_nothing);
+  const Disturbance& last = steps.back();
+  if (const Text why = why_not(context.facts); !why.empty())
+    return fail_because(labelled(last.title(), why), {{last.from, last.title(), why}});
+  if (const Text& ended = context.facts.series.ended_because; !ended.empty())
+    return unknown_because({Msg::recovers_cut_short, {inner(ended)}});
+  if (const RtoMeasurement& rto = context.outages.longest(); !rto.upper_ms)
+    return unknown_because(rto.problem.empty() ? Text(Msg::recovers_unseen) : rto.problem);
+  return pass_because({Msg::recovers_held, {CountValue{steps.size()}}});
 }
 
 bool applies(const Cluster& cluster, const Scenario& scenario) {

@@ -76,12 +76,12 @@ void take_numbers(RehearsalResult& result, const json& steps) {
 
 // As the Primary saw it: each time from losing the standby until both were in sync again.
 std::optional<double> pause_ms(const DrbdTimeline& drbd, const FaultFacts& fault) {
-  if (!fault.effect_from || !fault.undone_at) return std::nullopt;
+  if (!fault.effect_at || !fault.undone_at) return std::nullopt;
   for (const DrbdNodeTimeline& node : drbd.nodes) {
     std::optional<TimeNs> since;
     TimeNs paused = 0;
     for (const DrbdObservation& seen : node.stream) {
-      if (seen.at < *fault.effect_from || seen.state.role != "Primary") continue;
+      if (seen.at < *fault.effect_at || seen.state.role != "Primary") continue;
       if (!seen.state.fully_redundant()) {
         if (!since && seen.at < *fault.undone_at) since = seen.at;
       } else if (since) {
@@ -112,17 +112,16 @@ void sort_by_proof(RehearsalResult& result, const json& steps) {
 Text baseline_note(const History& history) {
   Text note;
   for (const Event& event : history.events)
-    if (event.kind == kinds::kBaseline)
-      note = message_at(json::parse(event.text, nullptr, false), "note");
+    if (event.kind == kinds::kBaseline) note = message_at(event.fields(), "note");
   return note;
 }
 
-Text power_cut_text(const RpoMeasurement& cut) {
+Text power_cut_text(const RpoResult& cut) {
   if (cut.seen == LossSeen::nowhere) return {Msg::cut_unknown, {inner(cut.unseen_because)}};
   const Text lost(Msg::cut_would_lose,
-                  {CountValue{cut.lost.size() + cut.stuck}, CountValue{cut.acknowledged}});
+                  {CountValue{cut.lost + cut.stuck}, CountValue{cut.acknowledged}});
   Text notes;
-  if (!cut.lost.empty() && cut.seconds > 0)
+  if (cut.lost > 0 && cut.seconds > 0)
     notes = {cut.is_lower_bound ? Msg::loss_window_limited : Msg::loss_window,
              {DurationValue{*cut.seconds * 1000}}};
   if (cut.unaudited > 0) notes = clauses(notes, {Msg::card_unread, {CountValue{cut.unaudited}}});
@@ -186,12 +185,11 @@ bool applies(const Cluster&, const Scenario& scenario) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const auto all = judge_rehearsals(context.history, read_facts(context.history), {});
-  if (all.empty()) return {{}, Verdict::unknown, Msg::reh_none, {}};
-  CheckResult result{{}, Verdict::pass, {}, {}};
+  const auto all = judge_rehearsals(context.history, context.facts, context.drbd);
+  if (all.empty()) return unknown_because(Msg::reh_none);
+  CheckResult result{.verdict = Verdict::pass};
   for (const RehearsalResult& one : all) {
-    result.verdict = merge(result.verdict, one.verdict);
-    result.message = clauses(result.message, one.summary);
+    result.add({{}, one.verdict, one.summary});
     for (const RehearsalResult::Step& step : one.steps)
       if (step.verdict == Verdict::fail) result.evidence.push_back({step.at, one.node, step.what});
   }
@@ -207,7 +205,7 @@ nlohmann::json rehearsal_steps(const History& history, const FaultFacts& fault) 
   nlohmann::json steps = nlohmann::json::object();
   for (const Event& event : history.events) {
     if (event.kind != kinds::kRehearsalStep && event.kind != kinds::kRehearsalCost) continue;
-    nlohmann::json fields = nlohmann::json::parse(event.text, nullptr, false);
+    nlohmann::json fields = event.fields();
     if (json_text_at(fields, {"node"}) != fault.node) continue;
     const std::string name = json_text_at(fields, {"step"});
     if (name == rehearsal_check::kSteps.front().name) {
@@ -224,8 +222,7 @@ RehearsalResult::Step rehearsal_step(std::string_view name, const nlohmann::json
   RehearsalResult::Step step{name, rehearsal_step_title(name), Verdict::unknown,
                              Msg::reh_not_reached};
   if (fields.is_null()) return step;
-  for (const Verdict verdict : {Verdict::pass, Verdict::fail})
-    if (json_text_at(fields, {"verdict"}) == verdict_name(verdict)) step.verdict = verdict;
+  read_into(json_at(fields, {"verdict"}), step.verdict);
   step.what = message_at(fields, "what");
   step.at = json_integer_at(fields, {"at_ns"}).value_or(0);
   return step;

@@ -3,8 +3,6 @@
 
 #include <nlohmann/json_fwd.hpp>
 
-#include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/rpo.h"
 
 namespace ernstfall {
@@ -44,7 +42,7 @@ struct RehearsalResult {
   // The highest of E1 to E4 that passed, below any that failed. E4 needs E3.
   int evidence_level = 0;
   std::optional<DiskCoverage> coverage;
-  std::optional<RpoMeasurement> power_cut;  // none: it was not tried
+  std::optional<RpoResult> power_cut;  // none: it was not tried
   std::optional<double> mounted_ms;
   std::optional<double> service_up_ms;
   std::optional<double> pause_ms;  // all gaps, with their resyncs

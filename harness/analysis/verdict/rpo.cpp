@@ -2,12 +2,10 @@
 #include "harness/analysis/verdict/rpo.h"
 
 #include <algorithm>
-#include <array>
 #include <map>
 #include <set>
 #include <utility>
 
-#include "harness/analysis/verdict/check.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
@@ -50,8 +48,8 @@ std::optional<TimeNs> cut_of(const RunFacts& facts, const std::vector<LostWrite>
     return at > last ? at - last : last - at;
   };
   for (const FaultFacts& fault : facts.faults)
-    if (fault.effect_from && distance(*fault.effect_from) < distance(*nearest))
-      nearest = fault.effect_from;
+    if (fault.effect_at && distance(*fault.effect_at) < distance(*nearest))
+      nearest = fault.effect_at;
   return nearest;
 }
 
@@ -65,8 +63,8 @@ Entries entries_of(const History& history) {
   return entries;
 }
 
-RpoMeasurement measure(const History& history, const Entries& entries, const RunFacts& facts) {
-  RpoMeasurement result;
+RpoResult measure(const History& history, const Entries& entries, const RunFacts& facts) {
+  RpoResult result;
   std::set<SourceId> writers;
   for (const auto& [key, entry] : entries) writers.insert(key.first);
   for (const SourceId writer : writers)
@@ -91,31 +89,35 @@ RpoMeasurement measure(const History& history, const Entries& entries, const Run
     if (!entry.audit || (*entry.audit == LedgerStep::found && !from_disk))
       ++result.unaudited;
     else if (*entry.audit != LedgerStep::found)
-      (*entry.audit == LedgerStep::stuck ? result.stuck_writes : result.lost)
+      (*entry.audit == LedgerStep::stuck ? result.stuck_writes : result.lost_writes)
           .push_back({key.first, key.second, *entry.acknowledged_at, *entry.audit});
   }
   result.stuck = result.stuck_writes.size();
-  sort_by_age(result.lost);
+  result.lost = result.lost_writes.size();
+  sort_by_age(result.lost_writes);
   sort_by_age(result.stuck_writes);
-  result.cut_at = cut_of(facts, result.lost);
+  result.cut_at = cut_of(facts, result.lost_writes);
   if (!oldest_kept) result.stuck_for_good = 0;
+  result.broken = result.broken_writes().size();
+  result.kept_in = facts.evidence_folder;
   result.is_lower_bound =
-      !result.lost.empty() && !(oldest_kept && *oldest_kept < result.lost.front().acknowledged_at);
-  if (!result.lost.empty() && result.cut_at)
+      result.lost > 0 &&
+      !(oldest_kept && *oldest_kept < result.lost_writes.front().acknowledged_at);
+  if (result.lost > 0 && result.cut_at)
     result.seconds =
-        std::max(0.0, to_seconds(*result.cut_at - result.lost.front().acknowledged_at));
-  else if (result.lost.empty() && result.unaudited == 0 && result.acknowledged > 0)
+        std::max(0.0, to_seconds(*result.cut_at - result.lost_writes.front().acknowledged_at));
+  else if (result.lost == 0 && result.unaudited == 0 && result.acknowledged > 0)
     result.seconds = 0;
   return result;
 }
 
 }  // namespace
 
-RpoMeasurement measure_on_cluster(const History& history, const RunFacts& facts) {
+RpoResult measure_on_cluster(const History& history, const RunFacts& facts) {
   return measure(history, entries_of(history), facts);
 }
 
-RpoMeasurement measure_on_copy(const History& history, const CutOnCopyFacts& cut) {
+RpoResult measure_on_copy(const History& history, const CutOnCopyFacts& cut) {
   const bool was_read = cut.unknown_because.empty();
   Entries entries = entries_of(history);
   std::erase_if(entries, [&](const auto& one) {
@@ -129,40 +131,33 @@ RpoMeasurement measure_on_copy(const History& history, const CutOnCopyFacts& cut
   }
   RunFacts as_if;
   FaultFacts& fault = as_if.faults.emplace_back();
-  fault.effect_from = fault.confirmed_at = cut.cut_at;
-  RpoMeasurement result = measure(history, entries, as_if);
+  fault.effect_at = fault.confirmed_at = cut.cut_at;
+  RpoResult result = measure(history, entries, as_if);
   result.seen = was_read ? LossSeen::on_copy : LossSeen::nowhere;
   result.unseen_because = cut.unknown_because;
   result.takes_uploads = cut.takes_uploads || !was_read;
   return result;
 }
 
-RpoMeasurement measure_rpo(const History& history, const RunFacts& facts) {
-  RpoMeasurement real = measure_on_cluster(history, facts);
-  if (!facts.protection_hid_loss || !real.lost.empty() || real.stuck_for_good > 0) return real;
+RpoResult measure_rpo(const History& history, const RunFacts& facts) {
+  RpoResult real = measure_on_cluster(history, facts);
+  if (!facts.protection_hid_loss || real.lost > 0 || real.stuck_for_good > 0) return real;
   CutOnCopyFacts none;
   none.unknown_because = Msg::rpo_not_copied;
-  RpoMeasurement copy =
+  RpoResult copy =
       measure_on_copy(history, facts.cuts_on_copy.empty() ? none : facts.cuts_on_copy.front());
+  copy.kept_in = real.kept_in;
   // A good copy does not vouch for writes that nobody could read on the cluster.
   const bool is_in_doubt = real.unaudited + real.stuck > 0;
-  return is_in_doubt && copy.lost.empty() && copy.stuck == 0 ? real : copy;
+  return is_in_doubt && copy.lost == 0 && copy.stuck == 0 ? real : copy;
 }
 
-std::vector<LostWrite> RpoMeasurement::broken() const {
+std::vector<LostWrite> RpoResult::broken_writes() const {
   std::vector<LostWrite> all = stuck_for_good > 0 ? stuck_writes : std::vector<LostWrite>();
-  std::ranges::copy_if(lost, std::back_inserter(all),
+  std::ranges::copy_if(lost_writes, std::back_inserter(all),
                        [](const LostWrite& write) { return is_broken_file(write.found_as); });
   sort_by_age(all);
   return all;
-}
-
-std::string_view loss_seen_name(LossSeen seen) {
-  return name_of(seen);
-}
-
-LossSeen loss_seen_named(std::string_view name) {
-  return value_named<LossSeen>(name).value_or(LossSeen::on_cluster);
 }
 
 Text found_text(LedgerStep found_as) {
@@ -201,13 +196,13 @@ bool applies(const Cluster& cluster, const Scenario& scenario) {
 }
 
 // "all 37 lost writes were acknowledged in the last 4.8 s before the cut"
-Text window_in_words(const RpoMeasurement& rpo) {
+Text window_in_words(const RpoResult& rpo) {
   const std::optional<TimeNs> effect = rpo.cut_at;
   if (!effect) return Msg::rpo_when_unknown;
-  const TimeNs oldest = rpo.lost.front().acknowledged_at;
-  const TimeNs youngest = rpo.lost.back().acknowledged_at;
+  const TimeNs oldest = rpo.lost_writes.front().acknowledged_at;
+  const TimeNs youngest = rpo.lost_writes.back().acknowledged_at;
   const auto acknowledged = [&rpo](Text when) -> Text {
-    return {rpo.lost.size() == 1 ? Msg::rpo_one : Msg::rpo_all, {inner(std::move(when))}};
+    return {rpo.lost == 1 ? Msg::rpo_one : Msg::rpo_all, {inner(std::move(when))}};
   };
   const DurationValue after = duration_value(Nanos(youngest - *effect));
   if (oldest > *effect) return acknowledged({Msg::rpo_after_cut, {after}});
@@ -218,8 +213,8 @@ Text window_in_words(const RpoMeasurement& rpo) {
   return rpo.is_lower_bound ? with_note(window, Msg::rpo_ledger_young) : window;
 }
 
-std::vector<Evidence> evidence_of(const History& history, const RpoMeasurement& rpo) {
-  std::vector<LostWrite> writes = rpo.lost;
+std::vector<Evidence> evidence_of(const History& history, const RpoResult& rpo) {
+  std::vector<LostWrite> writes = rpo.lost_writes;
   writes.insert(writes.end(), rpo.stuck_writes.begin(), rpo.stuck_writes.end());
   sort_by_age(writes);
   std::vector<Evidence> evidence;
@@ -231,63 +226,52 @@ std::vector<Evidence> evidence_of(const History& history, const RpoMeasurement& 
 }
 
 // What is as bad for users, and not counted as lost.
-Text with_the_rest(Text text, const RpoMeasurement& rpo) {
+Text with_the_rest(Text text, const RpoResult& rpo) {
   if (rpo.stuck > 0) text = {Msg::rpo_and_stuck, {inner(text), CountValue{rpo.stuck}}};
   if (rpo.unaudited > 0) text = {Msg::rpo_and_unread, {inner(text), CountValue{rpo.unaudited}}};
   return text;
 }
 
-CheckResult judge_counts(const CheckContext& context, const RunFacts& facts,
-                         const RpoMeasurement& rpo) {
+CheckResult judge_counts(const CheckContext& context, const RpoResult& rpo) {
   const std::uint64_t allowed = context.scenario.expect.lost_max.value_or(0);
-  CheckResult result;
-  const CountValue lost{rpo.lost.size()};
   const CountValue acknowledged{rpo.acknowledged};
-  result.evidence = evidence_of(context.history, rpo);
-  if (rpo.lost.size() > allowed) {
-    result.verdict = Verdict::fail;
-    result.message = {Msg::rpo_lost_when, {lost, acknowledged, inner(window_in_words(rpo))}};
-    result.message = with_the_rest(std::move(result.message), rpo);
-    if (allowed > 0)
-      result.message = {Msg::check_allowed_is, {inner(result.message), CountValue{allowed}}};
-  } else if (rpo.lost.size() + rpo.stuck_for_good > allowed) {
-    result.verdict = Verdict::fail;
-    result.message = rpo.lost.empty() && rpo.unaudited == 0
-                         ? Text(Msg::rpo_only_stuck, {CountValue{rpo.stuck}, acknowledged})
-                         : with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
-  } else if (!facts.effect_at()) {
-    result.message = Msg::rpo_nothing;
-  } else if (const auto needed = fewest_acknowledged_writes(rpo.rate_hz);
-             rpo.acknowledged_before_effect < needed) {
-    result.message = {Msg::rpo_few,
-                      {plain_number(rpo.acknowledged_before_effect), plain_number(needed)}};
-  } else if (rpo.unaudited > 0) {
-    result.message = {facts.refusing_volumes.empty() ? Msg::rpo_unread : Msg::rpo_from_memory,
-                      {CountValue{rpo.unaudited}, acknowledged}};
-  } else if (rpo.stuck > rpo.stuck_for_good) {
-    result.message = {Msg::rpo_stuck, {CountValue{rpo.stuck}, acknowledged}};
-  } else {
-    result.verdict = Verdict::pass;
-    result.message = with_the_rest({Msg::rpo_lost, {lost, acknowledged}}, rpo);
-    if (!rpo.lost.empty())
-      result.message = {Msg::rpo_lost_allowed,
-                        {inner(result.message), CountValue{allowed}, inner(window_in_words(rpo))}};
+  if (rpo.lost > allowed) {
+    const Text lost = with_the_rest(
+        {Msg::rpo_lost_when, {CountValue{rpo.lost}, acknowledged, inner(window_in_words(rpo))}},
+        rpo);
+    return fail_because(
+        allowed > 0 ? Text(Msg::check_allowed_is, {inner(lost), CountValue{allowed}}) : lost);
   }
-  return result;
+  const Text counts = with_the_rest({Msg::rpo_lost, {CountValue{rpo.lost}, acknowledged}}, rpo);
+  if (rpo.unusable() > allowed)
+    return fail_because(rpo.lost == 0 && rpo.unaudited == 0
+                            ? Text(Msg::rpo_only_stuck, {CountValue{rpo.stuck}, acknowledged})
+                            : counts);
+  if (!context.facts.effect_at()) return unknown_because(Msg::rpo_nothing);
+  if (const auto needed = fewest_acknowledged_writes(rpo.rate_hz);
+      rpo.acknowledged_before_effect < needed)
+    return unknown_because(
+        {Msg::rpo_few, {plain_number(rpo.acknowledged_before_effect), plain_number(needed)}});
+  if (rpo.unaudited > 0)
+    return unknown_because(
+        {context.facts.refusing_volumes.empty() ? Msg::rpo_unread : Msg::rpo_from_memory,
+         {CountValue{rpo.unaudited}, acknowledged}});
+  if (rpo.stuck > rpo.stuck_for_good)
+    return unknown_because({Msg::rpo_stuck, {CountValue{rpo.stuck}, acknowledged}});
+  if (rpo.lost == 0) return pass_because(counts);
+  return pass_because(
+      {Msg::rpo_lost_allowed, {inner(counts), CountValue{allowed}, inner(window_in_words(rpo))}});
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const RpoMeasurement rpo = measure_rpo(context.history, facts);
+  const RpoResult rpo = measure_rpo(context.history, context.facts);
   if (rpo.seen == LossSeen::nowhere)
-    return {{}, Verdict::unknown, {Msg::rpo_no_copy, {inner(rpo.unseen_because)}}, {}};
-  CheckResult result = judge_counts(context, facts, rpo);
+    return unknown_because({Msg::rpo_no_copy, {inner(rpo.unseen_because)}});
+  CheckResult result = judge_counts(context, rpo);
+  result.evidence = evidence_of(context.history, rpo);
   if (rpo.seen == LossSeen::on_cluster) return result;
-  if (!rpo.takes_uploads) {
-    result.verdict = Verdict::fail;
-    result.message = clauses(result.message, Msg::rpo_no_uploads);
-  }
-  const bool has_lost = !rpo.lost.empty() || result.verdict == Verdict::fail;
+  if (!rpo.takes_uploads) result.add(fail_because(Msg::rpo_no_uploads));
+  const bool has_lost = rpo.lost > 0 || result.verdict == Verdict::fail;
   result.message = {has_lost ? Msg::rpo_on_copy : Msg::rpo_on_copy_none, {inner(result.message)}};
   return result;
 }

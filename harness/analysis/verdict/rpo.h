@@ -1,14 +1,7 @@
 // rpo: which acknowledged writes were lost, counted from the ledger that is kept off the cluster.
 #pragma once
 
-#include <cstdint>
-#include <optional>
-#include <string>
-#include <vector>
-
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/run_facts.h"
-#include "harness/foundation/history/history.h"
 
 namespace ernstfall {
 
@@ -21,15 +14,13 @@ struct LostWrite {
 };
 
 // Where a loss was measured. A fault that users were protected from shows none on the cluster.
+// Older results name no place, and saw it on the cluster.
 enum class LossSeen { on_cluster, on_copy, nowhere };
 constexpr auto enum_names(LossSeen) {
   return std::array{"cluster", "copy", "nowhere"};
 }
-std::string_view loss_seen_name(LossSeen seen);
-LossSeen loss_seen_named(
-    std::string_view name);  // older results name none, and saw it on the cluster
 
-struct RpoMeasurement {
+struct RpoResult {
   LossSeen seen = LossSeen::on_cluster;
   Text unseen_because;
   bool takes_uploads = true;  // on the copy
@@ -37,31 +28,34 @@ struct RpoMeasurement {
   std::uint64_t acknowledged_before_effect = 0;
   std::uint64_t indeterminate = 0;  // no answer; may or may not exist
   std::uint64_t refused = 0;
+  std::uint64_t lost = 0;               // acknowledged, and lost, unreadable or wrong at the end
   std::uint64_t stuck = 0;              // acknowledged, still 425 at the audit's end
-  std::uint64_t unaudited = 0;          // acknowledged, never read back
-  std::vector<LostWrite> lost;          // by time of acknowledgement
+  std::uint64_t unaudited = 0;          // acknowledged, never read back: the result is unknown then
+  std::uint64_t broken = 0;             // still listed, but stuck, unreadable, empty or altered
+  std::string kept_in;                  // the folder of the service in which those were kept
+  std::vector<LostWrite> lost_writes;   // by time of acknowledgement
   std::vector<LostWrite> stuck_writes;  // likewise; not lost yet, and no user can read them
   // When the fault took effect; if several, the one nearest the last lost write.
   std::optional<TimeNs> cut_at;
   // cut_at minus acknowledgement of the oldest lost write, never negative; 0 when nothing is lost and
   // everything was audited; nullopt when that is not known.
   std::optional<double> seconds;
-  double rate_hz = 0;  // combined rate of all writers
+  double rate_hz = 0;  // combined rate of all writers; 0: there is none
   // No older write has survived, so the loss may reach back further than the ledger does.
   bool is_lower_bound = false;
   // Stuck for long, while the service delivered other files: for users these are as good as lost.
   std::uint64_t stuck_for_good = 0;
 
-  // Still listed, but of no use.
-  std::vector<LostWrite> broken() const;
+  std::uint64_t unusable() const { return lost + stuck_for_good; }
+  std::vector<LostWrite> broken_writes() const;
 };
 
 Text found_text(LedgerStep found_as);  // "lost", "empty" ...
 Evidence evidence_for(const History& history, const LostWrite& write, std::optional<TimeNs> effect);
 
-RpoMeasurement measure_on_cluster(const History& history, const RunFacts& facts);
-RpoMeasurement measure_on_copy(const History& history, const CutOnCopyFacts& cut);
+RpoResult measure_on_cluster(const History& history, const RunFacts& facts);
+RpoResult measure_on_copy(const History& history, const CutOnCopyFacts& cut);
 // The one that counts for the run. A loss on the cluster always does.
-RpoMeasurement measure_rpo(const History& history, const RunFacts& facts);
+RpoResult measure_rpo(const History& history, const RunFacts& facts);
 
 }  // namespace ernstfall

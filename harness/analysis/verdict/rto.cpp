@@ -5,7 +5,6 @@
 
 #include "harness/analysis/verdict/observer.h"
 #include "harness/analysis/verdict/outage_course.h"
-#include "harness/analysis/verdict/outage_kind.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/probe.h"
 
@@ -79,7 +78,7 @@ std::vector<Sighting> join_sightings(const std::vector<ProbeCourse>& courses, Ti
 RtoMeasurement seen_by(const ProbeCourse& course) {
   RtoMeasurement seen;
   seen.probe = course.source;
-  seen.period_ms = to_ms(course.source->period_ns);
+  seen.probe_period_ms = to_ms(course.source->period_ns);
   seen.timeout_ms = to_ms(course.source->timeout_ns);
   seen.outages = course.found.outages.size();
   seen.observed_until = course.found.observed_until;
@@ -208,16 +207,12 @@ RunOutages measure_outages(const History& history, const Scenario& scenario,
   OutageCourses course_of(history, scenario, facts);
   for (const Sighting& sighting : sightings) {
     RtoMeasurement& one = outages.all.emplace_back(measure(sighting));
+    one.number = outages.all.size();
     course_of.take_next(one, sighting.outage);
     take_kind(one, sighting.outage, *sighting.course, courses);
     hold_to_limits(one, scenario.expect);
   }
   return outages;
-}
-
-RtoMeasurement measure_rto(const History& history, const Scenario& scenario,
-                           const RunFacts& facts) {
-  return measure_outages(history, scenario, facts).longest();
 }
 
 std::optional<OutageValue> failback_outage(const RunOutages& outages, const History& history,

@@ -15,9 +15,7 @@ namespace ernstfall {
 struct RtoMeasurement : OutageFigures {
   const Source* probe = nullptr;  // the deciding one; nullptr: no service probe has data
   std::optional<Outage> outage;
-  double period_ms = 0;
   TimeNs observed_until = 0;  // end of the deciding probe's last evidence
-  std::size_t outages = 0;    // of the deciding probe, over the whole run
 };
 
 struct RunOutages {
@@ -33,8 +31,6 @@ struct RunOutages {
 };
 
 RunOutages measure_outages(const History& history, const Scenario& scenario, const RunFacts& facts);
-// RunOutages::longest().
-RtoMeasurement measure_rto(const History& history, const Scenario& scenario, const RunFacts& facts);
 
 // What the runbook's failbacks cost users. None: no failback was taken.
 std::optional<OutageValue> failback_outage(const RunOutages& outages, const History& history,

@@ -3,7 +3,6 @@
 
 #include "harness/analysis/verdict/check.h"
 #include "harness/analysis/verdict/observer.h"
-#include "harness/analysis/verdict/rto.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/execution/faults/fault.h"
 #include "harness/foundation/lang/messages.h"
@@ -46,35 +45,6 @@ TimeNs longest_unasked_ns(const History& history, const Source& probe) {
   return longest;
 }
 
-void judge_without_outage(const RtoMeasurement& rto, const CheckContext& context,
-                          CheckResult& result) {
-  const Scenario& scenario = context.scenario;
-  const Text none = *rto.upper_ms > 0 ? Text(Msg::rto_none_room, {DurationValue{*rto.upper_ms}})
-                                      : Text(Msg::rto_none);
-  // A rehearsal allows no outage at all, but a merely slow answer is not one.
-  if (is_rehearsal(scenario) &&
-      (*rto.upper_ms <= to_ms(rto.probe->timeout_ns) ||
-       longest_unasked_ns(context.history, *rto.probe) <= rto.probe->timeout_ns)) {
-    result.verdict = Verdict::pass;
-    result.message = with_note(none, rto.probe->name);
-    return;
-  }
-  if (!scenario.expect.rto_max) {
-    result.verdict = Verdict::pass;
-    result.message = {Msg::rto_no_limit, {inner(none), rto.probe->name}};
-    return;
-  }
-  const DurationValue limit = duration_value(*scenario.expect.rto_max);
-  if (limit.ms > 0 && rto.period_ms > limit.ms) {
-    // An outage above the limit could fit between two requests.
-    result.message = {Msg::rto_coarse, {rto.probe->name, DurationValue{rto.period_ms}, limit}};
-    return;
-  }
-  result.verdict = *rto.upper_ms <= limit.ms ? Verdict::pass : Verdict::unknown;
-  result.message = {result.verdict == Verdict::pass ? Msg::rto_within : Msg::rto_inside,
-                    {inner(none), rto.probe->name, limit}};
-}
-
 Text against_limit(Verdict verdict, const Text& time, const RtoMeasurement& rto, Nanos limit) {
   return {verdict == Verdict::pass   ? Msg::rto_within
           : verdict == Verdict::fail ? Msg::rto_over
@@ -82,26 +52,43 @@ Text against_limit(Verdict verdict, const Text& time, const RtoMeasurement& rto,
           {inner(time), rto.probe->name, duration_value(limit)}};
 }
 
+CheckResult judge_without_outage(const RtoMeasurement& rto, const CheckContext& context) {
+  const Scenario& scenario = context.scenario;
+  const Text none = *rto.upper_ms > 0 ? Text(Msg::rto_none_room, {DurationValue{*rto.upper_ms}})
+                                      : Text(Msg::rto_none);
+  // A rehearsal allows no outage at all, but a merely slow answer is not one.
+  if (is_rehearsal(scenario) &&
+      (*rto.upper_ms <= to_ms(rto.probe->timeout_ns) ||
+       longest_unasked_ns(context.history, *rto.probe) <= rto.probe->timeout_ns))
+    return pass_because(with_note(none, rto.probe->name));
+  if (!scenario.expect.rto_max)
+    return pass_because({Msg::rto_no_limit, {inner(none), rto.probe->name}});
+  const DurationValue limit = duration_value(*scenario.expect.rto_max);
+  // An outage above the limit could fit between two requests.
+  if (limit.ms > 0 && rto.probe_period_ms > limit.ms)
+    return unknown_because(
+        {Msg::rto_coarse, {rto.probe->name, DurationValue{rto.probe_period_ms}, limit}});
+  const Verdict verdict = *rto.upper_ms <= limit.ms ? Verdict::pass : Verdict::unknown;
+  return {{}, verdict, against_limit(verdict, none, rto, *scenario.expect.rto_max)};
+}
+
 Verdict verdict_on(const RtoMeasurement& rto) {
   return merge(rto.within_limit.value_or(Verdict::pass), rto.back_in_time.value_or(Verdict::pass));
 }
 
-void judge_recovered(const RtoMeasurement& rto, const RunOutages& outages,
-                     const Expectations& expect, CheckResult& result) {
-  const Text name =
-      outage_name(static_cast<std::size_t>(&rto - outages.all.data()) + 1, outages.all.size());
-  result.verdict = verdict_on(rto);
+Text recovered_words(const RtoMeasurement& rto, const CheckContext& context) {
+  const Expectations& expect = context.scenario.expect;
+  const Text name = outage_name(rto.number, context.outages.all.size());
   if (rto.back_in_time && rto.within_limit != Verdict::fail) {
     const Text after(Msg::rto_after_undo, {inner(name), rto.outage_after_test()});
-    result.message = rto.recovered_by == RecoveredBy::repair
-                         ? Text(Msg::rto_repaired, {inner(name), rto.whole_length()})
-                         : against_limit(*rto.back_in_time, after, rto, *expect.back_after_max);
-    return;
+    return rto.recovered_by == RecoveredBy::repair
+               ? Text(Msg::rto_repaired, {inner(name), rto.whole_length()})
+               : against_limit(*rto.back_in_time, after, rto, *expect.back_after_max);
   }
   const Text lasted(rto.ended_by_test_ms ? Msg::rto_lasted_until_test : Msg::rto_lasted,
                     {inner(name), rto.whole_length()});
-  result.message = rto.within_limit ? against_limit(*rto.within_limit, lasted, rto, *expect.rto_max)
-                                    : Text(Msg::rto_no_limit, {inner(lasted), rto.probe->name});
+  return rto.within_limit ? against_limit(*rto.within_limit, lasted, rto, *expect.rto_max)
+                          : Text(Msg::rto_no_limit, {inner(lasted), rto.probe->name});
 }
 
 // The longest, unless another one did worse against its limit.
@@ -112,8 +99,8 @@ const RtoMeasurement& deciding_outage(const RunOutages& outages) {
   return *deciding;
 }
 
-void judge_not_recovered(const RtoMeasurement& rto, const CheckContext& context,
-                         const RunFacts& facts, CheckResult& result) {
+CheckResult judge_not_recovered(const RtoMeasurement& rto, const CheckContext& context) {
+  const RunFacts& facts = context.facts;
   const Scenario& scenario = context.scenario;
   const bool over =
       scenario.expect.rto_max && *rto.lower_ms > to_ms(scenario.expect.rto_max->count());
@@ -122,36 +109,29 @@ void judge_not_recovered(const RtoMeasurement& rto, const CheckContext& context,
       !rto.answers_at_end && !is_cut(context.history) && facts.undone_at() &&
       rto.outage->ended_after >= *facts.undone_at() &&
       rto.outage->ended_after >= rto.observed_until - 2 * scenario.stable.count();
-  result.verdict = over || stays_down ? Verdict::fail : Verdict::unknown;
-  result.message = {rto.answers_at_end ? Msg::rto_not_stable : Msg::rto_not_back,
-                    {rto.probe->name, DurationValue{*rto.lower_ms}}};
+  Text message(rto.answers_at_end ? Msg::rto_not_stable : Msg::rto_not_back,
+               {rto.probe->name, DurationValue{*rto.lower_ms}});
   if (scenario.expect.rto_max)
-    result.message = {Msg::check_allowed_is,
-                      {inner(result.message), duration_value(*scenario.expect.rto_max)}};
+    message = {Msg::check_allowed_is, {inner(message), duration_value(*scenario.expect.rto_max)}};
+  return over || stays_down ? fail_because(message) : unknown_because(message);
+}
+
+CheckResult judge_outage(const RtoMeasurement& rto, const CheckContext& context) {
+  if (!context.facts.effect_at()) return unknown_because(Msg::rto_nothing);
+  if (!rto.problem.empty()) return unknown_because(rto.problem);
+  if (!rto.upper_ms) return judge_not_recovered(rto, context);
+  if (!rto.outage) return judge_without_outage(rto, context);
+  return {{}, verdict_on(rto), recovered_words(rto, context)};
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const RunOutages outages = measure_outages(context.history, context.scenario, facts);
-  const RtoMeasurement& rto = deciding_outage(outages);
-  CheckResult result;
+  const RtoMeasurement& rto = deciding_outage(context.outages);
+  CheckResult result = judge_outage(rto, context);
   if (rto.outage) result.evidence = evidence_of(rto, context.history);
-  if (!facts.effect_at()) {
-    result.message = Msg::rto_nothing;
-  } else if (!rto.problem.empty()) {
-    result.message = rto.problem;
-  } else if (rto.upper_ms) {
-    if (rto.outage)
-      judge_recovered(rto, outages, context.scenario.expect, result);
-    else
-      judge_without_outage(rto, context, result);
-    // Asking more often would not have helped then.
-    if (result.message.id == Msg::rto_inside &&
-        was_blind(context.history, *facts.effect_at(), kForever))
-      result.message.id = Msg::rto_inside_blind;
-  } else {
-    judge_not_recovered(rto, context, facts, result);
-  }
+  // Asking more often would not have helped then.
+  if (result.message.id == Msg::rto_inside &&
+      was_blind(context.history, *context.facts.effect_at(), kForever))
+    result.message.id = Msg::rto_inside_blind;
   return result;
 }
 

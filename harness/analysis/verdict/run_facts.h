@@ -10,6 +10,7 @@
 #include "harness/foundation/history/fault_traits.h"
 #include "harness/foundation/history/history.h"
 #include "harness/foundation/history/node_fate.h"
+#include "harness/foundation/history/rates.h"
 #include "harness/foundation/lang/text.h"
 #include "harness/input/scenario/scenario.h"
 
@@ -24,7 +25,7 @@ struct FaultFacts {
   std::optional<TimeNs> intended_at;
   std::optional<TimeNs> applied_at;
   std::optional<TimeNs> confirmed_at;
-  std::optional<TimeNs> effect_from;  // earliest time of effect; only with confirmed_at
+  std::optional<TimeNs> effect_at;  // earliest time of effect; only with confirmed_at
   std::optional<TimeNs> undo_begin_at;
   std::optional<TimeNs> undone_at;
   // Which targets were meant to begin together, and bounds on this one's start.
@@ -83,34 +84,8 @@ struct PowerOffFact {
 // A volume that was writable before the run, but not after.
 struct RefusingVolume {
   std::string node;
-  std::string what;  // "/srv/cloud: Input/output error", as the node said
-};
-
-// Request rates, fitted to the service's capacity before the baseline.
-struct RateFacts {
-  struct Rate {
-    std::string source;
-    double rate_hz = 0;
-    double wanted_hz = 0;  // written in the scenario, or the default
-    bool fixed = false;    // written
-  };
-  std::vector<Rate> rates;
-  bool known = false;  // false: it answered badly at the lowest rate, too
-  // What happened above these rates; none: it sustained all requested rates.
-  struct Limit {
-    std::string source;
-    bool late = false;  // otherwise it failed
-    std::string said;
-    TimeNs took_ns = 0;   // late: at least
-    TimeNs alone_ns = 0;  // with no other requests
-  };
-  std::optional<Limit> limit;
-
-  bool lowered() const {
-    for (const Rate& rate : rates)
-      if (rate.rate_hz < rate.wanted_hz) return true;
-    return false;
-  }
+  std::string what;              // "/srv/cloud: Input/output error", as the node said
+  bool journal_aborted = false;  // the node's kernel said so
 };
 
 // The alarm count from `at` on; it changed after `since`.
@@ -145,6 +120,7 @@ struct Aftermath {
   };
   std::optional<FilesAtRisk> files_at_risk;
 };
+void json_fields(JsonFields& fields, Aftermath::Note& note);
 
 // See kinds::kCutOnCopy.
 struct CutOnCopyFacts {
@@ -172,6 +148,7 @@ struct SeriesFacts {
   std::map<int, Step> steps;  // by FaultFacts::step
   Text ended_because;         // empty if every step ended well
 };
+void json_fields(JsonFields& fields, SeriesFacts::Timeout& timeout);
 
 struct BootsFact {
   TimeNs at = 0;

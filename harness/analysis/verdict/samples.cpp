@@ -4,7 +4,6 @@
 #include <algorithm>
 
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 #include "probes/between_slots.h"
 #include "probes/probe.h"
 
@@ -47,30 +46,6 @@ std::vector<const Sample*> requests_of(const History& history, const Source& pro
   return requests;
 }
 
-namespace {
-
-Msg outcome_message(Outcome outcome) {
-  switch (outcome) {
-    case Outcome::ok:
-      return Msg::outcome_ok;
-    case Outcome::degraded:
-      return Msg::outcome_degraded;
-    case Outcome::failed:
-      return Msg::outcome_failed;
-    case Outcome::timeout:
-      return Msg::outcome_timeout;
-    case Outcome::missed:
-      return Msg::outcome_missed;
-    case Outcome::indeterminate:
-      return Msg::outcome_indeterminate;
-    case Outcome::held_back:
-      return Msg::outcome_held_back;
-  }
-  return Msg::outcome_indeterminate;
-}
-
-}  // namespace
-
 std::vector<Slot> slots_in_order(std::vector<const Sample*> samples) {
   std::ranges::stable_sort(samples, {}, &Sample::scheduled);
   std::vector<Slot> slots;
@@ -84,7 +59,11 @@ std::vector<Slot> slots_in_order(std::vector<const Sample*> samples) {
 }
 
 Text describe_sample(const Sample& sample) {
-  Text text(outcome_message(sample.outcome));
+  // In the order of Outcome.
+  constexpr std::array kWords{
+      Msg::outcome_ok,     Msg::outcome_degraded,      Msg::outcome_failed,   Msg::outcome_timeout,
+      Msg::outcome_missed, Msg::outcome_indeterminate, Msg::outcome_held_back};
+  Text text(kWords.at(static_cast<std::size_t>(sample.outcome)));
   if (sample.code > 0) text = {Msg::sample_http, {inner(text), std::to_string(sample.code)}};
   if (sample.code < 0) text = {Msg::sample_curl, {inner(text), std::to_string(-sample.code)}};
   text = {Msg::sample_after, {inner(text), duration_value(Nanos(sample.ended - sample.scheduled))}};

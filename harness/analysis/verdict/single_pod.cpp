@@ -2,7 +2,6 @@
 #include <algorithm>
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/pod_runs.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -15,12 +14,10 @@ constexpr TimeNs kArrivalMax = kNsPerSecond;
 // How long a pod may go unreported while another one runs.
 constexpr TimeNs kBlindMax = 15 * kNsPerSecond;
 
-TextValue span(TimeNs begin, TimeNs end) {
-  return inner({Msg::check_span, {seconds_value(begin), seconds_value(end)}});
-}
-
 Evidence account(const PodRun& run) {
-  return {run.begin, run.source, {Msg::pod_ran, {run.pod, run.node, span(run.begin, run.end)}}};
+  return {run.begin,
+          run.source,
+          {Msg::pod_ran, {run.pod, run.node, RunPart{run.begin, run.end}.words()}}};
 }
 
 // The pod had the replicated volume, and DRBD is known to have refused its node's writes for the
@@ -49,23 +46,18 @@ void compare(const DrbdTimeline& drbd, const PodRun& first, const PodRun& second
   const TimeNs begin = std::max(first.begin, second.begin);
   const TimeNs surely = std::min(first.end, second.end);
   const TimeNs maybe = std::min(first.ended_by, second.ended_by);
-  Verdict verdict = Verdict::pass;
-  if (surely - begin > kArrivalMax)
-    verdict = Verdict::fail;
-  else if (maybe - begin > kBlindMax)
-    verdict = Verdict::unknown;
-  if (verdict == Verdict::pass) return;
+  const bool is_proven = surely - begin > kArrivalMax;
+  if (!is_proven && maybe - begin <= kBlindMax) return;
   const PodRun& older = second.pod_begin < first.pod_begin ? second : first;
   if (lost_the_volume(drbd, older, begin, maybe)) {
     if (result.verdict == Verdict::pass)
-      result.message = {Msg::pod_outvoted, {older.pod, older.node, span(begin, maybe)}};
+      result.message = {Msg::pod_outvoted, {older.pod, older.node, RunPart{begin, maybe}.words()}};
     return;
   }
-  if (verdict > result.verdict)
-    result.message = {verdict == Verdict::fail ? Msg::pod_both : Msg::pod_maybe_both,
-                      {first.pod, first.node, second.pod, second.node,
-                       span(begin, verdict == Verdict::fail ? surely : maybe)}};
-  result.verdict = merge(result.verdict, verdict);
+  result.worsen(is_proven ? Verdict::fail : Verdict::unknown,
+                {is_proven ? Msg::pod_both : Msg::pod_maybe_both,
+                 {first.pod, first.node, second.pod, second.node,
+                  RunPart{begin, is_proven ? surely : maybe}.words()}});
 }
 
 bool applies(const Cluster& cluster, const Scenario&) {
@@ -75,20 +67,12 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const PodRuns pods = service_pod_runs(context.history, facts);
-  CheckResult result;
-  if (pods.runs.empty()) {
-    result.message = Msg::pod_none_heard;
-    return result;
-  }
-  const DrbdTimeline drbd =
-      context.cluster.drbd ? fold_drbd(context.history, context.cluster, facts) : DrbdTimeline();
-  result.verdict = Verdict::pass;
-  result.message = {Msg::pod_never_two, {plain_number(pods.nodes)}};
+  const PodRuns pods = service_pod_runs(context.history, context.facts);
+  if (pods.runs.empty()) return unknown_because(Msg::pod_none_heard);
+  CheckResult result = pass_because({Msg::pod_never_two, {plain_number(pods.nodes)}});
   for (std::size_t i = 0; i < pods.runs.size(); ++i)
     for (std::size_t k = i + 1; k < pods.runs.size(); ++k)
-      compare(drbd, pods.runs[i], pods.runs[k], result);
+      compare(context.drbd, pods.runs[i], pods.runs[k], result);
   for (const PodRun& run : pods.runs) result.evidence.push_back(account(run));
   return result;
 }

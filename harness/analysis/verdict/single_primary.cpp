@@ -3,12 +3,9 @@
 // itself said.
 #include <algorithm>
 
-#include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
 #include "harness/analysis/verdict/split_brain.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 
 namespace ernstfall {
 namespace single_primary_check {
@@ -21,14 +18,8 @@ constexpr TimeNs kArrivalUncertainty = kNsPerSecond;
 // Longer than this without knowing a node's role, while another may be Primary, is not a pass.
 constexpr TimeNs kMaxBlind = 15 * kNsPerSecond;
 
-TextValue span(TimeNs begin, TimeNs end) {
-  return inner({Msg::check_span, {seconds_value(begin), seconds_value(end)}});
-}
-
 Evidence primary_evidence(const DrbdNodeTimeline& node, const RoleSegment& segment) {
-  return {segment.begin,
-          segment.known_by,
-          {Msg::sp_was_primary, {node.node, span(segment.begin, segment.end)}}};
+  return {segment.begin, segment.known_by, {Msg::sp_was_primary, {node.node, segment.words()}}};
 }
 
 // Does the node that became Primary later say, in its own stream and before its own promotion, that
@@ -63,17 +54,15 @@ bool waited_for_successor(const DrbdConfig& config, const DrbdNodeTimeline& old,
 }
 
 // A node that sees itself and a connected peer as Primary.
-void find_admitted(const CheckContext& context, const DrbdTimeline& timeline, CheckResult& result) {
-  for (const DrbdNodeTimeline& node : timeline.nodes)
+void find_admitted(const CheckContext& context, CheckResult& result) {
+  for (const DrbdNodeTimeline& node : context.drbd.nodes)
     for (const DrbdObservation& now : node.stream) {
       if (now.state.role != "Primary") continue;
       for (const auto& [name, connection] : now.state.connections) {
         if (connection.connection != "Connected" || connection.peer_role != "Primary") continue;
-        result.verdict = Verdict::fail;
-        result.message = {
-            Msg::sp_admitted,
-            {node.node, peer_node(*context.cluster.drbd, node.node, name), node.node}};
-        result.evidence.push_back({now.at, node.source, now.state.summary()});
+        const std::string peer = peer_node(*context.cluster.drbd, node.node, name);
+        result = fail_because({Msg::sp_admitted, {node.node, peer, node.node}},
+                              {{now.at, node.source, now.state.summary()}});
         return;
       }
     }
@@ -99,12 +88,11 @@ void compare(const CheckContext& context, const DrbdNodeTimeline& a, const DrbdN
       if ((!proven && handed_over(config, *later, begin, earlier->node)) ||
           waited_for_successor(config, *earlier, later->node, begin, end))
         continue;
-      const Verdict verdict = proven ? Verdict::fail : Verdict::unknown;
-      if (verdict > result.verdict || result.message.empty())
-        result.message =
-            proven ? Text(Msg::sp_both, {a.node, b.node, span(begin, end)})
-                   : Text(Msg::sp_look_both, {a.node, b.node, duration_value(Nanos(end - begin))});
-      result.verdict = merge(result.verdict, verdict);
+      if (proven)
+        result.worsen(Verdict::fail, {Msg::sp_both, {a.node, b.node, RunPart{begin, end}.words()}});
+      else
+        result.worsen(Verdict::unknown,
+                      {Msg::sp_look_both, {a.node, b.node, duration_value(Nanos(end - begin))}});
       result.evidence.push_back(primary_evidence(a, left));
       result.evidence.push_back(primary_evidence(b, right));
     }
@@ -127,22 +115,20 @@ TimeNs at_risk(const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
 
 // A restarted node starts as Secondary. Had it been promoted and written to unobserved, DRBD's
 // handshake would have found a split brain instead of connecting.
-bool settled_by_handshake(const CheckContext& context, const RunFacts& facts,
-                          const DrbdTimeline& timeline, const DrbdNodeTimeline& node,
+bool settled_by_handshake(const CheckContext& context, const DrbdNodeTimeline& node,
                           const RoleSegment& blind) {
-  const bool restarted = std::ranges::any_of(facts.faults, [&](const auto& f) {
-    return f.node == node.node && f.effect_from && *f.effect_from <= blind.begin &&
+  const bool restarted = std::ranges::any_of(context.facts.faults, [&](const auto& f) {
+    return f.node == node.node && f.effect_at && *f.effect_at <= blind.begin &&
            loses_memory(f.node_fate);
   });
   // Or its own cluster did it: this stretch begins where its power control last said off.
-  const bool fenced = std::ranges::any_of(facts.powers_off, [&](const auto& off) {
+  const bool fenced = std::ranges::any_of(context.facts.powers_off, [&](const auto& off) {
     return off.node == node.node && off.to == blind.begin;
   });
   // Or this stretch begins with a boot.
   const bool booted = contains(node.boots, blind.begin);
-  if ((!restarted && !fenced && !booted) || !split_brain_signs(context, facts, timeline).none())
-    return false;
-  for (const DrbdNodeTimeline& teller : timeline.nodes)
+  if ((!restarted && !fenced && !booted) || !split_brain_signs(context).none()) return false;
+  for (const DrbdNodeTimeline& teller : context.drbd.nodes)
     for (const DrbdObservation& now : teller.stream)
       for (const auto& [name, connection] : now.state.connections)
         if (now.at >= blind.begin && connection.connection == "Connected" &&
@@ -160,23 +146,19 @@ bool was_seen_down(const DrbdNodeTimeline& node, const RoleSegment& blind) {
   return blind.end - known_until <= kMaxBlind;
 }
 
-void judge_blind(const CheckContext& context, const RunFacts& facts, const DrbdTimeline& timeline,
-                 CheckResult& result) {
-  for (const DrbdNodeTimeline& node : timeline.nodes)
+void judge_blind(const CheckContext& context, CheckResult& result) {
+  for (const DrbdNodeTimeline& node : context.drbd.nodes)
     for (const RoleSegment& segment : node.segments) {
       if (segment.knowledge != Knowledge::blind || segment.end - segment.begin <= kMaxBlind)
         continue;
-      if (at_risk(timeline, node, segment) <= kMaxBlind || was_seen_down(node, segment)) continue;
-      if (settled_by_handshake(context, facts, timeline, node, segment)) {
+      if (at_risk(context.drbd, node, segment) <= kMaxBlind || was_seen_down(node, segment))
+        continue;
+      if (settled_by_handshake(context, node, segment)) {
         result.evidence.push_back(
-            {segment.begin,
-             node.source,
-             {Msg::sp_handshake, {node.node, span(segment.begin, segment.end)}}});
+            {segment.begin, node.source, {Msg::sp_handshake, {node.node, segment.words()}}});
         continue;
       }
-      if (result.verdict == Verdict::pass)
-        result.message = {Msg::sp_role_unknown, {node.node, span(segment.begin, segment.end)}};
-      result.verdict = merge(result.verdict, Verdict::unknown);
+      result.worsen(Verdict::unknown, {Msg::sp_role_unknown, {node.node, segment.words()}});
       Text why(Msg::sp_nothing_known);
       for (const auto& [since, text] : node.stalls)
         if (since <= segment.end && since >= segment.begin - kNsPerSecond)
@@ -191,9 +173,7 @@ void add_account(const DrbdTimeline& timeline, CheckResult& result) {
       if (segment.primary()) result.evidence.push_back(primary_evidence(node, segment));
       if (segment.knowledge == Knowledge::off)
         result.evidence.push_back(
-            {segment.begin,
-             segment.known_by,
-             {Msg::sp_no_power, {node.node, span(segment.begin, segment.end)}}});
+            {segment.begin, segment.known_by, {Msg::sp_no_power, {node.node, segment.words()}}});
     }
 }
 
@@ -209,9 +189,7 @@ void tell_outvoted(const DrbdTimeline& timeline, CheckResult& result) {
           result.message = {Msg::sp_outvoted,
                             {plain_number(timeline.nodes.size()), node.node, other.node}};
           result.evidence.push_back(
-              {left.begin,
-               left.known_by,
-               {Msg::sp_was_without_quorum, {node.node, span(left.begin, left.end)}}});
+              {left.begin, left.known_by, {Msg::sp_was_without_quorum, {node.node, left.words()}}});
           return;
         }
 }
@@ -221,26 +199,17 @@ bool applies(const Cluster& cluster, const Scenario&) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const DrbdTimeline timeline = fold_drbd(context.history, context.cluster, facts);
-  CheckResult result;
-  const bool heard =
-      std::ranges::any_of(timeline.nodes, [](const auto& node) { return !node.stream.empty(); });
-  if (!heard) {
-    result.message = Msg::sp_none_heard;
-    return result;
-  }
-  result.verdict = Verdict::pass;
-  find_admitted(context, timeline, result);
-  for (std::size_t i = 0; i < timeline.nodes.size(); ++i)
-    for (std::size_t k = i + 1; k < timeline.nodes.size(); ++k)
-      compare(context, timeline.nodes[i], timeline.nodes[k], result);
-  judge_blind(context, facts, timeline, result);
-  if (result.verdict == Verdict::pass) {
-    result.message = {Msg::sp_never_two, {plain_number(timeline.nodes.size())}};
-    add_account(timeline, result);
-    tell_outvoted(timeline, result);
-  }
+  const std::vector<DrbdNodeTimeline>& nodes = context.drbd.nodes;
+  if (std::ranges::all_of(nodes, [](const auto& node) { return node.stream.empty(); }))
+    return unknown_because(Msg::sp_none_heard);
+  CheckResult result = pass_because({Msg::sp_never_two, {plain_number(nodes.size())}});
+  find_admitted(context, result);
+  for (std::size_t i = 0; i < nodes.size(); ++i)
+    for (std::size_t k = i + 1; k < nodes.size(); ++k) compare(context, nodes[i], nodes[k], result);
+  judge_blind(context, result);
+  if (result.verdict != Verdict::pass) return result;
+  add_account(context.drbd, result);
+  tell_outvoted(context.drbd, result);
   return result;
 }
 

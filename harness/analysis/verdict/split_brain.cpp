@@ -7,7 +7,6 @@
 #include <map>
 #include <set>
 
-#include "harness/analysis/verdict/node_time.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/history/kinds.h"
@@ -96,22 +95,20 @@ bool is_of_this_run(const JournalLine& line, const History& history, const NodeT
   return line.realtime_ns >= history.header.wall_base_unix_ns - kUnknownClock;
 }
 
-std::vector<KernelWords> kernel_words(const History& history, const std::string& resource) {
+std::vector<KernelWords> kernel_words(const CheckContext& context) {
+  const std::string& resource = context.cluster.drbd->resource;
+  const auto devices = devices_of(context.history, resource);
   std::vector<KernelWords> all;
-  std::vector<JournalLine> lines = journal_lines(history);
-  std::erase_if(lines, [](const JournalLine& line) { return !line.kernel; });
-  if (lines.empty()) return all;
-  const auto devices = devices_of(history, resource);
-  const NodeTimes times(history);
-  for (const JournalLine& line : lines) {
+  for (const JournalLine& line : context.journal) {
     const std::size_t colon = line.message.find(": ");
-    if (colon == std::string::npos ||
+    if (!line.kernel || colon == std::string::npos ||
         !is_about(line.message.substr(0, colon), line.node, resource, devices))
       continue;
     KernelWords words{line.node, line.arrived, line.message.substr(colon + 2)};
     const bool matters =
         words.text.find(kDetected) != std::string::npos || words.gives_up() || words.leaves();
-    if (matters && is_of_this_run(line, history, times)) all.push_back(std::move(words));
+    if (matters && is_of_this_run(line, context.history, context.times))
+      all.push_back(std::move(words));
   }
   return all;
 }
@@ -154,8 +151,8 @@ bool part_of_a_fault(const RunFacts& facts, const LeftAlone& seen) {
 }
 
 // Connections that stayed StandAlone although no fault or runbook step asked for it.
-std::vector<LeftAlone> left_alone(const CheckContext& context, const RunFacts& facts,
-                                  const DrbdNodeTimeline& node) {
+std::vector<LeftAlone> left_alone(const CheckContext& context, const DrbdNodeTimeline& node) {
+  const RunFacts& facts = context.facts;
   std::vector<LeftAlone> all;
   std::map<std::string, LeftAlone> open;
   const auto close = [&](const LeftAlone& seen) {
@@ -219,18 +216,17 @@ bool SplitBrainSigns::none() const {
   return signs.empty() && std::ranges::all_of(left_alone, &LeftAlone::heard);
 }
 
-SplitBrainSigns split_brain_signs(const CheckContext& context, const RunFacts& facts,
-                                  const DrbdTimeline& timeline) {
+SplitBrainSigns split_brain_signs(const CheckContext& context) {
   SplitBrainSigns found;
   add_helper_calls(context, found.signs);
-  const auto kernel = kernel_words(context.history, context.cluster.drbd->resource);
+  const auto kernel = kernel_words(context);
   for (const KernelWords& words : kernel)
     if (words.text.find(kDetected) != std::string::npos)
       found.signs.push_back({words.at, "journal@" + words.node, words.text});
   std::ranges::stable_sort(found.signs, {}, &Evidence::at);
   if (!found.signs.empty()) return found;  // then what else was StandAlone is part of it
-  for (const DrbdNodeTimeline& node : timeline.nodes)
-    for (LeftAlone& seen : left_alone(context, facts, node)) {
+  for (const DrbdNodeTimeline& node : context.drbd.nodes)
+    for (LeftAlone& seen : left_alone(context, node)) {
       explain(seen, kernel);
       found.left_alone.push_back(std::move(seen));
     }

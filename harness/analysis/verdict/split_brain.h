@@ -3,13 +3,7 @@
 // Primary that lost quorum does it by design.
 #pragma once
 
-#include <string>
-#include <vector>
-
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
-#include "harness/input/cluster/cluster.h"
-#include "harness/input/scenario/scenario.h"
 
 namespace ernstfall {
 
@@ -35,7 +29,6 @@ struct SplitBrainSigns {
   // DRBD reported no split brain, and no report could be missed.
   bool none() const;
 };
-SplitBrainSigns split_brain_signs(const CheckContext& context, const RunFacts& facts,
-                                  const DrbdTimeline& timeline);
+SplitBrainSigns split_brain_signs(const CheckContext& context);
 
 }  // namespace ernstfall

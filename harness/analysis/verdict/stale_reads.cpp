@@ -3,7 +3,6 @@
 #include <map>
 #include <unordered_set>
 
-#include "harness/analysis/verdict/check.h"
 #include "harness/analysis/verdict/rpo.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/history/kinds.h"
@@ -46,11 +45,9 @@ Reads reads_of(const History& history) {
 
 CheckResult judge(const CheckContext& context) {
   const Reads reads = reads_of(context.history);
-  CheckResult result;
-  result.message = Msg::stale_no_reads;
-  if (reads.judged == 0) return result;
-  result.verdict = Verdict::pass;
-  result.message = {Msg::stale_count, {CountValue{reads.stale.size()}, CountValue{reads.judged}}};
+  if (reads.judged == 0) return unknown_because(Msg::stale_no_reads);
+  CheckResult result =
+      pass_because({Msg::stale_count, {CountValue{reads.stale.size()}, CountValue{reads.judged}}});
   if (reads.stale.empty()) return result;
   for (const auto& [write, read] : reads.stale) {
     const Text file = source_name(context.history, read->source);
@@ -58,11 +55,11 @@ CheckResult judge(const CheckContext& context) {
     result.evidence.push_back({read->at, file, {Msg::stale_read, {std::to_string(read->seq)}}});
   }
   result.verdict = Verdict::fail;
-  const RunFacts facts = read_facts(context.history);
+  const RunFacts& facts = context.facts;
   if (!facts.effect_at() || reads.stale.front().read->at < *facts.effect_at()) return result;
   // A fault that loses writes also rolls this file back. That is one loss, and `rpo` has its limit.
   const bool left_to_rpo = context.scenario.expect.lost_max.value_or(0) > 0 ||
-                           !measure_on_cluster(context.history, facts).lost.empty();
+                           measure_on_cluster(context.history, facts).lost > 0;
   if (left_to_rpo) result.verdict = Verdict::pass;
   result.message = {left_to_rpo ? Msg::stale_left_to_rpo : Msg::stale_after_fault,
                     {inner(result.message)}};
@@ -78,7 +75,8 @@ constinit const CheckType kStaleReads{
     .applies = [](const Cluster& cluster,
                   const Scenario& scenario) { return kRpo.applies(cluster, scenario); },
     .judge = stale_reads::judge,
-    .has_data = [](const History& history) { return stale_reads::reads_of(history).judged > 0; },
+    .has_data =
+        [](const CheckContext& run) { return stale_reads::reads_of(run.history).judged > 0; },
 };
 
 }  // namespace ernstfall

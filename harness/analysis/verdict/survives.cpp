@@ -1,41 +1,35 @@
 // survives: users are served again while the fault lasts, without the test's undo or repair.
-#include "harness/analysis/verdict/rto.h"
+#include "harness/analysis/verdict/check.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace survives_check {
 namespace {
 
-void judge_outlasting(const RtoMeasurement& rto, const Expectations& expect, const Text& means,
-                      CheckResult& result) {
+void judge_outlasting(const RtoMeasurement& rto, const CheckContext& context, CheckResult& result) {
+  const Text means = context.facts.survival.value_or(Survival()).means;
+  const std::optional<Nanos>& limit = context.scenario.expect.rto_max;
   const DurationValue waited{
       rto.until_undo_ms.value_or(rto.ended_by_test_ms.value_or(rto.lower_ms.value_or(0)))};
+  const Text outlasted(Msg::survives_not, {waited});
   // A guard or a night's budget may end the fault while the cluster still has time to act.
-  const bool is_too_early =
-      !means.empty() && expect.rto_max && waited.ms < duration_value(*expect.rto_max).ms;
-  const Verdict verdict = is_too_early ? Verdict::unknown : Verdict::fail;
-  if (verdict <= result.verdict) return;
-  result.verdict = verdict;
-  result.message = {Msg::survives_not, {waited}};
-  if (is_too_early)
-    result.message = {Msg::survives_cut_short, {waited, duration_value(*expect.rto_max)}};
-  else if (!means.empty())
-    result.message = {Msg::survives_despite, {inner(result.message), inner(means)}};
+  if (!means.empty() && limit && waited.ms < duration_value(*limit).ms)
+    return result.worsen(Verdict::unknown,
+                         {Msg::survives_cut_short, {waited, duration_value(*limit)}});
+  result.worsen(Verdict::fail, means.empty()
+                                   ? outlasted
+                                   : Text(Msg::survives_despite, {inner(outlasted), inner(means)}));
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const RunOutages outages = measure_outages(context.history, context.scenario, facts);
-  const RtoMeasurement& own = outages.own();
-  CheckResult result;
-  result.message = facts.effect_at() ? own.problem : Text(Msg::rto_nothing);
-  if (!result.message.empty()) return result;
-  result.verdict = Verdict::pass;
-  result.message = own.outage_observed ? Msg::survives_recovered : Msg::survives_unaffected;
-  for (const RtoMeasurement& one : outages.all)
+  const RtoMeasurement& own = context.outages.own();
+  if (!context.facts.effect_at()) return unknown_because(Msg::rto_nothing);
+  if (!own.problem.empty()) return unknown_because(own.problem);
+  CheckResult result =
+      pass_because(own.outage_observed ? Msg::survives_recovered : Msg::survives_unaffected);
+  for (const RtoMeasurement& one : context.outages.all)
     if (one.followed == OutageOrigin::fault && one.needed_the_test())
-      judge_outlasting(one, context.scenario.expect, facts.survival.value_or(Survival()).means,
-                       result);
+      judge_outlasting(one, context, result);
   return result;
 }
 
@@ -43,8 +37,8 @@ bool applies(const Cluster& cluster, const Scenario& scenario) {
   return cluster.service && scenario.expect.survives != Survives::no;
 }
 
-bool is_expected(const History& history) {
-  return read_facts(history).survival.value_or(Survival()).is_expected;
+bool is_expected(const CheckContext& context) {
+  return context.facts.survival.value_or(Survival()).is_expected;
 }
 
 }  // namespace

@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "harness/analysis/verdict/node_time.h"
 #include "harness/analysis/verdict/pod_runs.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
@@ -66,8 +65,8 @@ void take_resets(std::vector<Disturbance>& steps, const RunFacts& facts) {
     }
     for (const auto& [node, id] : after.ids) {
       const auto restarts_it = [&, &name = node](const FaultFacts& fault) {
-        return fault.node == name && loses_memory(fault.node_fate) &&
-               fault.effect_from > before.at && fault.effect_from < after.at;
+        return fault.node == name && loses_memory(fault.node_fate) && fault.effect_at > before.at &&
+               fault.effect_at < after.at;
       };
       if (last != nullptr && before.ids.contains(node) && before.ids.at(node) != id &&
           std::ranges::none_of(facts.faults, restarts_it))
@@ -77,21 +76,15 @@ void take_resets(std::vector<Disturbance>& steps, const RunFacts& facts) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const std::vector<Disturbance> steps = disturbances(
-      context.history, context.cluster, facts, fold_drbd(context.history, context.cluster, facts));
-  CheckResult result;
-  result.verdict = steps.empty() ? Verdict::unknown : Verdict::pass;
-  result.message = steps.empty() ? Text(Msg::rto_nothing)
-                                 : Text(Msg::undisturbed_held, {CountValue{steps.size()}});
+  const std::vector<Disturbance> steps = disturbances(context);
+  if (steps.empty()) return unknown_because(Msg::rto_nothing);
+  CheckResult result = pass_because({Msg::undisturbed_held, {CountValue{steps.size()}}});
   for (const Disturbance& step : steps) {
     const Verdict verdict = step.verdict();
     if (verdict == Verdict::pass) continue;
     const Text what = verdict == Verdict::fail ? step.harm() : Text(Msg::undisturbed_unknown);
-    if (verdict > result.verdict) result.message = labelled(step.title(), what);
-    result.verdict = merge(result.verdict, verdict);
-    if (result.evidence.size() < CheckResult::kMaxEvidence)
-      result.evidence.push_back({step.from, step.title(), what});
+    result.worsen(verdict, labelled(step.title(), what));
+    result.evidence.push_back({step.from, step.title(), what});
   }
   return result;
 }
@@ -121,19 +114,19 @@ Text Disturbance::harm() const {
   return {server_was_reset() ? Msg::undisturbed_reset : Msg::undisturbed_stopped, {server}};
 }
 
-std::vector<Disturbance> disturbances(const History& history, const Cluster& cluster,
-                                      const RunFacts& facts, const DrbdTimeline& drbd) {
+std::vector<Disturbance> disturbances(const CheckContext& run) {
   using namespace undisturbed_check;
+  const RunFacts& facts = run.facts;
   std::vector<Disturbance> steps;
   std::optional<int> last_step;
   for (const FaultFacts& fault : facts.faults) {
-    if (!fault.effect_from || (fault.step && fault.step == last_step)) continue;
+    if (!fault.effect_at || (fault.step && fault.step == last_step)) continue;
     last_step = fault.step;
     Disturbance& step = steps.emplace_back();
     step.fault = fault.fault;
     step.node = fault.node;
     step.traits = fault.traits;
-    step.from = *fault.effect_from;
+    step.from = *fault.effect_at;
     if (const auto told = facts.series.steps.find(fault.step.value_or(-1));
         told != facts.series.steps.end()) {
       step.unit = told->second.unit;
@@ -141,17 +134,16 @@ std::vector<Disturbance> disturbances(const History& history, const Cluster& clu
     }
   }
   std::ranges::stable_sort(steps, {}, &Disturbance::from);
-  const std::vector<PodRun> pods = service_pod_runs(history, facts).runs;
-  const std::vector<JournalLine> journal = journal_lines(history);
+  const std::vector<PodRun> pods = service_pod_runs(run.history, facts).runs;
   const TimeNs end =
       facts.first_restore_at().value_or(facts.judged_until().value_or(facts.watched_until));
   for (std::size_t i = 0; i < steps.size(); ++i) {
     steps[i].until = i + 1 < steps.size() ? steps[i + 1].from : end;
     for (const OperatorFacts& back : facts.operator_steps)
       if (back.restore && is_within(steps[i], back.begin)) steps[i].until = back.begin;
-    take_roles(steps[i], drbd);
+    take_roles(steps[i], run.drbd);
     take_pods(steps[i], pods);
-    take_units(steps[i], cluster, journal);
+    take_units(steps[i], run.cluster, run.journal);
   }
   take_resets(steps, facts);
   return steps;

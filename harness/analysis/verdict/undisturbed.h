@@ -2,8 +2,6 @@
 #pragma once
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
-#include "harness/analysis/verdict/run_facts.h"
 
 namespace ernstfall {
 
@@ -29,7 +27,6 @@ struct Disturbance {
   Text title() const;  // "net.drop on mirror for 7.0 s"
   Text harm() const;   // "prod was reset"; empty unless the verdict is `fail`
 };
-std::vector<Disturbance> disturbances(const History& history, const Cluster& cluster,
-                                      const RunFacts& facts, const DrbdTimeline& drbd);
+std::vector<Disturbance> disturbances(const CheckContext& run);
 
 }  // namespace ernstfall

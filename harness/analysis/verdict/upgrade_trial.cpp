@@ -2,7 +2,7 @@
 #include "harness/analysis/verdict/upgrade_trial.h"
 
 #include "harness/execution/faults/fault.h"
-#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/lang/messages.h"
 #include "harness/input/cluster/cluster.h"
 
@@ -79,9 +79,9 @@ void go_ahead(TrialResult& result, const nlohmann::json& steps) {
 }
 
 CheckResult judge(const CheckContext& context) {
-  if (!is_upgrade_trial(context.scenario)) return {{}, Verdict::unknown, Msg::try_not_run, {}};
+  if (!is_upgrade_trial(context.scenario)) return unknown_because(Msg::try_not_run);
   const TrialResult trial =
-      judge_trial(context.history, read_facts(context.history), context.scenario.faults.front());
+      judge_trial(context.history, context.facts, context.scenario.faults.front());
   return {{}, trial.verdict, trial.summary, {}};
 }
 
@@ -98,8 +98,7 @@ TrialResult judge_trial(const History& history, const RunFacts& facts, const Fau
       rehearsal_steps(history, facts.faults.empty() ? unmade : facts.faults.front());
   result.not_tried = texts_of(json_at(steps, {"fetch"}), "not_tried");
   result.all_users = json_at(steps, {"stock", "all_users"}) == true;
-  for (const auto& count : json_at(steps, {"contents", "counts"}).items())
-    result.counts[count.key()] = json_integer_at(count.value(), {}).value_or(0);
+  read_into(json_at(steps, {"contents", "counts"}), result.counts);
   if (trial_check::take_steps(result, steps, facts)) trial_check::go_ahead(result, steps);
   if (result.verdict == Verdict::pass && facts.product == kOpenCloudProduct)
     result.notes.emplace_back(Msg::try_search_index);

@@ -1,16 +1,11 @@
 // write_order: only the last blocks may be lost. If a block is missing while one issued after its
 // acknowledgement is present, the replica is in a state that never existed.
 #include "harness/analysis/verdict/canary.h"
-#include "harness/analysis/verdict/check.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace write_order {
 namespace {
-
-bool applies(const Cluster& cluster, const Scenario& scenario) {
-  return cluster.drbd.has_value() && has_canary(scenario);
-}
 
 // As the node's own script names it.
 Text state_text(const std::string& found_as) {
@@ -19,33 +14,29 @@ Text state_text(const std::string& found_as) {
   return found_as;
 }
 
-CheckResult judge(const CheckContext& context) {
-  const RunFacts facts = read_facts(context.history);
-  const CanaryMeasurement canary = measure_canary(context.history, facts);
-  CheckResult result;
-  if (!canary.out_of_order.empty()) {
-    result.verdict = Verdict::fail;
-    const OrderViolation& first = canary.out_of_order.front();
-    result.message = {first.other_stretch ? Msg::wo_broken_later : Msg::wo_broken,
-                      {std::to_string(first.lost.seq), std::to_string(first.present),
-                       CountValue{canary.out_of_order.size()}}};
-    for (const OrderViolation& violation : canary.out_of_order) {
-      if (result.evidence.size() >= CheckResult::kMaxEvidence) break;
-      result.evidence.push_back(
-          {violation.lost.acknowledged_at,
-           "canary.block",
-           {Msg::wo_block,
-            {std::to_string(violation.lost.seq), inner(state_text(violation.lost.found_as)),
-             violation.lost.node, std::to_string(violation.present)}}});
-    }
-    return result;
+CheckResult out_of_order(const std::vector<OrderViolation>& violations) {
+  const OrderViolation& first = violations.front();
+  CheckResult result = fail_because({first.other_stretch ? Msg::wo_broken_later : Msg::wo_broken,
+                                     {std::to_string(first.lost.seq), std::to_string(first.present),
+                                      CountValue{violations.size()}}});
+  for (const OrderViolation& one : violations) {
+    if (result.evidence.size() >= CheckResult::kMaxEvidence) break;
+    const Text block(Msg::wo_block,
+                     {std::to_string(one.lost.seq), inner(state_text(one.lost.found_as)),
+                      one.lost.node, std::to_string(one.present)});
+    result.evidence.push_back({one.lost.acknowledged_at, "canary.block", block});
   }
-  result.message = canary_unknown(canary, facts);
-  if (!result.message.empty()) return result;
-  result.verdict = Verdict::pass;
-  result.message = canary.lost.empty() ? Text(Msg::wo_intact, {CountValue{canary.acknowledged}})
-                                       : Text(Msg::wo_end_lost, {CountValue{canary.lost.size()}});
   return result;
+}
+
+CheckResult judge(const CheckContext& context) {
+  const CanaryMeasurement canary = measure_canary(context.history, context.facts);
+  if (!canary.out_of_order.empty()) return out_of_order(canary.out_of_order);
+  if (const Text why = canary_unknown(canary, context.facts); !why.empty())
+    return unknown_because(why);
+  return pass_because(canary.lost.empty()
+                          ? Text(Msg::wo_intact, {CountValue{canary.acknowledged}})
+                          : Text(Msg::wo_end_lost, {CountValue{canary.lost.size()}}));
 }
 
 }  // namespace
@@ -54,7 +45,7 @@ CheckResult judge(const CheckContext& context) {
 const CheckType kWriteOrder{
     .name = "write-order",
     .summary = "no acknowledged block is lost while one issued after it is there",
-    .applies = write_order::applies,
+    .applies = has_canary,
     .judge = write_order::judge,
     .invariant = Invariant::data,
 };

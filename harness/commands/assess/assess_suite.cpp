@@ -109,7 +109,7 @@ Result<ExitCode> run_planned(const AssessSuite& suite, const Cluster& cluster,
   RunRequest request = suite;
   request.runs = suite.folder;
   ERNSTFALL_TRY(const MadeRun made, run_once(cluster, scenario, request, stop));
-  fmt::print(stderr, "{}: {}\n", scenario.name, run_verdict_name(made.loaded.report.verdict));
+  fmt::print(stderr, "{}: {}\n", scenario.name, name_of(made.loaded.report.verdict));
   return exit_code_for(made.loaded.report.verdict);
 }
 

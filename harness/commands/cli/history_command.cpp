@@ -86,7 +86,7 @@ OrderedJson line_json(const History& history, const Line& line) {
               {"scheduled_ns", s.scheduled},
               {"started_ns", s.started},
               {"ended_ns", s.ended},
-              {"outcome", outcome_name(s.outcome)},
+              {"outcome", name_of(s.outcome)},
               {"code", s.code},
               {"detail", s.detail}};
     }
@@ -100,8 +100,9 @@ OrderedJson line_json(const History& history, const Line& line) {
     }
     case Line::Kind::ledger: {
       const LedgerRecord& r = history.ledger[line.index];
-      return {{"record", "ledger"}, {"source", source_name(history, r.source)}, {"at_ns", r.at},
-              {"seq", r.seq},       {"step", ledger_step_name(r.step)},         {"code", r.code},
+      return {{"record", "ledger"},      {"source", source_name(history, r.source)},
+              {"at_ns", r.at},           {"seq", r.seq},
+              {"step", name_of(r.step)}, {"code", r.code},
               {"detail", r.detail}};
     }
   }

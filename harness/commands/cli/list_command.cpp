@@ -12,8 +12,8 @@
 #include "harness/commands/cli/list_scenarios.h"
 #include "harness/commands/launch/cluster_option.h"
 #include "harness/execution/faults/fault.h"
-#include "harness/foundation/core/json.h"
 #include "harness/foundation/core/units.h"
+#include "harness/foundation/lang/stored.h"
 #include "lab/topology_shipped.h"
 #include "probes/probe.h"
 #include "reports/render.h"
@@ -29,33 +29,66 @@ struct ListOptions {
   bool markdown = false;  // the reference page of the faults, or of the rules
 };
 
-OrderedJson params_json(const CatalogueEntry& entry) {
-  OrderedJson params = OrderedJson::array();
-  for (const ParamSpec& spec : entry.params)
-    params.push_back({{"name", spec.name},
-                      {"kind", param_kind_title(spec.kind)},
-                      {"required", spec.required},
-                      {"default", spec.required ? OrderedJson() : OrderedJson(spec.default_text)},
-                      {"help", spec.help}});
-  return params;
+void param_fields(JsonFields& fields, const ParamSpec& spec) {
+  fields("name", spec.name);
+  fields("kind", param_kind_title(spec.kind));
+  fields("required", spec.required);
+  fields.only_if(!spec.required, "default", spec.default_text);
+  fields("help", spec.help);
 }
 
-OrderedJson entry_json(const CatalogueEntry& entry) {
-  OrderedJson json{
-      {"name", entry.name}, {"summary", entry.summary}, {"params", params_json(entry)}};
+void entry_fields(JsonFields& fields, const CatalogueEntry& entry) {
+  fields("name", entry.name);
+  fields("summary", entry.summary);
+  fields("params", entry.params, param_fields);
   if (const FaultType* fault = find_fault(entry.name)) {
-    json["precondition"] = fault->precondition;
-    json["confirmed_by"] = fault->confirmed_by;
-    json["undone_by"] = fault->undone_by;
-    json["needs_power_control"] = fault->needs_power_control;
-    json["needs_own_kernel"] = fault->needs_own_kernel;
+    fields("precondition", fault->precondition);
+    fields("confirmed_by", fault->confirmed_by);
+    fields("undone_by", fault->undone_by);
+    fields("needs_power_control", fault->needs_power_control);
+    fields("needs_own_kernel", fault->needs_own_kernel);
   }
   if (const ProbeType* probe = find_probe(entry.name)) {
-    json["needs_node"] = probe->needs_node;
-    json["default_rate_hz"] = probe->default_rate_hz;
-    json["default_timeout"] = duration_literal(probe->default_timeout);
+    fields("needs_node", probe->needs_node);
+    fields("default_rate_hz", probe->default_rate_hz);
+    fields("default_timeout", duration_literal(probe->default_timeout));
   }
-  return json;
+}
+
+void rule_fields(JsonFields& fields, const RuleEntry& rule) {
+  fields("name", rule.id);
+  fields("title", Text(rule.title));
+  fields("how", Text(rule.how));
+  fields("needed_for", rule.needed);
+  fields("breaks", rule.breaks);
+}
+
+void check_rule_fields(JsonFields& fields, const LintRule& rule) {
+  fields("name", rule.id);
+  fields("severity", lint_severity_name(rule.severity));
+  fields("blocks_upgrade", rule.blocks_upgrade);
+  fields("title", Text(rule.title));
+  fields("why", Text(rule.explanation()));
+  fields("source", rule.source);
+}
+
+void topology_fields(JsonFields& fields, const ShippedTopology& topology) {
+  fields("name", topology.name);
+  fields("summary", topology.summary);
+}
+
+const std::vector<CatalogueEntry>& entries_of(const std::string& what) {
+  return what == "faults"   ? catalogue().faults
+         : what == "probes" ? catalogue().probes
+         : what == "checks" ? catalogue().checks
+                            : catalogue().loads;
+}
+
+OrderedJson list_as_json(const std::string& what) {
+  if (what == "lint") return json_of(lint_rules(), check_rule_fields);
+  if (what == "rules") return json_of(assessment_rules(), rule_fields);
+  if (what == "topologies") return json_of(list_shipped_topologies(), topology_fields);
+  return json_of(entries_of(what), entry_fields);
 }
 
 void print_entries(const std::vector<CatalogueEntry>& entries) {
@@ -77,50 +110,20 @@ void print_entries(const std::vector<CatalogueEntry>& entries) {
   }
 }
 
-void list_rules(bool json) {
-  OrderedJson all = OrderedJson::array();
-  for (const RuleEntry& rule : assessment_rules()) {
-    const std::string title = say(Language::english, rule.title);
-    const std::string how = say(Language::english, rule.how);
-    if (json)
-      all.push_back({{"name", rule.id},
-                     {"title", title},
-                     {"how", how},
-                     {"needed_for", cluster_class_name(rule.needed)},
-                     {"breaks", rule.breaks}});
-    else
-      fmt::print("{:<15} {} ({})\n{:<15}   {}\n", rule.id, title, cluster_class_name(rule.needed),
-                 "", how);
-  }
-  if (json) fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"rules", all}}.dump(2));
-}
-
-void list_lint(bool json) {
-  OrderedJson all = OrderedJson::array();
-  for (const LintRule* rule : lint_rules()) {
-    const std::string title = say(Language::english, rule->title);
-    const std::string why = say(Language::english, rule->explanation());
-    if (json)
-      all.push_back({{"name", rule->id},
-                     {"severity", lint_severity_name(rule->severity)},
-                     {"blocks_upgrade", rule->blocks_upgrade},
-                     {"title", title},
-                     {"why", why},
-                     {"source", rule->source}});
-    else
-      fmt::print("{:<24} {:<8} {}\n", rule->id, lint_severity_name(rule->severity), title);
-  }
-  if (json) fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {"lint", all}}.dump(2));
-}
-
-void list_topologies(bool json) {
-  OrderedJson all = OrderedJson::array();
-  for (const ShippedTopology& one : list_shipped_topologies()) {
-    all.push_back({{"name", one.name}, {"summary", one.summary}});
-    if (!json) fmt::print("{:<16} {}\n", one.name, one.summary);
-  }
-  if (json)
-    fmt::print("{}\n", dump_json(OrderedJson{{"schema_version", 1}, {"topologies", all}}, 2));
+void print_list(const std::string& what) {
+  if (what == "lint")
+    for (const LintRule* rule : lint_rules())
+      fmt::print("{:<24} {:<8} {}\n", rule->id, lint_severity_name(rule->severity),
+                 say(Language::english, rule->title));
+  else if (what == "rules")
+    for (const RuleEntry& rule : assessment_rules())
+      fmt::print("{:<15} {} ({})\n{:<15}   {}\n", rule.id, say(Language::english, rule.title),
+                 name_of(rule.needed), "", say(Language::english, rule.how));
+  else if (what == "topologies")
+    for (const ShippedTopology& one : list_shipped_topologies())
+      fmt::print("{:<16} {}\n", one.name, one.summary);
+  else
+    print_entries(entries_of(what));
 }
 
 void list(ListOptions options, Context& context) {
@@ -131,9 +134,6 @@ void list(ListOptions options, Context& context) {
     return report_error(
         context, Error{Errc::usage, "--markdown: only faults, rules and lint have a page", {}});
   }
-  if (options.what == "lint") return list_lint(options.json);
-  if (options.what == "rules") return list_rules(options.json);
-  if (options.what == "topologies") return list_topologies(options.json);
   if (options.what == "scenarios") {
     default_to_environment(options.cluster);
     const bool for_one = !options.cluster.file.empty() || !options.cluster.lab.empty();
@@ -142,14 +142,9 @@ void list(ListOptions options, Context& context) {
     if (!listed) report_error(context, listed.error());
     return;
   }
-  const auto& entries = options.what == "faults"   ? catalogue().faults
-                        : options.what == "probes" ? catalogue().probes
-                        : options.what == "checks" ? catalogue().checks
-                                                   : catalogue().loads;
-  if (!options.json) return print_entries(entries);
-  OrderedJson all = OrderedJson::array();
-  for (const CatalogueEntry& entry : entries) all.push_back(entry_json(entry));
-  fmt::print("{}\n", OrderedJson{{"schema_version", 1}, {options.what, all}}.dump(2));
+  if (!options.json) return print_list(options.what);
+  const OrderedJson document{{"schema_version", 1}, {options.what, list_as_json(options.what)}};
+  fmt::print("{}\n", dump_json(document, 2));
 }
 
 }  // namespace

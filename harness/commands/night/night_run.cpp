@@ -280,8 +280,7 @@ class NightInProgress {
       request.outage_left = *allowed - spent_.outage;
     const auto made_run = run_once(cluster_, scenario_once(scenario), request, stop_);
     if (!made_run) return not_begun(scenario, made_run.error());
-    fmt::print(stderr, "-- {}: {}\n", scenario.name,
-               run_verdict_name(made_run->loaded.report.verdict));
+    fmt::print(stderr, "-- {}: {}\n", scenario.name, name_of(made_run->loaded.report.verdict));
     auto run = read_summary(made_run->folder);
     if (!run) return not_begun(scenario, run.error());
     if (run->verdict == RunVerdict::dirty)

@@ -90,7 +90,7 @@ Result<ExitCode> recheck_run(const RecheckRequest& arguments) {
   if (json) {
     const nlohmann::json document{{"schema_version", 1},
                                   {"run", folder.string()},
-                                  {"verdict", run_verdict_name(now.verdict)},
+                                  {"verdict", name_of(now.verdict)},
                                   {"same", differences.empty()},
                                   {"differences", differences},
                                   {"result", nlohmann::json::parse(render_json(now))}};

@@ -1,90 +1,32 @@
 // plan: words and JSON for actions and observations.
 #include "harness/execution/faults/plan.h"
 
-#include <nlohmann/json.hpp>
-
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
 
-using nlohmann::json;
-
-std::string_view operation_name(SwitchPower::Operation operation) {
-  switch (operation) {
-    case SwitchPower::Operation::on:
-      return "on";
-    case SwitchPower::Operation::off:
-      return "off";
-    case SwitchPower::Operation::cycle:
-      return "cycle";
-  }
-  return "on";
+// In the order of the variants.
+enum class ActionKind {};
+constexpr auto enum_names(ActionKind) {
+  return std::array{"remote", "power", "revive", "script", "upload"};
+}
+enum class ObservationKind {};
+constexpr auto enum_names(ObservationKind) {
+  return std::array{"power-is-off", "node-went-down", "node-is-back", "script-sees",
+                    "service-holds"};
 }
 
-Result<Action> action_from_json(const json& j) {
-  const auto kind = j.at("kind").get<std::string>();
-  if (kind == "remote") {
-    RemoteAction action;
-    action.name = j.at("name").get<std::string>();
-    action.node = j.at("node").get<std::string>();
-    action.argv = j.at("argv").get<Argv>();
-    action.timeout = Nanos(j.at("timeout_ns").get<std::int64_t>());
-    action.attempts = j.at("attempts").get<int>();
-    action.connection_dies = j.at("connection_dies").get<bool>();
-    return action;
-  }
-  if (kind == "power") {
-    SwitchPower action;
-    action.node = j.at("node").get<std::string>();
-    const auto operation = j.at("operation").get<std::string>();
-    action.operation = operation == "off"     ? SwitchPower::Operation::off
-                       : operation == "cycle" ? SwitchPower::Operation::cycle
-                                              : SwitchPower::Operation::on;
-    action.off_for = Nanos(j.at("off_for_ns").get<std::int64_t>());
-    return action;
-  }
-  if (kind == "revive")
-    return ReviveAction{j.at("node").get<std::string>(),
-                        Nanos(j.at("grace_ns").get<std::int64_t>())};
-  if (kind == "script")
-    return ScriptAction{
-        j.at("name").get<std::string>(),  j.at("node").get<std::string>(),
-        j.at("token").get<std::string>(), j.at("script").get<std::string>(),
-        j.at("args").get<Argv>(),         Nanos(j.at("timeout_ns").get<std::int64_t>())};
-  if (kind == "upload")
-    return UploadAction{j.at("node").get<std::string>(), j.at("token").get<std::string>(),
-                        j.at("bytes").get<std::uint64_t>(), j.at("volume").get<std::string>()};
-  return fail(Errc::corrupt, "unknown kind of action \"{}\"", kind);
-}
-
-Result<Observation> observation_from_json(const json& j) {
-  const auto kind = j.at("kind").get<std::string>();
-  const auto node = j.at("node").get<std::string>();
-  if (kind == "power-is-off") return PowerIsOff{node};
-  if (kind == "node-went-down") return NodeWentDown{node, j.at("boot_id").get<std::string>()};
-  if (kind == "node-is-back") return NodeIsBack{node, j.at("boot_id").get<std::string>(), false};
-  if (kind == "script-sees")
-    return ScriptSees{j.at("what").get<std::string>(), node, j.at("token").get<std::string>(),
-                      j.at("script").get<std::string>(), j.at("args").get<Argv>()};
-  if (kind == "service-holds")
-    return ServiceHolds{node, j.at("token").get<std::string>(), j.at("is_there").get<bool>()};
-  return fail(Errc::corrupt, "unknown kind of observation \"{}\"", kind);
-}
-
-template <typename T>
-Result<std::vector<T>> list_from_json(const json& list, Result<T> (*one)(const json&)) {
-  std::vector<T> values;
-  try {
-    for (const json& item : list) {
-      ERNSTFALL_TRY(T value, one(item));
-      values.push_back(std::move(value));
-    }
-  } catch (const json::exception& error) {
-    return fail(Errc::corrupt, "a plan in the journal cannot be read: {}", error.what());
-  }
-  return values;
+// "kind" says which of the types it is, and each of them is about a node.
+template <typename Kind, typename... Types>
+void kind_and_node(JsonFields& fields, std::variant<Types...>& value) {
+  auto kind = static_cast<Kind>(value.index());
+  fields("kind", kind);
+  if (fields.input() != nullptr)
+    value = std::array{std::variant<Types...>(Types())...}.at(static_cast<std::size_t>(kind));
+  fields("node", std::visit([](auto& one) -> std::string& { return one.node; }, value));
 }
 
 }  // namespace
@@ -106,7 +48,7 @@ std::string describe(const Action& action) {
                                       shell_quote(a.masked().words));
                  },
                  [](const SwitchPower& a) {
-                   return fmt::format("power {} {}", operation_name(a.operation), a.node);
+                   return fmt::format("power {} {}", name_of(a.operation), a.node);
                  },
                  [](const ReviveAction& a) {
                    return fmt::format("power-cycle {} unless it answers within {}", a.node,
@@ -141,85 +83,50 @@ Text describe(const Observation& observation) {
       observation);
 }
 
-json actions_to_json(const std::vector<Action>& actions) {
-  json list = json::array();
-  for (const Action& action : actions)
-    list.push_back(std::visit(
-        Overloaded{
-            [](const RemoteAction& a) {
-              return json{{"kind", "remote"},
-                          {"name", a.name},
-                          {"node", a.node},
-                          {"argv", a.masked(kStoredMask).words},
-                          {"timeout_ns", a.timeout.count()},
-                          {"attempts", a.attempts},
-                          {"connection_dies", a.connection_dies}};
-            },
-            [](const SwitchPower& a) {
-              return json{{"kind", "power"},
-                          {"node", a.node},
-                          {"operation", operation_name(a.operation)},
-                          {"off_for_ns", a.off_for.count()}};
-            },
-            [](const ReviveAction& a) {
-              return json{{"kind", "revive"}, {"node", a.node}, {"grace_ns", a.grace.count()}};
-            },
-            [](const ScriptAction& a) {
-              return json{{"kind", "script"},
-                          {"name", a.name},
-                          {"node", a.node},
-                          {"token", a.token},
-                          {"script", a.script},
-                          {"args", a.args},
-                          {"timeout_ns", a.timeout.count()}};
-            },
-            [](const UploadAction& a) {
-              return json{{"kind", "upload"},
-                          {"node", a.node},
-                          {"token", a.token},
-                          {"bytes", a.bytes},
-                          {"volume", a.volume}};
-            }},
-        action));
-  return list;
+void json_fields(JsonFields& fields, Action& action) {
+  kind_and_node<ActionKind>(fields, action);
+  if (auto* remote = std::get_if<RemoteAction>(&action)) {
+    fields("name", remote->name);
+    if (fields.input() != nullptr)
+      fields("argv", remote->argv);
+    else
+      fields("argv", remote->masked(kStoredMask).words);
+    fields("timeout_ns", remote->timeout);
+    fields("attempts", remote->attempts);
+    fields("connection_dies", remote->connection_dies);
+  } else if (auto* power = std::get_if<SwitchPower>(&action)) {
+    fields("operation", power->operation);
+    fields("off_for_ns", power->off_for);
+  } else if (auto* revive = std::get_if<ReviveAction>(&action)) {
+    fields("grace_ns", revive->grace);
+  } else if (auto* script = std::get_if<ScriptAction>(&action)) {
+    fields("name", script->name);
+    fields("token", script->token);
+    fields("script", script->script);
+    fields("args", script->args);
+    fields("timeout_ns", script->timeout);
+  } else if (auto* upload = std::get_if<UploadAction>(&action)) {
+    fields("token", upload->token);
+    fields("bytes", upload->bytes);
+    fields("volume", upload->volume);
+  }
 }
 
-Result<std::vector<Action>> actions_from_json(const json& list) {
-  return list_from_json<Action>(list, action_from_json);
-}
-
-json observations_to_json(const std::vector<Observation>& observations) {
-  json list = json::array();
-  for (const Observation& observation : observations)
-    list.push_back(std::visit(
-        Overloaded{[](const PowerIsOff& o) {
-                     return json{{"kind", "power-is-off"}, {"node", o.node}};
-                   },
-                   [](const NodeWentDown& o) {
-                     return json{{"kind", "node-went-down"},
-                                 {"node", o.node},
-                                 {"boot_id", o.boot_id_before}};
-                   },
-                   [](const NodeIsBack& o) {
-                     return json{
-                         {"kind", "node-is-back"}, {"node", o.node}, {"boot_id", o.boot_id_before}};
-                   },
-                   [](const ScriptSees& o) {
-                     return json{{"kind", "script-sees"}, {"what", o.what},     {"node", o.node},
-                                 {"token", o.token},      {"script", o.script}, {"args", o.args}};
-                   },
-                   [](const ServiceHolds& o) {
-                     return json{{"kind", "service-holds"},
-                                 {"node", o.node},
-                                 {"token", o.token},
-                                 {"is_there", o.is_there}};
-                   }},
-        observation));
-  return list;
-}
-
-Result<std::vector<Observation>> observations_from_json(const json& list) {
-  return list_from_json<Observation>(list, observation_from_json);
+void json_fields(JsonFields& fields, Observation& observation) {
+  kind_and_node<ObservationKind>(fields, observation);
+  if (auto* down = std::get_if<NodeWentDown>(&observation)) {
+    fields("boot_id", down->boot_id_before);
+  } else if (auto* back = std::get_if<NodeIsBack>(&observation)) {
+    fields("boot_id", back->boot_id_before);
+  } else if (auto* script = std::get_if<ScriptSees>(&observation)) {
+    fields("what", script->what);
+    fields("token", script->token);
+    fields("script", script->script);
+    fields("args", script->args);
+  } else if (auto* holds = std::get_if<ServiceHolds>(&observation)) {
+    fields("token", holds->token);
+    fields("is_there", holds->is_there);
+  }
 }
 
 }  // namespace ernstfall

@@ -3,13 +3,13 @@
 // undo them on any machine that has the run folder.
 #pragma once
 
-#include <nlohmann/json_fwd.hpp>
 #include <optional>
 #include <string>
 #include <variant>
 #include <vector>
 
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/json_fwd.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/history/fault_traits.h"
@@ -41,6 +41,9 @@ struct SwitchPower {
   Operation operation = Operation::on;
   Nanos off_for{};  // cycle: time between off and on
 };
+constexpr auto enum_names(SwitchPower::Operation) {
+  return std::array{"on", "off", "cycle"};
+}
 
 // Power-cycles a node only when it does not answer by itself within `grace`, and shows no sign of
 // life.
@@ -167,9 +170,8 @@ std::vector<Observation> accepting_unchanged(std::vector<Observation> observatio
 std::string describe(const Action& action);
 Text describe(const Observation& observation);
 
-nlohmann::json actions_to_json(const std::vector<Action>& actions);
-Result<std::vector<Action>> actions_from_json(const nlohmann::json& json);
-nlohmann::json observations_to_json(const std::vector<Observation>& observations);
-Result<std::vector<Observation>> observations_from_json(const nlohmann::json& json);
+// As the journal stores them. A secret in a command is masked.
+void json_fields(JsonFields& fields, Action& action);
+void json_fields(JsonFields& fields, Observation& observation);
 
 }  // namespace ernstfall

@@ -48,9 +48,8 @@ InjectOutcome Injector::prepare(int id, const FaultPlan& plan, const std::stop_t
   InjectOutcome outcome;
   const auto prepared = [&]() -> Status {
     event(kinds::kFaultIntended, plan, id,
-          put_message(
-              "intended", plan.intended,
-              {{"node_fate", node_fate_name(plan.node_fate)}, {"traits", plan.traits.names()}}));
+          put_message("intended", plan.intended,
+                      {{"node_fate", name_of(plan.node_fate)}, {"traits", plan.traits.names()}}));
     ERNSTFALL_CHECK(plan_undo(undo_of(id, plan)));
     // What arming leaves on the node is undone like a fault, also when it failed half-way.
     outcome.touched = plan.dead_man.has_value();

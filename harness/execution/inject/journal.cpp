@@ -61,11 +61,17 @@ Status append_line(const Fd& fd, const std::filesystem::path& path, const std::s
   return written;
 }
 
-Result<UndoEntry::Stage> stage_from(const std::string& name) {
-  for (const auto stage :
-       {UndoEntry::Stage::fault, UndoEntry::Stage::restore, UndoEntry::Stage::residue})
-    if (stage_name(stage) == name) return stage;
-  return fail(Errc::corrupt, "unknown stage \"{}\"", name);
+// `what` is only shown, so an undo that has lost it can still be done.
+void undo_fields(JsonFields& fields, UndoEntry& entry) {
+  fields("id", entry.id);
+  fields("stage", entry.stage);
+  fields("what", std::as_const(entry.what));
+  fields("node", entry.node);
+  fields("undo", entry.undo);
+  fields("undone", entry.undone);
+  if (fields.input() != nullptr ? !entry.has_dead_man : entry.disarm.empty()) return;
+  fields("disarm", entry.disarm);
+  fields("disarmed", entry.disarmed);
 }
 
 // The older form, "canary_path" with one of them, is in run folders that are still to be healed.
@@ -82,19 +88,14 @@ Status take_planned_undo(JournalState& state, const json& line) {
   entry.id = id;
   entry.last_kind = "undo-planned";
   entry.what = json_text_at(line, {"what"});
-  entry.applied = json_text_at(line, {"stage"}) != stage_name(UndoEntry::Stage::fault);
+  entry.applied = json_text_at(line, {"stage"}) != name_of(UndoEntry::Stage::fault);
   entry.has_dead_man = line.contains("disarm");
-  entry.steps_are_lost = true;
-  ERNSTFALL_TRY(entry.stage, stage_from(line.at("stage").get<std::string>()));
-  entry.node = line.at("node").get<std::string>();
-  ERNSTFALL_TRY(entry.undo, actions_from_json(line.at("undo")));
-  ERNSTFALL_TRY(entry.undone, observations_from_json(line.at("undone")));
-  if (entry.has_dead_man) {
-    ERNSTFALL_TRY(entry.disarm, actions_from_json(line.at("disarm")));
-    ERNSTFALL_TRY(entry.disarmed, observations_from_json(line.at("disarmed")));
-  }
-  entry.steps_are_lost = false;
-  return {};
+  entry.steps_are_lost = !read_into(line, entry, undo_fields);
+  if (!entry.steps_are_lost) return {};
+  // A step that was only read in part must never be taken.
+  entry.undo = entry.disarm = {};
+  entry.undone = entry.disarmed = {};
+  return fail(Errc::corrupt, "the steps of this undo cannot be read");
 }
 
 // A record of an undo whose planning cannot be read still says that something is owed.
@@ -282,30 +283,8 @@ Result<JournalState> read_journal(const std::filesystem::path& run_folder) {
   return std::move(original->state);
 }
 
-std::string_view stage_name(UndoEntry::Stage stage) {
-  switch (stage) {
-    case UndoEntry::Stage::fault:
-      return "fault";
-    case UndoEntry::Stage::restore:
-      return "restore";
-    case UndoEntry::Stage::residue:
-      return "residue";
-  }
-  return "fault";
-}
-
 json undo_to_json(const UndoEntry& entry) {
-  json line{{"id", entry.id},
-            {"stage", stage_name(entry.stage)},
-            {"what", entry.what},
-            {"node", entry.node},
-            {"undo", actions_to_json(entry.undo)},
-            {"undone", observations_to_json(entry.undone)}};
-  if (!entry.disarm.empty()) {
-    line["disarm"] = actions_to_json(entry.disarm);
-    line["disarmed"] = observations_to_json(entry.disarmed);
-  }
-  return line;
+  return json_of(entry, undo_fields);
 }
 
 }  // namespace ernstfall

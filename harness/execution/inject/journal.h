@@ -23,6 +23,7 @@
 #include <vector>
 
 #include "harness/execution/faults/plan.h"
+#include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/result.h"
 #include "harness/input/kubernetes/as_found.h"
@@ -136,7 +137,9 @@ struct JournalState {
 // No journal is an empty one. Damaged lines are skipped, because the others may switch a node on.
 Result<JournalState> read_journal(const std::filesystem::path& run_folder);
 
-std::string_view stage_name(UndoEntry::Stage stage);
+constexpr auto enum_names(UndoEntry::Stage) {
+  return std::array{"fault", "restore", "residue"};
+}
 nlohmann::json undo_to_json(const UndoEntry& entry);
 
 }  // namespace ernstfall

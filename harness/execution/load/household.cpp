@@ -13,10 +13,10 @@ Status upload_and_time(UserFiles& files, const HouseholdLoad& load, FileKind kin
   ERNSTFALL_CHECK(files.make_folder(Deadline::after(load.second_copy_max)));
   const RunClock clock;
   const Deadline deadline = Deadline::after(load.second_copy_max);
-  ERNSTFALL_CHECK(
-      files.upload(file_kind_name(kind), load.bytes_of(kind), HttpConnection::fresh, deadline));
+  const std::string name(name_of(kind));
+  ERNSTFALL_CHECK(files.upload(name, load.bytes_of(kind), HttpConnection::fresh, deadline));
   fields["stored_ns"] = clock.now();
-  ERNSTFALL_CHECK(files.check_size(file_kind_name(kind), load.bytes_of(kind), deadline));
+  ERNSTFALL_CHECK(files.check_size(name, load.bytes_of(kind), deadline));
   ERNSTFALL_CHECK(files.flush(Copies::two, deadline));
   fields["copied_ns"] = clock.now();
   return {};
@@ -37,7 +37,7 @@ void upload_like_household(UserFiles& files, const HouseholdLoad& load, std::uin
   for (int round = 0; round < rounds_due || !until.expired(); ++round) {
     for (const FileKind kind : load.kinds()) {
       if (kind == FileKind::video && round >= rounds_due) continue;
-      nlohmann::json fields{{"kind", file_kind_name(kind)}};
+      nlohmann::json fields{{"kind", name_of(kind)}};
       Status sent = load.bytes_of(kind) <= free_bytes / 2
                         ? upload_and_time(files, load, kind, fields)
                         : fail(Errc::refused, "it needs more than half of the free {}",

@@ -159,17 +159,12 @@ PodFailover forecast_failover(const UserPath& path, const Cluster& cluster) {
   return failover;
 }
 
-Json pod_failover_to_json(const PodFailover& failover) {
-  Json fields{{"start_ms", failover.start_ms}, {"eviction_ms", failover.eviction_ms}};
-  fields = put_message("slowest", failover.slowest, fields);
-  fields = put_message("blocked", failover.blocked, fields);
-  return put_message("unknown", failover.unknown, fields);
-}
-
-PodFailover pod_failover_from_json(const Json& fields) {
-  return {number_of(fields, "start_ms").value_or(0), number_of(fields, "eviction_ms").value_or(0),
-          message_at(fields, "slowest"), message_at(fields, "blocked"),
-          message_at(fields, "unknown")};
+void json_fields(JsonFields& fields, PodFailover& failover) {
+  fields("start_ms", failover.start_ms);
+  fields("eviction_ms", failover.eviction_ms);
+  message_field(fields, "slowest", failover.slowest);
+  message_field(fields, "blocked", failover.blocked);
+  message_field(fields, "unknown", failover.unknown);
 }
 
 }  // namespace ernstfall

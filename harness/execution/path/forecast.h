@@ -47,7 +47,6 @@ struct PodFailover {
   Text perhaps_blocked = {};  // not stored
 };
 PodFailover forecast_failover(const UserPath& path, const Cluster& cluster);
-Json pod_failover_to_json(const PodFailover& failover);
-PodFailover pod_failover_from_json(const Json& fields);
+void json_fields(JsonFields& fields, PodFailover& failover);
 
 }  // namespace ernstfall

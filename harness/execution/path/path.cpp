@@ -10,12 +10,7 @@
 namespace ernstfall {
 namespace {
 
-struct HopKindEntry {
-  HopKind kind;
-  std::string_view name;
-  Msg title;
-};
-constexpr std::array<HopKindEntry, 13> kHopKinds{{
+constexpr std::array<Named<HopKind>, 13> kHopKinds{{
     {HopKind::name, "name", Msg::hop_name},
     {HopKind::entry, "entry", Msg::hop_entry},
     {HopKind::tunnel, "tunnel", Msg::hop_tunnel},
@@ -63,12 +58,12 @@ void add_service_hops(UserPath& path, const Cluster& cluster, const ServiceConfi
 
 }  // namespace
 
-std::string_view hop_kind_name(HopKind kind) {
-  return kHopKinds.at(static_cast<std::size_t>(kind)).name;
+NameTable<HopKind> enum_names(HopKind) {
+  return kHopKinds;
 }
 
 Text Hop::title() const {
-  return {kHopKinds.at(static_cast<std::size_t>(kind)).title, {name}};
+  return {words_for(kind).id, {name}};
 }
 
 bool Hop::is_only_on(const std::string& node) const {
@@ -126,43 +121,23 @@ bool touches_volume(const Cluster& cluster, const std::string& folder) {
   });
 }
 
-Json hops_to_json(const std::vector<Hop>& hops) {
-  Json list = Json::array();
-  for (const Hop& hop : hops) {
-    Json obstacles = Json::array();
-    for (const Obstacle& one : hop.obstacles)
-      if (one.stage != Obstacle::Stage::pull)
-        obstacles.push_back(put_message("what", one.what, {{"node", one.node}}));
-    list.push_back({{"kind", hop_kind_name(hop.kind)},
-                    {"name", hop.name},
-                    {"nodes", hop.nodes},
-                    {"spares", hop.spares},
-                    {"certain", hop.is_certain},
-                    {"on_volume", hop.on_volume},
-                    {"workload", hop.workload.name},
-                    {"namespace", hop.has_pods() ? hop.workload.pods.name_space : ""},
-                    {"obstacles", obstacles}});
-  }
-  return list;
-}
-
-std::vector<Hop> hops_from_json(const Json& list) {
-  std::vector<Hop> hops;
-  for (const Json& one : list) {
-    const auto* entry = find_by(kHopKinds, &HopKindEntry::name, text_of(one, "kind"));
-    if (entry == nullptr) continue;
-    hops.push_back({entry->kind,
-                    text_of(one, "name"),
-                    texts_of(one, "nodes"),
-                    texts_of(one, "spares"),
-                    flag_of(one, "certain"),
-                    flag_of(one, "on_volume"),
-                    {text_of(one, "workload"), {text_of(one, "namespace"), ""}}});
-    for (const Json& obstacle : objects_of(one, "obstacles"))
-      hops.back().obstacles.push_back(
-          {.what = message_at(obstacle, "what"), .node = text_of(obstacle, "node")});
-  }
-  return hops;
+void json_fields(JsonFields& fields, Hop& hop) {
+  fields("kind", hop.kind);
+  fields("name", hop.name);
+  fields("nodes", hop.nodes);
+  fields("spares", hop.spares);
+  fields("certain", hop.is_certain);
+  fields("on_volume", hop.on_volume);
+  fields("workload", hop.workload.name);
+  std::string none;
+  fields("namespace", hop.has_pods() ? hop.workload.pods.name_space : none);
+  std::vector<Obstacle> certain = hop.obstacles;
+  std::erase_if(certain, [](const Obstacle& one) { return one.stage == Obstacle::Stage::pull; });
+  fields("obstacles", fields.input() != nullptr ? hop.obstacles : certain,
+         [](JsonFields& of_obstacle, Obstacle& one) {
+           of_obstacle("node", one.node);
+           message_field(of_obstacle, "what", one.what);
+         });
 }
 
 }  // namespace ernstfall

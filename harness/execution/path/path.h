@@ -10,7 +10,7 @@
 
 #include "harness/foundation/core/answers.h"
 #include "harness/foundation/core/json_fwd.h"
-#include "harness/foundation/lang/text.h"
+#include "harness/foundation/lang/named.h"
 #include "harness/input/cluster/cluster.h"
 #include "harness/input/cluster/step.h"
 
@@ -32,7 +32,7 @@ enum class HopKind : std::uint8_t {
   volume,
   drbd
 };
-std::string_view hop_kind_name(HopKind kind);
+NameTable<HopKind> enum_names(HopKind);
 
 // What would keep a new pod from running on a node.
 struct Obstacle {
@@ -116,7 +116,6 @@ void enter_at(UserPath& path, const Cluster& cluster, const std::string& address
 bool touches_volume(const Cluster& cluster, const std::string& folder);
 
 // Each hop with its places and obstacles, for a run's history and for `check --json`.
-Json hops_to_json(const std::vector<Hop>& hops);
-std::vector<Hop> hops_from_json(const Json& list);
+void json_fields(JsonFields& fields, Hop& hop);
 
 }  // namespace ernstfall

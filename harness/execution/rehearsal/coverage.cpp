@@ -76,23 +76,28 @@ Text describe_differences(const std::vector<BlockDifference>& differences) {
           {FigureValue{format_bytes(bytes)}, inner(where), UtcValue{utc_of(since)}}};
 }
 
-std::uint64_t count_at(const nlohmann::json& record, const char* name) {
-  return static_cast<std::uint64_t>(
-      std::max<std::int64_t>(0, json_integer_at(record, {name}).value_or(0)));
+void difference_fields(JsonFields& fields, BlockDifference& difference) {
+  fields("offset_bytes", difference.extent.offset);
+  fields("bytes", difference.extent.bytes);
+  fields("file", difference.file);
+  fields("since_unix_s", difference.since_unix_s);
 }
 
-Extent extent_from(const nlohmann::json& record) {
-  return {count_at(record, "offset_bytes"), count_at(record, "bytes")};
+void stretch_fields(JsonFields& fields, ComparedStretch& stretch) {
+  fields("offset_bytes", stretch.extent.offset);
+  fields("bytes", stretch.extent.bytes);
+  fields("used_bytes", stretch.used_bytes);
+  fields("busy_bytes", stretch.busy_bytes);
+  fields("at_unix_s", stretch.at_unix_s);
 }
 
-nlohmann::json differences_json(const Coverage& coverage) {
-  nlohmann::json list = nlohmann::json::array();
-  for (const BlockDifference& one : coverage.differences)
-    list.push_back({{"offset_bytes", one.extent.offset},
-                    {"bytes", one.extent.bytes},
-                    {"file", one.file},
-                    {"since_unix_s", one.since_unix_s}});
-  return list;
+void coverage_fields(JsonFields& fields, Coverage& coverage) {
+  fields("format", kCoverageFormat);
+  fields("device_bytes", coverage.device_bytes);
+  fields("used_bytes", coverage.used_bytes);
+  fields("next_offset_bytes", coverage.next_offset);
+  fields("stretches", coverage.stretches, stretch_fields);
+  fields("differences", coverage.differences, difference_fields);
 }
 
 }  // namespace
@@ -129,41 +134,17 @@ bool Coverage::has_gone_round() const {
 }
 
 Result<Coverage> load_coverage(const std::filesystem::path& file) {
-  Coverage coverage;
-  if (std::error_code ec; !std::filesystem::exists(file, ec) && !ec) return coverage;
+  if (std::error_code ec; !std::filesystem::exists(file, ec) && !ec) return Coverage();
   ERNSTFALL_TRY(const std::string text, read_file(file));
   const auto record = nlohmann::json::parse(text, nullptr, false);
   if (json_integer_at(record, {"format"}) != kCoverageFormat)
     return fail_at(Errc::unsupported, file.string(),
                    "damaged, or written by a newer version; remove it to compare from the start");
-  coverage.device_bytes = count_at(record, "device_bytes");
-  coverage.used_bytes = count_at(record, "used_bytes");
-  coverage.next_offset = count_at(record, "next_offset_bytes");
-  for (const nlohmann::json& one : json_at(record, {"stretches"}))
-    coverage.stretches.push_back({extent_from(one), count_at(one, "used_bytes"),
-                                  count_at(one, "busy_bytes"),
-                                  json_integer_at(one, {"at_unix_s"}).value_or(0)});
-  for (const nlohmann::json& one : json_at(record, {"differences"}))
-    coverage.differences.push_back({extent_from(one), json_text_at(one, {"file"}),
-                                    json_integer_at(one, {"since_unix_s"}).value_or(0)});
-  return coverage;
+  return json_as<Coverage>(record, coverage_fields);
 }
 
 Status save_coverage(const std::filesystem::path& file, const Coverage& coverage) {
-  nlohmann::json stretches = nlohmann::json::array();
-  for (const ComparedStretch& one : coverage.stretches)
-    stretches.push_back({{"offset_bytes", one.extent.offset},
-                         {"bytes", one.extent.bytes},
-                         {"used_bytes", one.used_bytes},
-                         {"busy_bytes", one.busy_bytes},
-                         {"at_unix_s", one.at_unix_s}});
-  const nlohmann::json record{{"format", kCoverageFormat},
-                              {"device_bytes", coverage.device_bytes},
-                              {"used_bytes", coverage.used_bytes},
-                              {"next_offset_bytes", coverage.next_offset},
-                              {"stretches", stretches},
-                              {"differences", differences_json(coverage)}};
-  return write_file_atomic(file, dump_json(record, 1) + "\n");
+  return write_file_atomic(file, dump_json(Json(json_of(coverage, coverage_fields)), 1) + "\n");
 }
 
 Result<Text> judge_coverage(const Coverage& coverage, std::int64_t began_unix_s) {
@@ -197,7 +178,7 @@ nlohmann::json coverage_numbers(const Coverage& coverage, std::int64_t began_uni
   nlohmann::json numbers{{"compared_bytes", sum_of(coverage, of_this_run)},
                          {"used_bytes", coverage.used_bytes},
                          {"compared_share", compared_share(coverage)},
-                         {"differences", differences_json(coverage)}};
+                         {"differences", Json(json_of(coverage.differences, difference_fields))}};
   if (is_complete(coverage))
     numbers["round_ns"] =
         std::max<std::int64_t>(0, began_unix_s - oldest_unix_s(coverage)) * kNsPerSecond;

@@ -175,8 +175,8 @@ Status prepare_run(RunContext& run) {
               put_message("means", survival.means, {{"expected", survival.is_expected}}));
   if (const UserPath& path = run.plan.path; !path.kubernetes.empty())
     run.event(kinds::kPath,
-              {{"hops", hops_to_json(path.hops)},
-               {"failover", pod_failover_to_json(forecast_failover(path, run.cluster))}});
+              OrderedJson{{"hops", json_of(path.hops)},
+                          {"failover", json_of(forecast_failover(path, run.cluster))}});
   else if (!path.unread.empty())
     run.progress.warn("the user's path through Kubernetes is unknown: " + path.unread.front());
   // From here on faults are undone even if this process dies.

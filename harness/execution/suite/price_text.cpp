@@ -1,6 +1,6 @@
 // price_text: a price in words, and as JSON.
 #include "harness/execution/suite/price.h"
-#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/units.h"
 
 namespace ernstfall {
@@ -29,8 +29,26 @@ std::string line_words(const Price& price) {
   return fmt::format("{} {} ({})", what, join(price.resources, ", "), time);
 }
 
-nlohmann::json ms_or_null(const std::optional<Nanos>& time) {
-  return time ? nlohmann::json(to_ms(time->count())) : nlohmann::json();
+void crash_cost_fields(JsonFields& fields, CrashCost& cost) {
+  fields("node", cost.node);
+  fields("resource", cost.resource);
+  fields("bytes", cost.resync.bytes);
+  fields("by_checksums", cost.resync.by_checksums);
+  if (fields.input() != nullptr)
+    fields("max_bytes_per_s", cost.resync.max_bytes_per_s);
+  else
+    fields("max_bytes_per_s", static_cast<std::int64_t>(cost.resync.max_bytes_per_s));
+}
+
+void price_fields(JsonFields& fields, const Price& price) {
+  fields.ms("outage_ms", price.earlier.outage);
+  fields.ms("one_copy_min_ms", price.one_copy_min);
+  fields.ms("one_copy_max_ms", price.one_copy_max);
+  fields("resync_bytes", price.resync_bytes);
+  fields("line_bytes", price.line_bytes);
+  fields("loses_unflushed_writes", price.loses_unflushed_writes);
+  fields("side_effects", price.side_effects);
+  fields("crash_resyncs", price.crash_costs, crash_cost_fields);
 }
 
 }  // namespace
@@ -60,33 +78,11 @@ std::vector<std::string> describe_price(const Price& price) {
 }
 
 nlohmann::json price_to_json(const Price& price) {
-  nlohmann::json costs = nlohmann::json::array();
-  for (const CrashCost& cost : price.crash_costs)
-    costs.push_back({{"node", cost.node},
-                     {"resource", cost.resource},
-                     {"bytes", cost.resync.bytes},
-                     {"by_checksums", cost.resync.by_checksums},
-                     {"max_bytes_per_s", static_cast<std::int64_t>(cost.resync.max_bytes_per_s)}});
-  return {{"outage_ms", ms_or_null(price.earlier.outage)},
-          {"one_copy_min_ms", ms_or_null(price.one_copy_min)},
-          {"one_copy_max_ms", ms_or_null(price.one_copy_max)},
-          {"resync_bytes", price.resync_bytes},
-          {"line_bytes", price.line_bytes},
-          {"loses_unflushed_writes", price.loses_unflushed_writes},
-          {"side_effects", price.side_effects},
-          {"crash_resyncs", costs}};
+  return json_of(price, price_fields);
 }
 
 std::vector<CrashCost> crash_costs_from(const nlohmann::json& price) {
-  std::vector<CrashCost> costs;
-  for (const nlohmann::json& cost : json_at(price, {"crash_resyncs"}))
-    costs.push_back(
-        {json_text_at(cost, {"node"}),
-         json_text_at(cost, {"resource"}),
-         {static_cast<std::uint64_t>(json_integer_at(cost, {"bytes"}).value_or(0)),
-          json_at(cost, {"by_checksums"}) == true,
-          static_cast<double>(json_integer_at(cost, {"max_bytes_per_s"}).value_or(0))}});
-  return costs;
+  return json_as<std::vector<CrashCost>>(json_at(price, {"crash_resyncs"}), crash_cost_fields);
 }
 
 }  // namespace ernstfall

@@ -2,7 +2,6 @@
 #include "harness/execution/suite/search.h"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <utility>
 
@@ -20,42 +19,7 @@ std::size_t affordable(std::size_t levels, int repeat) {
   return std::max(promised, 2 + static_cast<std::size_t>(std::ceil(halvings - 1e-9)));
 }
 
-constexpr std::array<std::pair<TrialOutcome, std::string_view>, 3> kOutcomes{
-    {{TrialOutcome::held, "held"},
-     {TrialOutcome::broke, "broke"},
-     {TrialOutcome::unclear, "unclear"}}};
-
 }  // namespace
-
-std::string_view trial_outcome_name(TrialOutcome outcome) {
-  for (const auto& [value, name] : kOutcomes)
-    if (value == outcome) return name;
-  return "unclear";
-}
-
-std::optional<TrialOutcome> trial_outcome_from(std::string_view name) {
-  for (const auto& [value, known] : kOutcomes)
-    if (known == name) return value;
-  return std::nullopt;
-}
-
-std::string_view search_end_name(SearchEnd end) {
-  switch (end) {
-    case SearchEnd::open:
-      return "open";
-    case SearchEnd::found:
-      return "found";
-    case SearchEnd::never_broke:
-      return "never-broke";
-    case SearchEnd::always_broke:
-      return "always-broke";
-    case SearchEnd::noisy:
-      return "noisy";
-    case SearchEnd::incomplete:
-      return "incomplete";
-  }
-  return "incomplete";
-}
 
 ThresholdSearch::ThresholdSearch(std::size_t levels, int repeat)
     : counts_(std::max<std::size_t>(levels, 2)),

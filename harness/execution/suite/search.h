@@ -16,14 +16,16 @@
 
 #include <cstddef>
 #include <optional>
-#include <string_view>
 #include <vector>
+
+#include "harness/foundation/core/enum_names.h"
 
 namespace ernstfall {
 
 enum class TrialOutcome { held, broke, unclear };
-std::string_view trial_outcome_name(TrialOutcome outcome);  // "held" ...
-std::optional<TrialOutcome> trial_outcome_from(std::string_view name);
+constexpr auto enum_names(TrialOutcome) {
+  return std::array{"held", "broke", "unclear"};
+}
 
 struct LevelCount {
   int held = 0;
@@ -42,7 +44,9 @@ enum class SearchEnd {
   noisy,         // some level both held and broke, or held beyond one that broke
   incomplete,    // the trials are used up, or a level between cannot be tried
 };
-std::string_view search_end_name(SearchEnd end);  // "found", "never-broke" ...
+constexpr auto enum_names(SearchEnd) {
+  return std::array{"open", "found", "never-broke", "always-broke", "noisy", "incomplete"};
+}
 
 struct SearchResult {
   SearchEnd end = SearchEnd::open;

@@ -194,8 +194,8 @@ Result<SuiteState> run_suite(const fs::path& folder, const Scenario& scenario,
     run.ended = true;
     ERNSTFALL_CHECK(log.run_end(run));
     state.runs.push_back(run);
-    say(fmt::format("run {}: {}{}{}", run.number, trial_outcome_name(run.outcome),
-                    run.why.empty() ? "" : ": ", run.why.english()));
+    say(fmt::format("run {}: {}{}{}", run.number, name_of(run.outcome), run.why.empty() ? "" : ": ",
+                    run.why.english()));
     if (hooks.after_run) hooks.after_run();
     if (run.dirty) state.end = {Msg::rec_run_dirty, {run.folder}};
   }

@@ -16,27 +16,43 @@ namespace {
 
 namespace fs = std::filesystem;
 
-void take_run_end(const nlohmann::json& entry, SuiteRun& run) {
-  run.ended = true;
-  run.folder = json_text_at(entry, {"folder"});
-  run.outcome =
-      trial_outcome_from(json_text_at(entry, {"outcome"})).value_or(TrialOutcome::unclear);
-  run.why = message_at(entry, "why");
-  run.dirty = json_at(entry, {"dirty"}) == true;
-  run.interrupted = json_at(entry, {"interrupted"}) == true;
+void suite_begin_fields(JsonFields& fields, SuiteState& suite) {
+  fields("kind", "suite-begin");
+  fields("schema_version", 1);
+  fields("suite", suite.kind);
+  fields("scenario", suite.scenario);
+  fields("cluster", suite.cluster);
+  fields("seed", suite.seed);
+  fields("started", suite.started_utc);
+  fields("program_version", suite.program_version);
 }
 
-void take_line(const nlohmann::json& entry, SuiteState& state) {
-  const auto kind = json_text_at(entry, {"kind"});
-  const auto number = static_cast<int>(json_integer_at(entry, {"number"}).value_or(0));
+void run_begin_fields(JsonFields& fields, SuiteRun& run) {
+  fields("kind", "run-begin");
+  fields("number", run.number);
+  fields.if_set("level", run.level);
+}
+
+void run_end_fields(JsonFields& fields, SuiteRun& run) {
+  fields("kind", "run-end");
+  fields("number", run.number);
+  fields("folder", run.folder);
+  fields("outcome", run.outcome);
+  message_field(fields, "why", run.why);
+  fields("dirty", run.dirty);
+  fields("interrupted", run.interrupted);
+}
+
+void take_line(const Json& entry, SuiteState& state) {
+  const std::string kind = text_of(entry, "kind");
   if (kind == "run-begin") {
-    SuiteRun run;
-    run.number = number;
-    run.level = json_text_at(entry, {"level"});
-    state.runs.push_back(std::move(run));
+    state.runs.push_back(json_as<SuiteRun>(entry, run_begin_fields));
   } else if (kind == "run-end") {
-    const auto run = std::ranges::find(state.runs, number, &SuiteRun::number);
-    if (run != state.runs.end()) take_run_end(entry, *run);
+    const auto run = std::ranges::find(state.runs, json_integer_at(entry, {"number"}).value_or(0),
+                                       &SuiteRun::number);
+    if (run == state.runs.end()) return;
+    read_into(entry, *run, run_end_fields);
+    run->ended = true;
   } else if (kind == "suite-end") {
     state.end = message_at(entry, "why");
   } else if (kind == "resumed") {
@@ -51,10 +67,6 @@ bool is_suite_folder(const fs::path& folder) {
   return fs::is_regular_file(folder / kSuiteLogName, ec);
 }
 
-std::string_view suite_kind_name(SuiteKind kind) {
-  return kind == SuiteKind::threshold ? "threshold" : "repeat";
-}
-
 Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& cluster,
                                      const Scenario& scenario, std::uint64_t seed,
                                      const std::string& version) {
@@ -63,15 +75,15 @@ Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& c
   ERNSTFALL_TRY(const fs::path folder, make_unique_folder(runs_root, stem));
   ERNSTFALL_CHECK(store_suite_scenario(folder, scenario, cluster));
   ERNSTFALL_CHECK(store_cluster(folder, cluster));
-  const nlohmann::json first{
-      {"kind", "suite-begin"},
-      {"schema_version", 1},
-      {"suite", suite_kind_name(scenario.threshold ? SuiteKind::threshold : SuiteKind::repeat)},
-      {"scenario", scenario.name},
-      {"cluster", cluster.name},
-      {"seed", seed},
-      {"started", format_utc(clock.wall_base)},
-      {"program_version", version}};
+  const SuiteState suite{scenario.threshold ? SuiteKind::threshold : SuiteKind::repeat,
+                         scenario.name,
+                         cluster.name,
+                         seed,
+                         format_utc(clock.wall_base),
+                         version,
+                         {},
+                         {}};
+  const Json first = json_of(suite, suite_begin_fields);
   // Last: from here on the folder is a suite.
   ERNSTFALL_CHECK(write_file_atomic(folder / kSuiteLogName, dump_json(first) + "\n"));
   ERNSTFALL_CHECK(point_latest(folder));
@@ -81,27 +93,16 @@ Result<fs::path> create_suite_folder(const fs::path& runs_root, const Cluster& c
 Result<SuiteState> read_suite(const fs::path& folder) {
   const fs::path path = folder / kSuiteLogName;
   ERNSTFALL_TRY(const std::string text, read_file(path));
-  SuiteState state;
-  bool begun = false;
+  std::optional<SuiteState> state;
   for (const std::string& line : split(text, '\n')) {
-    const nlohmann::json entry = nlohmann::json::parse(line, nullptr, false);
-    if (!entry.is_object()) continue;
-    if (begun) {
-      take_line(entry, state);
-      continue;
-    }
-    if (json_text_at(entry, {"kind"}) != "suite-begin") continue;
-    begun = true;
-    state.kind =
-        json_text_at(entry, {"suite"}) == "threshold" ? SuiteKind::threshold : SuiteKind::repeat;
-    state.scenario = json_text_at(entry, {"scenario"});
-    state.cluster = json_text_at(entry, {"cluster"});
-    state.seed = static_cast<std::uint64_t>(json_integer_at(entry, {"seed"}).value_or(0));
-    state.started_utc = json_text_at(entry, {"started"});
-    state.program_version = json_text_at(entry, {"program_version"});
+    const Json entry = Json::parse(line, nullptr, false);
+    if (state)
+      take_line(entry, *state);
+    else if (text_of(entry, "kind") == "suite-begin")
+      state = json_as<SuiteState>(entry, suite_begin_fields);
   }
-  if (!begun) return fail_at(Errc::corrupt, path.string(), "its first line is not that of a suite");
-  return state;
+  if (!state) return fail_at(Errc::corrupt, path.string(), "its first line is not that of a suite");
+  return std::move(*state);
 }
 
 Result<SuiteLog> SuiteLog::open(const fs::path& folder) {
@@ -118,19 +119,11 @@ Status SuiteLog::append(const nlohmann::json& entry) {
 }
 
 Status SuiteLog::run_begin(const SuiteRun& run) {
-  nlohmann::json entry{{"kind", "run-begin"}, {"number", run.number}};
-  if (!run.level.empty()) entry["level"] = run.level;
-  return append(entry);
+  return append(json_of(run, run_begin_fields));
 }
 
 Status SuiteLog::run_end(const SuiteRun& run) {
-  return append(put_message("why", run.why,
-                            {{"kind", "run-end"},
-                             {"number", run.number},
-                             {"folder", run.folder},
-                             {"outcome", trial_outcome_name(run.outcome)},
-                             {"dirty", run.dirty},
-                             {"interrupted", run.interrupted}}));
+  return append(json_of(run, run_end_fields));
 }
 
 Status SuiteLog::resumed() {

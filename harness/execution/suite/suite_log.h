@@ -15,6 +15,7 @@
 #include <vector>
 
 #include "harness/execution/suite/search.h"
+#include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/lang/text.h"
@@ -27,7 +28,9 @@ inline constexpr const char* kSuiteLogName = "suite.jsonl";
 bool is_suite_folder(const std::filesystem::path& folder);
 
 enum class SuiteKind { repeat, threshold };
-std::string_view suite_kind_name(SuiteKind kind);
+constexpr auto enum_names(SuiteKind) {
+  return std::array{"repeat", "threshold"};
+}
 
 struct SuiteRun {
   int number = 0;      // from 1

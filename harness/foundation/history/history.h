@@ -18,6 +18,7 @@
 #include <vector>
 
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/core/result.h"
 
 namespace ernstfall {
@@ -43,7 +44,9 @@ enum class Outcome : std::uint8_t {
   indeterminate,  // a write that may or may not have happened
   held_back,      // not sent: earlier requests were still unanswered (probes/restraint.h)
 };
-std::string_view outcome_name(Outcome outcome);
+constexpr auto enum_names(Outcome) {
+  return std::array{"ok", "degraded", "failed", "timeout", "missed", "indeterminate", "held-back"};
+}
 // ok and degraded count as available; missed counts as nothing.
 constexpr bool is_available(Outcome o) {
   return o == Outcome::ok || o == Outcome::degraded;
@@ -72,6 +75,8 @@ struct Event {
   TimeNs at = 0;  // when we learnt of it
   std::string kind;
   std::string text;  // raw line or JSON object, as kinds.h says
+
+  nlohmann::json fields() const;  // an empty object if the text is none
 };
 
 // One step in the life of a ledger entry. Body and name follow from (run id, writer, seq).
@@ -88,7 +93,10 @@ enum class LedgerStep : std::uint8_t {
   wrong,       // body differs (hash)
   empty,       // no body at all; older runs call that wrong
 };
-std::string_view ledger_step_name(LedgerStep step);
+constexpr auto enum_names(LedgerStep) {
+  return std::array{"invoked", "acknowledged", "refused", "indeterminate", "found",
+                    "lost",    "unreadable",   "stuck",   "wrong",         "empty"};
+}
 // The file is there, but the service does not give it back as it was written.
 constexpr bool is_broken_file(LedgerStep step) {
   return step == LedgerStep::unreadable || step == LedgerStep::stuck || step == LedgerStep::wrong ||

@@ -4,6 +4,7 @@
 
 #include "harness/foundation/core/files.h"
 #include "harness/foundation/core/hash.h"
+#include "harness/foundation/core/json.h"
 #include "harness/foundation/history/codec.h"
 #include "harness/foundation/history/segment.h"
 
@@ -63,52 +64,6 @@ std::string read_segment(History& history, std::string_view bytes, bool is_first
 
 }  // namespace
 
-std::string_view outcome_name(Outcome outcome) {
-  switch (outcome) {
-    case Outcome::ok:
-      return "ok";
-    case Outcome::degraded:
-      return "degraded";
-    case Outcome::failed:
-      return "failed";
-    case Outcome::timeout:
-      return "timeout";
-    case Outcome::missed:
-      return "missed";
-    case Outcome::indeterminate:
-      return "indeterminate";
-    case Outcome::held_back:
-      return "held-back";
-  }
-  return "missed";
-}
-
-std::string_view ledger_step_name(LedgerStep step) {
-  switch (step) {
-    case LedgerStep::invoked:
-      return "invoked";
-    case LedgerStep::acknowledged:
-      return "acknowledged";
-    case LedgerStep::refused:
-      return "refused";
-    case LedgerStep::indeterminate:
-      return "indeterminate";
-    case LedgerStep::found:
-      return "found";
-    case LedgerStep::lost:
-      return "lost";
-    case LedgerStep::unreadable:
-      return "unreadable";
-    case LedgerStep::stuck:
-      return "stuck";
-    case LedgerStep::empty:
-      return "empty";
-    case LedgerStep::wrong:
-      return "wrong";
-  }
-  return "wrong";
-}
-
 const Source* History::find_source(std::string_view name) const {
   for (const Source& source : sources)
     if (source.name == name) return &source;
@@ -142,6 +97,11 @@ Result<History> read_history(const std::filesystem::path& folder) {
     return fail_at(Errc::unsupported, folder.string(), "history format {}; this program reads 1",
                    history.header.format_version);
   return history;
+}
+
+Json Event::fields() const {
+  Json json = Json::parse(text, nullptr, false);
+  return json.is_object() ? std::move(json) : Json::object();
 }
 
 }  // namespace ernstfall

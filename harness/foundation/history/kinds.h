@@ -8,7 +8,7 @@ namespace ernstfall::kinds {
 
 // source "run"
 inline constexpr std::string_view kPhase = "run.phase";  // {"phase":"baseline"}
-// {"fault":..,"node":..,"index":0,"intended": in words,"node_fate": node_fate_name(),
+// {"fault":..,"node":..,"index":0,"intended": in words,"node_fate": a NodeFate,
 // "traits": FaultTraits::names()}
 inline constexpr std::string_view kFaultIntended = "fault.intended";
 // Command returned; same fields, and "step": which targets begin together, "begun_from_ns" and
@@ -73,13 +73,9 @@ inline constexpr std::string_view kVersions = "run.versions";  // {"drbd@prod":"
 // Settings that determine recovery time, read before the fault: {"unit: prod apache2.service
 // RestartUSec":"100ms","kubernetes: load node-monitor-grace-period":"40s"}
 inline constexpr std::string_view kSettings = "run.settings";
-// The user's path before the fault: {"hops": see hops_to_json(),"failover": see PodFailover}
+// The user's path before the fault: {"hops": [Hop],"failover": see PodFailover}
 inline constexpr std::string_view kPath = "run.path";
-// Request rates, fitted to the service before the baseline: {"carries": "all", "less" than the
-// wanted rates or "unknown","rates": [{"source","rate_hz","wanted_hz": written or default, "fixed":
-// it is written}],"limit": what was seen beyond it; not with "all": {"source","trouble": "late"
-// with "took_ns" and "alone_ns", or "failing" with "said"}}
-inline constexpr std::string_view kRates = "run.rates";
+inline constexpr std::string_view kRates = "run.rates";  // see rates.h
 // A sweep or a `for_each` begins: {"steps": how many,"timeouts": [{"name","ms"}]}
 inline constexpr std::string_view kSeries = "run.series";
 // Before each of its steps: {"step": as in kFaultApplied}, with "length_ns" or "unit"
@@ -102,7 +98,7 @@ inline constexpr std::string_view kFilesAtRisk = "run.files-at-risk";
 inline constexpr std::string_view kRehearsalStep = "rehearsal.step";
 inline constexpr std::string_view kRehearsalCost = "rehearsal.cost";  // {"node","resync_bytes"}
 
-// One upload: {"kind": file_kind_name(),"end": one of the next four,"why"}, with "stored_ns" and
+// One upload: {"kind": a FileKind,"end": one of the next four,"why"}, with "stored_ns" and
 // "copied_ns" since its start, as far as it came
 inline constexpr std::string_view kHouseholdUpload = "household.upload";
 inline constexpr std::string_view kUploadCopied = "copied";

@@ -2,9 +2,7 @@
 // history, and read by checks and reports, which never rely on fault names.
 #pragma once
 
-#include <array>
-#include <optional>
-#include <string_view>
+#include "harness/foundation/core/enum_names.h"
 
 namespace ernstfall {
 
@@ -14,17 +12,8 @@ enum class NodeFate {
   restarts,  // its memory is gone, and it starts again without the undo
   off,       // its memory is gone, and it has no power until the fault is undone
 };
-
-inline constexpr std::array<std::string_view, 4> kNodeFateNames{"stays", "away", "restarts", "off"};
-
-constexpr std::string_view node_fate_name(NodeFate fate) {
-  return kNodeFateNames[static_cast<std::size_t>(fate)];
-}
-
-constexpr std::optional<NodeFate> node_fate_from(std::string_view name) {
-  for (std::size_t i = 0; i < kNodeFateNames.size(); ++i)
-    if (kNodeFateNames[i] == name) return static_cast<NodeFate>(i);
-  return std::nullopt;
+constexpr auto enum_names(NodeFate) {
+  return std::array{"stays", "away", "restarts", "off"};
 }
 
 constexpr bool loses_memory(NodeFate fate) {

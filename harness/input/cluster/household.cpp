@@ -5,11 +5,6 @@
 
 namespace ernstfall {
 
-const char* file_kind_name(FileKind kind) {
-  constexpr std::array kNames{"small", "photo", "video"};
-  return kNames.at(static_cast<std::size_t>(kind));
-}
-
 void Household::fill_from(const Household& other) {
   for (std::size_t i = 0; i < bytes.size(); ++i)
     if (bytes[i] == 0) bytes[i] = other.bytes[i];
@@ -22,8 +17,8 @@ void household_keys(yaml::Keys& keys, Household& household) {
                                                           {"size of a video", "`200MB`"}}};
   for (std::size_t i = 0; i < about.size(); ++i)
     if (!keys.writing() || household.bytes[i] > 0)
-      keys.bytes(file_kind_name(kFileKinds[i]), household.bytes[i], kSmallestFileBytes,
-                 kLargestFileBytes, about[i]);
+      keys.bytes(name_of(kFileKinds[i]), household.bytes[i], kSmallestFileBytes, kLargestFileBytes,
+                 about[i]);
   keys.duration("second_copy_max", household.second_copy_max, std::chrono::seconds(1),
                 {"from the start of an upload until it is on both disks", "`2min`"});
 }

@@ -5,12 +5,15 @@
 #include <cstdint>
 
 #include "harness/foundation/core/clock.h"
+#include "harness/foundation/core/enum_names.h"
 
 namespace ernstfall {
 
 enum class FileKind { small, photo, video };
 inline constexpr std::array kFileKinds{FileKind::small, FileKind::photo, FileKind::video};
-const char* file_kind_name(FileKind kind);
+constexpr auto enum_names(FileKind) {
+  return std::array{"small", "photo", "video"};
+}
 
 inline constexpr std::uint64_t kSmallestFileBytes = 1000;
 inline constexpr std::uint64_t kLargestFileBytes = 100'000'000'000;

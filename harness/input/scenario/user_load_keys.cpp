@@ -7,7 +7,7 @@ namespace {
 
 void household_load_keys(yaml::Keys& keys, HouseholdLoad& load) {
   Argv names;
-  for (const FileKind kind : kFileKinds) names.emplace_back(file_kind_name(kind));
+  for (const FileKind kind : kFileKinds) names.emplace_back(name_of(kind));
   keys.choice("up_to", load.up_to, names, "or `photo` or `small`: the largest kind to upload");
   if (!keys.writing() || load.videos > 1)
     keys.integer("videos", load.videos, 1, 20,

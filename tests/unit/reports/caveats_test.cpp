@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/analysis/gate/gate.h"
-#include "reports/pages/run_cards.h"
+#include "reports/pages/run_sections.h"
 #include "reports/render.h"
 #include "tests/unit/reports/report_testing.h"
 

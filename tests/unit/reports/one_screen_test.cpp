@@ -6,7 +6,7 @@
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
-#include "reports/pages/run_cards.h"
+#include "reports/pages/run_sections.h"
 #include "reports/render.h"
 #include "reports/writers/text_width.h"
 #include "tests/unit/reports/report_testing.h"

@@ -205,8 +205,8 @@ void tell_a_story() {
   plan_mishaps(simulation, scenario);
   const std::optional<RunReport> report = simulation.run(scenario);
   if (report) {
-    simulation.model.note(fmt::format("{}: {} {}", run_verdict_name(report->verdict),
-                                      report->why.english(), report->aborted.english()));
+    simulation.model.note(fmt::format("{}: {} {}", name_of(report->verdict), report->why.english(),
+                                      report->aborted.english()));
     ++totals().reports;
     totals().outages += report->rto.upper_ms > 0 ? 1U : 0U;
     totals().losses += report->rpo.lost > 0 ? 1U : 0U;

@@ -21,8 +21,8 @@ double true_outage_ms(const Model& model) {
   return to_ms((outage.until - outage.from + model.traits.slow->warm_up).count());
 }
 
-const Boundary& end_of_outage(const RunReport& report) {
-  return *find_by(report.recovery.boundaries, &Boundary::step, &step::kAnswers);
+const Milestone& end_of_outage(const RunReport& report) {
+  return *report.recovery.seen(step::kAnswers);
 }
 
 TEST(SlowService, ItsStatusPageKeepsItsRateAndTheRunIsPreparedSoon) {
@@ -59,7 +59,7 @@ TEST(SlowService, TheEndOfItsOutageIsKnownWithinTwoSeconds) {
                                .slow = SlowService{},
                                .dead_node_swallows = are == Requests::swallowed});
         const RunReport report = fail_over(simulation);
-        const Boundary& end = end_of_outage(report);
+        const Milestone& end = end_of_outage(report);
         // An ingress that holds requests hands them over together, and they share the processor.
         const double known_within_ms = are == Requests::held ? 4000 : 2000;
         EXPECT_LE(to_ms(end.upper - end.lower), known_within_ms);

@@ -3,7 +3,7 @@
 #include <gmock/gmock.h>
 
 #include "harness/foundation/core/lists.h"
-#include "reports/pages/run_headline.h"
+#include "reports/pages/run_sections.h"
 #include "tests/sim/simulation.h"
 
 namespace ernstfall::sim {

@@ -17,7 +17,7 @@ bool has_failed(const Json& result, const CheckType& type) {
   const std::vector<Json> checks = objects_of(result, "checks");
   return std::ranges::any_of(checks, [&type](const Json& check) {
     return text_of(check, "name") == type.name &&
-           text_of(check, "verdict") == verdict_name(Verdict::fail);
+           text_of(check, "verdict") == name_of(Verdict::fail);
   });
 }
 

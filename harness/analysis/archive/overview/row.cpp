@@ -6,7 +6,6 @@
 #include <map>
 #include <set>
 
-#include "harness/analysis/run/classify.h"
 #include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"

@@ -1,7 +1,6 @@
 // cause: the hop that came back last, or the one that was still missing when the test stepped in.
-#include "harness/analysis/run/path/cause.h"
-
-#include "harness/analysis/run/path/slow.h"
+#include "harness/analysis/run/path/course.h"
+#include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -14,6 +13,7 @@ constexpr TimeNs kReportedLate = 2 * kNsPerSecond;
 constexpr TimeNs kFailedLate = 10 * kNsPerSecond;
 constexpr TimeNs kNotableWait = 4 * kNsPerSecond;
 constexpr TimeNs kLongWait = 20 * kNsPerSecond;
+constexpr TimeNs kShortestSlowPart = 5 * kNsPerSecond;
 
 class CauseSearch {
  public:
@@ -222,11 +222,14 @@ class CauseSearch {
   }
 
   bool waited_for_eviction() const {
-    const Boundary* evicted =
-        find_by(timeline_.recovery.boundaries, &Boundary::step, &step::kEvicted);
-    return volume_back() > 0 && evicted != nullptr && evicted->proof.id != Msg::proof_pod_forced &&
-           std::min(evicted->at.value_or(limit_), limit_) > volume_back() + kLongWait &&
-           (evicted->at || rto_.ended_by_test_at);
+    const Milestone* evicted = timeline_.recovery.seen(step::kEvicted);
+    // The timeline of a later outage lists only the steps that were found in it.
+    const bool was_sought =
+        contains(timeline_.recovery.boundaries, &FoundStep::step, &step::kEvicted);
+    if (volume_back() <= 0 || !was_sought) return false;
+    if (evicted == nullptr) return rto_.ended_by_test_at && limit_ > volume_back() + kLongWait;
+    return evicted->proof.id != Msg::proof_pod_forced &&
+           std::min(evicted->at, limit_) > volume_back() + kLongWait;
   }
 
   void explain_wait(const Gap& gap, const PodWait& wait) {
@@ -261,6 +264,40 @@ class CauseSearch {
   const TimeNs limit_ = rto_.ended_by_test_at.value_or(up_);  // of the cluster's own time
   std::vector<Gap> gaps_;
 };
+
+std::vector<const Sample*> asked_between(const History& history, const Source& source, TimeNs from,
+                                         TimeNs to) {
+  std::vector<const Sample*> asked = requests_of(history, source);
+  std::erase_if(asked, [&](const Sample* sample) {
+    return !was_asked(sample->outcome) || sample->scheduled < from || sample->ended > to;
+  });
+  return asked;
+}
+
+// The start of the last part of an outage, in which the health page answered while the requests of
+// `probe` ran into their timeout. None if that part is too short to tell. An overloaded service
+// misses some health checks too, so most of them have to do.
+std::optional<TimeNs> only_slow_from(const History& history, const Source& probe, TimeNs down,
+                                     TimeNs up) {
+  const Source* const page = health_page(history);
+  if (page == nullptr || page->id == probe.id) return std::nullopt;
+  const std::vector<const Sample*> checks = asked_between(history, *page, down, up);
+  // Backwards from the end, to where good answers lead bad ones by the most.
+  TimeNs from = up;
+  int lead = 0;
+  int best = 2;
+  for (std::size_t i = checks.size(); i-- > 0;) {
+    lead += is_available(checks[i]->outcome) ? 1 : -2;
+    if (lead > best) from = checks[i]->ended;
+    best = std::max(best, lead);
+  }
+  int timeouts = 0;
+  int errors = 0;
+  for (const Sample* sample : asked_between(history, probe, from, up))
+    if (!is_available(sample->outcome)) ++(ran_into_timeout(*sample, probe) ? timeouts : errors);
+  if (up - from < kShortestSlowPart || timeouts <= 2 * errors) return std::nullopt;
+  return from;
+}
 
 // A service that hangs behind a good health page has no lost hop to show for it.
 void tell_hang_until_repair(const RecoveryInput& run, PathCause& result) {

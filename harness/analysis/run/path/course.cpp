@@ -3,9 +3,8 @@
 
 #include <set>
 
-#include "harness/analysis/run/recovery/journal_steps.h"
 #include "harness/analysis/verdict/samples.h"
-#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/history/kinds.h"
 
@@ -19,7 +18,7 @@ constexpr int kCouldNotResolve = -6;  // curl's error, as a sample has it
 // Older runs recorded pods but no path; the usual names tell which of them are on it.
 std::vector<Hop> hops_of_run(const RecoveryInput& run) {
   if (const Json recorded = recorded_path(run.history); !recorded.is_null())
-    return hops_from_json(json_at(recorded, {"hops"}));
+    return json_as<std::vector<Hop>>(json_at(recorded, {"hops"}));
   UserPath path = path_of(run.cluster);
   if (!run.cluster.serves_from_pods()) return path.hops;
   PodStates before;
@@ -44,8 +43,8 @@ class Courses {
     constexpr FaultTraits kAway{FaultTrait::node_dies, FaultTrait::node_restarts,
                                 FaultTrait::node_isolated, FaultTrait::node_hangs};
     for (const FaultFacts& fault : run.facts.faults) {
-      if (!fault.effect_from || !fault.traits.has_any(kAway)) continue;
-      Absence absence{fault.node, *fault.effect_from, fault.undo_begin_at.value_or(end_),
+      if (!fault.effect_at || !fault.traits.has_any(kAway)) continue;
+      Absence absence{fault.node, *fault.effect_at, fault.undo_begin_at.value_or(end_),
                       loses_memory(fault.node_fate)};
       if (absence.restarts) {
         const auto back = reachable_again(run.history, fault.node, absence.begin);
@@ -120,11 +119,10 @@ class Courses {
     const bool is_volume = hop.kind == HopKind::volume;
     if (!is_volume && hop.kind != HopKind::unit && hop.kind != HopKind::container) return restarts;
     for (const auto& [lost, steps] : outages_) {
-      const Boundary* back = find_by(steps->boundaries, &Boundary::step,
-                                     is_volume ? &step::kMounted : &step::kStarted);
-      if (back == nullptr || !back->at) continue;
+      const Milestone* back = steps->seen(is_volume ? step::kMounted : step::kStarted);
+      if (back == nullptr) continue;
       const auto mounted = is_volume ? first_mount_after(run_, lost) : std::nullopt;
-      restarts.emplace_back(lost, mounted.value_or(*back->at));
+      restarts.emplace_back(lost, mounted.value_or(back->at));
     }
     return restarts;
   }
@@ -199,8 +197,7 @@ class Courses {
       for (; turn != turns_.end() && *turn <= event.at; ++turn)
         for (HopCourse& course : all_) look_at_pods(course, *turn);
       std::string uid = pods_.take(event);
-      if (event.kind == kinds::kContainer)
-        uid = text_of(Json::parse(event.text, nullptr, false), "pod_uid");
+      if (event.kind == kinds::kContainer) uid = text_of(event.fields(), "pod_uid");
       // A watch that begins anew lists the nodes again, but only the pods that have changed.
       if (event.kind == kinds::kKubernetesNode || event.kind == kinds::kKubernetesPod)
         is_blind_ = false;
@@ -237,7 +234,7 @@ const HopSpan* HopCourse::at(TimeNs time) const {
 
 Json recorded_path(const History& history) {
   const Event* event = find_by(history.events, &Event::kind, kinds::kPath);
-  return event == nullptr ? Json() : Json::parse(event->text, nullptr, false);
+  return event == nullptr ? Json() : event->fields();
 }
 
 std::vector<HopCourse> courses_of(const RecoveryInput& run,

@@ -1,8 +1,7 @@
 // course: when each hop worked, from what the run recorded about nodes, pods and DRBD.
 #pragma once
 
-#include "harness/analysis/run/recovery/steps.h"
-#include "harness/analysis/run/run_report.h"
+#include "harness/analysis/run/recovery/timeline.h"
 
 namespace ernstfall {
 
@@ -16,5 +15,9 @@ struct OutageSteps {
 };
 std::vector<HopCourse> courses_of(const RecoveryInput& run,
                                   const std::vector<OutageSteps>& outages);
+
+// Which hop kept users waiting in the outage `run.rto`. `timeline` knows nothing of the path yet.
+PathCause cause_of(const RecoveryInput& run, const std::vector<HopCourse>& hops,
+                   const Timeline& timeline);
 
 }  // namespace ernstfall

@@ -1,11 +1,10 @@
 // prediction: an eviction runs beside the promotion, and the start of a pod follows both.
-#include "harness/analysis/run/path/prediction.h"
-
 #include "harness/analysis/run/path/course.h"
 #include "harness/analysis/run/recovery/predict.h"
 #include "harness/analysis/run/recovery/settings.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/execution/path/forecast.h"
-#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/drbd/managers.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -28,8 +27,7 @@ void predict_failover(RehearsalResult& rehearsal, const AssembleInput& input) {
   rehearsal.predicted_by = Msg::reh_predicted_by;
   if (rehearsal.verdict != Verdict::pass || !rehearsal.mounted_ms || !rehearsal.service_up_ms)
     return;
-  const PodFailover pods =
-      pod_failover_from_json(json_at(recorded_path(input.history), {"failover"}));
+  const auto pods = json_as<PodFailover>(json_at(recorded_path(input.history), {"failover"}));
   if (!pods.blocked.empty()) {
     rehearsal.predicted_by = {Msg::reh_blocked, {inner(pods.blocked)}};
     return;

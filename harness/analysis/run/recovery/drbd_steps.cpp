@@ -1,12 +1,8 @@
 // drbd_steps: what DRBD noticed, who was promoted, when every copy was whole again.
-#include "harness/analysis/run/recovery/drbd_steps.h"
-
 #include <algorithm>
 
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
-#include "harness/analysis/verdict/redundancy.h"
-#include "harness/analysis/verdict/run_parts.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -28,7 +24,8 @@ Milestone bounded(const RecoveryInput& input, const DrbdNodeTimeline& node,
   milestone.lower = std::min(not_before, now.at);
   for (const DrbdObservation& poll : node.polls) {
     if (poll.at > now.at) break;
-    const auto asked = poll.event == nullptr ? std::nullopt : input.times.poll_asked(*poll.event);
+    const auto asked =
+        poll.event == nullptr ? std::nullopt : input.whole.times.poll_asked(*poll.event);
     if (asked && !shows(poll.state)) milestone.lower = std::max(milestone.lower, *asked);
   }
   milestone.lower = std::min(milestone.lower, milestone.upper);
@@ -36,7 +33,7 @@ Milestone bounded(const RecoveryInput& input, const DrbdNodeTimeline& node,
   const std::string_view line = now.event->text;
   const auto stamp = parse_drbd_stamp(line.substr(0, line.find(' ')));
   if (!stamp) return milestone;
-  const auto placed = input.times.place(node.node, *stamp, milestone.lower, milestone.upper);
+  const auto placed = input.whole.times.place(node.node, *stamp, milestone.lower, milestone.upper);
   // A stamp that fits nowhere says only that the clock is not understood: the arrival stands.
   if (!placed) return milestone;
   milestone.lower = placed->lower;
@@ -103,7 +100,7 @@ FoundStep promoted_by_drbd(const StepSearch& search) {
   std::ranges::sort(promotions, {}, &Milestone::at);
   while (promotions.size() > 1 && promotions.back().at > search.answered_at().value_or(0))
     promotions.pop_back();
-  return {promotions.back(), {}};
+  return {promotions.back()};
 }
 
 bool is_lost(const DrbdConnection& connection) {
@@ -228,7 +225,7 @@ FoundStep replicas_whole_again(const StepSearch& search) {
       before = &now;
     }
   }
-  return {milestone, {}};
+  return {milestone};
 }
 
 const StepType step::kDrbd{

@@ -1,12 +1,10 @@
 // journal_steps: what the nodes' journals and the operator's steps prove.
-#include "harness/analysis/run/recovery/journal_steps.h"
-
 #include <fmt/core.h>
 
 #include <algorithm>
 
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
@@ -38,9 +36,9 @@ std::optional<Milestone> find_line(const RecoveryInput& input, TimeNs after,
                                    std::optional<TimeNs> until, const StepType& step, bool last,
                                    const Wanted& wanted) {
   std::optional<Milestone> found;
-  for (const JournalLine& line : input.journal) {
+  for (const JournalLine& line : input.whole.journal) {
     if (!wanted(line) || line.arrived < after) continue;
-    const auto placed = input.times.place(line, after);
+    const auto placed = input.whole.times.place(line, after);
     if (!placed || (until && placed->lower > *until)) continue;
     Milestone milestone = from_line(*placed, step, line);
     if (until) milestone.upper = milestone.at = std::min(milestone.upper, *until);
@@ -59,8 +57,9 @@ FoundStep kubernetes_line(const StepSearch& search, const StepType& step,
                std::ranges::any_of(words,
                                    [&](std::string_view word) { return has(line.message, word); });
       });
-  if (found) return {found, {}};
-  return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_silent};
+  if (found) return {found};
+  return {std::nullopt,
+          input.whole.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_silent};
 }
 
 // The last runbook step whose command matches. Its start and end bound the time.
@@ -126,14 +125,14 @@ TimeNs after_promotion(const StepSearch& search) {
 
 FoundStep noticed_by_kubernetes(const StepSearch& search) {
   if (lost_its_api(search)) return {std::nullopt, Msg::gap_no_api};
-  if (auto seen = node_not_ready(search)) return {seen, {}};
+  if (auto seen = node_not_ready(search)) return {seen};
   return kubernetes_line(search, step::kKubernetes, {"NodeNotReady"});
 }
 
 FoundStep evicted_by_kubernetes(const StepSearch& search) {
   if (auto seen = pod_told_to_end(search)) {
     if (seen->proof.id == Msg::proof_pod_forced) seen->governed_by = Msg::gov_pod_forced;
-    return {seen, {}};
+    return {seen};
   }
   // Before and since Kubernetes 1.29. The controller's name alone also appears when it starts.
   return kubernetes_line(
@@ -148,12 +147,12 @@ FoundStep mounted_on_node(const StepSearch& search) {
   };
   if (auto found = find_line(input, after_promotion(search), search.answered_at(), step::kMounted,
                              true, of_volume))
-    return {found, {}};
+    return {found};
   const auto mounts = [](const ParsedStep& one) {
     return one.does(StepAction::mount) || starts_unit(one, ".mount");
   };
-  if (auto found = by_operator(input, step::kMounted, mounts)) return {found, {}};
-  return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_mount};
+  if (auto found = by_operator(input, step::kMounted, mounts)) return {found};
+  return {std::nullopt, input.whole.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_mount};
 }
 
 FoundStep started_on_node(const StepSearch& search) {
@@ -168,15 +167,15 @@ FoundStep started_on_node(const StepSearch& search) {
   constexpr std::string_view kPod = "Observed pod startup";
   const auto pods = [&](const JournalLine& line) { return has(line.message, kPod); };
   const auto until = search.answered_at();
-  if (auto found = pod_runs(search, after, until)) return {found, {}};
+  if (auto found = pod_runs(search, after, until)) return {found};
   // A node that boots starts many units and pods, and none of them is the service.
   if (input.cluster.serves_from_pods() && named.empty())
     return {std::nullopt, Msg::gap_no_pod_start};
-  if (auto found = find_line(input, after, until, step::kStarted, true, starts)) return {found, {}};
-  if (auto found = find_line(input, after, until, step::kStarted, true, pods)) return {found, {}};
+  if (auto found = find_line(input, after, until, step::kStarted, true, starts)) return {found};
+  if (auto found = find_line(input, after, until, step::kStarted, true, pods)) return {found};
   const auto by_hand = [](const ParsedStep& one) { return starts_unit(one, ".service"); };
-  if (auto found = by_operator(input, step::kStarted, by_hand)) return {found, {}};
-  return {std::nullopt, input.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_start};
+  if (auto found = by_operator(input, step::kStarted, by_hand)) return {found};
+  return {std::nullopt, input.whole.journal.empty() ? Msg::gap_no_journal : Msg::gap_journal_start};
 }
 
 }  // namespace

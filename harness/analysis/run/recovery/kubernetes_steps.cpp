@@ -1,9 +1,8 @@
-// kubernetes_steps: when a node became NotReady, and when pods were told to end and ran again.
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
-
+// kubernetes_steps: when a node became NotReady, and when pods were told to end and ran again. The
+// API and the processes prove these; the journals of K3s say less, in words that change with each version.
 #include <algorithm>
 
-#include "harness/analysis/verdict/nodes_ready.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/analysis/verdict/pod_runs.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/history/kinds.h"
@@ -19,8 +18,7 @@ std::optional<std::pair<TimeNs, Json>> first_change(const StepSearch& search, st
                                                     const Wanted& wanted) {
   for (const Event& event : search.run.history.events) {
     if (event.kind != kind || event.at < search.effect) continue;
-    Json change = Json::parse(event.text, nullptr, false);
-    if (change.is_object() && wanted(change)) return std::pair{event.at, std::move(change)};
+    if (Json change = event.fields(); wanted(change)) return std::pair{event.at, std::move(change)};
   }
   return std::nullopt;
 }
@@ -94,7 +92,7 @@ std::optional<Milestone> pod_runs(const StepSearch& search, TimeNs after,
     if (run.begin < after || (until && run.begin - kToldWithin > *until)) continue;
     // A container in a node's first report may have been running for a long time.
     const auto placed =
-        search.run.times.place(run.node, run.node_ns, run.begin - kToldWithin, run.begin);
+        search.run.whole.times.place(run.node, run.node_ns, run.begin - kToldWithin, run.begin);
     last = told(step::kStarted, run.begin, {Msg::proof_pod_runs, {run.pod, run.node}}, run.node);
     if (placed) last->upper = last->at = placed->upper;
     if (until) last->upper = last->at = std::min(last->upper, *until);

@@ -2,11 +2,10 @@
 #include <algorithm>
 #include <map>
 
-#include "harness/analysis/run/recovery/timeline.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
-#include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/node_names.h"
 #include "probes/probe.h"
 
@@ -49,8 +48,8 @@ void add_faults(const RunFacts& facts, Lanes& lanes) {
     const std::vector<TextValue> where{fault.fault, fault.node};
     const Severity harm =
         fault.traits.has_any({FaultTrait::rehearsal}) ? Severity::info : Severity::bad;
-    if (fault.effect_from)
-      lanes.add(*fault.effect_from, kFaultLane, {Msg::mark_takes_effect, where}, harm);
+    if (fault.effect_at)
+      lanes.add(*fault.effect_at, kFaultLane, {Msg::mark_takes_effect, where}, harm);
     else if (fault.applied_at)
       lanes.add(*fault.applied_at, kFaultLane, {Msg::mark_applied, where}, harm);
     if (fault.confirmed_at)
@@ -156,13 +155,12 @@ void add_nodes(const History& history, Lanes& lanes) {
 
 }  // namespace
 
-std::vector<TimelineMark> marks_of(const History& history, const RunFacts& facts,
-                                   const DrbdTimeline& drbd) {
+std::vector<TimelineMark> marks_of(const CheckContext& run) {
   Lanes lanes;
-  add_faults(facts, lanes);
-  std::vector<std::string> members = pluck(drbd.nodes, &DrbdNodeTimeline::node);
-  for (const DrbdNodeTimeline& node : drbd.nodes) add_drbd(node, members, lanes);
-  add_nodes(history, lanes);
+  add_faults(run.facts, lanes);
+  const std::vector<std::string> members = pluck(run.drbd.nodes, &DrbdNodeTimeline::node);
+  for (const DrbdNodeTimeline& node : run.drbd.nodes) add_drbd(node, members, lanes);
+  add_nodes(run.history, lanes);
   return lanes.finish();
 }
 

@@ -62,7 +62,7 @@ std::vector<Milestone> node_reachable(const StepSearch& search) {
   std::vector<Milestone> found;
   for (const FaultFacts& fault : search.run.facts.faults)
     if (auto back = reachable_again(search.run.history, fault.node,
-                                    fault.effect_from.value_or(search.effect)))
+                                    fault.effect_at.value_or(search.effect)))
       found.push_back(std::move(*back));
   return found;
 }
@@ -83,7 +83,7 @@ Text hold_of(const RecoveryInput& run) {
 // A node that was only cut off answers as soon as the fault ends, unless it was reset.
 bool a_node_started(const RecoveryInput& run) {
   return std::ranges::any_of(run.facts.faults, [&run](const FaultFacts& fault) {
-    return loses_memory(fault.node_fate) || reset_during(fault, run.journal);
+    return loses_memory(fault.node_fate) || reset_during(fault, run.whole.journal);
   });
 }
 

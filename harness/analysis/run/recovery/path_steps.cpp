@@ -1,5 +1,5 @@
 // path_steps: the return of the hop that users waited for, and of the path as a whole.
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/lang/messages.h"
 

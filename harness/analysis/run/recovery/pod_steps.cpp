@@ -2,7 +2,7 @@
 #include <map>
 #include <set>
 
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/foundation/core/json.h"
 #include "harness/foundation/history/kinds.h"
 #include "harness/foundation/lang/messages.h"
@@ -17,8 +17,7 @@ void for_each_change(const StepSearch& search, std::string_view kind, const Seen
   for (const Event& event : search.run.history.events) {
     if (event.kind != kind) continue;
     if (until && event.at - kToldWithin > *until) return;
-    const Json change = Json::parse(event.text, nullptr, false);
-    if (change.is_object()) seen(event.at, change);
+    seen(event.at, event.fields());
   }
 }
 

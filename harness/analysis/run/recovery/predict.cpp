@@ -3,7 +3,6 @@
 
 #include <algorithm>
 
-#include "harness/analysis/run/recovery/drbd_steps.h"
 #include "harness/analysis/run/recovery/settings.h"
 #include "harness/foundation/core/units.h"
 #include "harness/foundation/lang/messages.h"
@@ -20,12 +19,6 @@ constexpr double kLateTimer = 9.0 / 8;  // how long a Linux kernel wait may take
 bool has_suffix_word(std::string_view key, std::string_view word) {
   return key.size() > word.size() && key[key.size() - word.size() - 1] == ' ' &&
          key.substr(key.size() - word.size()) == word;
-}
-
-const Boundary* seen(const RecoverySteps& recovery, const StepType& step) {
-  for (const Boundary& boundary : recovery.boundaries)
-    if (boundary.step == &step && boundary.at) return &boundary;
-  return nullptr;
 }
 
 class Predictor {
@@ -56,15 +49,15 @@ class Predictor {
   }
   // Measured between two steps; nothing when one of them was not seen.
   void measure(Prediction& prediction, const StepType& from, const StepType& to) const {
-    const Boundary* begin = seen(recovery_, from);
-    const Boundary* end = seen(recovery_, to);
+    const Milestone* begin = recovery_.seen(from);
+    const Milestone* end = recovery_.seen(to);
     if (begin == nullptr || end == nullptr) {
       prediction.why = {Msg::pred_not_seen, {inner((begin == nullptr ? from : to).words)}};
       return;
     }
     const auto may_have_caused_it = [&](const FaultFacts& fault) {
-      return fault.fault != input_.facts.faults.front().fault && fault.effect_from &&
-             *fault.effect_from > begin->upper && *fault.effect_from < end->upper;
+      return fault.fault != input_.facts.faults.front().fault && fault.effect_at &&
+             *fault.effect_at > begin->upper && *fault.effect_at < end->upper;
     };
     if (std::ranges::any_of(input_.facts.faults, may_have_caused_it)) {
       prediction.why = Msg::pred_other_fault;
@@ -129,7 +122,7 @@ class Predictor {
     Prediction prediction;
     prediction.name = Msg::pred_promotes;
     prediction.source = "DRBD 9, drbd_set_role(): four tries";
-    const Boundary* promoted = seen(recovery_, step::kPromoted);
+    const Milestone* promoted = recovery_.seen(step::kPromoted);
     const auto undone = input_.facts.undo_begin_at();
     if (input_.facts.first_operator_step_at()) {
       prediction.why = Msg::pred_operator_asked;
@@ -150,7 +143,7 @@ class Predictor {
 
   void kubernetes() {
     // A cut link leaves the node there, and Kubernetes may lose it all the same.
-    if (seen(recovery_, step::kKubernetes) == nullptr &&
+    if (recovery_.seen(step::kKubernetes) == nullptr &&
         std::all_of(input_.facts.faults.begin(), input_.facts.faults.end(),
                     [](const FaultFacts& fault) { return fault.node_fate == NodeFate::stays; }))
       return;
@@ -172,8 +165,8 @@ class Predictor {
     evict.lower_ms = patience.value;
     evict.upper_ms = patience.value + kKubePeriodMs;
     evict.inputs = {patience.input};
-    const Boundary* const evicted = seen(recovery_, step::kEvicted);
-    const Boundary* const noticed = seen(recovery_, step::kKubernetes);
+    const Milestone* const evicted = recovery_.seen(step::kEvicted);
+    const Milestone* const noticed = recovery_.seen(step::kKubernetes);
     if (evicted != nullptr && evicted->proof.id == Msg::proof_pod_forced)
       evict.why = Msg::pred_pod_forced;
     else if (evicted != nullptr && noticed != nullptr && evicted->upper < noticed->lower)
@@ -219,17 +212,13 @@ class Predictor {
 
   // When the peers were Connected again for the last time before redundancy, and the most that was
   // out of sync.
-  struct Moment {
-    TimeNs lower = 0;
-    TimeNs upper = 0;
-  };
   struct Resync {
-    std::optional<Moment> connected;
+    std::optional<RunPart> connected;
     double out_of_sync_kib = 0;
   };
   Resync resync(const Milestone& redundant) const {
     Resync resync;
-    const Boundary* effect = seen(recovery_, step::kEffect);
+    const Milestone* effect = recovery_.seen(step::kEffect);
     for (const DrbdNodeTimeline& node : input_.drbd.nodes) {
       const DrbdObservation* before = nullptr;
       for (const DrbdObservation& now : node.stream) {
@@ -240,8 +229,8 @@ class Predictor {
           if (connection.connection != "Connected" || old == before->state.connections.end() ||
               old->second.connection == "Connected")
             continue;
-          if (!resync.connected || now.at > resync.connected->upper)
-            resync.connected = Moment{before->at, now.at};
+          if (!resync.connected || now.at > resync.connected->until)
+            resync.connected = RunPart{before->at, now.at};
         }
         before = &now;
       }
@@ -264,12 +253,12 @@ class Predictor {
     const std::string speed(resync_speed_setting(settings_, input_.cluster));
     prediction.formula = "≥ oos / " + speed;
     prediction.source = "drbd.conf(5): c-plan-ahead, c-max-rate, resync-rate, connect-int";
-    const Boundary* const effect = seen(recovery_, step::kEffect);
+    const Milestone* const effect = recovery_.seen(step::kEffect);
     const std::optional<Milestone> redundant =
         effect == nullptr ? std::nullopt : replicas_whole_again({input_, effect->lower}).milestone;
     const Resync seen_resync = redundant ? resync(*redundant) : Resync{};
     if (!redundant || !seen_resync.connected) {
-      const bool is_restored = redundant || seen(recovery_, step::kRedundant) != nullptr;
+      const bool is_restored = redundant || recovery_.seen(step::kRedundant) != nullptr;
       prediction.why = is_restored ? Msg::pred_no_reconnect : Msg::pred_no_redundancy;
       return judge(std::move(prediction));
     }
@@ -289,20 +278,20 @@ class Predictor {
       prediction.inputs.push_back(again.input);
     }
     prediction.measured_lower_ms =
-        std::max(0.0, to_ms(redundant->lower - seen_resync.connected->upper));
-    prediction.measured_upper_ms = to_ms(redundant->upper - seen_resync.connected->lower);
+        std::max(0.0, to_ms(redundant->lower - seen_resync.connected->until));
+    prediction.measured_upper_ms = to_ms(redundant->upper - seen_resync.connected->from);
     judge(std::move(prediction));
   }
 
   const RecoveryInput& input_;
-  const Settings& settings_;
+  const Environment& settings_;
   const RecoverySteps& recovery_;
   std::vector<Prediction> predictions_;
 };
 
 }  // namespace
 
-double silent_peer_noticed_ms(const Settings& settings, const Cluster& cluster) {
+double silent_peer_noticed_ms(const Environment& settings, const Cluster& cluster) {
   return kLateTimer * (2 * drbd_setting(settings, cluster, "ping-int").value +
                        drbd_setting(settings, cluster, "ping-timeout").value);
 }

@@ -41,18 +41,14 @@
 //     below. connect-int has a jitter of 1/7. The 10 s are for the handshake and the exchange of bitmaps.
 #pragma once
 
-#include <vector>
-
 #include "harness/analysis/run/recovery/steps.h"
-#include "harness/analysis/run/run_report.h"
 
 namespace ernstfall {
 
 // `recovery`: the observed steps to compare the predictions with.
 std::vector<Prediction> predict(const RecoveryInput& input, const RecoverySteps& recovery);
 // The longest that DRBD takes to notice a silent peer.
-double silent_peer_noticed_ms(const std::map<std::string, std::string>& settings,
-                              const Cluster& cluster);
+double silent_peer_noticed_ms(const Environment& settings, const Cluster& cluster);
 // By how much the run's outage can differ from another's on the same cluster, only because a fault
 // may come at any moment of the timers that have to notice it.
 double timer_scatter_ms(const RunReport& report);

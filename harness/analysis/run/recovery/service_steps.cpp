@@ -1,7 +1,7 @@
 // service_steps: the fault's effect, and what the probes of the service saw of it.
 #include <algorithm>
 
-#include "harness/analysis/run/recovery/kubernetes_steps.h"
+#include "harness/analysis/run/recovery/steps.h"
 #include "harness/analysis/verdict/samples.h"
 #include "harness/foundation/lang/messages.h"
 
@@ -19,7 +19,7 @@ FoundStep first_failure(const StepSearch& search) {
   milestone.at = std::max(rto.outage->first_bad_at, search.effect);
   milestone.lower = std::min(std::max(rto.outage->began_after, search.effect), milestone.at);
   milestone.upper = std::max(rto.outage->began_by, milestone.at);
-  return {milestone, {}};
+  return {milestone};
 }
 
 // The application's start explains only the time from a start that was seen until a pod is Ready, or
@@ -48,7 +48,7 @@ FoundStep service_answers(const StepSearch& search) {
   milestone.at = milestone.upper = *rto.outage->ended_by;
   milestone.lower = std::min(rto.outage->ended_after, milestone.at);
   milestone.governed_by = what_governs_answers(search);
-  return {milestone, {}};
+  return {milestone};
 }
 
 FoundStep stable(const StepSearch& search) {
@@ -62,7 +62,7 @@ FoundStep stable(const StepSearch& search) {
   milestone.at += held;
   milestone.lower += held;
   milestone.upper += held;
-  return {milestone, {}};
+  return {milestone};
 }
 
 }  // namespace
@@ -83,7 +83,7 @@ std::optional<Milestone> effect_of(const RunFacts& facts) {
   if (!at) return std::nullopt;
   Milestone milestone{&step::kEffect, *at, *at, *at, {}};
   for (const FaultFacts& fault : facts.faults) {
-    const auto from = fault.effect_from   ? fault.effect_from
+    const auto from = fault.effect_at     ? fault.effect_at
                       : fault.intended_at ? fault.intended_at
                                           : fault.applied_at;
     if (from != at) continue;
@@ -116,7 +116,7 @@ const StepType step::kFirstFailure{
     .find = first_failure,
     .governed_by = [](const RecoveryInput& run) -> Text {
       if (run.rto.probe == nullptr) return {};
-      return {Msg::gov_probe, {run.rto.probe->name, DurationValue{run.rto.period_ms}}};
+      return {Msg::gov_probe, {run.rto.probe->name, DurationValue{run.rto.probe_period_ms}}};
     },
 };
 

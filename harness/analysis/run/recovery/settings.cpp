@@ -120,7 +120,7 @@ int kubernetes_minor(const std::map<std::string, std::string>& versions) {
 }
 
 // `fallback` applies if the flag is not set; `why` names its source.
-SettingValue kubernetes_setting(const Settings& settings, std::string_view flag, double fallback,
+SettingValue kubernetes_setting(const Environment& settings, std::string_view flag, double fallback,
                                 const Text& why) {
   for (const auto& [key, value] : settings) {
     if (!key.starts_with("kubernetes: ") || !key.ends_with(" " + std::string(flag))) continue;
@@ -140,19 +140,20 @@ bool runs_kubernetes(const RunFacts& facts) {
                              [](const auto& version) { return is_of_kubernetes(version.first); });
 }
 
-SettingValue node_grace(const Settings& settings,
+SettingValue node_grace(const Environment& settings,
                         const std::map<std::string, std::string>& versions) {
   const bool newer = kubernetes_minor(versions) >= 32;
   return kubernetes_setting(settings, "node-monitor-grace-period", newer ? 50'000 : 40'000,
                             newer ? Msg::pred_grace_new : Msg::pred_grace_old);
 }
 
-SettingValue pod_toleration(const Settings& settings) {
+SettingValue pod_toleration(const Environment& settings) {
   return kubernetes_setting(settings, "default-unreachable-toleration-seconds", 300'000,
                             Msg::pred_admission);
 }
 
-SettingValue drbd_setting(const Settings& settings, const Cluster& cluster, std::string_view name) {
+SettingValue drbd_setting(const Environment& settings, const Cluster& cluster,
+                          std::string_view name) {
   const auto known = std::ranges::find(kDrbdDefaults, name, &DrbdDefault::name);
   if (known == kDrbdDefaults.end()) return {};
   const bool rate = known->unit_ms == 0;
@@ -174,7 +175,7 @@ SettingValue drbd_setting(const Settings& settings, const Cluster& cluster, std:
   return result;
 }
 
-std::string_view resync_speed_setting(const Settings& settings, const Cluster& cluster) {
+std::string_view resync_speed_setting(const Environment& settings, const Cluster& cluster) {
   return drbd_setting(settings, cluster, "c-plan-ahead").value == 0 ? "resync-rate" : "c-max-rate";
 }
 

@@ -4,53 +4,22 @@
 // phase table, `compare` and the advice use its properties, never its name.
 #pragma once
 
-#include <array>
-#include <map>
-#include <optional>
-#include <string>
-#include <vector>
-
-#include "harness/analysis/run/path/result.h"
-#include "harness/analysis/verdict/drbd_timeline.h"
-#include "harness/analysis/verdict/node_time.h"
-#include "harness/analysis/verdict/rto.h"
-#include "harness/analysis/verdict/run_facts.h"
-#include "harness/foundation/lang/text.h"
-#include "harness/input/cluster/cluster.h"
-#include "harness/input/scenario/scenario.h"
+#include "harness/analysis/run/run_report.h"
+#include "harness/analysis/verdict/nodes_ready.h"
 
 namespace ernstfall {
 
-struct StepType;
-
-struct Milestone {
-  const StepType* step = nullptr;
-  TimeNs at = 0;     // the time of the proof, which reports use
-  TimeNs lower = 0;  // it happened between these
-  TimeNs upper = 0;
-  Text proof = {};
-  std::string node = {};  // where; empty: not about one node
-  Text governed_by = {};  // overrides the step's own, where that depends on the proof
-};
-
-// A milestone, or why there is none.
-struct FoundStep {
-  std::optional<Milestone> milestone;
-  Text gap;
-};
-
 struct RecoveryInput {
-  const History& history;
-  const Cluster& cluster;
-  const Scenario& scenario;
-  const RunFacts& facts;
-  const DrbdTimeline& drbd;
+  const CheckContext& whole;
   const RtoMeasurement& rto;  // the outage whose steps are sought
-  const NodeTimes& times;
-  const std::vector<JournalLine>& journal;
   // The recorded settings, so that a phase can show the value that governs it.
-  const std::map<std::string, std::string>& settings;
+  const Environment& settings;
   const PathCause* path = nullptr;
+  const History& history = whole.history;
+  const Cluster& cluster = whole.cluster;
+  const Scenario& scenario = whole.scenario;
+  const RunFacts& facts = whole.facts;
+  const DrbdTimeline& drbd = whole.drbd;
 };
 
 struct StepSearch {
@@ -105,5 +74,29 @@ std::optional<TimeNs> reset_during(const FaultFacts& fault, const std::vector<Jo
 // When a node that fell silent after `since` answered again.
 std::optional<Milestone> reachable_again(const History& history, const std::string& node,
                                          TimeNs since);
+
+// Every copy is current again. Unlike step::kRedundant, it does not wait for Kubernetes' nodes.
+FoundStep replicas_whole_again(const StepSearch& search);
+// The step `mounted` is the last mount before users were back, which may be that of a failback.
+std::optional<TimeNs> first_mount_after(const RecoveryInput& input, TimeNs after);
+
+// A step the API reported at that time.
+Milestone told(const StepType& type, TimeNs at, Text proof, const std::string& node);
+
+// The fault took down the API server, so it notices nothing.
+bool lost_its_api(const StepSearch& search);
+std::optional<Milestone> node_not_ready(const StepSearch& search);
+// Termination of a service pod, or of a pod on a lost node.
+std::optional<Milestone> pod_told_to_end(const StepSearch& search);
+// Users were still cut off well after every pod on their path was Ready.
+bool outlasted_its_pods(const StepSearch& search);
+// The health page's first answer after the service was started, if users were still cut off well
+// after it.
+std::optional<Milestone> page_answers_early(const StepSearch& search);
+// The last node that was missing is Ready again.
+FoundStep nodes_ready_again(const StepSearch& search);
+// The last pod of the service that had begun to run by `until`.
+std::optional<Milestone> pod_runs(const StepSearch& search, TimeNs after,
+                                  std::optional<TimeNs> until);
 
 }  // namespace ernstfall

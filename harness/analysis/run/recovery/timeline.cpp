@@ -3,53 +3,35 @@
 
 #include <algorithm>
 
-#include "harness/analysis/verdict/run_parts.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/messages.h"
 
 namespace ernstfall {
 namespace {
 
-struct SoughtStep {
-  const StepType* type;
-  FoundStep found;
-};
-
-std::vector<SoughtStep> seek_steps(StepSearch& search, const RunPart& within) {
-  std::vector<SoughtStep> sought;
+std::vector<FoundStep> seek_steps(StepSearch& search, const RunPart& within) {
+  std::vector<FoundStep> steps;
   for (const StepType* type : step::kAll) {
     if (type->find == nullptr) continue;
-    sought.push_back({type, type->find(search)});
-    if (const auto& milestone = sought.back().found.milestone;
-        milestone && within.has(milestone->at))
-      search.before.push_back(*milestone);
+    FoundStep& found = steps.emplace_back(type->find(search));
+    found.step = type;
+    if (found.milestone && within.has(found.milestone->at))
+      search.before.push_back(*found.milestone);
   }
-  return sought;
+  return steps;
 }
 
 bool may_be_swapped(const Milestone& a, const Milestone& b) {
   return a.lower < b.upper && b.lower < a.upper;
 }
 
-std::vector<Boundary> boundaries_of(const std::vector<SoughtStep>& steps) {
-  std::vector<Boundary> boundaries;
-  for (const SoughtStep& sought : steps) {
-    Boundary boundary;
-    boundary.step = sought.type;
-    boundary.gap = sought.found.gap;
-    if (const auto& milestone = sought.found.milestone) {
-      boundary.at = milestone->at;
-      boundary.lower = milestone->lower;
-      boundary.upper = milestone->upper;
-      boundary.proof = milestone->proof;
-      for (const SoughtStep& other : steps)
-        if (&other != &sought && other.found.milestone &&
-            may_be_swapped(*milestone, *other.found.milestone))
-          boundary.unordered_with.push_back(other.type);
-    }
-    boundaries.push_back(std::move(boundary));
-  }
-  return boundaries;
+std::vector<FoundStep> with_unordered(std::vector<FoundStep> steps) {
+  for (FoundStep& one : steps)
+    for (const FoundStep& other : steps)
+      if (&other != &one && one.milestone && other.milestone &&
+          may_be_swapped(*one.milestone, *other.milestone))
+        one.unordered_with.push_back(other.step);
+  return steps;
 }
 
 // In order of time.
@@ -175,13 +157,18 @@ const Milestone* StepSearch::found(const StepType& step) const {
   return find_by(before, &Milestone::step, &step);
 }
 
+const Milestone* RecoverySteps::seen(const StepType& step) const {
+  const FoundStep* found = find_by(boundaries, &FoundStep::step, &step);
+  return found != nullptr && found->milestone ? &*found->milestone : nullptr;
+}
+
 Timeline timeline_of(const RecoveryInput& input) {
   Timeline timeline;
   const auto effect = effect_of(input.facts);
   if (!effect) return timeline;
   add_baseline(timeline, input.facts, *effect);
   StepSearch search{input, effect->lower};
-  timeline.recovery.boundaries = boundaries_of(seek_steps(search, {-kForever, kForever}));
+  timeline.recovery.boundaries = with_unordered(seek_steps(search, {-kForever, kForever}));
   add_phases(timeline, search, *effect, input.facts.first_restore_at().value_or(kForever));
   return timeline;
 }
@@ -192,10 +179,10 @@ Timeline timeline_of_outage(const RecoveryInput& input) {
   const Outage& outage = *input.rto.outage;
   const RunPart within{outage.began_after, outage.ended_by.value_or(kForever)};
   StepSearch search{input, within.from};
-  std::vector<SoughtStep> sought = seek_steps(search, within);
+  std::vector<FoundStep> sought = seek_steps(search, within);
   std::erase_if(sought,
-                [&search](const SoughtStep& one) { return search.found(*one.type) == nullptr; });
-  timeline.recovery.boundaries = boundaries_of(sought);
+                [&search](const FoundStep& one) { return search.found(*one.step) == nullptr; });
+  timeline.recovery.boundaries = with_unordered(sought);
   add_phases(timeline, search, {&step::kEffect, within.from, within.from, within.from},
              within.until);
   return timeline;

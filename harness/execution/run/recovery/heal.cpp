@@ -218,7 +218,7 @@ Result<JournalState> take_round(Healing& healer, const fs::path& run_folder) {
   Round(healer, journal, std::move(state), is_alone).go();
   if (!healer.report.done.empty() || !healer.report.clean())
     healer.record(journal, "healed",
-                  {{"by", healer_name(options.by)},
+                  {{"by", name_of(options.by)},
                    {"clean", healer.report.clean()},
                    {"done", healer.report.done},
                    {"problems", healer.report.problems}});
@@ -244,11 +244,6 @@ bool watches_now(const JournalState& state) {
 }
 
 }  // namespace
-
-std::string_view healer_name(Healer healer) {
-  constexpr std::array<std::string_view, 4> kNames{"run", "keeper", "heal", "night"};
-  return kNames.at(static_cast<std::size_t>(healer));
-}
 
 bool needs_keeper(const JournalState& state) {
   const UndoEntry* failback = state.open(UndoEntry::Stage::restore);

@@ -15,6 +15,7 @@
 
 #include "harness/execution/inject/executor.h"
 #include "harness/execution/run/recovery/emergency.h"
+#include "harness/foundation/core/enum_names.h"
 #include "harness/foundation/core/result.h"
 #include "harness/foundation/core/say.h"
 
@@ -31,7 +32,9 @@ struct HealReport {
 };
 
 enum class Healer { run, keeper, heal, night };
-std::string_view healer_name(Healer healer);
+constexpr auto enum_names(Healer) {
+  return std::array{"run", "keeper", "heal", "night"};
+}
 
 struct HealOptions {
   Healer by = Healer::heal;

@@ -184,7 +184,7 @@ class Aftercare {
 }  // namespace
 
 void Healing::record(Journal& journal, std::string_view kind, json fields) {
-  fields["healed_by"] = healer_name(options.by);
+  fields["healed_by"] = name_of(options.by);
   if (const Status recorded = journal.record(kind, fields); !recorded)
     unrecorded = to_string(recorded.error());
 }

@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/lang/stored.h"
 #include "harness/input/cluster/pods_runbook.h"
@@ -156,10 +156,10 @@ Result<std::vector<Action>> whole_failback(const Cluster& cluster, const UndoEnt
                                            const JournalState& state,
                                            const std::filesystem::path& run_folder) {
   if (!entry.steps_are_lost && std::ranges::none_of(entry.undo, is_masked)) return entry.undo;
-  const auto twin = read_json(whole_failback_path(run_folder)).and_then([](const Json& stored) {
-    return actions_from_json(json_at(stored, {"undo"}));
-  });
-  return twin && !twin->empty() ? twin : failback_of_cluster_file(cluster, state.found);
+  const Json stored = read_json(whole_failback_path(run_folder)).value_or(Json());
+  if (std::vector<Action> twin; read_into(json_at(stored, {"undo"}), twin) && !twin.empty())
+    return twin;
+  return failback_of_cluster_file(cluster, state.found);
 }
 
 // The failback has to wait for a resync, which may take hours. Steps before the promotion, and those
@@ -204,7 +204,7 @@ Status store_whole_failback(const std::filesystem::path& run_folder,
   if (std::ranges::all_of(steps, [](const auto& step) { return step.masked().secrets.empty(); }))
     return {};
   for (RemoteAction& step : steps) step.public_words.reset();
-  const Json stored{{"undo", actions_to_json({steps.begin(), steps.end()})}};
+  const Json stored{{"undo", Json(json_of(std::vector<Action>(steps.begin(), steps.end())))}};
   return write_file_atomic(whole_failback_path(run_folder), dump_json(stored) + "\n", kPrivateMode);
 }
 

@@ -16,9 +16,8 @@ namespace {
 
 std::string failure_in_words(const Sample& sample) {
   constexpr int kFirstHttpStatus = 100;
-  const std::string how = sample.code >= kFirstHttpStatus
-                              ? fmt::format("HTTP {}", sample.code)
-                              : std::string(outcome_name(sample.outcome));
+  const std::string how = sample.code >= kFirstHttpStatus ? fmt::format("HTTP {}", sample.code)
+                                                          : std::string(name_of(sample.outcome));
   return sample.detail.empty() ? how : how + ": " + sample.detail;
 }
 

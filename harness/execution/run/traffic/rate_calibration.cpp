@@ -126,7 +126,7 @@ class TrialHistory final : public HistoryWriter {
   static std::string words_of(const Sample& sample) {
     if (!sample.detail.empty()) return sample.detail;
     return sample.code > 0 ? fmt::format("HTTP {}", sample.code)
-                           : std::string(outcome_name(sample.outcome));
+                           : std::string(name_of(sample.outcome));
   }
 
  private:

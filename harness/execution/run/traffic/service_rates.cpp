@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <cmath>
-#include <nlohmann/json.hpp>
 
 #include "harness/foundation/core/lists.h"
 #include "harness/foundation/core/text.h"
@@ -237,22 +236,6 @@ class Ramp {
   std::optional<TogetherAnswers> one_worker_;  // the answer that showed it
 };
 
-std::string_view finding_name(ServiceCapacity::Finding finding) {
-  switch (finding) {
-    case ServiceCapacity::Finding::all:
-      return "all";
-    case ServiceCapacity::Finding::less:
-      return "less";
-    case ServiceCapacity::Finding::unknown:
-      break;
-  }
-  return "unknown";
-}
-
-std::string_view trouble_name(Trouble trouble) {
-  return trouble == Trouble::late ? "late" : "failing";
-}
-
 Status refuse_fixed(const std::vector<ServiceQuestion>& questions,
                     const ServiceCapacity& capacity) {
   std::vector<std::string> asked;
@@ -315,25 +298,15 @@ std::string describe_limit(const std::vector<ServiceQuestion>& questions,
 
 nlohmann::json rates_json(const std::vector<ServiceQuestion>& questions,
                           const ServiceCapacity& capacity, const std::vector<double>& rates_hz) {
-  nlohmann::json rates = nlohmann::json::array();
+  RateFacts facts{capacity.finding, {}, {}};
   for (std::size_t i = 0; i < questions.size(); ++i)
-    rates.push_back({{"source", questions[i].source},
-                     {"rate_hz", rates_hz[i]},
-                     {"wanted_hz", questions[i].rate_hz},
-                     {"fixed", questions[i].fixed}});
-  nlohmann::json record{{"carries", finding_name(capacity.finding)}, {"rates", std::move(rates)}};
+    facts.rates.push_back(
+        {questions[i].source, rates_hz[i], questions[i].rate_hz, questions[i].fixed});
   const TogetherAnswers& beyond = capacity.beyond;
-  if (capacity.finding == ServiceCapacity::Finding::all || beyond.trouble == Trouble::none)
-    return record;
-  record["limit"] = {{"source", questions.at(beyond.question).source},
-                     {"trouble", trouble_name(beyond.trouble)}};
-  if (beyond.trouble == Trouble::late) {
-    record["limit"]["took_ns"] = beyond.took.count();
-    record["limit"]["alone_ns"] = capacity.alone.at(beyond.question).count();
-  } else {
-    record["limit"]["said"] = beyond.said;
-  }
-  return record;
+  if (capacity.finding != ServiceCapacity::Finding::all && beyond.trouble != Trouble::none)
+    facts.limit = {questions.at(beyond.question).source, beyond.trouble, beyond.said, beyond.took,
+                   capacity.alone.at(beyond.question)};
+  return json_of(facts);
 }
 
 }  // namespace ernstfall

@@ -16,6 +16,7 @@
 
 #include "harness/foundation/core/clock.h"
 #include "harness/foundation/core/result.h"
+#include "harness/foundation/history/rates.h"
 
 namespace ernstfall {
 
@@ -36,7 +37,7 @@ struct AloneAnswer {
 
 // The result of sending all requests together.
 struct TogetherAnswers {
-  enum class Trouble { none, late, failing };
+  using Trouble = RateFacts::Trouble;
   Trouble trouble = Trouble::none;
   // The first problem:
   std::size_t question = 0;
@@ -63,11 +64,7 @@ class ServiceTrial {
 };
 
 struct ServiceCapacity {
-  enum class Finding {
-    all,     // sustains every rate
-    less,    // only `carried` of them
-    unknown  // fails even at the lowest rate, so rates are not the cause
-  };
+  using Finding = RateFacts::Carries;
   Finding finding = Finding::unknown;
   double carried = 1;           // share of the rates; unknown: the lowest one that was tried
   std::vector<Nanos> alone;     // latency of each request on its own

@@ -86,7 +86,7 @@ TEST_F(Nights, WorstComesFirstAndEqualsAreInTheOrderOfTheCatalogue) {
   const Overview overview = read();
   std::vector<std::string> order;
   for (const OverviewScenario& row : overview.scenarios)
-    order.push_back(std::string(run_verdict_name(row.outcome)) + " " + row.scenario + " " +
+    order.push_back(std::string(name_of(row.outcome)) + " " + row.scenario + " " +
                     std::to_string(row.version) + " " + row.cluster);
   EXPECT_THAT(
       order,

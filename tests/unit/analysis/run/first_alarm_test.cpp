@@ -1,7 +1,7 @@
 // first_alarm_test: when somebody was told of a fault, and when nobody can say.
-#include "harness/analysis/run/first_alarm.h"
-
 #include <gtest/gtest.h>
+
+#include "harness/analysis/run/stages.h"
 
 namespace ernstfall {
 namespace {
@@ -15,7 +15,7 @@ std::optional<AlarmResult> found(std::vector<AlarmFact> alarms) {
   RunFacts facts;
   FaultFacts fault;
   fault.confirmed_at = at(21);
-  fault.effect_from = at(20);
+  fault.effect_at = at(20);
   facts.faults = {fault};
   facts.alarms = std::move(alarms);
   return first_alarm(facts);

@@ -95,7 +95,7 @@ TEST(Blocks, IntactBlocksShowThatTheServiceLostTheWrites) {
   const RunReport report = assembled(run);
   ASSERT_TRUE(report.blocks);
   EXPECT_EQ(report.blocks->acknowledged, 150U);
-  EXPECT_EQ(report.blocks->lost, 0U);
+  EXPECT_EQ(report.blocks->lost.size(), 0U);
   EXPECT_EQ(report.blocks->indeterminate, 1U);
   EXPECT_EQ(report.rpo.lost, 3U);  // the service's, and no block among its writes
   EXPECT_EQ(check_of(report, "block-loss").verdict, Verdict::pass);
@@ -135,7 +135,7 @@ TEST(Blocks, ALaterWriterDoesNotTurnALostTailIntoADisorder) {
   mocks::add_canary(run, R"([["whole",0,139],["empty",140,199]])");
   mocks::add_later_writer(run);
   const RunReport report = assembled(run);
-  EXPECT_EQ(report.blocks->lost, 10U);
+  EXPECT_EQ(report.blocks->lost.size(), 10U);
   EXPECT_EQ(check_of(report, "write-order").verdict, Verdict::fail);
   EXPECT_THAT(report.why, HasSubstr("lost the last 10 of 151 acknowledged blocks, and the volume "
                                     "stayed in use without them"));

@@ -1,10 +1,11 @@
 // outage_cause_test: time after a pod's start that is slow or unexplained, and the share of pods in a prediction.
 #include <gmock/gmock.h>
 
-#include "harness/analysis/run/path/prediction.h"
 #include "harness/analysis/run/recovery/steps.h"
+#include "harness/analysis/run/stages.h"
 #include "harness/execution/path/forecast.h"
 #include "harness/foundation/core/json.h"
+#include "harness/foundation/core/json_fields.h"
 #include "harness/foundation/core/text.h"
 #include "harness/foundation/lang/messages.h"
 #include "probes/between_slots.h"
@@ -59,7 +60,7 @@ class OutageCause : public testing::Test {
     return {run_.history, run_.cluster, run_.scenario, 71, false, "", std::nullopt};
   }
   RehearsalResult predicted(const PodFailover& pods) {
-    out_.run_event(0.2, kinds::kPath, Json{{"failover", pod_failover_to_json(pods)}}.dump());
+    out_.run_event(0.2, kinds::kPath, OrderedJson{{"failover", json_of(pods)}}.dump());
     RehearsalResult rehearsal;
     rehearsal.verdict = Verdict::pass;
     rehearsal.mounted_ms = 1000;

@@ -1,8 +1,7 @@
 // past_ingress_test: a service that is down, and a way to it that is cut, look the same to users.
-#include "harness/analysis/run/past_ingress.h"
-
 #include <gtest/gtest.h>
 
+#include "harness/analysis/run/stages.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall {

@@ -19,10 +19,10 @@ using ::testing::Contains;
 using ::testing::Field;
 using ::testing::HasSubstr;
 
-const Settings kPingEverySecond{
+const Environment kPingEverySecond{
     {"node: mirror drbd-options resource \"r0\" connection net ping-int", "1"}};
 
-RunReport report_of(const mocks::SyntheticRun& run, const Settings& settings) {
+RunReport report_of(const mocks::SyntheticRun& run, const Environment& settings) {
   AssembleInput input{run.history, run.cluster, run.scenario, 71, false, "", std::nullopt};
   input.settings = settings;
   return assemble(input);
@@ -52,7 +52,7 @@ TEST(Predict, ADeviationBeyondTheBoundsIsAFinding) {
   EXPECT_EQ(late.verdict, Prediction::Verdict::later);
   EXPECT_THAT(late.finding, HasSubstr("at most 2.8 s"));
   EXPECT_THAT(late.inputs, Contains(Field(&Prediction::Input::from, "mirror: drbdsetup show")));
-  Settings patient = kPingEverySecond;
+  Environment patient = kPingEverySecond;
   patient["node: mirror drbd-options resource \"r0\" connection net ping-timeout"] = "300";
   const Prediction early = prediction(report_of(mocks::failover(), patient), "DRBD notices");
   EXPECT_EQ(early.lower_ms, 30'000);
@@ -154,7 +154,7 @@ mocks::SyntheticRun with_kubernetes(double not_ready_s, double evicted_s,
 }
 
 TEST(Predict, KubernetesGraceAndToleration) {
-  const Settings quick{{"kubernetes: load default-unreachable-toleration-seconds", "10"}};
+  const Environment quick{{"kubernetes: load default-unreachable-toleration-seconds", "10"}};
   const RunReport report = report_of(with_kubernetes(61, 72), quick);
   EXPECT_EQ(prediction(report, "Kubernetes notices").verdict, Prediction::Verdict::as_predicted);
   EXPECT_EQ(prediction(report, "Kubernetes evicts").verdict, Prediction::Verdict::as_predicted);

@@ -183,11 +183,11 @@ TEST(Advice, IsNeverRecoveredNotRecovered) {
   }
 }
 
-const Boundary& boundary(const RunReport& report, const StepType& step) {
-  for (const Boundary& found : report.recovery.boundaries)
+const FoundStep& boundary(const RunReport& report, const StepType& step) {
+  for (const FoundStep& found : report.recovery.boundaries)
     if (found.step == &step) return found;
   ADD_FAILURE() << "no step " << step.name;
-  static const Boundary kNone;
+  static const FoundStep kNone;
   return kNone;
 }
 
@@ -202,14 +202,15 @@ std::vector<std::pair<const StepType*, double>> truth(const Failover& plan) {
 std::vector<std::string> wrong_steps(const RunReport& report, const Failover& plan) {
   std::vector<std::string> wrong;
   for (const auto& [type, at] : truth(plan)) {
-    const Boundary& found = boundary(report, *type);
-    const bool known = found.at && !found.proof.empty();
+    const FoundStep& sought = boundary(report, *type);
+    const Milestone found = sought.milestone.value_or(Milestone());
+    const bool known = sought.milestone && !found.proof.empty();
     if (known && found.lower <= seconds_ns(at) && found.upper >= seconds_ns(at) &&
         found.upper - found.lower <= seconds_ns(2.1))
       continue;
     wrong.push_back(fmt::format("{} was at {} s, and is said to be in [{}, {}] s, gap \"{}\"",
                                 type->name, at, to_seconds(found.lower), to_seconds(found.upper),
-                                found.gap.english()));
+                                sought.gap.english()));
   }
   return wrong;
 }
@@ -302,8 +303,8 @@ TEST(Recovery, WhatWasNotSeenIsAGapThatSaysWhy) {
   EXPECT_THAT(boundary(report, step::kDrbd).gap, HasSubstr("DRBD was not monitored"));
   EXPECT_THAT(boundary(report, step::kMounted).gap, HasSubstr("journal"));
   EXPECT_EQ(boundary(report, step::kKubernetes).gap, "no Kubernetes in this cluster");
-  for (const Boundary& found : report.recovery.boundaries)
-    EXPECT_NE(found.at.has_value(), !found.gap.empty()) << found.step->name;
+  for (const FoundStep& found : report.recovery.boundaries)
+    EXPECT_NE(found.milestone.has_value(), !found.gap.empty()) << found.step->name;
 }
 
 TEST(Recovery, StepsWithinTheUncertaintyAreUnordered) {

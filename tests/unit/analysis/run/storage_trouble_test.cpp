@@ -1,12 +1,12 @@
 // storage_trouble_test: a report begins with a volume that is dead, and with the quorum that it
 // died of.
-#include "harness/analysis/run/storage_trouble.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
 #include <fstream>
 
+#include "harness/analysis/run/run_report.h"
 #include "tests/mocks/synthetic_run.h"
 
 namespace ernstfall {

@@ -50,7 +50,7 @@ TEST(ClockModel, FiveMinutesAheadAndHalfAMinuteBehindAreEnclosed) {
     const Clock clock = [off](TimeNs) { return sec(off); };
     const ClockModel model = watched(clock);
     expect_encloses(model, clock);
-    EXPECT_TRUE(model.steps().empty());
+    EXPECT_TRUE(model.course().steps.empty());
     EXPECT_LT(model.offset_at(sec(60))->uncertainty_ns(), sec(0.15)) << "half of a round trip";
   }
 }
@@ -71,18 +71,14 @@ TEST(ClockModel, AStepIsFoundBetweenTheReadingsAroundIt) {
     const Clock clock = [by](TimeNs at) { return at < sec(61.3) ? sec(1) : sec(1 + by); };
     const ClockModel model = watched(clock);
     expect_encloses(model, clock);
-    const auto steps = model.steps();
+    const auto [rates, steps] = model.course();
     ASSERT_EQ(steps.size(), 1U) << by;
     EXPECT_LE(steps[0].from, sec(61.3));
     EXPECT_GE(steps[0].until, sec(61.3));
     EXPECT_LT(steps[0].until - steps[0].from, sec(4.5)) << by;
     EXPECT_LE(steps[0].by.lower_ns, sec(by));
     EXPECT_GE(steps[0].by.upper_ns, sec(by));
-    const ClockCourse course = model.course();
-    EXPECT_TRUE(course.rates.empty());
-    ASSERT_EQ(course.steps.size(), 1U);
-    EXPECT_EQ(course.steps[0].by.lower_ns, steps[0].by.lower_ns);
-    EXPECT_EQ(course.steps[0].by.upper_ns, steps[0].by.upper_ns);
+    EXPECT_TRUE(rates.empty());
   }
 }
 
@@ -94,7 +90,6 @@ TEST(ClockCourse, AnotherRateIsOneRateAndNoStep) {
       return sec(3) + static_cast<std::int64_t>(static_cast<double>(at) * ppm / 1e6);
     };
     const ClockModel model = watched(clock, sec(600));
-    EXPECT_GE(model.steps().size(), 2U) << "it would be told as steps";
     const ClockCourse course = model.course();
     EXPECT_TRUE(course.steps.empty()) << ppm << ": " << course.steps.size();
     ASSERT_EQ(course.rates.size(), 1U) << ppm;

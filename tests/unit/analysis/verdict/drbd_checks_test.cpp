@@ -2,7 +2,7 @@
 #include <gtest/gtest.h>
 
 #include "harness/analysis/verdict/check.h"
-#include "harness/analysis/verdict/redundancy.h"
+#include "harness/analysis/verdict/drbd_timeline.h"
 #include "tests/mocks/synthetic_run.h"
 #include "tests/unit/analysis/verdict/drbd_testing.h"
 

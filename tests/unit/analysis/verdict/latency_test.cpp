@@ -163,10 +163,10 @@ TEST(Latency, APageAndAWriteAreNotMixed) {
   EXPECT_EQ(all[0].probe, "webdav.write");
   EXPECT_NEAR(all[0].during.p50.value().ms, 150, 1e-3);
   EXPECT_NEAR(all[2].during.p50.value().ms, 5, 1e-3);
-  const JudgedLatency judged =
+  const CheckResult judged =
       judge_latency(all, &ProbeLatency::during, std::chrono::milliseconds(200));
   EXPECT_EQ(judged.verdict, Verdict::pass) << "one that is seldom asked leaves it known";
-  EXPECT_THAT(judged.text.english(), HasSubstr("webdav.read good answers: 5"));
+  EXPECT_THAT(judged.message.english(), HasSubstr("webdav.read good answers: 5"));
 }
 
 TEST(Latency, WithoutAFaultNothingIsSaidOfOne) {

@@ -58,7 +58,8 @@ TEST_F(OnVolume, ASilentNodeIsUnknownAndAnOlderRunIsLeftOut) {
   look(10);
   out_.event(out_.source("service.mounts", "mirror"), 10, kinds::kMountsOpen, "{}");
   EXPECT_EQ(judge().verdict, Verdict::unknown);
-  EXPECT_FALSE(kOnVolume.has_data(mocks::kill_prod().history));
+  const mocks::SyntheticRun older = mocks::kill_prod();
+  EXPECT_FALSE(kOnVolume.has_data({older.history, older.cluster, older.scenario}));
 }
 
 }  // namespace

@@ -211,7 +211,7 @@ TEST(Rpo, UnansweredWritesAreNotLosses) {
   add_fault(out, 6);
   const History history = out.finish();
   EXPECT_EQ(judge_rpo(history).verdict, Verdict::pass);
-  const RpoMeasurement rpo = measure_rpo(history, read_facts(history));
+  const RpoResult rpo = measure_rpo(history, read_facts(history));
   EXPECT_EQ(rpo.indeterminate, 2U);
   EXPECT_EQ(rpo.refused, 1U);
 }

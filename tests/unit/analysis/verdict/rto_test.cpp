@@ -58,7 +58,7 @@ void add_fault(HistoryBuilder& out, double effect_s, double undone_s) {
 }
 
 RtoMeasurement measure(const History& history, const Scenario& scenario) {
-  return measure_rto(history, scenario, read_facts(history));
+  return measure_outages(history, scenario, read_facts(history)).longest();
 }
 
 class ExactOutage : public testing::TestWithParam<std::tuple<double, double, bool>> {};

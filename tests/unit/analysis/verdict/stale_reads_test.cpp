@@ -55,9 +55,9 @@ TEST_F(StaleReads, ATimedOutWriteMayLandLateOrNever) {
 TEST_F(StaleReads, FilesAreIndependentAndNotCountedByRpo) {
   add(LedgerStep::acknowledged, 0);
   add(LedgerStep::acknowledged, 5, 1);
-  EXPECT_FALSE(kStaleReads.has_data(history_));
+  EXPECT_FALSE(kStaleReads.has_data({history_, Cluster(), scenario_}));
   add(LedgerStep::found, 0);
-  EXPECT_TRUE(kStaleReads.has_data(history_));
+  EXPECT_TRUE(kStaleReads.has_data({history_, Cluster(), scenario_}));
   EXPECT_EQ(judged().verdict, Verdict::pass);
   EXPECT_EQ(measure_rpo(history_, read_facts(history_)).acknowledged, 0U);
 }

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "harness/execution/faults/fault.h"
+#include "harness/foundation/core/json_fields.h"
 #include "tests/mocks/fault_samples.h"
 
 namespace ernstfall {
@@ -150,16 +151,16 @@ TEST_P(FaultContract, UndoSurvivesTheJournal) {
   const auto plan = this->plan();
   ASSERT_TRUE(plan);
   for (const auto* list : {&plan->undo, &plan->disarm}) {
-    const auto read = actions_from_json(actions_to_json(*list));
-    ASSERT_TRUE(read);
-    EXPECT_EQ(actions_to_json(*read), actions_to_json(*list));
-    EXPECT_EQ(read->size(), list->size());
+    std::vector<Action> read;
+    ASSERT_TRUE(read_into(Json(json_of(*list)), read));
+    EXPECT_EQ(json_of(read), json_of(*list));
+    EXPECT_EQ(read.size(), list->size());
   }
   for (const auto* list : {&plan->undone, &plan->disarmed}) {
-    const auto read = observations_from_json(observations_to_json(*list));
-    ASSERT_TRUE(read);
-    EXPECT_EQ(observations_to_json(*read), observations_to_json(*list));
-    EXPECT_EQ(read->size(), list->size());
+    std::vector<Observation> read;
+    ASSERT_TRUE(read_into(Json(json_of(*list)), read));
+    EXPECT_EQ(json_of(read), json_of(*list));
+    EXPECT_EQ(read.size(), list->size());
   }
 }
 
@@ -216,10 +217,9 @@ TEST(NodeCrash, UnknownModeIsAUsageError) {
 }
 
 TEST(Plan, AnUnknownActionInAJournalIsCorruptNotIgnored) {
-  const auto actions = actions_from_json(nlohmann::json::parse(R"([{"kind":"explode"}])"));
-  ASSERT_FALSE(actions);
-  EXPECT_EQ(actions.error().code, Errc::corrupt);
-  EXPECT_FALSE(actions_from_json(nlohmann::json::parse(R"([{"kind":"power"}])")));
+  std::vector<Action> actions;
+  EXPECT_FALSE(read_into(Json::parse(R"([{"kind":"explode"}])"), actions));
+  EXPECT_FALSE(read_into(Json::parse(R"([{"kind":"power"}])"), actions));
 }
 
 }  // namespace

@@ -105,6 +105,17 @@ TEST_F(JournalTest, TheCopyStandsInForADamagedUndo) {
   EXPECT_EQ(text().find('\0'), std::string::npos);
 }
 
+TEST_F(JournalTest, AnUndoWithADamagedStepIsOwedAndHasNoStepToTake) {
+  nlohmann::json line = undo_to_json(power_on_prod());
+  line["undo"][0].erase("operation");
+  ASSERT_TRUE(Journal::open(folder_.path())->record("undo-planned", line));
+  const JournalState state = read_journal(folder_.path()).value();
+  EXPECT_TRUE(state.has_open_undo());
+  EXPECT_TRUE(state.undos.at(0).steps_are_lost);
+  EXPECT_TRUE(state.undos.at(0).undo.empty());
+  EXPECT_THAT(state.damaged_lines, ::testing::ElementsAre(1));
+}
+
 TEST_F(JournalTest, ARecordForAnUndoThatWasNeverPlannedSaysThatItIsOwed) {
   Journal journal = *Journal::open(folder_.path());
   ASSERT_TRUE(journal.record("applied", {{"id", 7}}));

@@ -26,11 +26,11 @@ TEST_F(LedgerTest, CleanServiceLosesNothing) {
   ledger_->stop();
   const auto status = audit(minutes(2));
   ASSERT_TRUE(status) << to_string(status.error());
-  const RpoMeasurement rpo = measured();
+  const RpoResult rpo = measured();
   EXPECT_EQ(rpo.acknowledged, service_.acknowledged().size());
   EXPECT_EQ(rpo.indeterminate, 0U);
   EXPECT_EQ(rpo.unaudited, 0U);
-  EXPECT_TRUE(rpo.lost.empty());
+  EXPECT_TRUE(rpo.lost_writes.empty());
   EXPECT_EQ(judged().verdict, Verdict::pass) << judged().message;
   EXPECT_EQ(service_.content(path_of(7)), ledger_body(kRunId, kWriter, 7, spec_.size_bytes));
 }
@@ -47,7 +47,7 @@ TEST_F(LedgerTest, FindsExactlyTheWritesThatWereDropped) {
     if (entry.dropped) dropped.insert(entry.path);
   EXPECT_GE(dropped.size(), 2U);
   EXPECT_EQ(lost_paths(), dropped);
-  for (const LostWrite& write : measured().lost) EXPECT_EQ(write.found_as, LedgerStep::lost);
+  for (const LostWrite& write : measured().lost_writes) EXPECT_EQ(write.found_as, LedgerStep::lost);
   EXPECT_EQ(judged().verdict, Verdict::fail);
 }
 
@@ -63,7 +63,8 @@ TEST_F(LedgerTest, FindsExactlyTheWritesThatWereCorrupted) {
     if (entry.corrupted) corrupted.insert(entry.path);
   EXPECT_GE(corrupted.size(), 2U);
   EXPECT_EQ(lost_paths(), corrupted);
-  for (const LostWrite& write : measured().lost) EXPECT_EQ(write.found_as, LedgerStep::wrong);
+  for (const LostWrite& write : measured().lost_writes)
+    EXPECT_EQ(write.found_as, LedgerStep::wrong);
   EXPECT_EQ(judged().verdict, Verdict::fail);
 }
 
@@ -84,12 +85,12 @@ TEST_P(PowerCut, LosesTheYoungestAcknowledgements) {
   std::set<std::string> kept;
   for (const auto& entry : service_.acknowledged())
     if (entry.at <= kept_until) kept.insert(entry.path);
-  const RpoMeasurement rpo = measured();
-  EXPECT_GE(rpo.lost.size(), 20U);
+  const RpoResult rpo = measured();
+  EXPECT_GE(rpo.lost_writes.size(), 20U);
   EXPECT_EQ(rpo.unaudited, 0U);
   for (const std::string& path : lost_paths()) EXPECT_EQ(kept.count(path), 0U) << path;
   const bool gone = GetParam() == FakeWebdav::Loss::gone;
-  for (const LostWrite& write : rpo.lost)
+  for (const LostWrite& write : rpo.lost_writes)
     EXPECT_EQ(write.found_as, gone ? LedgerStep::lost : LedgerStep::unreadable);
   EXPECT_EQ(judged().verdict, Verdict::fail);
 }
@@ -116,9 +117,9 @@ TEST_P(HiddenLoss, IsALossWhileOtherFilesAreRead) {
   const auto status = audit(minutes(2));
   ASSERT_TRUE(status) << to_string(status.error());
   EXPECT_EQ(lost_paths(), lost);
-  const RpoMeasurement rpo = measured();
+  const RpoResult rpo = measured();
   EXPECT_EQ(rpo.unaudited, 0U);
-  for (const LostWrite& write : rpo.lost) EXPECT_EQ(write.found_as, LedgerStep::unreadable);
+  for (const LostWrite& write : rpo.lost_writes) EXPECT_EQ(write.found_as, LedgerStep::unreadable);
   EXPECT_EQ(judged().verdict, Verdict::fail) << judged().message;
 }
 
@@ -141,9 +142,9 @@ TEST_F(LedgerTest, WritesThatHangAreIndeterminateAndNeverLost) {
   ASSERT_TRUE(
       eventually(std::chrono::seconds(60), [&] { return service_.files() >= before_thaw + 10; }));
   ASSERT_TRUE(audit(minutes(2)));
-  const RpoMeasurement rpo = measured();
+  const RpoResult rpo = measured();
   EXPECT_GE(rpo.indeterminate, 10U);
-  EXPECT_TRUE(rpo.lost.empty());
+  EXPECT_TRUE(rpo.lost_writes.empty());
   EXPECT_GT(count(LedgerStep::found), rpo.acknowledged);  // recorded, though nobody is judged by it
   EXPECT_EQ(judged().verdict, Verdict::pass) << judged().message;
 }
@@ -162,7 +163,7 @@ TEST_F(LedgerTest, HungUncommittedWritesAreNotLosses) {
   service_.come_back();
   ASSERT_TRUE(audit(minutes(2)));
   EXPECT_GE(count(LedgerStep::lost), 5U);
-  EXPECT_TRUE(measured().lost.empty());
+  EXPECT_TRUE(measured().lost_writes.empty());
   EXPECT_EQ(judged().verdict, Verdict::pass) << judged().message;
 }
 
@@ -174,9 +175,9 @@ TEST_F(LedgerTest, ProcessingForEverIsStuckAndUnknown) {
   service_.set_processing("ledger.webdav-3", 2);  // 3, 30 and so on are only slow
   service_.set_processing("ledger.webdav-4", -1);
   ASSERT_TRUE(audit(seconds(6)));
-  const RpoMeasurement rpo = measured();
+  const RpoResult rpo = measured();
   EXPECT_GE(rpo.stuck, 1U);
-  EXPECT_TRUE(rpo.lost.empty());
+  EXPECT_TRUE(rpo.lost_writes.empty());
   EXPECT_EQ(rpo.unaudited, 0U);
   EXPECT_EQ(judged().verdict, Verdict::unknown);
   std::set<std::string> stuck;
@@ -204,9 +205,9 @@ TEST_F(LedgerTest, ServiceThatIsAwayAtTheAuditIsUnknownAndNotHammered) {
     // The first eight at once, then one every pause.
     EXPECT_LE(service_.requests() - before,
               LedgerAudit::kMaxInFlight + 2 + seconds(2) / milliseconds(500));
-    const RpoMeasurement rpo = measured();
+    const RpoResult rpo = measured();
     EXPECT_EQ(rpo.unaudited, rpo.acknowledged);
-    EXPECT_TRUE(rpo.lost.empty());
+    EXPECT_TRUE(rpo.lost_writes.empty());
     EXPECT_EQ(judged().verdict, Verdict::unknown);
   }
 }

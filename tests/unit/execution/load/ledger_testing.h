@@ -75,7 +75,7 @@ class LedgerTest : public testing::Test {
   // What is in the history so far, as another process would read it.
   History recorded() const { return *read_history(history_folder()); }
 
-  RpoMeasurement measured() const {
+  RpoResult measured() const {
     const History history = recorded();
     return measure_rpo(history, read_facts(history));
   }
@@ -87,7 +87,7 @@ class LedgerTest : public testing::Test {
 
   std::set<std::string> lost_paths() const {
     std::set<std::string> paths;
-    for (const LostWrite& write : measured().lost) paths.insert(path_of(write.seq));
+    for (const LostWrite& write : measured().lost_writes) paths.insert(path_of(write.seq));
     return paths;
   }
   std::size_t count(LedgerStep step) const {

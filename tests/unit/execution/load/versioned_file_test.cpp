@@ -60,7 +60,7 @@ TEST_F(VersionedFileTest, IsNotOverwrittenWhileItIsProcessed) {
   ASSERT_TRUE(
       load_testing::eventually(std::chrono::seconds(60), [&] { return service_.requests() > 10; }));
   EXPECT_EQ(count(LedgerStep::invoked), 1U);
-  EXPECT_FALSE(kStaleReads.has_data(recorded()));
+  EXPECT_FALSE(kStaleReads.has_data({recorded(), cluster_, Scenario()}));
 }
 
 TEST_F(VersionedFileTest, SlowsDownWithTheLedger) {

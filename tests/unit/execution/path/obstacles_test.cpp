@@ -1,4 +1,5 @@
 // obstacles_test: each thing that would keep the service's pod from running on the standby is named.
+#include "harness/foundation/core/json_fields.h"
 #include "tests/unit/execution/path/stock_cluster.h"
 
 namespace ernstfall::path_testing {
@@ -73,7 +74,7 @@ TEST_F(StockCluster, EachObstacleIsNamedAndRulesOutAPrediction) {
     change(planted.section, planted.name, planted.patch);
     EXPECT_THAT(findings(), ElementsAre(HasSubstr(planted.finding)));
     EXPECT_THAT(forecast_failover(path(), cluster_).blocked.english(), HasSubstr(planted.finding));
-    EXPECT_EQ(hops_to_json(hops_from_json(hops_to_json(path().hops))), hops_to_json(path().hops));
+    EXPECT_EQ(json_of(json_as<std::vector<Hop>>(json_of(path().hops))), json_of(path().hops));
   }
 }
 

@@ -72,7 +72,7 @@ class StockCluster : public testing::Test {
   static std::string outline(const std::vector<Hop>& hops) {
     return join(pluck(hops,
                       [](const Hop& hop) {
-                        return fmt::format("{}:{}", hop_kind_name(hop.kind), join(hop.nodes, ","));
+                        return fmt::format("{}:{}", name_of(hop.kind), join(hop.nodes, ","));
                       }),
                 " ");
   }

@@ -76,8 +76,8 @@ TEST_F(StartSkewRun, ATargetThatIsLateShowsUp) {
 TEST_F(StartSkewRun, TheEffectCountsFromItsBeginAndNotFromOurCommand) {
   run({0, 0ms, 1ms}, {0, 500ms, 1ms});
   ASSERT_EQ(facts_.faults.size(), 2U);
-  EXPECT_EQ(facts_.faults[1].effect_from, facts_.faults[1].begun_from);
-  EXPECT_GT(*facts_.faults[1].effect_from, *facts_.faults[0].begun_from);
+  EXPECT_EQ(facts_.faults[1].effect_at, facts_.faults[1].begun_from);
+  EXPECT_GT(*facts_.faults[1].effect_at, *facts_.faults[0].begun_from);
 }
 
 // Planted defect: a node whose scripts do not say when they began, and one without `date`.
