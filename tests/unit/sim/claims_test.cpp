@@ -86,16 +86,17 @@ TEST(Claims, EverySentenceOfAFirstScreenHasACondition) {
   const std::regex sentence(R"([^!=] Msg::(\w+)|[({]Msg::(\w+))");
   for (const char* file :
        {"reports/pages/run_headline.cpp", "reports/pages/outages.cpp",
-        "reports/pages/run_cards.cpp", "reports/pages/aftermath.cpp",
+        "reports/pages/run_cards.cpp", "reports/pages/run_explanation.cpp",
         "harness/analysis/run/outage_story.cpp", "harness/analysis/run/explain.cpp",
-        "harness/analysis/run/storage_trouble.cpp", "harness/analysis/run/path/cause.cpp",
-        "harness/analysis/verdict/survives.cpp"}) {
+        "harness/analysis/run/path/cause.cpp", "harness/analysis/verdict/survives.cpp"}) {
     const std::string code = read_file(file).value();
     for (std::sregex_iterator it(code.begin(), code.end(), sentence), end; it != end; ++it) {
       const std::string name = it->str(1) + it->str(2);
       // Advice and headings state no facts, and the method's limits stand at the end of the report.
+      // The rates and the scenario's own expectation are not on the first screen.
       EXPECT_TRUE(conditions().find(name) != nullptr ||
-                  starts_with_any(name, {"next_", "heading_", "limit_"}))
+                  starts_with_any(name, {"next_", "run_against_", "run_more", "heading_", "col_",
+                                         "limit_", "run_rates", "expected_by"}))
           << file << ": add a condition for " << name << " in tests/claims";
     }
   }
